@@ -1,5 +1,6 @@
 // Builds every package of the workspace, with tsc through turbo, whose cache has unchanged ones, and from them the package
-// `leaderlab`. When only the packages for running the lab are installed, it does so without types.
+// `leaderlab`. When only the packages for running the lab are installed, it does so without types; `--no-types`
+// asks for that quicker build.
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
@@ -15,12 +16,12 @@ import { transpile } from "./transpile.mjs";
 const { nodeBuild } = createRequire(import.meta.url)("../apps/cli/bin/run-bundle.js");
 
 /** Builds the workspace; ends the process with an exit code when that fails. */
-export async function build() {
+export async function build({ withTypes = true } = {}) {
   if (isNpmsCopy()) {
     if (isPacked()) return;
     writeDeclarations();
     copyDeclarations();
-  } else if (isComplete()) {
+  } else if (withTypes && isComplete()) {
     compile();
     copyDeclarations();
   } else await transpile();
@@ -51,5 +52,5 @@ function compile() {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   // `npm install -g git+https://…` calls this before it has installed anything.
   if (!isInstalled()) ensureInstalled();
-  await build();
+  await build({ withTypes: !process.argv.includes("--no-types") });
 }
