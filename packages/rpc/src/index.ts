@@ -56,6 +56,7 @@ export {
   type MessageOutcome,
   untilAborted,
 } from "./routing/interceptor.ts";
+export { type MessageMapper, mapMessages } from "./routing/map-messages.ts";
 export { createRouter, type Guard, type Router, type RouterOptions } from "./routing/router.ts";
 export {
   codeName,

@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Implementation } from "@leaderlab/rpc";
 import type { MacaroonPaths } from "../config/lnd-config.ts";
+import { refuseFields } from "../fields/refuse-fields.ts";
 import type { DeriveKey } from "../host/derive-key.ts";
 import type { Files } from "../host/files.ts";
 import type { StateHub } from "../node/state-hub.ts";
@@ -36,5 +37,8 @@ export function createLndServices(parts: LndServicesParts): readonly Implementat
     createRouterService(parts),
     createInvoicesService(parts),
     ...createSmallerServices(parts),
-  ];
+  ].map(({ service, endpoints }) => ({
+    service,
+    endpoints: endpoints.map((one) => refuseFields(one)),
+  }));
 }

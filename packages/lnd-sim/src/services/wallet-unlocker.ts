@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import { goFileError } from "@leaderlab/golang";
 import * as lnd from "@leaderlab/proto/lnd";
-import { type Implementation, implement, RpcError } from "@leaderlab/rpc";
+import { type Implementation, implement } from "@leaderlab/rpc";
 import type { MacaroonPaths } from "../config/lnd-config.ts";
 import { LndError } from "../errors.ts";
 import type { DeriveKey } from "../host/derive-key.ts";
@@ -93,8 +93,9 @@ function seedOf(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise<D
     throw new LndError("seedAndExtendedKey");
   }
   if (words.length > 0) return decipherSeed(words, request.aezeed_passphrase, deriveKey);
-  if (request.extended_master_key !== "") throw notSimulated("extended_master_key");
-  if ((request.watch_only?.accounts.length ?? 0) > 0) throw notSimulated("watch_only");
+  if (request.extended_master_key !== "") {
+    throw new LndError("notSimulated", "InitWallet with extended_master_key");
+  }
   throw new LndError("seedMissing");
 }
 
@@ -112,8 +113,4 @@ function removeFiles(
       throw new LndError("macaroonFileNotRemoved", goFileError("remove", path, error));
     }
   }
-}
-
-function notSimulated(field: string): RpcError {
-  return new RpcError("UNIMPLEMENTED", `leaderlab does not simulate InitWallet with ${field}`);
 }
