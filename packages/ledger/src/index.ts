@@ -13,6 +13,7 @@ export {
 } from "./chain/transaction.ts";
 export { Channel, type ChannelView, feePerKw, type Htlc } from "./channels/channel.ts";
 export { channelPoint, finalAfter } from "./channels/closings.ts";
+export type { OpenOrder } from "./channels/openings.ts";
 export type {
   ChannelChange,
   GraphChange,
@@ -21,8 +22,9 @@ export type {
   HtlcRefusal,
   LedgerEvent,
 } from "./events.ts";
-export { Ledger, type LedgerNode, type OpenOrder } from "./ledger.ts";
+export { Ledger } from "./ledger.ts";
 export { LedgerError } from "./ledger-error.ts";
+export type { LedgerNode } from "./ledger-node.ts";
 export type { Arrived, Forwarding, Stopped } from "./payments.ts";
 export {
   directionOf,

@@ -8,50 +8,23 @@ import {
   type Transaction,
   type TxOutput,
 } from "./chain/transaction.ts";
-import { Channel, type ChannelTerms } from "./channels/channel.ts";
+import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
 import { channelKeys } from "./channels/channel-transactions.ts";
 import { type CloseOrder, Closings } from "./channels/closings.ts";
-import { shortChannelId } from "./channels/short-channel-id.ts";
+import { Openings, type OpenOrder } from "./channels/openings.ts";
 import type { LedgerEvent } from "./events.ts";
 import { Faucet } from "./faucet.ts";
 import { Leases } from "./leases.ts";
 import { LedgerError } from "./ledger-error.ts";
+import type { LedgerNode } from "./ledger-node.ts";
 import { Payments } from "./payments.ts";
 import { Peers } from "./peers.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
-import { type ChannelPolicy, defaultPolicy } from "./routes/policy.ts";
+import type { ChannelPolicy } from "./routes/policy.ts";
 
-/** A node as the others know it. */
-export interface LedgerNode {
-  /** Its public key, in hexadecimal. */
-  readonly identity: string;
-  readonly alias: string;
-  readonly color: string;
-  /** Where peers reach it: `127.0.0.1:9735`. */
-  readonly address: string;
-  /** Where it gets its part of closed channels, in hexadecimal. */
-  readonly payoutScript: string;
-  /** How many blocks it waits for before it uses a channel that another node has opened. */
-  confirmationsFor(capacity: bigint, pushed: bigint): number;
-  /** How many updates of each channel, by its point, were in the node's database when its process started. */
-  readonly stored?: ReadonlyMap<string, number>;
-  /** Called at once with each event; what it throws is lost. */
-  onEvent(event: LedgerEvent): void;
-}
-
-/** What a new channel needs. */
-export interface OpenOrder extends Omit<ChannelTerms, "point" | "pendingId"> {
-  readonly pendingId: string;
-  /** Builds and signs the transaction with this output. */
-  readonly fund: (output: TxOutput) => Transaction;
-}
-
-const maxChannels = 10_000;
 const firstBlocks = 100;
 const blockSeconds = 600;
-/** From this many blocks on a channel is announced to all nodes. */
-const announcedAfter = 6;
 
 /**
  * A lab's chain and Lightning network: blocks, coins, peers, channels, payments. Synchronous and without I/O: all that
@@ -68,6 +41,7 @@ export class Ledger {
   readonly leases: Leases;
   readonly #unixNow: () => number;
   readonly #faucet: Faucet;
+  readonly #openings: Openings;
   readonly #closings: Closings;
   readonly #online = new Map<string, LedgerNode>();
   readonly #known = new Map<string, LedgerNode>();
@@ -87,6 +61,16 @@ export class Ledger {
     this.#faucet = new Faucet(this.chain);
     const emit = (to: string, event: LedgerEvent) => this.#emit(to, event);
     this.payments = new Payments({ unixNow, emit, channelOf: (id) => this.channelOf(id) });
+    this.#openings = new Openings({
+      chain: this.chain,
+      channels: this.#channels,
+      peers: this.peers,
+      unixNow,
+      emit,
+      emitAll: (event) => this.#emitAll(event),
+      broadcast: (transaction) => this.broadcast(transaction),
+      activate: (channel) => this.#activate(channel),
+    });
     this.#closings = new Closings({
       emit,
       payments: this.payments,
@@ -247,21 +231,8 @@ export class Ledger {
   }
 
   /** Opens a channel: it can be used when its funding is confirmed. Throws a LedgerError. */
-  openChannel({ fund, ...terms }: OpenOrder): Channel {
-    if (this.channels.length >= maxChannels) throw new LedgerError("tooManyChannels", maxChannels);
-    const { fundingScript: script } = channelKeys(terms.pendingId);
-    const transaction = fund({ amount: terms.capacity, script });
-    const index = transaction.outputs.findIndex((output) => output.script === script);
-    const channel = new Channel({ ...terms, point: { txid: transaction.txid, index } });
-    this.#channels.add(channel);
-    const { funder, fundee } = terms;
-    const pending = { kind: "channel", change: "PENDING_OPEN_CHANNEL", channel } as const;
-    this.#emit(fundee, pending);
-    this.broadcast(transaction);
-    this.#emit(fundee, { kind: "backup" });
-    this.#emit(funder, pending);
-    this.#emit(funder, { kind: "backup" });
-    return channel;
+  openChannel(order: OpenOrder): Channel {
+    return this.#openings.open(order);
   }
 
   /** Closes a channel, together with its other side or alone; returns the closing transaction. */
@@ -348,44 +319,9 @@ export class Ledger {
       this.#emitAll({ kind: "transaction", transaction });
     }
     for (const channel of this.#channels.unsettled) {
-      if (channel.status === "pending") this.#confirmFunding(channel, block);
-      else if (!channel.isAnnounced && channel.status === "open") this.#announce(channel, block);
+      this.#openings.confirm(channel, block);
       this.#closings.confirm(channel, block);
       this.#channels.noteBlock(channel);
-    }
-  }
-
-  #confirmFunding(channel: Channel, { height }: ChainBlock): void {
-    const { point, confirmations, funder, fundee, capacity } = channel.terms;
-    const funding = this.chain.transaction(point.txid);
-    if (funding?.height === undefined) return;
-    channel.fundingHeight = funding.height;
-    if (height - funding.height + 1 < confirmations) return;
-    channel.id = shortChannelId(this.chain, point, funding.height);
-    this.#channels.noteId(channel);
-    channel.status = "open";
-    channel.openedAt = this.#unixNow();
-    for (const side of [funder, fundee]) {
-      const usual = defaultPolicy(capacity, Math.floor(this.#unixNow() / 1000));
-      channel.policies.set(side, side === funder ? { ...usual, ...channel.fees } : usual);
-    }
-    for (const side of [fundee, funder]) {
-      this.#emit(side, { kind: "channel", change: "OPEN_CHANNEL", channel });
-      this.#emit(side, { kind: "backup" });
-    }
-    if (this.peers.has(funder, fundee)) this.#activate(channel);
-    for (const side of [funder, fundee]) {
-      this.#emit(side, { kind: "graph", change: { kind: "policy", channel, from: side } });
-    }
-    this.#announce(channel, { height });
-  }
-
-  #announce(channel: Channel, { height }: Pick<ChainBlock, "height">): void {
-    const { isPrivate, funder, fundee } = channel.terms;
-    if (isPrivate || height - (channel.fundingHeight ?? height) + 1 < announcedAfter) return;
-    channel.isAnnounced = true;
-    for (const from of [funder, fundee]) {
-      this.#emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
     }
   }
 

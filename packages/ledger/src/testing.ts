@@ -6,7 +6,8 @@ import { bytesToHex } from "./bytes.ts";
 import { spend } from "./chain/spend.ts";
 import type { Channel } from "./channels/channel.ts";
 import type { LedgerEvent } from "./events.ts";
-import type { Ledger, LedgerNode } from "./ledger.ts";
+import type { Ledger } from "./ledger.ts";
+import type { LedgerNode } from "./ledger-node.ts";
 
 /** A node for tests: one key, and everything that it learns. */
 export class TestNode {

@@ -1,0 +1,19 @@
+import type { LedgerEvent } from "./events.ts";
+
+/** A node as the others know it. */
+export interface LedgerNode {
+  /** Its public key, in hexadecimal. */
+  readonly identity: string;
+  readonly alias: string;
+  readonly color: string;
+  /** Where peers reach it: `127.0.0.1:9735`. */
+  readonly address: string;
+  /** Where it gets its part of closed channels, in hexadecimal. */
+  readonly payoutScript: string;
+  /** How many blocks it waits for before it uses a channel that another node has opened. */
+  confirmationsFor(capacity: bigint, pushed: bigint): number;
+  /** How many updates of each channel, by its point, were in the node's database when its process started. */
+  readonly stored?: ReadonlyMap<string, number>;
+  /** Called at once with each event; what it throws is lost. */
+  onEvent(event: LedgerEvent): void;
+}
