@@ -30,7 +30,7 @@ export interface PageParts {
   readonly seconds: number;
 }
 
-/** The page as Markdown. */
+/** The section about etcd, as Markdown. */
 export function renderPage({
   load,
   rows,
@@ -41,35 +41,35 @@ export function renderPage({
 }: PageParts): string {
   const missing = isRealThere ? "" : ". No real etcd was there";
   const gib = Math.round(totalmem() / 2 ** 30);
-  return `# Performance
+  return `## etcd
 
-Written by \`npm run bench\`: our etcd and the real etcd 3.6, in memory (tmpfs, \`--unsafe-no-fsync\`), one after the
-other in each of ${repetitions} rounds. The load is ${load}, ${seconds} s a case; medians of the rounds.
-Machine: ${cpus().length} cores, ${gib} GiB, shared by server and load. Node ${process.versions.node}${missing}.
+![The speed of our etcd, as a multiple of the real one](pictures/performance.svg)
 
-Ratios say more than numbers: server and load share the cores, and on a busy machine the processor time of a call says
-more than its rate.
+\`npm run bench\` alternates between our etcd and the real etcd 3.6, both in memory (tmpfs, \`--unsafe-no-fsync\`).
+The load comes from ${load}, ${seconds} s per case; figures are medians of ${repetitions} rounds.
+Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; Node ${process.versions.node}${missing}.
 
-![How fast our etcd is, as a multiple of the real one](pictures/performance.svg)
+**With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them. A lab makes a few hundred
+calls a second, far below either limit.
 
-**With more cores** the ratios fall. Ours works on one core, so it serves at most a second's worth of the processor time
-of a call, however many cores there are. The real etcd uses them all, as far as its log lets it; here it shares two with
-the load. A lab on a laptop, whose nodes make some hundred calls a second, needs neither.
+<details><summary>All measurements</summary>
 
 | measure | unit | ours | real | ours : real | p50, p99 (ms), ours | real | CPU µs a call, ours | real |
 |---|---|---|---|---|---|---|---|---|
 ${rows.map(renderRow).join("\n")}
 
-Memory is what the process holds after 20 s of rest. The real etcd reads keys from its file, which it maps into memory,
-so it needs more once its keys have been read.
+Memory is the resident size after 20 s without load. The real etcd maps its file into memory, so it grows once its keys
+have been read.
 
-What a put costs the state machine, without the wire, by the keys that are there:
+The cost of a put in the state machine alone, by the number of stored keys:
 
 ${costTable("keys", costs.puts)}
 
-What a put costs that no watcher sees, by the watchers of other keys and ranges:
+The same by the number of watchers on other keys and ranges:
 
 ${costTable("watchers", costs.notifies)}
+
+</details>
 `;
 }
 

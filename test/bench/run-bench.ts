@@ -1,5 +1,5 @@
 /**
- * Measures our etcd next to a real one and writes docs/performance.md, and simulations into docs/simulation-speed.md:
+ * Measures our etcd next to a real one, and simulations, for docs/performance.md:
  * `npm run bench`; `npm run bench -- --quick` for a quick run that writes nothing, `-- --simulation` for simulations
  * only, `-- --members` for the rows about three members only. LEADERLAB_ETCD36 names the real etcd.
  */
@@ -13,6 +13,7 @@ import { benchCases } from "./bench-cases.ts";
 import { clusterCases, startBenchCluster } from "./bench-cluster.ts";
 import { benchCommand, type Side, startBenchServer } from "./bench-server.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
+import { figuresPage, writeSection } from "./figures-page.ts";
 import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
 import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
 import { drawRatios } from "./performance-picture.ts";
@@ -31,7 +32,6 @@ const startsPerRound = isQuick ? 3 : 7;
 const memoryKeys = isQuick ? [10_000] : [100_000, 1_000_000];
 /** How long a filled server rests before its memory is read: garbage of the last calls is no memory that keys need. */
 const restMs = 20_000;
-const page = fileURLToPath(new URL("../../docs/performance.md", import.meta.url));
 const real = parts.etcd.program;
 
 using folder = temporaryFolder();
@@ -58,7 +58,7 @@ if (process.argv.includes("--members")) {
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) await measureCluster(side);
   }
   if (!isQuick && isRealThere) {
-    writeFileSync(page, replaceRows(readFileSync(page, "utf8"), [...rows.values()]));
+    writeFileSync(figuresPage, replaceRows(readFileSync(figuresPage, "utf8"), [...rows.values()]));
   }
   process.exit(0);
 }
@@ -140,7 +140,7 @@ const text = renderPage({
 });
 console.log(text);
 if (!isQuick && isRealThere) {
-  writeFileSync(page, text);
+  writeSection(text);
   writeFileSync(picture, drawRatios([...rows.values()]));
 }
 benchSimulation();
@@ -148,6 +148,5 @@ benchSimulation();
 function benchSimulation(): void {
   const simulation = measureSimulation(isQuick);
   console.log(simulation);
-  const speedPage = fileURLToPath(new URL("../../docs/simulation-speed.md", import.meta.url));
-  if (!isQuick) writeFileSync(speedPage, simulation);
+  if (!isQuick) writeSection(simulation);
 }

@@ -69,17 +69,18 @@ function renderPage(
   chaos: readonly ChaosCost[],
   starts: readonly StartCost[],
 ): string {
-  return `# How fast simulations are
+  return `## Simulations
 
-Written by \`npm run bench\`. Each row is a process of its own on ${cpus().length} cores, Node ${process.versions.node};
-TTL 90 s, a leader is killed every ten virtual minutes and comes back as a follower. A simulation uses one
-core; CPU seconds say more than seconds where the machine does other things, too.
+Measured by \`npm run bench -- --simulation\` on ${cpus().length} cores with Node ${process.versions.node}, one process per row. The TTL is 90 s;
+every ten virtual minutes the leader is killed and restarts as a follower.
 
 | nodes | virtual hours | failovers | start, s | run, s | CPU, s | peak memory, MiB | a failover, ms |
 |---|---|---|---|---|---|---|---|
 ${simulations.map(simulationRow).join("\n")}
 
-With random faults, as \`leaderlab sim\` draws them, and TTL 10 s:
+<details><summary>With random faults, and on sockets</summary>
+
+With the random faults of \`leaderlab sim\` and a TTL of 10 s:
 
 | nodes | virtual hours | faults | events | run, s | CPU, s | peak memory, MiB |
 |---|---|---|---|---|---|---|
@@ -90,6 +91,8 @@ Starting nodes with real sockets, files and certificates in one process:
 | nodes | s | CPU, s |
 |---|---|---|
 ${starts.map(({ nodes, startSeconds, cpuSeconds }) => `| ${nodes} | ${startSeconds.toFixed(2)} | ${cpuSeconds.toFixed(2)} |`).join("\n")}
+
+</details>
 `;
 }
 

@@ -1,10 +1,9 @@
 /**
- * Measures what holds for how long and under how much, and writes docs/reliability.md: `npm run reliability`; with
- * `-- --quick` a short run that writes nothing.
+ * Measures reliability for docs/performance.md: `npm run reliability`. `-- --quick` is a short run that only prints.
  */
-import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { drawSchedule, simulate } from "@leaderlab/cluster";
+import { writeSection } from "../bench/figures-page.ts";
 import { runToEnd } from "../harness/child-process.ts";
 import { holdConnections } from "./connections.ts";
 import { measureGrowth } from "./growth.ts";
@@ -53,9 +52,7 @@ const measured = {
 };
 const text = renderReliability(measured);
 console.log(text);
-if (!isQuick) {
-  writeFileSync(fileURLToPath(new URL("../../docs/reliability.md", import.meta.url)), text);
-}
+if (!isQuick) writeSection(text);
 
 /** Everything on the page. */
 export type Measured = typeof measured;
