@@ -5,8 +5,14 @@ import { cutBetween } from "./view/cut-between.ts";
 import { type MemberView, viewMembers } from "./view/member-view.ts";
 import { type NodeView, viewNodes } from "./view/node-view.ts";
 
-/** What can be done now to a node or a member of etcd: the action, its words, its effect, its key. */
-export type Offer = readonly [deed: Deed, words: string, effect: string, key: string];
+/** What can be done now to a node or a member of etcd. */
+export interface Offer {
+  readonly deed: Deed;
+  readonly words: string;
+  readonly effect: string;
+  /** The letter that triggers it. */
+  readonly key: string;
+}
 
 /** What makes sense to do to a node or a member at a moment. */
 export function offersFor(state: ClusterState, name: string): readonly Offer[] {
@@ -17,20 +23,55 @@ export function offersFor(state: ClusterState, name: string): readonly Offer[] {
 }
 
 function offersForNode({ name, look, isCut }: NodeView): readonly Offer[] {
-  if (look === "dead") return [[{ verb: "start", on: name }, `Start ${name}`, "it queues up", "K"]];
+  if (look === "dead")
+    return [
+      {
+        deed: { verb: "start", on: name },
+        words: `Start ${name}`,
+        effect: "it queues up",
+        key: "K",
+      },
+    ];
   const link = `${name}:etcd`;
   const hasWake = look === "frozen";
   return [
-    [{ verb: "kill", on: name }, `Kill ${name}`, "like a power cut", "K"],
+    {
+      deed: { verb: "kill", on: name },
+      words: `Kill ${name}`,
+      effect: "like a power cut",
+      key: "K",
+    },
     ...(hasWake
       ? []
-      : [[{ verb: "stop", on: name }, `Stop ${name}`, "it says goodbye", "S"] as const]),
+      : [
+          {
+            deed: { verb: "stop", on: name },
+            words: `Stop ${name}`,
+            effect: "it says goodbye",
+            key: "S",
+          } as const,
+        ]),
     isCut
-      ? [{ verb: "heal", on: link }, "Repair its link to etcd", "", "C"]
-      : [{ verb: "cut", on: link }, "Cut it off from etcd", "it serves on", "C"],
+      ? { deed: { verb: "heal", on: link }, words: "Repair its link to etcd", effect: "", key: "C" }
+      : {
+          deed: { verb: "cut", on: link },
+          words: "Cut it off from etcd",
+          effect: "it serves on",
+          key: "C",
+        },
     hasWake
-      ? [{ verb: "resume", on: name }, "Wake it up", "it knows nothing", "F"]
-      : [{ verb: "pause", on: name }, "Freeze it", "wakes up later", "F"],
+      ? {
+          deed: { verb: "resume", on: name },
+          words: "Wake it up",
+          effect: "it knows nothing",
+          key: "F",
+        }
+      : {
+          deed: { verb: "pause", on: name },
+          words: "Freeze it",
+          effect: "wakes up later",
+          key: "F",
+        },
   ];
 }
 
@@ -39,29 +80,51 @@ function offersForMember(
   state: ClusterState,
 ): readonly Offer[] {
   if (look === "dead")
-    return [[{ verb: "start", on: name }, `Start ${name}`, "it catches up", "K"]];
+    return [
+      {
+        deed: { verb: "start", on: name },
+        words: `Start ${name}`,
+        effect: "it catches up",
+        key: "K",
+      },
+    ];
   const isLeader = look === "leads";
   const [other] = cutFrom;
   const fault = other === undefined ? undefined : cutBetween(state, name, other);
   const healed = fault && nameOfSpec(fault);
   return [
-    [
-      { verb: "kill", on: name },
-      `Kill ${name}`,
-      isLeader ? "the others vote" : "like a power cut",
-      "K",
-    ],
+    {
+      deed: { verb: "kill", on: name },
+      words: `Kill ${name}`,
+      effect: isLeader ? "the others vote" : "like a power cut",
+      key: "K",
+    },
     healed === undefined
-      ? [{ verb: "cut", on: `*:${name}` }, "Cut it off from the others", "", "C"]
-      : [
-          { verb: "heal", on: healed },
+      ? {
+          deed: { verb: "cut", on: `*:${name}` },
+          words: "Cut it off from the others",
+          effect: "",
+          key: "C",
+        }
+      : {
+          deed: { verb: "heal", on: healed },
           ...(healed.endsWith(`*:${name}`)
-            ? ([`Reconnect ${name}`, "it catches up"] as const)
-            : ([`Reconnect it with ${other}`, ""] as const)),
-          "C",
-        ],
+            ? { words: `Reconnect ${name}`, effect: "it catches up" }
+            : { words: `Reconnect it with ${other}`, effect: "" }),
+          key: "C",
+        },
     look === "frozen"
-      ? [{ verb: "resume", on: name }, "Wake it up", "it catches up", "F"]
-      : [{ verb: "pause", on: name }, "Freeze it", "wakes up later", "F"],
+      ? {
+          deed: { verb: "resume", on: name },
+          words: "Wake it up",
+          effect: "it catches up",
+          key: "F",
+        }
+      : {
+          deed: { verb: "pause", on: name },
+          words: "Freeze it",
+          effect: "wakes up later",
+          key: "F",
+        },
   ];
 }

@@ -8,7 +8,7 @@ export class FileRun implements RunSource {
   readonly name: string;
   readonly canAct = false;
   readonly earlier = [];
-  readonly problem = "";
+  problem = "";
   ttlMs = 60_000;
   readonly #player: Player;
 

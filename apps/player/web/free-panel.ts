@@ -66,8 +66,13 @@ export class FreePanel {
     const title = make("h3", {}, titleOf(player, run));
     if (!run.canAct) return [title, ...drawFaults(state, false, onDeed)];
     const etcd: Offer = state.isEtcdRunning
-      ? [{ verb: "cut", on: "etcd" }, "Stop etcd", "nobody can renew", "E"]
-      : [{ verb: "heal", on: "etcd" }, "Start etcd again", "", "E"];
+      ? {
+          deed: { verb: "cut", on: "etcd" },
+          words: "Stop etcd",
+          effect: "nobody can renew",
+          key: "E",
+        }
+      : { deed: { verb: "heal", on: "etcd" }, words: "Start etcd again", effect: "", key: "E" };
     return [
       title,
       player.isPast &&
@@ -84,7 +89,7 @@ export class FreePanel {
   }
 }
 
-function drawOffer([deed, words, effect, key]: Offer, onDeed: (deed: Deed) => void): PageChild {
+function drawOffer({ deed, words, effect, key }: Offer, onDeed: (deed: Deed) => void): PageChild {
   return make(
     "button",
     {

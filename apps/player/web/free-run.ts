@@ -47,7 +47,8 @@ export class FreeRun implements RunSource {
   readonly #simulation: SimulationClient;
   #spec: RunSpec;
   readonly earlier: EarlierRun[] = [];
-  #isBusy = false;
+  /** Resolves when the simulation has answered; undefined while it is idle. */
+  #work: Promise<void> | undefined;
   /** Why something could not be done; empty when all is well. */
   problem = "";
 
@@ -76,23 +77,19 @@ export class FreeRun implements RunSource {
 
   /** Plays a run from a moment on. */
   async show(spec: RunSpec, atMs = Math.max(firstMs, ...spec.steps.map((step) => step.atMs))) {
-    this.#isBusy = true;
     this.#player.await(spec.scenario);
-    try {
+    await this.#compute(async () => {
       const untilMs = atMs + this.#aheadMs;
       const { events, nowMs, problems } = await this.#simulation.ask("run", { spec, untilMs });
       this.#spec = spec;
       this.problem = problems[0] ?? "";
       this.#player.load(events, nowMs, atMs);
-    } catch (error) {
-      this.problem = (error as Error).message;
-    }
-    this.#isBusy = false;
+    });
   }
 
   /** Does something at the cursor, and plays on from there. */
   async act(deed: Deed): Promise<void> {
-    if (this.#isBusy) return;
+    while (this.#work !== undefined) await this.#work;
     const { cursorMs, presentMs, isPast } = this.#player;
     if (isPast) this.earlier.push({ spec: this.#spec, presentMs });
     const atMs = Math.round(cursorMs);
@@ -114,15 +111,23 @@ export class FreeRun implements RunSource {
   /** Lets the simulation run on before the viewer comes to its end. */
   async keepAhead(): Promise<void> {
     const { knownMs, presentMs } = this.#player;
-    if (this.#isBusy || knownMs - presentMs > this.#aheadMs / 2 || knownMs >= longestMs) return;
-    this.#isBusy = true;
-    try {
+    if (this.#work || knownMs - presentMs > this.#aheadMs / 2 || knownMs >= longestMs) return;
+    await this.#compute(async () => {
       const untilMs = presentMs + this.#aheadMs;
       const part = await this.#simulation.ask("extend", { untilMs });
       this.#player.extend(part.events, part.nowMs);
-    } catch (error) {
-      this.problem = (error as Error).message;
-    }
-    this.#isBusy = false;
+    });
+  }
+
+  #compute(task: () => Promise<void>): Promise<void> {
+    const work = task()
+      .catch((error: Error) => {
+        this.problem = error.message;
+      })
+      .finally(() => {
+        if (this.#work === work) this.#work = undefined;
+      });
+    this.#work = work;
+    return work;
   }
 }

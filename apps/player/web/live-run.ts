@@ -15,7 +15,6 @@ export class LiveRun implements RunSource {
   readonly name = "Live";
   readonly earlier = [];
   readonly #player: Player;
-  #feed: EventSource | undefined;
   #snapshot: LiveSnapshot | undefined;
   /** This machine's time when the snapshot came. */
   #heardMs = 0;
@@ -36,10 +35,10 @@ export class LiveRun implements RunSource {
     return !this.#player.isPast && this.problem !== goneWords;
   }
 
-  /** Reads what has happened so far, and follows the rest until `stop`. */
-  async start(): Promise<void> {
+  /** Reads what has happened so far, and follows the rest until the signal is aborted. */
+  async start(signal: AbortSignal): Promise<void> {
     try {
-      await this.#read();
+      await this.#read(signal);
     } catch {
       this.problem =
         apiAddress === undefined
@@ -48,7 +47,7 @@ export class LiveRun implements RunSource {
       return this.#player.touch();
     }
     const feed = new EventSource(`${apiAddress}events`);
-    this.#feed = feed;
+    signal.addEventListener("abort", () => feed.close());
     feed.addEventListener("timeline", ({ data }) => this.#hear(JSON.parse(data) as TimelineEvent));
     feed.addEventListener("snapshot", ({ data }) => {
       this.#snapshot = JSON.parse(data) as LiveSnapshot;
@@ -66,10 +65,6 @@ export class LiveRun implements RunSource {
       this.problem = goneWords;
       this.#player.touch();
     });
-  }
-
-  stop(): void {
-    this.#feed?.close();
   }
 
   keepAhead(): void {
@@ -116,8 +111,8 @@ export class LiveRun implements RunSource {
   }
 
   /** The timeline so far, with the state before the oldest event that the lab still has. */
-  async #read(): Promise<void> {
-    const response = await fetch(`${apiAddress}timeline?format=state`);
+  async #read(signal: AbortSignal): Promise<void> {
+    const response = await fetch(`${apiAddress}timeline?format=state`, { signal });
     const { before, events } = (await response.json()) as {
       readonly before: ClusterState;
       readonly events: readonly TimelineEvent[];

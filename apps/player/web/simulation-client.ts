@@ -36,6 +36,11 @@ export class SimulationClient {
     return worker;
   }
 
+  /** Forgets the requests that are still open: their promises never settle, so a late answer changes nothing. */
+  dropAnswers(): void {
+    this.#waiting.clear();
+  }
+
   /** Asks, and resolves with the answer. Rejects with an Error for people. */
   ask<A extends SimulationRequest["ask"]>(ask: A, what: Asked<A>): Promise<SimulationAnswers[A]> {
     const id = ++this.#id;
