@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-short-outage
-title: An etcd that is back within two thirds of the TTL, with no health check in between, changes nothing
+title: An outage of etcd that nodes reconnect from within two thirds of the TTL, with no health check in between, changes nothing
 about: >
   Keep-alives go out every third of the TTL, so a lease can be that old when etcd stops. An outage of more than two thirds
   can therefore end a lease, and a health check of the leader that begins during an outage ends the leader after 5 s.
+  Reconnecting counts too: lnd dials again about 1, 2.6, 5.2 and 9.3 s after it was first refused.
 nodes: 2
-ttl: 5s
+ttl: 8s
 steps:
   - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
   - inject: { kind: etcdDown }

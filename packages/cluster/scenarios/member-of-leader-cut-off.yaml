@@ -8,6 +8,8 @@ nodes: 2
 ttl: 5s
 healthCheck: { interval: 10s }
 etcdMembers: 3
+# A release build of lnd spends about this long on hashing its password; a simulated one hardly any time.
+lnd: { "*": ["--sim.delay=LOCKED:1200ms", "--sim.delay=UNLOCKED:1100ms"] }
 startsNodes: false
 steps:
   - moveLeader: etcd-3
@@ -16,7 +18,7 @@ steps:
   - start: lnd-2
   - await: { kind: queued, node: lnd-2 }
   - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
-  - after: 2s
+  - after: 2900ms
     inject: { kind: blackhole, link: "*:etcd-1" }
   - await: { kind: exited, node: lnd-1 }
 expect:
@@ -26,4 +28,4 @@ expect:
   - event: { kind: exited, node: lnd-1 }
     since: { kind: leadershipLost, node: lnd-1 }
     within: [34.5s, 36s]
-  - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [34s, 46s] }
+  - { window: overlap, nodes: [lnd-1, lnd-2], lasts: [37s, 43s] }

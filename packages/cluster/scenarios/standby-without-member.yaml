@@ -2,12 +2,14 @@
 scenario: standby-without-member
 title: The member of the waiting lnd dies and nobody notices, then the leading lnd dies and nobody takes over
 about: >
-  lnd-2 says WAITING_TO_START all the time, but its key is gone. When its member is back it believes itself elected,
-  without a key, and ends after its next health check. Then no lnd runs.
+  lnd-2 says WAITING_TO_START all the time, but its key is gone. When its member is back, gRPC's backoff keeps it
+  disconnected for about 11 s more. Then it believes itself elected, without a key, and exits after its next health check.
 nodes: 2
 ttl: 5s
 healthCheck: { interval: 10s }
 etcdMembers: 3
+# A release build of lnd spends about this long on hashing its password; a simulated one hardly any time.
+lnd: { "*": ["--sim.delay=LOCKED:1200ms", "--sim.delay=UNLOCKED:1100ms"] }
 startsNodes: false
 steps:
   - moveLeader: etcd-3
@@ -16,7 +18,8 @@ steps:
   - start: lnd-2
   - await: { kind: queued, node: lnd-2 }
   - await: { kind: state, node: lnd-1, state: SERVER_ACTIVE }
-  - kill: etcd-2
+  - after: 1s
+    kill: etcd-2
   - after: 12s
     kill: lnd-1
   - after: 20s
@@ -28,5 +31,5 @@ expect:
     within: [3s, 6s]
   - event: { kind: elected, node: lnd-2 }
     since: { kind: memberStarted, member: etcd-2 }
-    within: [0s, 13s]
+    within: [2s, 20s]
   - state: { lnd-1: down, lnd-2: down }

@@ -19,7 +19,7 @@ export interface TimelineHeader {
  * Raised whenever the same seed and schedule produce different events than before. A recording with another revision
  * still opens, but a new run need not be equal to it.
  */
-export const simulationRevision = 5;
+export const simulationRevision = 6;
 
 /** The content of a timeline file. */
 export interface TimelineFile {

@@ -39,6 +39,7 @@ export const texts = {
   deadlineExceeded: "context deadline exceeded",
   clientClosed: "grpc: the client connection is closing",
   // Ours: Go waits for a connection until its context ends.
+  refused: "No connection established",
   noConnection: "no connection to etcd within the dial timeout",
   streamEnded: "etcd ended the stream",
   watchCanceled: "etcd canceled the watch",

@@ -221,7 +221,7 @@ function cancellation(reason: string): EtcdClientError {
 }
 
 /** grpc-js's errors for a request that was never sent because the server could not be reached. */
-const notSentTexts = ["No connection established", "Name resolution failed", "Channel closed"];
+const notSentTexts = [texts.refused, "Name resolution failed", "Channel closed"];
 
 /** Converts an error of grpc-js: its code becomes a name, etcd's text stays. Anything else becomes UNKNOWN. */
 export function toEtcdClientError(thrown: unknown): EtcdClientError {

@@ -6,6 +6,7 @@ import type * as npmEtcd3 from "etcd3";
 import type { EtcdClient } from "./etcd-client.ts";
 import type { GrpcChannel, GrpcMetadata, GrpcService } from "./grpc-calls.ts";
 import { type Connection, GrpcEtcdClient, type ServiceName } from "./grpc-etcd-client.ts";
+import type { ReconnectBackoff } from "./reconnect-backoff.ts";
 
 const defaultDialTimeoutMs = 5000;
 
@@ -25,6 +26,8 @@ export interface Etcd3ClientOptions {
   readonly requestTimeoutMs?: number;
   /** Ends watches whose member has had no leader for 2 to 3 s. Mirrors: clientv3's WithRequireLeader. */
   readonly requireLeader?: boolean;
+  /** Called once for each endpoint, to reconnect as late as a Go client. Default: within a second. */
+  readonly createReconnectBackoff?: () => ReconnectBackoff;
   /**
    * Passed to grpc-js with each client: channel options such as "grpc.keepalive_time_ms", or a `channelFactoryOverride`
    * that creates the channel itself. Only such a factory can skip the verification of a server's certificate; `tls` and
@@ -41,6 +44,7 @@ const clientOptionTable: OptionTable<Etcd3ClientOptions> = {
   dialTimeoutMs: true,
   requestTimeoutMs: true,
   requireLeader: true,
+  createReconnectBackoff: true,
   channelOptions: true,
 };
 
@@ -75,12 +79,14 @@ export function createEtcd3Client(options: Etcd3ClientOptions): Etcd3Client {
 
 /** One endpoint of npm etcd3, with all its services on one channel. */
 class Etcd3Connection implements Connection {
+  readonly backoff: ReconnectBackoff | undefined;
   readonly #endpoint: string;
   readonly #options: Etcd3ClientOptions;
   #client: PooledClient | undefined;
   #channel: GrpcChannel | undefined;
 
   constructor(endpoint: string, options: Etcd3ClientOptions) {
+    this.backoff = options.createReconnectBackoff?.();
     this.#endpoint = endpoint;
     this.#options = options;
     // An invalid key or certificate is refused here, not by the first call.
@@ -121,7 +127,8 @@ class Etcd3Connection implements Connection {
         // Our own loops decide when to try again: a call without a connection fails at once.
         "grpc.enable_retries": 0,
         "grpc.initial_reconnect_backoff_ms": 100,
-        "grpc.max_reconnect_backoff_ms": 1000,
+        // grpc-js waits in real time, which must not add to a backoff on our own clock.
+        "grpc.max_reconnect_backoff_ms": this.backoff === undefined ? 1000 : 200,
         // Each client has its own sockets, and they close with its channel.
         "grpc.use_local_subchannel_pool": 1,
         "grpc.max_receive_message_length": -1,

@@ -62,6 +62,9 @@ export interface Duplex {
 /** grpc-js's number for "connected". */
 const ready = 2;
 
+/** Whether the channel has a connection now. */
+export const isConnected = (channel: GrpcChannel) => channel.getConnectivityState(false) === ready;
+
 /**
  * Calls over grpc-js channels that can all be ended: each by its signal, by its timeouts on our own clock, and all at
  * once by `close`. A call without a connection within the dial timeout is UNAVAILABLE and was not sent; a unary call
@@ -147,7 +150,7 @@ class Running {
     this.#onRelease = onRelease;
     signal?.addEventListener("abort", this.#onAbort, { once: true });
     this.#after(dialTimeoutMs, () => {
-      if (service.channel.getConnectivityState(false) === ready) return;
+      if (isConnected(service.channel)) return;
       this.fail(new EtcdClientError("UNAVAILABLE", texts.noConnection, { notSent: true }));
     });
   }

@@ -13,13 +13,17 @@ import {
   type GrpcCallsOptions,
   type GrpcMetadata,
   type GrpcService,
+  isConnected,
 } from "./grpc-calls.ts";
+import type { ReconnectBackoff } from "./reconnect-backoff.ts";
 
 /** The used services of etcd. */
 export type ServiceName = "KV" | "Watch" | "Lease" | "Auth";
 
 /** The connection to one endpoint. */
 export interface Connection {
+  /** While it waits, calls fail without being sent. */
+  readonly backoff?: ReconnectBackoff | undefined;
   /** A service, and new metadata for one call to it. */
   service(name: ServiceName): Promise<{ service: GrpcService; metadata: GrpcMetadata }>;
   close(): void;
@@ -183,6 +187,12 @@ export class GrpcEtcdClient implements EtcdClient {
       if (!this.#closed) throw error;
     });
     if (this.#closed || !target) throw new EtcdClientError("CANCELLED", texts.clientClosed);
+    if (connection?.backoff?.isWaiting) {
+      const error = new EtcdClientError("UNAVAILABLE", texts.refused, { notSent: true });
+      this.#moveOnAfter(error, index);
+      throw error;
+    }
+    if (isConnected(target.service.channel)) connection?.backoff?.connected();
     if (token) target.metadata.set("token", token);
     return { ...target, index };
   }
@@ -190,6 +200,9 @@ export class GrpcEtcdClient implements EtcdClient {
   /** The next call uses the next endpoint when this one is away, unless another call has already switched. */
   #moveOnAfter(error: unknown, index: number): void {
     if (!(error instanceof EtcdClientError) || error.code !== "UNAVAILABLE") return;
+    const { backoff } = this.#connections[index] ?? {};
+    if (!error.notSent) backoff?.connected();
+    else if (error.message !== texts.noConnection) backoff?.refused();
     if (this.#current === index) this.#current = (index + 1) % this.#connections.length;
   }
 }

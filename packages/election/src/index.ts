@@ -38,6 +38,7 @@ export type {
 export type { KeepAliveEnd } from "./lease-keeper.ts";
 export { Mutex } from "./mutex.ts";
 export { type ObservedLeader, type ObserveLeaderOptions, observeLeader } from "./observe-leader.ts";
+export { longestReconnectMs, ReconnectBackoff } from "./reconnect-backoff.ts";
 export { type ResumeWatchOptions, resumeWatch } from "./resume-watch.ts";
 export {
   type LeaseHolder,

@@ -1,3 +1,4 @@
+import { longestReconnectMs } from "@leaderlab/election";
 import type { Timeline, TimelineEvent } from "../timeline.ts";
 import type { DetectedViolation } from "./etcd-checker.ts";
 import type { KeyRecord } from "./key-log.ts";
@@ -49,6 +50,9 @@ export class ElectionChecker {
   /** The first key, whose holder is elected. */
   #settled: string | undefined;
   #faults = 0;
+  #hasEtcdReturned = false;
+  /** Until then a node may still be waiting to dial etcd again. */
+  #reconnectedByMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ElectionCheckerOptions) {
     this.#options = options;
@@ -59,6 +63,8 @@ export class ElectionChecker {
   look(nowMs: number): void {
     if (nowMs - this.#lookedMs < lookEveryMs) return;
     this.#lookedMs = nowMs;
+    if (this.#hasEtcdReturned) this.#reconnectedByMs = nowMs + longestReconnectMs;
+    this.#hasEtcdReturned = false;
     const { oldest, nodes, report } = this.#options;
     const first = oldest();
     if (first !== undefined && first.key === this.#settled) return;
@@ -78,7 +84,7 @@ export class ElectionChecker {
       this.#waiting = { key: first.key, sinceMs: nowMs, isReported: false };
     }
     const waitedMs = nowMs - this.#waiting.sinceMs;
-    if (waitedMs < patienceMs || this.#waiting.isReported) return;
+    if (waitedMs < patienceMs || nowMs <= this.#reconnectedByMs || this.#waiting.isReported) return;
     this.#waiting.isReported = true;
     report({
       invariant: "firstInLineLeads",
@@ -89,6 +95,8 @@ export class ElectionChecker {
   #receive(event: TimelineEvent): void {
     if (event.kind === "faultInjected") this.#faults += 1;
     if (event.kind === "faultUndone") this.#faults -= 1;
+    if (event.kind === "etcdStarted" || event.kind === "memberStarted")
+      this.#hasEtcdReturned = true;
     if (disruptions.has(event.kind)) this.#waiting = undefined;
     if (event.kind === "elected") this.#judge(event.node);
   }

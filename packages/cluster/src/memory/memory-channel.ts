@@ -1,4 +1,5 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
+import type { ReconnectBackoff } from "@leaderlab/election";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { DialOutcome } from "./memory-network.ts";
 
@@ -11,6 +12,8 @@ export interface MemoryChannelOptions {
   /** Opens a connection: see MemoryNetwork.dial. */
   dial(outcome: DialOutcome): () => void;
   readonly dialTimeoutMs: number;
+  /** Delays the next dial after a refusal; without it, the next call dials. */
+  readonly backoff?: ReconnectBackoff | undefined;
   /** A message arrived. */
   onMessage(message: object): unknown;
   /** The connection broke; the next call makes a new one. */
@@ -60,11 +63,23 @@ export class MemoryChannel {
 
   #dial() {
     const waiting = new Set<WaitingCall>();
+    const { host, backoff } = this.#options;
+    const refuse = () => {
+      this.#dialing = undefined;
+      return eachQuietly(waiting, (one) => one.onFailure("refused"));
+    };
+    if (backoff?.isWaiting) {
+      const timer = host.clock.setTimer(0, refuse);
+      return { waiting, giveUp: () => timer.cancel() };
+    }
     const giveUp = this.#options.dial({
-      onOpen: (endpoint) => this.#opened(endpoint, waiting),
+      onOpen: (endpoint) => {
+        backoff?.connected();
+        return this.#opened(endpoint, waiting);
+      },
       onRefused: () => {
-        this.#dialing = undefined;
-        return eachQuietly(waiting, (one) => one.onFailure("refused"));
+        backoff?.refused();
+        return refuse();
       },
     });
     return { waiting, giveUp };

@@ -5,6 +5,7 @@ import type {
   KeepAliveStream,
   KeyRange,
   LeaseId,
+  ReconnectBackoff,
   StreamListener,
   WatchResult,
 } from "@leaderlab/election";
@@ -29,6 +30,8 @@ export interface MemoryEtcdClientOptions {
   readonly requestTimeoutMs?: number;
   /** Its watches end when their member has no leader. */
   readonly requireLeader?: boolean;
+  /** Makes it reconnect as late as a Go client. */
+  readonly backoff?: ReconnectBackoff;
 }
 
 /**
@@ -54,6 +57,7 @@ export class MemoryEtcdClient implements EtcdConnection {
       host,
       dial: (outcome) => options.dial(outcome),
       dialTimeoutMs,
+      backoff: options.backoff,
       onMessage: (message) => {
         const reply = message as EtcdReply;
         return running.get(reply.call)?.reply(reply);

@@ -1,4 +1,5 @@
-import { type Clock, createHostClock, type HostClock } from "@leaderlab/clock";
+import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
+import { ReconnectBackoff } from "@leaderlab/election";
 import {
   createFakeEnvironment,
   createMemoryFiles,
@@ -72,7 +73,7 @@ export class MemoryHost implements Host, NetworkHost {
     return {
       clock: this.#clock,
       random: forkRandom(seed, `life ${life} of ${this.name}`),
-      machine: this.#machine(this.#clock),
+      machine: this.#machine(this.#clock, forkRandom(seed, `jitter ${life} of ${this.name}`)),
     };
   }
 
@@ -115,7 +116,7 @@ export class MemoryHost implements Host, NetworkHost {
   }
 
   /** What one process gets; when it ends, everything that it holds is closed. */
-  #machine(clock: HostClock): HostEnvironment {
+  #machine(clock: HostClock, jitter: Random): HostEnvironment {
     const { network, spoilConnection, onProxied } = this.#options;
     const process: NetworkHost = { name: this.name, clock };
     return {
@@ -125,6 +126,7 @@ export class MemoryHost implements Host, NetworkHost {
         spoilConnection(
           new MemoryEtcdClient({
             host: process,
+            backoff: new ReconnectBackoff(clock, jitter),
             dial: (outcome) => network.dial(process, endpoints[0] ?? "", outcome),
           }),
         ),

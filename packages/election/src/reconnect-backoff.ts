@@ -1,0 +1,48 @@
+import type { Clock, Random } from "@leaderlab/clock";
+
+const firstDelayMs = 1000;
+const multiplier = 1.6;
+const maxDelayMs = 120_000;
+const jitter = 0.2;
+
+/** How long a Go client can stay disconnected after its server is back. */
+export const longestReconnectMs = maxDelayMs * (1 + jitter);
+
+/**
+ * When a client may dial a server that refused it. Without jitter, the attempts come 1, 2.6, 5.2, 9.3, 15.8, 26.3 and
+ * 43.1 s after the first refusal, so a server that returns after 32 s goes unnoticed for another 11 s.
+ *
+ * Mirrors: grpc-go's default connection backoff, which etcd's client and lnd use.
+ */
+export class ReconnectBackoff {
+  readonly #clock: Pick<Clock, "now">;
+  readonly #random: Pick<Random, "nextFloat">;
+  #delayMs = firstDelayMs;
+  #nextAttemptMs: number | undefined;
+
+  constructor(clock: Pick<Clock, "now">, random: Pick<Random, "nextFloat">) {
+    this.#clock = clock;
+    this.#random = random;
+  }
+
+  /** Whether the next attempt is not due yet. */
+  get isWaiting(): boolean {
+    return this.#nextAttemptMs !== undefined && this.#clock.now() < this.#nextAttemptMs;
+  }
+
+  /** Schedules the next attempt. Go also dials while no call waits, so attempts that were missed count as refused. */
+  refused(): void {
+    const nowMs = this.#clock.now();
+    this.#nextAttemptMs ??= nowMs + firstDelayMs;
+    while (this.#nextAttemptMs <= nowMs) {
+      this.#delayMs = Math.min(maxDelayMs, this.#delayMs * multiplier);
+      this.#nextAttemptMs += this.#delayMs * (1 + jitter * (2 * this.#random.nextFloat() - 1));
+    }
+  }
+
+  /** The next outage starts with the shortest delay again. */
+  connected(): void {
+    this.#delayMs = firstDelayMs;
+    this.#nextAttemptMs = undefined;
+  }
+}
