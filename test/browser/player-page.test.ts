@@ -223,7 +223,7 @@ describe("the player beside a running cluster, and with a recording", options, (
   test("a playground's recording is shown, and one that is none is refused", async () => {
     using folder = temporaryFolder();
     const file = join(folder.path, "run.jsonl");
-    const run = startCluster({ fabric: "memory", seed: 4, nodes: 3 });
+    const run = startCluster({ runtime: "memory", seed: 4, nodes: 3 });
     await using cluster = await run;
     await cluster.time.advance(2000);
     await cluster.node("lnd-1").kill();

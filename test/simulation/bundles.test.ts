@@ -48,7 +48,12 @@ test("a simulation bundles for a browser, needs only Buffer of Node, and gives t
 });
 
 async function failover(start: (options: MemoryClusterOptions) => Promise<Cluster>) {
-  await using cluster = await start({ fabric: "memory", seed: 7, nodes: 3, sessionTtlSeconds: 10 });
+  await using cluster = await start({
+    runtime: "memory",
+    seed: 7,
+    nodes: 3,
+    sessionTtlSeconds: 10,
+  });
   await cluster.time.advance(2000);
   await cluster.node("lnd-1").kill();
   await cluster.time.advance(30_000);

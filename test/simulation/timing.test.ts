@@ -26,7 +26,7 @@ const seeds = Array.from({ length: count }, (_, index) => index + 1);
 /** A cluster whose leader has led for a while that differs from seed to seed. */
 async function leadingFor(seed: number): Promise<Cluster> {
   const lndFlags = () => ["--healthcheck.leader.interval=10s"];
-  const options = { fabric: "memory", seed, nodes: 2, sessionTtlSeconds: 5, lndFlags } as const;
+  const options = { runtime: "memory", seed, nodes: 2, sessionTtlSeconds: 5, lndFlags } as const;
   const cluster = await startCluster(options);
   await cluster.time.advance(20_000 + ((seed * 997) % 10_000));
   return cluster;

@@ -6,7 +6,7 @@ import { breakable, faultOf, faultWords, nameOfFault, nameOfSpec, placesOf } fro
 
 test("everything that the page offers to break can be broken, and is found again by its name", async () => {
   await using cluster = await startCluster({
-    fabric: "memory",
+    runtime: "memory",
     seed: 1,
     nodes: 2,
     proxy: {},

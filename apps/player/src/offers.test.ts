@@ -6,7 +6,12 @@ import { faultOf, isFaultWord } from "./faults.ts";
 import { offersFor } from "./offers.ts";
 
 test("a member of etcd is cut off and reconnected, frozen, killed and started with the keys of a node", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 1, nodes: 1, etcdMembers: 3 });
+  await using cluster = await startCluster({
+    runtime: "memory",
+    seed: 1,
+    nodes: 1,
+    etcdMembers: 3,
+  });
   const offers = () => offersFor(new StateHistory(cluster.timeline.events).last, "etcd-2");
   const said = (key: string) => offers().find((offer) => offer.key === key);
   assert.deepEqual(

@@ -96,7 +96,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   });
   router.patch("/nodes/:name/knobs", express.json({ limit: maxBody }), (request, response) => {
     const node = nodeNamed(cluster, request.params["name"] ?? "");
-    node.turn(parseOverrides(request.body));
+    node.update(parseOverrides(request.body));
     response.json(cluster.snapshot());
   });
   router.use(faultRoutes(cluster), timeRoutes(cluster), programRoutes(cluster));

@@ -23,12 +23,12 @@ export function chainRoutes(network: LabNetwork | undefined): Router {
   });
   router.post("/chain/mine", json, async (request, response) => {
     const { blocks = 1 } = (request.body ?? {}) as { readonly blocks?: unknown };
-    response.json(await told(() => lab().mineInTurns(numberOf("blocks", blocks))));
+    response.json(await asBadRequest(() => lab().mineInTurns(numberOf("blocks", blocks))));
   });
   router.post("/chain/fund", json, async (request, response) => {
     const { to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
     const amount = numberOf("satoshis", satoshis);
-    response.json({ txid: await told(() => lab().fund(textOf("to", to), amount)) });
+    response.json({ txid: await asBadRequest(() => lab().fund(textOf("to", to), amount)) });
   });
   router.post("/channels", json, async (request, response) => {
     const body = (request.body ?? {}) as Record<string, unknown>;
@@ -38,7 +38,7 @@ export function chainRoutes(network: LabNetwork | undefined): Router {
       capacity: numberOf("capacity", body["capacity"]),
       pushed: numberOf("pushed", body["pushed"] ?? 0),
     };
-    const channel = await told(() => lab().openChannel(order));
+    const channel = await asBadRequest(() => lab().openChannel(order));
     const { txid, index } = channel.terms.point;
     response.status(201).json({ channelPoint: `${txid}:${index}`, id: channel.id });
   });
@@ -46,7 +46,7 @@ export function chainRoutes(network: LabNetwork | undefined): Router {
 }
 
 /** What the ledger or a node refuses is the request's fault. */
-async function told<T>(work: () => T | Promise<T>): Promise<T> {
+async function asBadRequest<T>(work: () => T | Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

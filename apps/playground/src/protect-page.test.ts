@@ -5,7 +5,7 @@ import { startCluster } from "@leaderlab/cluster";
 import { startPlayground } from "./playground.ts";
 
 test("no other site can show the page in a frame, and every answer says so", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 1, nodes: 1 });
+  await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 1 });
   await using playground = await startPlayground({ cluster, clock: createRealClock(), port: 0 });
   for (const path of ["", "main.js", "api/snapshot", "api/nothing"]) {
     const { headers } = await fetch(`${playground.url}${path}`);

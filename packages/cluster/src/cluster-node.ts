@@ -42,7 +42,7 @@ export class ClusterNode {
   #lnd: LndNode | undefined;
   #status: NodeStatus = "stopped";
   #isElected = false;
-  #knobs: OverrideSettings;
+  #overrides: OverrideSettings;
   #isResigning = false;
   /** The lease that ran out under a leader that has not written since. */
   #lostLease: string | undefined;
@@ -52,7 +52,7 @@ export class ClusterNode {
     this.#parts = parts;
     this.#flags = flags;
     this.#config = parts.host.readConfig(nodeFlags(flags));
-    this.#knobs = this.#config.knobs;
+    this.#overrides = this.#config.knobs;
   }
 
   /** A lease of this node has run out, perhaps that of an earlier process. */
@@ -101,15 +101,20 @@ export class ClusterNode {
   }
 
   /** The settings that lnd does not have; they survive restarts. */
-  get knobs(): OverrideSettings {
-    return this.#knobs;
+  get overrides(): OverrideSettings {
+    return this.#overrides;
   }
 
   /** Changes some of them; a running node uses them at once. */
   update(changes: Partial<OverrideSettings>): void {
-    if (this.isUp) this.#lnd?.knobs.update(changes);
-    this.#knobs = { ...this.#knobs, ...changes };
+    if (this.isUp) this.#lnd?.overrides.update(changes);
+    this.#overrides = { ...this.#overrides, ...changes };
     this.#parts.timeline.append({ kind: "knobsTurned", node: this.name, changes });
+  }
+
+  /** @deprecated Use `overrides`. */
+  get knobs(): OverrideSettings {
+    return this.#overrides;
   }
 
   /** @deprecated Use `update`. */
@@ -129,19 +134,19 @@ export class ClusterNode {
 
   /** The lease of its last campaign. */
   get leaseId(): bigint | undefined {
-    return this.#lnd?.standing?.leaseId;
+    return this.#lnd?.candidacy?.leaseId;
   }
 
   /** The create revision of the key of its last campaign: its place in the queue; 0 before there is one. */
   get keyRevision(): number {
-    return this.#lnd?.standing?.revision ?? 0;
+    return this.#lnd?.candidacy?.revision ?? 0;
   }
 
   /** The remaining time of the lease as the node knows it; after a kill it runs out. */
   get leaseRemainingMs(): number | undefined {
-    const standing = this.#lnd?.standing;
-    if (standing === undefined) return undefined;
-    return Math.max(0, standing.deadlineMs - this.#parts.host.clock.now());
+    const candidacy = this.#lnd?.candidacy;
+    if (candidacy === undefined) return undefined;
+    return Math.max(0, candidacy.deadlineMs - this.#parts.host.clock.now());
   }
 
   /** Starts the process. Rejects with ListenError when a port is in use, with NodeStateError when it already runs. */
@@ -154,7 +159,7 @@ export class ClusterNode {
     this.#lostLease = undefined;
     try {
       this.#lnd = await startHostedNode(
-        { ...this.#config, knobs: this.#knobs },
+        { ...this.#config, knobs: this.#overrides },
         {
           ...host.boot(),
           lightning: this.#parts.lightning,

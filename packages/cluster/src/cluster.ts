@@ -13,6 +13,8 @@ import { type PostgresOptions, startDatabase } from "./start-database.ts";
 
 /** A cluster on real sockets of 127.0.0.1. */
 export interface SocketsClusterOptions extends AnyClusterOptions {
+  readonly runtime?: "sockets";
+  /** @deprecated Use `runtime`. */
   readonly fabric?: "sockets";
   /** Default: real time, which `cluster.time` can stop and move. */
   readonly clock?: Clock;
@@ -33,13 +35,16 @@ export interface SocketsClusterOptions extends AnyClusterOptions {
 
 export type ClusterOptions = SocketsClusterOptions | MemoryClusterOptions;
 
+const isInMemory = (options: ClusterOptions): options is MemoryClusterOptions =>
+  (options.runtime ?? options.fabric) === "memory";
+
 /**
  * Starts etcd and the nodes, one after the other, so that the first one leads. Rejects with Node's error (EADDRINUSE …)
  * or a ListenError when a port is in use; then nothing keeps running.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions("startCluster", options, clusterOptionTable);
-  if (options.fabric === "memory") return startMemoryCluster(options);
+  if (isInMemory(options)) return startMemoryCluster(options);
   const {
     clock = createScaledClock(createRealClock()),
     random = createSystemRandom(),

@@ -4,10 +4,11 @@ import type { MemoryClusterOptions } from "./memory/start-memory-cluster.ts";
 import type { PeerOptions } from "./peer.ts";
 import type { SimulationOptions } from "./simulation/simulate.ts";
 
-type EveryClusterOption = Omit<SocketsClusterOptions, "fabric"> & MemoryClusterOptions;
+type EveryClusterOption = Omit<SocketsClusterOptions, "runtime" | "fabric"> & MemoryClusterOptions;
 
 /** The options of `startCluster`, on sockets and in memory. */
 export const clusterOptionTable: OptionTable<EveryClusterOption> = {
+  runtime: true,
   fabric: true,
   clock: true,
   random: true,

@@ -121,7 +121,7 @@ const what = "no satoshi appears or vanishes over payments, blocks, new channels
 
 test(`${what}, in simulation`, async () => {
   const seeds = process.env["LEADERLAB_THOROUGH"] === "1" ? [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [1];
-  for (const seed of seeds) await check({ fabric: "memory", seed }, seed, 60);
+  for (const seed of seeds) await check({ runtime: "memory", seed }, seed, 60);
 });
 
 test(`${what}, on sockets`, { timeout: 4 * minute }, async () => {

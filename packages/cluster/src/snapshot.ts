@@ -186,7 +186,7 @@ function describeNode(node: ClusterNode, remainingMs: LeaseClock): NodeSnapshot 
     macaroonPath: node.macaroonPath,
     isPaused: node.isPaused,
     member: node.member ?? null,
-    knobs: node.knobs,
+    knobs: node.overrides,
   };
 }
 

@@ -23,7 +23,7 @@ interface FaultFacts {
 interface NodeMemory {
   started?: ReceivedChanges;
   /** Its progress: start, election, states. */
-  step?: ReceivedChanges;
+  lastProgress?: ReceivedChanges;
   campaigning?: ReceivedChanges;
   /** What ends it or prevents it from renewing its lease: a kill, a stop, a pause, a fault on its link. */
   problem?: ReceivedChanges;
@@ -58,22 +58,22 @@ interface Memory {
   last?: ReceivedChanges | undefined;
 }
 
-const step: Rule = ({ node }, memory) => of(memory, node).step;
+const lastProgress: Rule = ({ node }, memory) => memoryOf(memory, node).lastProgress;
 
 /** The cause of each kind of event. Kinds without a cause, such as a requested kill, are missing. */
 const rules: { readonly [kind: string]: Rule } = {
-  campaigning: ({ node }, memory) => of(memory, node).started,
-  queued: ({ node }, memory) => of(memory, node).campaigning,
-  state: step,
-  walletCreated: step,
+  campaigning: ({ node }, memory) => memoryOf(memory, node).started,
+  queued: ({ node }, memory) => memoryOf(memory, node).campaigning,
+  state: lastProgress,
+  walletCreated: lastProgress,
   elected: ({ node }, memory) => {
-    const { campaigning } = of(memory, node);
+    const { campaigning } = memoryOf(memory, node);
     const { keyGone, leaderProblem } = memory;
     // A key that was deleted before this node queued is not the cause.
     return latest(after(keyGone, campaigning), after(leaderProblem, campaigning)) ?? campaigning;
   },
   paused: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
-  resumed: ({ node }, memory) => of(memory, node).paused,
+  resumed: ({ node }, memory) => memoryOf(memory, node).paused,
   killed: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
   etcdStopped: (_event, { injected }) =>
     injected?.spec?.kind === "etcdDown" ? injected : undefined,
@@ -86,16 +86,19 @@ const rules: { readonly [kind: string]: Rule } = {
   memberFollows: (_event, { memberProblem }) => memberProblem,
   etcdAnswered: ({ call = 0 }, { calls }) => calls.get(call),
   leadershipLost: ({ node }, memory) => {
-    const { keyGone, problem } = of(memory, node);
+    const { keyGone, problem } = memoryOf(memory, node);
     return keyGone ?? latest(problem, memory.etcdStopped, memory.memberProblem);
   },
-  deposedWrite: ({ node }, memory) => of(memory, node).keyGone,
-  resigned: ({ node }, memory) => of(memory, node).ending ?? of(memory, node).step,
-  exited: ({ node }, memory) => of(memory, node).ending ?? of(memory, node).step,
-  failover: ({ to }, memory) => of(memory, to ?? "").step,
+  deposedWrite: ({ node }, memory) => memoryOf(memory, node).keyGone,
+  resigned: ({ node }, memory) =>
+    memoryOf(memory, node).ending ?? memoryOf(memory, node).lastProgress,
+  exited: ({ node }, memory) =>
+    memoryOf(memory, node).ending ?? memoryOf(memory, node).lastProgress,
+  failover: ({ to }, memory) => memoryOf(memory, to ?? "").lastProgress,
   proxyTurned: ({ from, to }, memory) => {
-    if (typeof to === "string") return latest(of(memory, to).step, memory.proxyProblem);
-    const { step: last, problem: why, keyGone, ending } = of(memory, from ?? "");
+    if (typeof to === "string")
+      return latest(memoryOf(memory, to).lastProgress, memory.proxyProblem);
+    const { lastProgress: last, problem: why, keyGone, ending } = memoryOf(memory, from ?? "");
     return latest(why, keyGone, ending, memory.keyGone, memory.proxyProblem) ?? last;
   },
   windowOpened: (_event, { last }) => last,
@@ -190,27 +193,27 @@ function isOfProxy(link: string): boolean {
 }
 
 function problem(event: ReceivedChanges, name: string, memory: Memory): void {
-  of(memory, name).problem = event;
+  memoryOf(memory, name).problem = event;
   if (memory.leader === name) memory.leaderProblem = event;
 }
 
 function rememberNode(event: ReceivedChanges, name: string, memory: Memory): void {
-  const node = of(memory, name);
+  const node = memoryOf(memory, name);
   switch (event.kind) {
     case "nodeStarted":
-      memory.nodes.set(name, { started: event, step: event });
+      memory.nodes.set(name, { started: event, lastProgress: event });
       return;
     case "campaigning":
       node.campaigning = event;
       memory.leases.set(event.lease ?? "", node);
       return;
     case "elected":
-      node.step = event;
+      node.lastProgress = event;
       memory.leader = name;
       memory.leaderProblem = undefined;
       return;
     case "state":
-      node.step = event;
+      node.lastProgress = event;
       return;
     case "leaseExpired":
     case "resigned": {
@@ -235,7 +238,7 @@ function rememberNode(event: ReceivedChanges, name: string, memory: Memory): voi
   }
 }
 
-function of({ nodes }: Memory, name = ""): NodeMemory {
+function memoryOf({ nodes }: Memory, name = ""): NodeMemory {
   const known = nodes.get(name);
   if (known !== undefined) return known;
   const fresh: NodeMemory = {};
@@ -244,7 +247,7 @@ function of({ nodes }: Memory, name = ""): NodeMemory {
 }
 
 function lifeOf({ node, lease = "" }: ReceivedChanges, memory: Memory): NodeMemory {
-  return memory.leases.get(lease) ?? of(memory, node);
+  return memory.leases.get(lease) ?? memoryOf(memory, node);
 }
 
 function after(

@@ -11,7 +11,7 @@ export function describeLeader(tracker: LeaderTracker): object {
     rest: leader?.restAddress ?? null,
     since: new Date(sinceUnixMs).toISOString(),
     why,
-    backends: tracker.standings.map(({ backend, state }) => ({
+    backends: tracker.statuses.map(({ backend, state }) => ({
       name: backend.name,
       state: state ?? null,
       isLeader: backend === leader,
@@ -26,7 +26,7 @@ export function describeLeader(tracker: LeaderTracker): object {
 /** `/metrics`, in the text format of Prometheus. */
 export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]): string {
   const { leader, sinceUnixMs } = tracker.leadership;
-  const { backends, standings, election } = tracker;
+  const { backends, statuses, election } = tracker;
   const families: readonly MetricFamily[] = [
     singleMetric("gauge", "has_leader", "Whether there is a leader for requests.", leader ? 1 : 0),
     {
@@ -42,7 +42,7 @@ export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]):
       type: "gauge",
       name: "backend_up",
       help: "Whether a backend responds.",
-      samples: standings.map(({ backend, state }) => ({
+      samples: statuses.map(({ backend, state }) => ({
         labels: { backend: backend.name },
         value: state === undefined ? 0 : 1,
       })),
@@ -51,7 +51,7 @@ export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]):
       "counter",
       "turns_total",
       "How often the leader changed, including to none.",
-      tracker.turns,
+      tracker.changes,
     ),
     singleMetric(
       "gauge",

@@ -33,7 +33,7 @@ export class BackendWatch {
   #session: StateSession | undefined;
   #state: WalletState | undefined;
   #isHeard = false;
-  #turn: ActivationWindow | undefined;
+  #activation: ActivationWindow | undefined;
   /** The last observation at which the backend answered that it is not to get traffic. */
   #notYet = 0;
   #wake: () => void = () => {};
@@ -43,11 +43,12 @@ export class BackendWatch {
     this.#parts = parts;
   }
 
-  get standing(): BackendStatus {
+  get status(): BackendStatus {
     const { backend } = this;
     const isUp = this.#session?.phase === "answering";
     const state = isUp ? String(this.#state) : undefined;
-    return { backend, isHeard: this.#isHeard, state, turn: isUp ? this.#turn : undefined };
+    const activation = isUp ? this.#activation : undefined;
+    return { backend, isHeard: this.#isHeard, state, activation, turn: activation };
   }
 
   /** Runs until `stop`; never rejects. */
@@ -119,15 +120,15 @@ export class BackendWatch {
     this.#session = session;
     this.#state = state;
     if (!this.#getsTraffic(state)) {
-      this.#turn = undefined;
+      this.#activation = undefined;
       if (isNew) this.#notYet = asked;
       // A late observation makes the order of two elections certain.
       else void this.confirm();
-    } else if (this.#turn === undefined) {
-      this.#turn = { after: this.#notYet, by: heard };
+    } else if (this.#activation === undefined) {
+      this.#activation = { after: this.#notYet, by: heard };
     } else if (isNew) {
       // Out of reach for a while: the same process as before, or one that was elected meanwhile.
-      this.#turn = { after: this.#turn.after, by: heard };
+      this.#activation = { after: this.#activation.after, by: heard };
     }
     if (!isNew && session.phase === "answering") this.#parts.onChange();
   }

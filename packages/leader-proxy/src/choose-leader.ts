@@ -19,6 +19,8 @@ export interface BackendStatus {
   /** Its last state, in words; undefined while it cannot be reached. */
   readonly state: string | undefined;
   /** Undefined when it must not get traffic: it cannot be reached, or it is in another state. */
+  readonly activation: ActivationWindow | undefined;
+  /** @deprecated Use `activation`. */
   readonly turn: ActivationWindow | undefined;
 }
 
@@ -41,15 +43,15 @@ export interface LeaderChoice {
 /** An activation window, and the backend that it belongs to. */
 export interface BackendActivation {
   readonly name: string;
-  readonly turn: ActivationWindow;
+  readonly activation: ActivationWindow;
 }
 
 export interface ChooseLeaderOptions {
-  readonly standings: readonly BackendStatus[];
+  readonly statuses: readonly BackendStatus[];
   /** Undefined: etcd is not watched. */
   readonly election: ElectionView | undefined;
   /** The latest activation that was observed on any backend. */
-  readonly newestTurn?: BackendActivation | undefined;
+  readonly newestActivation?: BackendActivation | undefined;
   /** The previous leader. */
   readonly previous: string | undefined;
   /** The state that a backend must be in to get traffic, in words: `SERVER_ACTIVE`. */
@@ -67,18 +69,18 @@ export interface ChooseLeaderOptions {
  *   may have become active before or after the others: it does not replace the previous leader.
  */
 export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
-  const { standings, election, wanted } = options;
+  const { statuses, election, wanted } = options;
   if (election?.isLive && election.holder !== undefined) {
-    return byElection(election.holder, standings, wanted);
+    return byElection(election.holder, statuses, wanted);
   }
-  const serving = standings.filter(
-    (standing): standing is Serving =>
-      standing.turn !== undefined && !isSuperseded(standing, standing.turn, options),
+  const serving = statuses.filter(
+    (status): status is Serving =>
+      status.activation !== undefined && !isSuperseded(status, status.activation, options),
   );
   if (serving.length === 0) return noneServes(options);
   const last = serving.find(({ backend }) => backend.name === options.previous);
   if (last === undefined) {
-    const withoutResponse = standings.filter(({ isHeard }) => !isHeard);
+    const withoutResponse = statuses.filter(({ isHeard }) => !isHeard);
     if (withoutResponse.length > 0)
       return noLeader(`no response from ${namesOf(withoutResponse)} yet`);
   }
@@ -91,25 +93,26 @@ export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
     return noLeader(`${namesOf(serving)} are ${wanted}, and it is unknown which was elected last`);
   }
   const { backend } = sure;
-  const others = standings.filter(({ turn, backend: other }) => turn && other !== backend);
+  const others = statuses.filter(
+    ({ activation, backend: other }) => activation && other !== backend,
+  );
   if (others.length === 0) return { leader: backend, why: `${backend.name} is ${wanted}` };
   const how = newest === undefined ? "led last" : "turned last";
   const so = `so ${others.length === 1 ? "is" : "are"} ${namesOf(others)}`;
   return { leader: backend, why: `${backend.name} is ${wanted} and ${how}; ${so}` };
 }
 
-type Serving = BackendStatus & { readonly turn: ActivationWindow };
+type Serving = BackendStatus & { readonly activation: ActivationWindow };
 
 function byElection(
   holder: string,
-  standings: readonly BackendStatus[],
+  statuses: readonly BackendStatus[],
   wanted: string,
 ): LeaderChoice {
-  const standing = standings.find(({ backend }) => backend.name === holder);
-  if (standing === undefined)
-    return noLeader(`${holder} is elected, but is not one of the backends`);
-  const { backend, turn, state } = standing;
-  if (turn === undefined) {
+  const status = statuses.find(({ backend }) => backend.name === holder);
+  if (status === undefined) return noLeader(`${holder} is elected, but is not one of the backends`);
+  const { backend, activation, state } = status;
+  if (activation === undefined) {
     return noLeader(
       `${holder} is elected and ${state === undefined ? "out of reach" : `still ${state}`}`,
     );
@@ -120,31 +123,34 @@ function byElection(
 /** Whether another backend is known to have been elected later. */
 function isSuperseded(
   { backend }: BackendStatus,
-  turn: ActivationWindow,
-  { election, newestTurn }: ChooseLeaderOptions,
+  activation: ActivationWindow,
+  { election, newestActivation }: ChooseLeaderOptions,
 ): boolean {
   const newest = election?.newest;
-  if (newest !== undefined && newest.name !== backend.name && turn.after < newest.seen) return true;
+  if (newest !== undefined && newest.name !== backend.name && activation.after < newest.seen)
+    return true;
   return (
-    newestTurn !== undefined && newestTurn.name !== backend.name && turn.by <= newestTurn.turn.after
+    newestActivation !== undefined &&
+    newestActivation.name !== backend.name &&
+    activation.by <= newestActivation.activation.after
   );
 }
 
 function isAfter(one: Serving, other: Serving): boolean {
-  return one.turn.after >= other.turn.by;
+  return one.activation.after >= other.activation.by;
 }
 
 function noneServes(options: ChooseLeaderOptions): LeaderChoice {
-  const { standings, election, newestTurn, wanted } = options;
-  const stale = standings.filter(({ turn }) => turn !== undefined);
+  const { statuses, election, newestActivation, wanted } = options;
+  const stale = statuses.filter(({ activation }) => activation !== undefined);
   if (stale.length > 0) {
     const names = stale.map(({ backend }) => backend.name);
-    const newer = [election?.newest?.name, newestTurn?.name].find(
+    const newer = [election?.newest?.name, newestActivation?.name].find(
       (name) => name !== undefined && !names.includes(name),
     );
     return noLeader(`${namesOf(stale)} is ${wanted}, but ${newer ?? "another"} was elected later`);
   }
-  const states = standings.map(
+  const states = statuses.map(
     ({ backend, state }) => `${backend.name}: ${state ?? "out of reach"}`,
   );
   return noLeader(`no backend is ${wanted} (${states.join(", ")})`);
@@ -154,6 +160,6 @@ function noLeader(why: string): LeaderChoice {
   return { leader: undefined, why };
 }
 
-function namesOf(standings: readonly BackendStatus[]): string {
-  return standings.map(({ backend }) => backend.name).join(" and ");
+function namesOf(statuses: readonly BackendStatus[]): string {
+  return statuses.map(({ backend }) => backend.name).join(" and ");
 }

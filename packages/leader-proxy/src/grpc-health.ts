@@ -36,7 +36,7 @@ export function serveGrpcHealth(tracker: LeaderTracker): Implementation {
       let reported: Status | undefined;
       while (!signal.aborted) {
         const status = statusOf(service);
-        if (status === reported) await nextTurn(tracker, signal);
+        if (status === reported) await nextChange(tracker, signal);
         else yield { status };
         reported = status;
       }
@@ -45,14 +45,14 @@ export function serveGrpcHealth(tracker: LeaderTracker): Implementation {
 }
 
 /** Resolves when the leader changes, or the signal aborts. */
-function nextTurn(tracker: LeaderTracker, signal: AbortSignal): Promise<void> {
+function nextChange(tracker: LeaderTracker, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = () => {
       forget();
       signal.removeEventListener("abort", done);
       resolve();
     };
-    const forget = tracker.onTurn(done);
+    const forget = tracker.onChange(done);
     signal.addEventListener("abort", done, { once: true });
   });
 }

@@ -33,7 +33,7 @@ async function track(
     ...rest,
   });
   const turns: string[] = [];
-  tracker.onTurn(({ to }) => turns.push(to?.name ?? "none"));
+  tracker.onChange(({ to }) => turns.push(to?.name ?? "none"));
   tracker.start();
   await clock.advance(second);
   return { clock, tracker, turns, nodes, one, two, three };

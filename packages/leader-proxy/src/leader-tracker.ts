@@ -52,13 +52,13 @@ export class LeaderTracker {
   readonly #options: LeaderTrackerOptions;
   readonly #watches: readonly BackendWatch[];
   readonly #election: ElectionWatch | undefined;
-  readonly #listeners = new Set<(turn: LeaderChange) => void>();
+  readonly #listeners = new Set<(change: LeaderChange) => void>();
   readonly #changeListeners = new Set<() => void>();
   #evidence = 0;
   #leadership: Leadership;
   #previous: string | undefined;
-  #newestTurn: BackendActivation | undefined;
-  #turns = 0;
+  #newestActivation: BackendActivation | undefined;
+  #changes = 0;
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(options: LeaderTrackerOptions) {
@@ -84,8 +84,8 @@ export class LeaderTracker {
   }
 
   /** The status of each backend, in their order. */
-  get standings(): readonly BackendStatus[] {
-    return this.#watches.map(({ standing }) => standing);
+  get statuses(): readonly BackendStatus[] {
+    return this.#watches.map(({ status }) => status);
   }
 
   /** The known state of the election; undefined when etcd is not watched. */
@@ -94,8 +94,28 @@ export class LeaderTracker {
   }
 
   /** How often the leader changed. */
+  get changes(): number {
+    return this.#changes;
+  }
+
+  /** @deprecated Use `statuses`. */
+  get standings(): readonly BackendStatus[] {
+    return this.statuses;
+  }
+
+  /** @deprecated Use `changes`. */
   get turns(): number {
-    return this.#turns;
+    return this.changes;
+  }
+
+  /** @deprecated Use `onChange`. */
+  onTurn(listener: (change: LeaderChange) => void): () => void {
+    return this.onChange(listener);
+  }
+
+  /** @deprecated Use `onObservation`. */
+  onNews(listener: () => void): () => void {
+    return this.onObservation(listener);
   }
 
   start(): void {
@@ -123,27 +143,31 @@ export class LeaderTracker {
   }
 
   /** Calls back when the leader changes; the returned function ends that. */
-  onTurn(listener: (turn: LeaderChange) => void): () => void {
+  onChange(listener: (change: LeaderChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
   /** Calls back whenever there is new information, also when the leader stays the same. */
-  onNews(listener: () => void): () => void {
+  onObservation(listener: () => void): () => void {
     this.#changeListeners.add(listener);
     return () => this.#changeListeners.delete(listener);
   }
 
   #decide(): void {
     const { contract = "serving" } = this.#options;
-    const { standings } = this;
-    for (const { backend, turn } of standings) {
-      if (turn === undefined || turn.after <= (this.#newestTurn?.turn.after ?? 0)) continue;
-      this.#newestTurn = { name: backend.name, turn };
+    const { statuses } = this;
+    for (const { backend, activation } of statuses) {
+      if (
+        activation === undefined ||
+        activation.after <= (this.#newestActivation?.activation.after ?? 0)
+      )
+        continue;
+      this.#newestActivation = { name: backend.name, activation };
     }
     const { leader, why } = chooseLeader({
-      standings,
-      newestTurn: this.#newestTurn,
+      statuses,
+      newestActivation: this.#newestActivation,
       election: this.election,
       previous: this.#previous,
       wanted: contract === "serving" ? "SERVER_ACTIVE" : "past WAITING_TO_START",
@@ -160,7 +184,7 @@ export class LeaderTracker {
     }
     this.#leadership = this.#since(to, why);
     this.#previous = to?.name ?? this.#previous;
-    this.#turns += 1;
+    this.#changes += 1;
     for (const listener of this.#listeners) listener({ from, to, why });
   }
 

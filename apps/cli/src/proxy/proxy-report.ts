@@ -22,7 +22,7 @@ export function createProxyReport(options: ProxyOptions, terminal: Terminal): Pr
     begin(proxy) {
       report(readyOf(proxy, options), banner(proxy, options, terminal));
       const time = () => style.dim(timeOfDay(terminal.clock.unixNow()));
-      proxy.tracker.onTurn(({ from, to, why }: LeaderChange) => {
+      proxy.tracker.onChange(({ from, to, why }: LeaderChange) => {
         const json = { kind: "turn", from: from?.name ?? null, to: to?.name ?? null, why };
         const who = to === undefined ? style.bad("no node leads") : style.good(`${to.name} leads`);
         report(
@@ -50,8 +50,8 @@ interface StateChange {
 
 function followStates(tracker: LeaderTracker, report: (change: StateChange) => void): void {
   const reported = new Map<string, string | undefined>();
-  tracker.onNews(() => {
-    for (const { backend, state, isHeard } of tracker.standings) {
+  tracker.onObservation(() => {
+    for (const { backend, state, isHeard } of tracker.statuses) {
       const { name } = backend;
       if (!isHeard || (reported.has(name) && reported.get(name) === state)) continue;
       const was = reported.get(name);

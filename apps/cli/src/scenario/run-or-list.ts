@@ -99,7 +99,7 @@ async function start(
   const { scenario, fabric, etcd, seed } = options;
   const shape = scenarioCluster(scenario);
   if (folder === undefined || fabric === "memory")
-    return startCluster({ fabric: "memory", seed, ...shape });
+    return startCluster({ runtime: "memory", seed, ...shape });
   const { clock, random } = terminal;
   // Its own namespace keeps two runs on one real etcd apart.
   const namespace = etcd.length > 0 ? `scenario-${random.nextUint32().toString(16)}-` : "";

@@ -18,7 +18,7 @@ export interface LabControlOptions {
   readonly port: number;
   readonly places: readonly NamedHeldNode[];
   /** Called after each change. */
-  readonly onTurn: (place: NamedHeldNode) => void;
+  readonly onChange: (place: NamedHeldNode) => void;
 }
 
 interface Reply {
@@ -69,7 +69,7 @@ async function answer(request: IncomingMessage, options: LabControlOptions): Pro
 
 async function act(
   request: IncomingMessage,
-  { places, onTurn }: LabControlOptions,
+  { places, onChange }: LabControlOptions,
 ): Promise<Reply> {
   const { method = "", url = "" } = request;
   const [path, name] = /^\/places(?:\/([\w.-]+))?\/?$/.exec(url) ?? [];
@@ -87,18 +87,18 @@ async function act(
     );
   }
   if (method === "POST") {
-    await turn(named.place, await bodyOf(request));
-    onTurn(named);
+    await changeState(named.place, await bodyOf(request));
+    onChange(named);
   } else if (method !== "GET") return refusal(405, `${method} does nothing here; GET or POST`);
   return { status: 200, body: describePlace(named) };
 }
 
-async function turn(place: HeldNodeSlot, body: string): Promise<void> {
+async function changeState(place: HeldNodeSlot, body: string): Promise<void> {
   const asked: unknown = JSON.parse(body);
   const state =
     typeof asked === "object" && asked !== null && "state" in asked ? asked.state : undefined;
   if (typeof state !== "string") throw new UsageError('the body is as {"state":"LOCKED"}');
-  await place.turn(stateOf(state));
+  await place.moveTo(stateOf(state));
 }
 
 function refusal(status: number, error: string): Reply {

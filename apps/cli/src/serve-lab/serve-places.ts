@@ -32,11 +32,11 @@ async function serve(
       place: await lab.hold(state, { ports, slowMs, isStoppable: true }),
     })),
   );
-  const onTurn = (place: NamedHeldNode) => {
+  const onChange = (place: NamedHeldNode) => {
     if (isJson) terminal.out(`${JSON.stringify({ kind: "state", ...describePlace(place) })}\n`);
     else terminal.out(`${place.name} is ${place.place.state}\n`);
   };
-  await using control = await startLabControl({ port: controlPort, places, onTurn });
+  await using control = await startLabControl({ port: controlPort, places, onChange });
   if (isJson) {
     const ready = { kind: "ready", control: control.url, places: places.map(describePlace) };
     terminal.out(`${JSON.stringify(ready)}\n`);

@@ -4,7 +4,7 @@ import { startCluster } from "@leaderlab/cluster";
 import { listenToKeys } from "./playground-keys.ts";
 
 test("keys open the page, kill the leader and list themselves", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 1, nodes: 2 });
+  await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 2 });
   await cluster.time.advance(10_000);
   const leader = cluster.snapshot().leader ?? "";
   const opened: string[] = [];

@@ -78,9 +78,13 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
     ...grpc,
     isTls: await speaksTls(grpc, settings.clock, askLimitMs),
   };
-  const entrances = { rest, ...(asked !== undefined && { grpc: asked }) };
+  const endpoints = { rest, ...(asked !== undefined && { grpc: asked }) };
   settings.onProgress?.(`${url.href} in front of a cluster that fails over`);
-  const run = await inFront({ kind: "running", entrances, places: nodes }, url.href, settings);
+  const run = await inFront(
+    { kind: "running", entrances: endpoints, places: nodes },
+    url.href,
+    settings,
+  );
   return { target: url.href, contract, ...run };
 }
 

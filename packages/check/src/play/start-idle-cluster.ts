@@ -8,7 +8,7 @@ export const sessionTtlSeconds = leaderDefaults.ttlSeconds;
 /** Simulated lnds with lnd's own timings, of which none runs yet. The same seed gives the same run. */
 export function startIdleCluster(nodes: number, seed = 1): Promise<Cluster> {
   return startMemoryCluster({
-    fabric: "memory",
+    runtime: "memory",
     seed,
     nodes,
     startsNodes: false,

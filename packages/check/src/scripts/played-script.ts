@@ -108,7 +108,7 @@ export class PlayedScript {
       if (run.readsLncli && readsSpaces.test(this.text)) await this.at(state, 1);
     }
     const wait = this.#otherWait();
-    if (wait === undefined) return this.#doubt();
+    if (wait === undefined) return this.#markUncertain();
     const rest = without(wait, this.#script.text);
     this.#script = await PlayableScript.read(rest, this.#options.env);
     for (const known of [this.#played, this.#results]) known.clear();
@@ -203,7 +203,7 @@ export class PlayedScript {
    * Where a script has used the output of something unknown, its result only counts if it changes with lnd's state:
    * otherwise that output may be what decides.
    */
-  #doubt(): void {
+  #markUncertain(): void {
     const doubtful = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
     if (new Set(doubtful.map(([, { judgement }]) => judgement)).size === 1) {
       for (const [key, played] of doubtful) {

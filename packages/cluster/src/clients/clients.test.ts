@@ -6,14 +6,14 @@ import { startReadinessProbes } from "./readiness-probes.ts";
 
 const second = 1000;
 
-const simulate = () => startCluster({ fabric: "memory", seed: 5, nodes: 3, sessionTtlSeconds: 5 });
+const simulate = () => startCluster({ runtime: "memory", seed: 5, nodes: 3, sessionTtlSeconds: 5 });
 
 test("a probe makes a node ready at its first success and unready at its third failure in a row", async () => {
   await using cluster = await simulate();
   const { nodes, clock } = cluster;
   const probes = startReadinessProbes({ nodes, clock });
   const turns: string[] = [];
-  probes.onTurn(({ node, isReady }) => turns.push(`${node} ${isReady}`));
+  probes.onChange(({ node, isReady }) => turns.push(`${node} ${isReady}`));
   await cluster.time.advance(30 * second);
   assert.deepEqual(probes.ready, ["lnd-1"]);
   await cluster.node("lnd-1").kill();

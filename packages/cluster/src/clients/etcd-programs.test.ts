@@ -8,7 +8,7 @@ import { EtcdPrograms } from "./etcd-programs.ts";
 type Answered = Extract<TimelineEvent, { kind: "etcdAnswered" }>;
 
 const startEtcd = (etcdMembers: number): Promise<Cluster> =>
-  startCluster({ fabric: "memory", seed: 1, nodes: 1, startsNodes: false, etcdMembers });
+  startCluster({ runtime: "memory", seed: 1, nodes: 1, startsNodes: false, etcdMembers });
 
 /** The answers that clients got after the last one that was looked at. */
 async function answersAfter(cluster: Cluster, ms: number): Promise<readonly Answered[]> {

@@ -28,6 +28,8 @@ export interface ReadinessProbes {
   /** The ready nodes, in their order. */
   readonly ready: readonly string[];
   /** Calls back when a node's readiness changes; the returned function ends that. */
+  onChange(listener: (change: ReadinessChange) => void): () => void;
+  /** @deprecated Use `onChange`. */
   onTurn(listener: (change: ReadinessChange) => void): () => void;
   /** Stops the probes and their pending calls. */
   stop(): void;
@@ -66,15 +68,17 @@ export function startReadinessProbes(parts: ReadinessProbesParts): ReadinessProb
     worker.start((index * timings.periodMs) / nodes.length);
     return worker;
   });
+  const onChange: ReadinessProbes["onChange"] = (listener) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
   return {
     isReady: (node) => ready.has(node),
     get ready() {
       return nodes.flatMap(({ name }) => (ready.has(name) ? [name] : []));
     },
-    onTurn(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    onChange,
+    onTurn: onChange,
     stop() {
       for (const worker of workers) worker.stop();
       stopping.abort();

@@ -101,10 +101,10 @@ export function createFaultBoard(
         throw new FaultError(`forMs is ${forMs}; it is more than 0 and at most ${maxForMs}`);
       }
       const kind = faultKind(spec.kind);
-      const { fabric } = targets;
-      if (!kind.fabrics.includes(fabric)) {
+      const runtime = targets.fabric;
+      if (!kind.fabrics.includes(runtime)) {
         throw new FaultError(
-          `${spec.kind} is for a cluster in memory: on ${fabric} TCP repairs it before anybody sees it`,
+          `${spec.kind} is for a cluster in memory: on ${runtime} TCP repairs it before anybody sees it`,
         );
       }
       if (active.size >= maxFaults) {

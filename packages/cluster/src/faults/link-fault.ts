@@ -11,7 +11,7 @@ interface LinkFaultParts<Kind extends string, Fields extends z.ZodRawShape, Spec
   readonly fields: Fields;
   readonly summary: string;
   /** Default: both. */
-  readonly fabrics?: readonly RuntimeKind[];
+  readonly runtimes?: readonly RuntimeKind[];
   /** The effect, in words that follow the link's name: `carries nothing`. */
   describeEffect(spec: Spec): string;
   toxic(spec: Spec): Toxic;
@@ -45,7 +45,7 @@ export function defineLinkFault<const Kind extends string, Fields extends z.ZodR
   const fault: LinkFaultKind<typeof schema, Own> = {
     schema,
     on: "link",
-    fabrics: parts.fabrics ?? everyRuntime,
+    fabrics: parts.runtimes ?? everyRuntime,
     summary: parts.summary,
     toxic: (spec) => parts.toxic(spec),
     describe(given) {

@@ -4,7 +4,7 @@ import { startCluster } from "../cluster.ts";
 import { faultKinds, faultNames } from "./fault-table.ts";
 
 test("a link has a method for each kind of fault on links, which injects it until its scope ends", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 1, nodes: 1 });
+  await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 1 });
   const link = cluster.link("lnd-1", "etcd");
   assert.equal(link.name, "lnd-1:etcd");
   const kinds = faultNames.filter((kind) => faultKinds[kind].on === "link");
@@ -29,7 +29,7 @@ test("a link has a method for each kind of fault on links, which injects it unti
 });
 
 test("faults that are impossible on a link are refused by name", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 1, nodes: 1 });
+  await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 1 });
   await assert.rejects(cluster.link("lnd-1", "etcd").latency({ latencyMs: -1 }), /latencyMs/);
   await assert.rejects(cluster.link("lnd-1", "no where").reset(), /FROM:TO/);
   for (const [from, to] of [

@@ -27,7 +27,7 @@ export interface EtcdCheckerOptions {
   /** Whether a running node of the cluster holds this lease and is not about to resign. */
   readonly isHeldFirmly: (lease: LeaseId) => boolean;
   /** Called after each request and whenever etcd's time has advanced, with its time in milliseconds. */
-  readonly onTurn?: (nowMs: number) => void;
+  readonly onChecked?: (nowMs: number) => void;
 }
 
 /** How much too early a lease may seem to end: the rounding of timers. */
@@ -47,7 +47,7 @@ export class EtcdChecker {
   /** The lease of each key when it was created. */
   readonly #origins = new Map<string, LeaseId>();
   #nowMs = 0;
-  #turn: ChangeCause | undefined;
+  #cause: ChangeCause | undefined;
   /** The history when the last process ended. */
   #left: { readonly revision: number; readonly hash: number } | undefined;
   #breached = new Set<string>();
@@ -67,16 +67,16 @@ export class EtcdChecker {
     return new ObservedEtcd(core, {
       advance: (nowMs) => {
         this.#nowMs = nowMs;
-        this.#turn = "expiry";
+        this.#cause = "expiry";
         try {
           core.advance(nowMs);
         } finally {
           this.#endTurn(core, truth.isOpen);
         }
       },
-      during: (turn, work) => {
+      during: (cause, work) => {
         truth.open("new");
-        this.#turn = turn;
+        this.#cause = cause;
         try {
           return work();
         } finally {
@@ -111,10 +111,10 @@ export class EtcdChecker {
 
   /** A new process that has not restored its state yet is not compared with the keys of the last one. */
   #endTurn(core: Etcd, isRestored: boolean): void {
-    this.#turn = undefined;
+    this.#cause = undefined;
     this.#watches.settle(this.#nowMs);
     if (isRestored) this.#checkOldest(core);
-    this.#options.onTurn?.(this.#nowMs);
+    this.#options.onChecked?.(this.#nowMs);
   }
 
   /** The changes of the election's keys, from the core itself. */
@@ -172,11 +172,11 @@ export class EtcdChecker {
     const record = this.keys.get(key);
     if (record === undefined || record.lease === 0n) return;
     const { lease } = record;
-    if (this.#turn === "client" && this.#options.isHeldFirmly(lease)) {
+    if (this.#cause === "client" && this.#options.isHeldFirmly(lease)) {
       this.#report("ownKeyOnly", `${describe(record)} was deleted, and its holder did not resign`);
     }
     const promised = this.#leases.get(lease);
-    if (this.#turn !== "expiry" || promised === undefined) return;
+    if (this.#cause !== "expiry" || promised === undefined) return;
     const earlyMs = Math.round(promised.dueMs - this.#nowMs);
     if (earlyMs > toleranceMs) {
       this.#report(

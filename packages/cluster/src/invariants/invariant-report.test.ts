@@ -14,7 +14,7 @@ function followed(checks = { isObserved: true, hasProxy: true }) {
 }
 
 test("a report lists what holds, and all windows", async () => {
-  const shape = { fabric: "memory", seed: 1, nodes: 2, sessionTtlSeconds: 5 } as const;
+  const shape = { runtime: "memory", seed: 1, nodes: 2, sessionTtlSeconds: 5 } as const;
   await using cluster = await startCluster(shape);
   await cluster.time.advance(2000);
   await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });

@@ -18,7 +18,7 @@ export interface CoreObserver {
   /** Advances the core's time. */
   advance(nowMs: number): void;
   /** Runs work that changes keys. */
-  during<T>(turn: ChangeCause, work: () => T): T;
+  during<T>(cause: ChangeCause, work: () => T): T;
   /** A lease has this much time from now on. */
   promised(lease: LeaseId, ttlSeconds: number): void;
   revoked(lease: LeaseId): void;

@@ -32,7 +32,7 @@ export function watchInvariants(options: WatchInvariantsOptions): (core: Etcd) =
       nodes().some(
         (node) => node.status === "running" && node.leaseId === lease && !node.isResigning,
       ),
-    onTurn: (nowMs) => elections.look(nowMs),
+    onChecked: (nowMs) => elections.look(nowMs),
   });
   const elections = new ElectionChecker({ timeline, nodes, oldest: () => etcd.oldest, report });
   return (core) => etcd.wrapCore(core);

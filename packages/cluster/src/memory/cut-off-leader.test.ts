@@ -9,7 +9,7 @@ const second = 1000;
 /** Two nodes of which the first leads and cannot reach etcd any more, its next health check less than 10 s away. */
 async function cutOff(): Promise<Cluster> {
   const cluster = await startCluster({
-    fabric: "memory",
+    runtime: "memory",
     seed: 5,
     nodes: 2,
     sessionTtlSeconds: 5,

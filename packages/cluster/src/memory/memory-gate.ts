@@ -32,7 +32,7 @@ export class MemoryGate {
       this.#routes.add(route);
       void route.run();
     });
-    this.#forget = tracker.onTurn(() => this.#cutAll());
+    this.#forget = tracker.onChange(() => this.#cutAll());
   }
 
   stop(): void {

@@ -6,7 +6,7 @@ import type { Cluster } from "../running-cluster.ts";
 const key = Buffer.from("key");
 
 const startEtcd = (seed: number): Promise<Cluster> =>
-  startCluster({ fabric: "memory", seed, nodes: 1, startsNodes: false, etcdMembers: 3 });
+  startCluster({ runtime: "memory", seed, nodes: 1, startsNodes: false, etcdMembers: 3 });
 
 test("a member that starts alone answers nothing, not even from its own data, until a second one runs", async () => {
   await using cluster = await startEtcd(1);

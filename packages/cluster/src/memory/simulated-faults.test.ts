@@ -8,7 +8,7 @@ const second = 1000;
 
 /** Three nodes of which the first serves, with its next health check nearly a minute away. */
 async function serving(sessionTtlSeconds = 5): Promise<Cluster> {
-  const cluster = await startCluster({ fabric: "memory", seed: 3, sessionTtlSeconds });
+  const cluster = await startCluster({ runtime: "memory", seed: 3, sessionTtlSeconds });
   await cluster.time.advance(2 * second);
   return cluster;
 }
@@ -49,7 +49,7 @@ test("an etcd that is down for less than the TTL changes nothing", async () => {
 
 test("an etcd outage longer than the TTL makes a leader without a key, and then every node exits", async () => {
   await using cluster = await startCluster({
-    fabric: "memory",
+    runtime: "memory",
     seed: 3,
     nodes: 2,
     sessionTtlSeconds: 5,

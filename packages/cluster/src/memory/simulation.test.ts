@@ -12,7 +12,7 @@ const storyOf = (cluster: Cluster, from = 0) =>
     .flatMap((event) => ("node" in event ? [`${event.node} ${event.kind}`] : []));
 
 const simulate = (seed = 1) =>
-  startCluster({ fabric: "memory", seed, nodes: 3, sessionTtlSeconds: 5 });
+  startCluster({ runtime: "memory", seed, nodes: 3, sessionTtlSeconds: 5 });
 
 test("a simulated cluster starts unattended and fails over when its leader is killed", async () => {
   await using cluster = await simulate();
@@ -127,14 +127,14 @@ test("a simulation's time only changes when it is advanced, by one caller at a t
   await assert.rejects(cluster.time.advance(second), /time is being moved already/);
   await moving;
   await assert.rejects(
-    startCluster({ fabric: "memory", seed: 1.5 }),
+    startCluster({ runtime: "memory", seed: 1.5 }),
     /the seed is a whole number from 0 on, not 1.5/,
   );
 });
 
 test("a node's --sim flags apply until the setting is changed", async () => {
   const lndFlags = () => ["--sim.delay=RPC_ACTIVE:30s"];
-  const shape = { fabric: "memory", seed: 1, nodes: 1, lndFlags } as const;
+  const shape = { runtime: "memory", seed: 1, nodes: 1, lndFlags } as const;
   await using cluster = await startCluster(shape);
   const node = cluster.node("lnd-1");
   await cluster.time.advance(20 * second);

@@ -8,7 +8,10 @@ import { MemoryRuntime } from "./memory-runtime.ts";
 
 /** A simulation: the same seed, options and calls give the same timeline byte for byte. */
 export interface MemoryClusterOptions extends AnyClusterOptions {
-  readonly fabric: "memory";
+  /** Without it, `startCluster` uses sockets. */
+  readonly runtime?: "memory";
+  /** @deprecated Use `runtime`. */
+  readonly fabric?: "memory";
   /** A whole number from 0 on. */
   readonly seed: number;
   /** The speed of the network without faults. */

@@ -46,7 +46,7 @@ export class ClusterProxy {
   private constructor(proxy: RuntimeProxy, { nodes, timeline }: ClusterProxyParts) {
     this.#proxy = proxy;
     this.#nodes = nodes;
-    this.#forget = proxy.tracker.onTurn(({ from, to, why }) => {
+    this.#forget = proxy.tracker.onChange(({ from, to, why }) => {
       timeline.append({
         kind: "proxyTurned",
         from: from?.name ?? null,

@@ -13,7 +13,7 @@ const second = 1000;
 
 const simulate = (proxy: ProxySettings = {}, seed = 5) =>
   startCluster({
-    fabric: "memory",
+    runtime: "memory",
     seed,
     nodes: 3,
     sessionTtlSeconds: 5,

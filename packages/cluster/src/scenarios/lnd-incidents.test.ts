@@ -12,7 +12,7 @@ async function timesAfter(fault: string, name: string, seed: number): Promise<Ti
   const scenario = namedScenario(name);
   assert.ok(scenario);
   await using cluster = await startCluster({
-    fabric: "memory",
+    runtime: "memory",
     seed,
     ...scenarioCluster(scenario),
   });

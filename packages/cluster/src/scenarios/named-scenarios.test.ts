@@ -9,7 +9,7 @@ for (const name of scenarioNames()) {
   assert.ok(scenario);
   test(`in simulation: ${scenario.title}`, async () => {
     for (const seed of [1, 2]) {
-      const options = { fabric: "memory", seed, ...scenarioCluster(scenario) } as const;
+      const options = { runtime: "memory", seed, ...scenarioCluster(scenario) } as const;
       await using cluster = await startCluster(options);
       const { holds, verdicts } = await runScenario(scenario, cluster);
       assert.equal(scenario.scenario, name, "a scenario is named after its file");

@@ -29,7 +29,7 @@ export function startClients(
   const readiness = probes
     ? startReadinessProbes({ nodes, clock, settings, ...(accepts && { accepts }) })
     : undefined;
-  readiness?.onTurn(({ node, isReady }) =>
+  readiness?.onChange(({ node, isReady }) =>
     timeline.append({ kind: "readinessChanged", node, isReady }),
   );
   const stopLiveness =
@@ -50,13 +50,13 @@ function addInvoices(
   readiness: ReadinessProbes | undefined,
 ): () => void {
   let workload: InvoiceWorkload | undefined;
-  let turn = 0;
+  let next = 0;
   /** Without a proxy, one ready node after the other, as behind a Service of Kubernetes. */
   const target = () => {
     if (proxy !== undefined) return proxy;
     if (readiness === undefined) return nodes.find(({ state }) => state === "SERVER_ACTIVE");
     const ready = nodes.filter(({ name }) => readiness.isReady(name));
-    return ready[turn++ % Math.max(1, ready.length)];
+    return ready[next++ % Math.max(1, ready.length)];
   };
   const stopWaiting = timeline.onEvent((event) => {
     if (workload !== undefined || event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;

@@ -56,7 +56,7 @@ export class ScenarioRun {
   static async start(options: ScenarioRunOptions): Promise<ScenarioRun> {
     const { scenario, seed } = options;
     const cluster = await startMemoryCluster({
-      fabric: "memory",
+      runtime: "memory",
       seed,
       ...scenarioCluster(scenario),
     });

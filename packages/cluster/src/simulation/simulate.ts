@@ -88,7 +88,7 @@ export async function simulate(
   const tally = new Tally(hooks);
   const cluster = await startMemoryClusterWith(
     {
-      fabric: "memory",
+      runtime: "memory",
       seed,
       nodes,
       sessionTtlSeconds: ttlSeconds,

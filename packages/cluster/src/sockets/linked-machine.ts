@@ -105,7 +105,7 @@ export class LinkedMachine {
     for (const undo of undos) await undo();
   }
 
-  /** Opens another entrance for a proxy, over the link `proxy:NAME`; must be called before the first process. */
+  /** Opens another port for a proxy, over the link `proxy:NAME`; must be called before the first process. */
   async openToProxy(): Promise<Backend> {
     const { name, clock, random, registry } = this.#options;
     const link = new Link({ name: { from: "proxy", to: name }, clock, random, readsGrpc: false });

@@ -43,7 +43,7 @@ test("the state from events is the cluster's own snapshot, at any moment of any 
       fc.array(fc.integer({ min: 1, max: 40_000 }), { minLength: 5, maxLength: 40 }),
       async (seed, count, hasProxy, steps) => {
         const proxy = hasProxy ? { timings: { checkIntervalMs: 2000 } } : undefined;
-        await using cluster = await startCluster({ fabric: "memory", seed, nodes: count, proxy });
+        await using cluster = await startCluster({ runtime: "memory", seed, nodes: count, proxy });
         const names = cluster.nodes.map(({ name }) => name);
         const schedule = { profile: "chaos", nodes: count, ttlSeconds: 3, hasProxy } as const;
         playSchedule(cluster, drawSchedule({ ...schedule, seed, durationMs: 600_000 }));
@@ -60,7 +60,7 @@ test("the state from events is the cluster's own snapshot, at any moment of any 
 });
 
 test("every moment of a long timeline is the sum of the events up to it", async () => {
-  await using cluster = await startCluster({ fabric: "memory", seed: 3, nodes: 3 });
+  await using cluster = await startCluster({ runtime: "memory", seed: 3, nodes: 3 });
   const schedule = { profile: "chaos", nodes: 3, ttlSeconds: 3, seed: 3 } as const;
   playSchedule(cluster, drawSchedule({ ...schedule, durationMs: 3_000_000 }));
   supervise(cluster);

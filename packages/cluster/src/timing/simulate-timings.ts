@@ -136,7 +136,7 @@ function startTrialCluster(settings: TimingSettings, seed: number, takeoverMs: n
     ...(delayMs >= 1 ? [`--sim.delay=RPC_ACTIVE:${delayMs}ms`] : []),
   ];
   const { ttlSeconds: sessionTtlSeconds } = settings;
-  return startMemoryCluster({ fabric: "memory", seed, nodes: 3, sessionTtlSeconds, lndFlags });
+  return startMemoryCluster({ runtime: "memory", seed, nodes: 3, sessionTtlSeconds, lndFlags });
 }
 
 async function measure(settings: TimingSettings, seed: number, note: Note): Promise<void> {

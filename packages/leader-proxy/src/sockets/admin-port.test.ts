@@ -41,7 +41,7 @@ afterEach(async () => {
 
 async function elect(): Promise<void> {
   const turned = new Promise<void>((resolve) => {
-    tracker.onTurn(({ to }) => {
+    tracker.onChange(({ to }) => {
       if (to !== undefined) resolve();
     });
   });

@@ -62,7 +62,7 @@ afterEach(async () => {
 function switchedTo(name: string | undefined): Promise<void> {
   return new Promise((resolve) => {
     if (tracker.leader?.name === name) return resolve();
-    const forget = tracker.onTurn(({ to }) => {
+    const forget = tracker.onChange(({ to }) => {
       if (to?.name !== name) return;
       forget();
       resolve();

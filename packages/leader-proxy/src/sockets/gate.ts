@@ -62,7 +62,7 @@ class LeaderGate implements Gate {
     this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (client) => {
       void this.#take(client);
     });
-    this.#forget = options.tracker.onTurn(() => this.#cutAll());
+    this.#forget = options.tracker.onChange(() => this.#cutAll());
   }
 
   get address(): string {

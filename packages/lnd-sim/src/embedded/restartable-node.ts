@@ -31,11 +31,11 @@ export class RestartableNode {
   #hasEnded = false;
 
   private constructor(parts: RestartableNodeParts, first: LndNode) {
-    const { rpcAddresses, restAddresses, knobs } = first;
+    const { rpcAddresses, restAddresses, overrides } = first;
     this.ports = { rpc: rpcAddresses[0] ?? freePort, rest: restAddresses[0] ?? freePort };
     this.config = parts.configure(this.ports);
     this.#parts = parts;
-    this.#overrides = knobs.settings;
+    this.#overrides = overrides.settings;
     this.#process = first;
   }
 
@@ -53,7 +53,7 @@ export class RestartableNode {
   /** Changes overrides; they survive restarts. */
   override(changes: Partial<OverrideSettings>): void {
     this.#overrides = { ...this.#overrides, ...changes };
-    this.#process.knobs.update(changes);
+    this.#process.overrides.update(changes);
   }
 
   /** Ends the process as SIGKILL does. */

@@ -24,7 +24,7 @@ export interface LeaderElector {
   /** Stops the keep-alives and closes the connection; the lease lives until it expires. */
   close(): Promise<void>;
   /** The node's lease and key; undefined before the campaign. */
-  readonly standing: Candidacy | undefined;
+  readonly candidacy: Candidacy | undefined;
 }
 
 /** A node's lease and key in the election. */
@@ -80,7 +80,7 @@ export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
       await session?.orphan();
       await closeClient();
     },
-    get standing() {
+    get candidacy() {
       if (session === undefined) return undefined;
       return {
         leaseId: session.lease,

@@ -34,6 +34,8 @@ export interface LndNode extends AsyncDisposable {
   readonly id: string;
   readonly state: WalletState;
   /** Its lease and key; undefined before the campaign and without an election. */
+  readonly candidacy: Candidacy | undefined;
+  /** @deprecated Use `candidacy`. */
   readonly standing: Candidacy | undefined;
   /** `127.0.0.1:10009`, in the order of the flags. */
   readonly rpcAddresses: readonly string[];
@@ -43,6 +45,8 @@ export interface LndNode extends AsyncDisposable {
   /** Requests a graceful stop, like a signal: a leader resigns, a waiting follower leaves its key behind. */
   stop(signal?: "interrupt" | "terminated"): Promise<NodeExit>;
   /** Settings that lnd does not have. */
+  readonly overrides: SimulationOverrides;
+  /** @deprecated Use `overrides`. */
   readonly knobs: SimulationOverrides;
   /** Ends everything at once, like `kill -9`: without resigning and without a message. */
   kill(): Promise<NodeExit>;
@@ -76,7 +80,7 @@ export async function startHostedNode(config: LndConfig, given: HostedNodeParts)
         describeFlags: () => describeFlags(config),
       }),
       guards: [
-        (call) => lifecycle.knobs.beforeCall(call),
+        (call) => lifecycle.overrides.beforeCall(call),
         (call) => {
           const refusal = checkRpcAllowed(lifecycle.hub.state, call.method.path);
           if (refusal !== undefined) throw refusal;
@@ -106,13 +110,17 @@ function runNode(config: LndConfig, lifecycle: NodeLifecycle, ports: OpenPorts):
       return lifecycle.hub.state;
     },
     get standing() {
-      return lifecycle.standing;
+      return lifecycle.candidacy;
+    },
+    get candidacy() {
+      return lifecycle.candidacy;
     },
     rpcAddresses: ports.rpcAddresses,
     restAddresses: ports.restAddresses,
     exited,
     stop,
-    knobs: lifecycle.knobs,
+    overrides: lifecycle.overrides,
+    knobs: lifecycle.overrides,
     kill: () => {
       lifecycle.kill();
       return exited;

@@ -56,7 +56,7 @@ export interface NodeLifecycleParts {
 export class NodeLifecycle {
   readonly hub: StateHub = createStateHub();
   readonly loader: WalletLoader;
-  readonly knobs: SimulationOverrides;
+  readonly overrides: SimulationOverrides;
   readonly #config: LndConfig;
   readonly #parts: NodeLifecycleParts;
   readonly #startedAt: number;
@@ -76,19 +76,19 @@ export class NodeLifecycle {
     this.#config = config;
     this.#parts = parts;
     this.#startedAt = Math.floor(parts.clock.unixNow() / 1000);
-    this.knobs = new SimulationOverrides(config.knobs, parts.clock);
+    this.overrides = new SimulationOverrides(config.knobs, parts.clock);
     this.loader = new WalletLoader({ ...parts, ...parts.machine }, this.#database.store);
     this.hub.onMove((state) => this.#report({ kind: "state", state }));
   }
 
   /** The node's value in the election. */
-  get standing(): Candidacy | undefined {
-    return this.#elector?.standing;
+  get candidacy(): Candidacy | undefined {
+    return this.#elector?.candidacy;
   }
 
   /** What GetInfo returns. */
   facts(): NodeFacts {
-    const { syncedToChain, blockHeight } = this.knobs.settings;
+    const { syncedToChain, blockHeight } = this.overrides.settings;
     const { chainBackend, network } = this.#config;
     const chain = this.#parts.lightning?.ledger?.chain;
     const tip = chain
@@ -166,8 +166,9 @@ export class NodeLifecycle {
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       // lnd's main method reports what its elector has logged, and adds nothing.
-      const isElectors = this.#config.cluster.enableLeaderElection && this.standing === undefined;
-      if (!this.#isKilled && !isElectors) log("ERR", "LTND", mainErrorText(message));
+      const electorReportedIt =
+        this.#config.cluster.enableLeaderElection && this.candidacy === undefined;
+      if (!this.#isKilled && !electorReportedIt) log("ERR", "LTND", mainErrorText(message));
       return { code: 1, message };
     }
   }
@@ -338,14 +339,14 @@ export class NodeLifecycle {
 
   /** Waits here when the node must stay in this state; rejects when it must fail in it or stop. */
   #beforeLeaving(state: WalletState): Promise<void> {
-    return this.knobs.beforeLeaving(state, this.#stopping.signal, () =>
+    return this.overrides.beforeLeaving(state, this.#stopping.signal, () =>
       this.#parts.log("INF", "LTND", `Held in ${state} by --sim.hold-in`),
     );
   }
 
   /** A migrating node reports WAITING_TO_START, like one that waits for leadership. */
   async #migrate(): Promise<void> {
-    const { migrationMs } = this.knobs.settings;
+    const { migrationMs } = this.overrides.settings;
     if (migrationMs === 0) return;
     const { clock, log } = this.#parts;
     log("INF", "CHDB", `Performing database schema migration (--sim.migration-time)`);

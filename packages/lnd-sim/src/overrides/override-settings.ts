@@ -57,11 +57,12 @@ function readFlag(name: string, value: unknown, read: (value: never) => unknown)
 /** Parses changes from JSON. Throws OverrideError for an unknown setting or an invalid value. */
 export function parseOverrides(json: unknown): Partial<OverrideSettings> {
   if (typeof json !== "object" || json === null || Array.isArray(json)) {
-    throw new OverrideError(`knobs are an object with some of ${names}`);
+    throw new OverrideError(`overrides are an object with some of ${names}`);
   }
   for (const [name, value] of Object.entries(json)) {
     const row = rows.find(([one]) => one === name)?.[1];
-    if (row === undefined) throw new OverrideError(`there is no knob ${name}; there are ${names}`);
+    if (row === undefined)
+      throw new OverrideError(`there is no override ${name}; there are ${names}`);
     if (!row.isValid(value)) throw new OverrideError(`${name} takes ${row.takes}`);
   }
   return json;

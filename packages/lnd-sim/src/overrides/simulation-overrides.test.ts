@@ -129,8 +129,8 @@ test("changes from outside are checked by name and value", () => {
   const changes = { holdIn: null, stateDelayMs: { LOCKED: 5 }, callDelayMs: { "*": null } };
   assert.deepEqual(parseOverrides(changes), changes);
   const refusals = [
-    [[], /knobs are an object with some of holdIn, /],
-    [{ hold: "LOCKED" }, /there is no knob hold; there are holdIn, /],
+    [[], /overrides are an object with some of holdIn, /],
+    [{ hold: "LOCKED" }, /there is no override hold; there are holdIn, /],
     [{ holdIn: "SLEEPING" }, /holdIn takes null or one of NON_EXISTING, /],
     [{ stateDelayMs: { LOCKED: -1 } }, /stateDelayMs takes an object of milliseconds/],
     [{ blockHeight: 1.5 }, /blockHeight takes null or a whole number/],

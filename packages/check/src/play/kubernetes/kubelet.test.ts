@@ -44,7 +44,7 @@ function contained(...probed: readonly Probed[]) {
       },
       kill: () => say("kill"),
     },
-    onTurn: () => queueMicrotask(() => say(kubelet.isReady ? "ready" : "not ready")),
+    onChange: () => queueMicrotask(() => say(kubelet.isReady ? "ready" : "not ready")),
     onRestart: () => {},
   });
   return { clock, kubelet, log, asked };
@@ -162,7 +162,7 @@ test("what does not end within its grace period is killed", async () => {
     probes: [{ role: "liveness", timings: kubernetesTimings }],
     answer: () => ill,
     control: { start: () => {}, stop: () => log.push("stop"), kill: () => log.push("kill") },
-    onTurn: () => {},
+    onChange: () => {},
     onRestart: () => {},
   });
   await clock.advance(70_000);

@@ -23,7 +23,7 @@ export interface KubeletParts<Probed extends TimedProbe> {
   /** `terminationGracePeriodSeconds`; default 30 s. */
   readonly graceMs?: number;
   /** The readiness has changed. */
-  onTurn(): void;
+  onChange(): void;
   /** A probe has caused a restart of the container. */
   onRestart(probe: Probed): void;
 }
@@ -68,7 +68,7 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
         answer: () => parts.answer(probe),
         startedMs: () => this.#startedMs,
         hasTurn: () => (probe.role === "startup") !== this.#isStarted,
-        turn: (isSuccess) => this.#turn(probe, isSuccess),
+        turn: (isSuccess) => this.#onResult(probe, isSuccess),
       });
       worker.start(random.nextFloat() * probe.timings.periodMs);
       return worker;
@@ -108,7 +108,7 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
     this.#restart?.cancel();
   }
 
-  #turn(probe: Probed, isSuccess: boolean): void {
+  #onResult(probe: Probed, isSuccess: boolean): void {
     if (probe.role === "readiness") this.#passesReadiness = isSuccess;
     else if (isSuccess) this.#isStarted = true;
     else this.#end(probe);
@@ -126,6 +126,6 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   #report(): void {
     if (this.isReady === this.#wasReady) return;
     this.#wasReady = this.isReady;
-    this.#parts.onTurn();
+    this.#parts.onChange();
   }
 }

@@ -150,7 +150,7 @@ export class Pod {
         stop: () => isLnd && this.#stop(),
         kill: () => isLnd && void this.#kill(),
       },
-      onTurn: () => queueMicrotask(() => this.update()),
+      onChange: () => queueMicrotask(() => this.update()),
       onRestart: (probe) => isLnd && onRestart(this, probe),
     });
   }

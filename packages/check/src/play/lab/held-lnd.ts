@@ -72,7 +72,7 @@ export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
     ports: { rest: portOf(lnd.restAddresses), rpc: portOf(lnd.rpcAddresses) },
     goOn: (wanted) => {
       const isServing = wanted === "SERVER_ACTIVE";
-      lnd.knobs.update({ holdIn: isServing ? null : wanted, syncedToChain: isServing });
+      lnd.overrides.update({ holdIn: isServing ? null : wanted, syncedToChain: isServing });
       return reach(wanted);
     },
     stop: async () => void (await lnd.kill()),

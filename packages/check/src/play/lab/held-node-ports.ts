@@ -19,9 +19,9 @@ export async function takePorts(first: HeldState, start: StartHold): Promise<Hel
   /** Changes and releases run one after the other. */
   let last = Promise.resolve();
   const next = (work: () => Promise<void>) => {
-    const turn = last.then(work);
-    last = turn.catch(() => {});
-    return turn;
+    const done = last.then(work);
+    last = done.catch(() => {});
+    return done;
   };
   /** If another program takes the ports in the meantime, nothing of ours listens there any more. */
   const restart = async (wanted: HeldState) => {
@@ -33,6 +33,13 @@ export async function takePorts(first: HeldState, start: StartHold): Promise<Hel
     hold = await another.hold;
     lndDir = another.lndDir;
   };
+  const moveTo = (wanted: HeldState) =>
+    next(async () => {
+      if (isReleased) throw new Error("the node has been released");
+      if (wanted === state) return;
+      if (!((await hold.goOn?.(wanted)) ?? false)) await restart(wanted);
+      state = wanted;
+    });
   return {
     get state() {
       return state;
@@ -52,13 +59,8 @@ export async function takePorts(first: HeldState, start: StartHold): Promise<Hel
     get macaroonPath() {
       return placesIn(lndDir).macaroonPath;
     },
-    turn: (wanted) =>
-      next(async () => {
-        if (isReleased) throw new Error("the node has been released");
-        if (wanted === state) return;
-        if (!((await hold.goOn?.(wanted)) ?? false)) await restart(wanted);
-        state = wanted;
-      }),
+    moveTo,
+    turn: moveTo,
     release: () =>
       next(async () => {
         if (!isReleased) await hold.release();

@@ -28,6 +28,8 @@ export interface HeldNodeSlot extends HeldNode {
    * to SERVER_ACTIVE or, with SIGSTOP and SIGCONT, to `stopped-leader` and back, connections stay open and streams
    * report it. Any other move is a restart.
    */
+  moveTo(state: HeldState): Promise<void>;
+  /** @deprecated Use `moveTo`. */
   turn(state: HeldState): Promise<void>;
   /** Its ports are free and its connections cut when this resolves. */
   release(): Promise<void>;

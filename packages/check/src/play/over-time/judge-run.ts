@@ -66,7 +66,7 @@ function judgeTraffic(run: FinishedRun, readiness: Probe) {
     readiness.timings.initialDelayMs +
     (startup === undefined ? 0 : startup.periodMs + startup.timeoutMs + startup.initialDelayMs);
   const outMs = periodMs * failureThreshold + timeoutMs;
-  const turns = turnsOf(record, fromMs, toMs);
+  const transitions = transitionsOf(record, fromMs, toMs);
   const own = record.spans(fromMs, toMs, ({ isWanted }) => isWanted);
   const seen = record.spans(fromMs, toMs, ({ isReady }) => isReady);
   const next = nextReady(run);
@@ -85,13 +85,13 @@ function judgeTraffic(run: FinishedRun, readiness: Probe) {
       name: "more than one ready",
       value: seen.severalMs,
       unit: "ms",
-      limit: own.severalMs + turns.out * outMs,
+      limit: own.severalMs + transitions.out * outMs,
     },
     {
       name: "none ready",
       value: seen.noneMs,
       unit: "ms",
-      limit: own.noneMs + turns.in * inMs,
+      limit: own.noneMs + transitions.in * inMs,
     },
     { name: "lnd's own: two to send to", value: own.severalMs, unit: "ms" },
     { name: "lnd's own: none to send to", value: own.noneMs, unit: "ms" },
@@ -131,19 +131,19 @@ function nextDemand(next: ReturnType<typeof nextReady>): Demand {
 }
 
 /** How often a node began to be wanted, and how often one stopped being wanted while its process kept running. */
-function turnsOf(record: RunRecord, fromMs: number, toMs: number) {
-  const turns = { in: 0, out: 0 };
+function transitionsOf(record: RunRecord, fromMs: number, toMs: number) {
+  const transitions = { in: 0, out: 0 };
   for (const node of record.nodes) {
     let before: NodeStateChange | undefined;
     for (const moment of record.moments(node)) {
       if (moment.atMs >= fromMs && moment.atMs <= toMs && before?.isWanted !== moment.isWanted) {
-        if (moment.isWanted) turns.in += 1;
-        else if (before !== undefined && moment.state !== "down") turns.out += 1;
+        if (moment.isWanted) transitions.in += 1;
+        else if (before !== undefined && moment.state !== "down") transitions.out += 1;
       }
       before = moment;
     }
   }
-  return turns;
+  return transitions;
 }
 
 /** A node that is healthy by the contract must not be restarted by a liveness probe. */

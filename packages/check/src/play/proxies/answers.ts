@@ -34,14 +34,14 @@ const followersWords = /waiting to start/i;
 /** Calls GetInfo once, over a new connection. Never rejects. */
 export async function ask(
   protocol: Protocol,
-  entrance: ProxyEndpoint,
+  endpoint: ProxyEndpoint,
   clock: Clock,
 ): Promise<Answer> {
   const fromMs = clock.now();
   const late = new AbortController();
   const timer = clock.setTimer(requestLimitMs, () => late.abort());
   const asked = protocol === "grpc" ? askGrpc : askRest;
-  const found = await asked(entrance, late.signal).catch((error: Error) => ({
+  const found = await asked(endpoint, late.signal).catch((error: Error) => ({
     kind: late.signal.aborted ? ("hang" as const) : kindOf(error.message),
     detail: error.message,
     node: undefined,
@@ -56,8 +56,8 @@ function kindOf(message: string): "follower" | "error" {
 
 type Found = Pick<Answer, "kind" | "node" | "detail">;
 
-async function askGrpc(entrance: ProxyEndpoint, signal: AbortSignal): Promise<Found> {
-  const client = grpcClient(entrance);
+async function askGrpc(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Found> {
+  const client = grpcClient(endpoint);
   try {
     const { alias } = await client.unary(lnd.lightning.methods.GetInfo, {}, { signal });
     return { kind: "leader", node: alias, detail: "" };
@@ -78,8 +78,8 @@ export function grpcClient({ host, port, isTls }: ProxyEndpoint) {
   return createRpcClient(`${host}:${port}`, isTls ? { insecureSkipVerify: true } : undefined);
 }
 
-async function askRest(entrance: ProxyEndpoint, signal: AbortSignal): Promise<Found> {
-  const { status, body } = await get(entrance, "/v1/getinfo", signal);
+async function askRest(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Found> {
+  const { status, body } = await get(endpoint, "/v1/getinfo", signal);
   if (status === 200) {
     const { alias } = JSON.parse(body) as { alias?: string };
     return { kind: "leader", node: alias, detail: "" };
@@ -90,8 +90,8 @@ async function askRest(entrance: ProxyEndpoint, signal: AbortSignal): Promise<Fo
 
 const maxBodyBytes = 1024 * 1024;
 
-async function get(entrance: ProxyEndpoint, path: string, signal: AbortSignal) {
-  const response = await openRest(entrance, path, signal);
+async function get(endpoint: ProxyEndpoint, path: string, signal: AbortSignal) {
+  const response = await openRest(endpoint, path, signal);
   let body = "";
   for await (const piece of response) {
     body += String(piece);

@@ -170,7 +170,7 @@ async function startProxy(
   const engine = proxyEngines[proxy.engine];
   const running = await startEngine(engine, proxy.source, lab, { leaderProxy, idleScale });
   started.push(running);
-  return running.entrances;
+  return running.endpoints;
 }
 
 /** What the clients of each proxy see during a scenario. */
@@ -202,11 +202,11 @@ const steadyAnswers = 6;
  * A proxy may find out who leads before anything is judged: HAProxy treats every server as up until its first check.
  * One that does not find the leader is judged anyway.
  */
-async function settle(entrances: ProxyEndpoints, clock: Clock): Promise<void> {
-  if (entrances.grpc === undefined && entrances.rest === undefined) {
+async function settle(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
+  if (endpoints.grpc === undefined && endpoints.rest === undefined) {
     throw new ProxyProblem("the proxy listens for neither gRPC nor REST");
   }
-  const early = new Observation(entrances, clock);
+  const early = new Observation(endpoints, clock);
   const untilMs = clock.now() + settleMs;
   early.start();
   const isSettled = () =>

@@ -10,7 +10,7 @@ const maxUnderWay = 64;
 
 /** Everything that clients of a proxy have seen so far. */
 export class Observation {
-  readonly entrances: ProxyEndpoints;
+  readonly endpoints: ProxyEndpoints;
   readonly clock: Clock;
   readonly beganMs: number;
   readonly answers: Answer[] = [];
@@ -18,15 +18,15 @@ export class Observation {
   readonly #stopping = new AbortController();
   readonly #running: Promise<unknown>[] = [];
 
-  constructor(entrances: ProxyEndpoints, clock: Clock) {
-    this.entrances = entrances;
+  constructor(endpoints: ProxyEndpoints, clock: Clock) {
+    this.endpoints = endpoints;
     this.clock = clock;
     this.beganMs = clock.now();
   }
 
   /** The protocols that the proxy has a port for. */
   get protocols(): readonly Protocol[] {
-    return (["grpc", "rest"] as const).filter((one) => this.entrances[one] !== undefined);
+    return (["grpc", "rest"] as const).filter((one) => this.endpoints[one] !== undefined);
   }
 
   /** Starts sending requests, each over a new connection. */
@@ -36,18 +36,18 @@ export class Observation {
 
   /** Opens streams to the node that currently responds. */
   openStreams(): void {
-    this.streams.push(...openStreams(this.entrances, this.clock));
+    this.streams.push(...openStreams(this.endpoints, this.clock));
   }
 
   async #askOn(protocol: Protocol): Promise<void> {
-    const entrance = this.entrances[protocol];
-    if (entrance === undefined) return;
+    const endpoint = this.endpoints[protocol];
+    if (endpoint === undefined) return;
     const { clock } = this;
     const { signal } = this.#stopping;
     const underWay = new Set<Promise<void>>();
     while (!signal.aborted) {
       if (underWay.size < maxUnderWay) {
-        const one = ask(protocol, entrance, clock).then((answer) => {
+        const one = ask(protocol, endpoint, clock).then((answer) => {
           this.answers.push(answer);
         });
         underWay.add(one);

@@ -11,7 +11,7 @@ import { rewriteForLab } from "./rewrite-for-lab.ts";
 
 /** A running proxy under test. */
 export interface StartedProxy {
-  readonly entrances: ProxyEndpoints;
+  readonly endpoints: ProxyEndpoints;
   stop(): Promise<void>;
 }
 
@@ -50,7 +50,7 @@ export async function startEngine(
   });
   try {
     return {
-      entrances: await entrancesOf(rewritten, running, lab),
+      endpoints: await endpointsOf(rewritten, running, lab),
       stop: () => running.stop(lab.clock),
     };
   } catch (error) {
@@ -59,7 +59,7 @@ export async function startEngine(
   }
 }
 
-async function entrancesOf(
+async function endpointsOf(
   { ports, restPrefix }: RewrittenConfig,
   running: RunningProgram,
   { clock }: ProxyLab,

@@ -75,10 +75,10 @@ function follow(
 }
 
 async function* grpcPieces(
-  entrance: ProxyEndpoint,
+  endpoint: ProxyEndpoint,
   open: (client: ReturnType<typeof grpcClient>) => AsyncIterable<unknown>,
 ): AsyncIterable<unknown> {
-  const client = grpcClient(entrance);
+  const client = grpcClient(endpoint);
   try {
     yield* open(client);
   } finally {
@@ -86,7 +86,7 @@ async function* grpcPieces(
   }
 }
 
-async function* restPieces(entrance: ProxyEndpoint, isWebSocket: boolean, signal: AbortSignal) {
+async function* restPieces(endpoint: ProxyEndpoint, isWebSocket: boolean, signal: AbortSignal) {
   const path = "/v1/state/subscribe";
   const headers = {
     Connection: "Upgrade",
@@ -95,8 +95,8 @@ async function* restPieces(entrance: ProxyEndpoint, isWebSocket: boolean, signal
     "Sec-WebSocket-Key": "bGVhZGVybGFiIG5vbmNlIQ==",
   };
   const response = await (isWebSocket
-    ? openRest(entrance, `${path}?method=GET`, signal, headers)
-    : openRest(entrance, path, signal));
+    ? openRest(endpoint, `${path}?method=GET`, signal, headers)
+    : openRest(endpoint, path, signal));
   const status = response.statusCode ?? 0;
   if (status !== 200 && status !== 101) throw new Error(`refused with status ${status}`);
   yield* response;

@@ -9,7 +9,7 @@ export const corrupt = defineLinkFault({
   kind: "corrupt",
   fields: { rate: rateField },
   summary: "one byte of some pieces is changed on the way",
-  fabrics: ["sockets"],
+  runtimes: ["sockets"],
   describeEffect: ({ rate }) =>
     `changes a byte in ${Number((rate * 100).toFixed(2))} % of its pieces`,
   toxic: ({ rate }) => ({

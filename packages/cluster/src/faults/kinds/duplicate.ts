@@ -9,7 +9,7 @@ export const duplicate = defineLinkFault({
   kind: "duplicate",
   fields: { rate: rateField },
   summary: "packets arrive twice, and the copy is ignored, as in TCP",
-  fabrics: ["memory"],
+  runtimes: ["memory"],
   describeEffect: ({ rate }) => `doubles ${Number((rate * 100).toFixed(2))} % of its packets`,
   toxic: () => ({
     openJudge: (random) => () => {

@@ -20,7 +20,7 @@ export const loss = defineLinkFault({
   kind: "loss",
   fields: { rate: rateField },
   summary: "packets are lost and sent again later, as in TCP",
-  fabrics: ["memory"],
+  runtimes: ["memory"],
   describeEffect: ({ rate }) => `loses ${percent(rate)} of its packets`,
   toxic: ({ rate }) => ({
     openJudge: (random) => () => ({ delayMs: retransmissionMs(rate, random) }),

@@ -9,7 +9,7 @@ export const reorder = defineLinkFault({
     delayMs: msField.describe("how much later an overtaken packet arrives"),
   },
   summary: "packets overtake each other and wait for their turn, as in TCP",
-  fabrics: ["memory"],
+  runtimes: ["memory"],
   describeEffect: ({ rate, delayMs }) =>
     `lets ${Number((rate * 100).toFixed(2))} % of its packets be overtaken, ${delayMs} ms late`,
   toxic: ({ rate, delayMs }) => ({
