@@ -74,7 +74,7 @@ async function killOnSockets(probe: Probe) {
           stop: () => {},
           kill: () => {},
         },
-        onTurn: () => note(node),
+        onChange: () => note(node),
         onRestart: () => {},
       });
       kubelets.set(node.name, kubelet);

@@ -3,10 +3,10 @@ import { rootCertificates } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import type * as npmEtcd3 from "etcd3";
+import type { DialBackoff } from "./dial-backoff.ts";
 import type { EtcdClient } from "./etcd-client.ts";
 import type { GrpcChannel, GrpcMetadata, GrpcService } from "./grpc-calls.ts";
 import { type Connection, GrpcEtcdClient, type ServiceName } from "./grpc-etcd-client.ts";
-import type { ReconnectBackoff } from "./reconnect-backoff.ts";
 
 const defaultDialTimeoutMs = 5000;
 
@@ -27,7 +27,7 @@ export interface Etcd3ClientOptions {
   /** Ends watches whose member has had no leader for 2 to 3 s. Mirrors: clientv3's WithRequireLeader. */
   readonly requireLeader?: boolean;
   /** Called once for each endpoint, to reconnect as late as a Go client. Default: within a second. */
-  readonly createReconnectBackoff?: () => ReconnectBackoff;
+  readonly createDialBackoff?: () => DialBackoff;
   /**
    * Passed to grpc-js with each client: channel options such as "grpc.keepalive_time_ms", or a `channelFactoryOverride`
    * that creates the channel itself. Only such a factory can skip the verification of a server's certificate; `tls` and
@@ -44,7 +44,7 @@ const clientOptionTable: OptionTable<Etcd3ClientOptions> = {
   dialTimeoutMs: true,
   requestTimeoutMs: true,
   requireLeader: true,
-  createReconnectBackoff: true,
+  createDialBackoff: true,
   channelOptions: true,
 };
 
@@ -79,14 +79,14 @@ export function createEtcd3Client(options: Etcd3ClientOptions): Etcd3Client {
 
 /** One endpoint of npm etcd3, with all its services on one channel. */
 class Etcd3Connection implements Connection {
-  readonly backoff: ReconnectBackoff | undefined;
+  readonly backoff: DialBackoff | undefined;
   readonly #endpoint: string;
   readonly #options: Etcd3ClientOptions;
   #client: PooledClient | undefined;
   #channel: GrpcChannel | undefined;
 
   constructor(endpoint: string, options: Etcd3ClientOptions) {
-    this.backoff = options.createReconnectBackoff?.();
+    this.backoff = options.createDialBackoff?.();
     this.#endpoint = endpoint;
     this.#options = options;
     // An invalid key or certificate is refused here, not by the first call.

@@ -1,4 +1,5 @@
 import { AuthToken, isStaleToken } from "./auth-token.ts";
+import type { DialBackoff } from "./dial-backoff.ts";
 import { EtcdClientError, texts } from "./errors.ts";
 import type {
   EtcdClient,
@@ -15,7 +16,6 @@ import {
   type GrpcService,
   isConnected,
 } from "./grpc-calls.ts";
-import type { ReconnectBackoff } from "./reconnect-backoff.ts";
 
 /** The used services of etcd. */
 export type ServiceName = "KV" | "Watch" | "Lease" | "Auth";
@@ -23,7 +23,7 @@ export type ServiceName = "KV" | "Watch" | "Lease" | "Auth";
 /** The connection to one endpoint. */
 export interface Connection {
   /** While it waits, calls fail without being sent. */
-  readonly backoff?: ReconnectBackoff | undefined;
+  readonly backoff?: DialBackoff | undefined;
   /** A service, and new metadata for one call to it. */
   service(name: ServiceName): Promise<{ service: GrpcService; metadata: GrpcMetadata }>;
   close(): void;

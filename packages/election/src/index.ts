@@ -1,6 +1,7 @@
 export { type Bytes, equalBytes, joinBytes, prefixEnd, toBytes } from "./bytes.ts";
 export { contenderKey, contenderPrefix } from "./contender.ts";
 export type { LeaderNews } from "./deprecated.ts";
+export { DialBackoff, longestReconnectMs } from "./dial-backoff.ts";
 export { type CampaignOptions, Election, type ResumedLeader } from "./election.ts";
 export {
   ElectionError,
@@ -38,7 +39,6 @@ export type {
 export type { KeepAliveEnd } from "./lease-keeper.ts";
 export { Mutex } from "./mutex.ts";
 export { type ObservedLeader, type ObserveLeaderOptions, observeLeader } from "./observe-leader.ts";
-export { longestReconnectMs, ReconnectBackoff } from "./reconnect-backoff.ts";
 export { type ResumeWatchOptions, resumeWatch } from "./resume-watch.ts";
 export {
   type LeaseHolder,

@@ -14,7 +14,7 @@ export interface Backoff {
   reset(): void;
 }
 
-/** Go waits 25 ms and leaves the rest to its connection's own, much longer backoff: see ReconnectBackoff. */
+/** Go waits 25 ms and leaves the rest to its connection's own, much longer backoff: see DialBackoff. */
 export function createBackoff(clock: Clock, signal?: AbortSignal): Backoff {
   let delayMs = firstDelayMs;
   const next = () => {

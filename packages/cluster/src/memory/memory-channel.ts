@@ -1,5 +1,5 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
-import type { ReconnectBackoff } from "@leaderlab/election";
+import type { DialBackoff } from "@leaderlab/election";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { DialOutcome } from "./memory-network.ts";
 
@@ -13,7 +13,7 @@ export interface MemoryChannelOptions {
   dial(outcome: DialOutcome): () => void;
   readonly dialTimeoutMs: number;
   /** Delays the next dial after a refusal; without it, the next call dials. */
-  readonly backoff?: ReconnectBackoff | undefined;
+  readonly backoff?: DialBackoff | undefined;
   /** A message arrived. */
   onMessage(message: object): unknown;
   /** The connection broke; the next call makes a new one. */

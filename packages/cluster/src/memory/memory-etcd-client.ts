@@ -1,11 +1,11 @@
 import type {
   CallbackKeepAlive,
   CallbackStream,
+  DialBackoff,
   KeepAlive,
   KeepAliveStream,
   KeyRange,
   LeaseId,
-  ReconnectBackoff,
   StreamListener,
   WatchResult,
 } from "@leaderlab/election";
@@ -31,7 +31,7 @@ export interface MemoryEtcdClientOptions {
   /** Its watches end when their member has no leader. */
   readonly requireLeader?: boolean;
   /** Makes it reconnect as late as a Go client. */
-  readonly backoff?: ReconnectBackoff;
+  readonly backoff?: DialBackoff;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { type Clock, createHostClock, type HostClock, type Random } from "@leaderlab/clock";
-import { ReconnectBackoff } from "@leaderlab/election";
+import { DialBackoff } from "@leaderlab/election";
 import {
   createFakeEnvironment,
   createMemoryFiles,
@@ -126,7 +126,7 @@ export class MemoryHost implements Host, NetworkHost {
         spoilConnection(
           new MemoryEtcdClient({
             host: process,
-            backoff: new ReconnectBackoff(clock, jitter),
+            backoff: new DialBackoff(clock, jitter),
             dial: (outcome) => network.dial(process, endpoints[0] ?? "", outcome),
           }),
         ),

@@ -1,5 +1,5 @@
 import { type Clock, createSystemRandom } from "@leaderlab/clock";
-import { ReconnectBackoff } from "@leaderlab/election";
+import { DialBackoff } from "@leaderlab/election";
 import { createEtcd3Client } from "@leaderlab/election/etcd3";
 import { readFile } from "@leaderlab/files";
 import { goReadError } from "@leaderlab/golang";
@@ -32,7 +32,7 @@ export function connectEtcd(
     clock,
     dialTimeoutMs,
     requestTimeoutMs,
-    createReconnectBackoff: () => new ReconnectBackoff(clock, createSystemRandom()),
+    createDialBackoff: () => new DialBackoff(clock, createSystemRandom()),
     ...(config.user !== "" && { user: { name: config.user, password: config.password } }),
     channelOptions: channelOptionsFor(tls),
   });

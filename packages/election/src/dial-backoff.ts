@@ -14,7 +14,7 @@ export const longestReconnectMs = maxDelayMs * (1 + jitter);
  *
  * Mirrors: grpc-go's default connection backoff, which etcd's client and lnd use.
  */
-export class ReconnectBackoff {
+export class DialBackoff {
   readonly #clock: Pick<Clock, "now">;
   readonly #random: Pick<Random, "nextFloat">;
   #delayMs = firstDelayMs;

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { longestReconnectMs, ReconnectBackoff } from "./reconnect-backoff.ts";
+import { DialBackoff, longestReconnectMs } from "./dial-backoff.ts";
 
 /** A backoff whose random draws are all `draw`; `attempts` returns the seconds at which it dials in an outage. */
 function setUp(draw: number) {
   let nowMs = 0;
-  const backoff = new ReconnectBackoff({ now: () => nowMs }, { nextFloat: () => draw });
+  const backoff = new DialBackoff({ now: () => nowMs }, { nextFloat: () => draw });
   const attempts = (outageMs: number, callEveryMs = 100) => {
     const seconds: number[] = [];
     for (const startMs = nowMs; nowMs - startMs < outageMs; nowMs += callEveryMs) {
