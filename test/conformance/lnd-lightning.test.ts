@@ -8,7 +8,8 @@ import { type RecordedExchange, readExchanges, readSeed } from "./recorded-repli
 const leftOut = /\/subscribe/;
 
 test("a node answers every Lightning call as lnd's master was recorded to", async (t) => {
-  await using node = await startActiveNode();
+  // The recorded node was a test build, in which anchors are off by default.
+  await using node = await startActiveNode({ flags: ["--protocol.no-anchors"] });
   const names = new Map<string, string>();
   for (const recorded of readExchanges("lnd-lightning-replies.txt")) {
     if (leftOut.test(recorded.path)) continue;

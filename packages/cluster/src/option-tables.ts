@@ -47,6 +47,7 @@ export const clusterOptionTable: OptionTable<EveryClusterOption> = {
 
 /** The options of `startPeer`. */
 export const peerOptionTable: OptionTable<PeerOptions> = {
+  flags: true,
   name: true,
   clock: true,
   random: true,

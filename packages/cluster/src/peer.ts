@@ -25,6 +25,8 @@ export interface PeerOptions {
   /** Default: free ones. */
   readonly rpcPort?: number;
   readonly restPort?: number;
+  /** More flags of lnd, such as `--accept-keysend`. */
+  readonly flags?: readonly string[];
 }
 
 /** A node outside of the cluster: it pays the cluster's nodes and is paid by them. */
@@ -60,6 +62,7 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
     `--rpclisten=127.0.0.1:${rpcPort}`,
     `--restlisten=127.0.0.1:${restPort}`,
     "--noseedbackup",
+    ...(options.flags ?? []),
   ]);
   const node = await startLndNodeUntil("SERVER_ACTIVE", config, {
     clock,

@@ -33,6 +33,7 @@ export class TestNode {
       identity: this.identity,
       alias: "",
       color: "#3399ff",
+      features: [],
       address: "127.0.0.1:9735",
       payoutScript: this.script,
       confirmationsFor: () => 1,

@@ -18,8 +18,10 @@ import {
   createLightningNetwork,
   type LabNetwork,
   type LightningNetwork,
+  parseLndConfig,
 } from "@leaderlab/lnd-sim";
 import { type Playground, startPlayground } from "@leaderlab/playground";
+import { InputError } from "../command-line/usage-error.ts";
 import { nameFolder } from "../files/name-folder.ts";
 import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
@@ -129,6 +131,7 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
   const { nodes, rpcPort, restPort, lightningNetworkDir } = options;
   const etcd: readonly EtcdEndpoint[] = options.etcd;
   const plan = planOf(options.network);
+  checkLndFlags(options.lndFlags, folder);
   const lightning: LightningNetwork =
     lightningNetworkDir === ""
       ? await (plan.peers.length > 0 ? createChainNetwork(clock) : createLightningNetwork())
@@ -148,6 +151,7 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     namespace: options.namespace,
     ...(options.postgres !== undefined && { postgres: options.postgres }),
     electionPrefix,
+    lndFlags: () => options.lndFlags,
     ...(options.proxy && { proxy: options.proxy }),
     lightning,
   });
@@ -155,7 +159,8 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
   const startingPeers = plan.peers.map(async (name, index) => {
     const behind = (first: number) => (first === 0 ? 0 : first + nodes + index);
     const ports = { rpcPort: behind(rpcPort), restPort: behind(restPort) };
-    peers[index] = await startPeer({ name, clock, random, folder, lightning, ...ports });
+    const flags = options.lndFlags;
+    peers[index] = await startPeer({ name, clock, random, folder, lightning, flags, ...ports });
   });
   const outcomes = await Promise.allSettled([starting, ...startingPeers]);
   try {
@@ -234,4 +239,12 @@ function show({ cluster, peers, playground }: Shown, options: UpOptions, termina
 /** Where a peer is, as plain JSON. */
 function describePeer({ name, rpcAddress, restAddress, tlsCertPath, macaroonPath }: Peer) {
   return { name, rpcAddress, restAddress, tlsCertPath, macaroonPath };
+}
+
+/** Throws an InputError with lnd's reason for flags that no node would start with. */
+function checkLndFlags(flags: readonly string[], folder: string): void {
+  if (flags.length === 0) return;
+  const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
+  if (parsed.outcome === "config") return;
+  throw new InputError(`--lnd-flag: ${parsed.stderr.at(-1) ?? "lnd exits at once with it"}`);
 }

@@ -42,6 +42,8 @@ export interface UpOptions {
   readonly network: PeersOptions;
   /** A folder in which other processes' nodes are found for payments; empty: none. */
   readonly lightningNetworkDir: string;
+  /** Flags of lnd for every node and peer. */
+  readonly lndFlags: readonly string[];
   readonly hasWeb: boolean;
   readonly isJson: boolean;
   /** A file for the timeline as JSON lines. */
@@ -180,6 +182,13 @@ const flags = {
     help: "Peers, channels and mineEvery from a YAML file.",
     read: anyText,
   }),
+  "accept-keysend": toggle("Every node and peer accepts keysend payments."),
+  "accept-amp": toggle("Every node and peer accepts AMP payments without an invoice."),
+  "lnd-flag": repeatedFlag({
+    placeholder: "FLAG",
+    help: "A flag of lnd for every node and peer, such as --lnd-flag=--requireinterceptor.",
+    read: anyText,
+  }),
   "lightning-network": flag({
     placeholder: "FOLDER",
     help: "Payments also to and from nodes of other processes that were started with --sim.lightning-network=FOLDER.",
@@ -253,6 +262,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
       proxy: values["proxy-ports"] ?? (values.proxy ? defaultProxyPorts : undefined),
       network,
       lightningNetworkDir: values["lightning-network"],
+      lndFlags: lndFlagsOf(values),
       hasWeb: !values["no-web"],
       isJson: values.json,
       timelinePath: timeline,
@@ -272,6 +282,11 @@ function checkWithoutNodes(values: Values): void {
   const wrong = given.find(([, isGiven]) => isGiven);
   if (wrong === undefined) return;
   throw new UsageError(`${wrong[0]} needs nodes: leave it out, or take --nodes 1 or more`);
+}
+
+function lndFlagsOf(values: Values): readonly string[] {
+  const toggled = (["accept-keysend", "accept-amp"] as const).filter((name) => values[name]);
+  return [...toggled, ...values["lnd-flag"]].map((one) => (one.startsWith("-") ? one : `--${one}`));
 }
 
 const maxPeers = 10;

@@ -36,6 +36,8 @@ export async function startSimulatedNode(
   const outcome = parseLndConfig([
     `--lnddir=${folder}`,
     "--bitcoin.regtest",
+    // As the recorded node, a test build.
+    "--protocol.no-anchors",
     "--bitcoin.node=nochainbackend",
     "--rpclisten=127.0.0.1:0",
     "--restlisten=127.0.0.1:0",

@@ -1,6 +1,6 @@
 import type { Channel, ChannelPolicy, GraphChange, Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { describeFeatures, graphFeatures } from "../node/features.ts";
+import { describeFeatures } from "../node/features.ts";
 import { pointBytes, pointOf } from "./describe-channel.ts";
 
 /** Whether a node knows a channel: all know the announced ones, and each its own. */
@@ -20,7 +20,7 @@ export function describeLedgerNode(
     pub_key: identity,
     alias: node.alias,
     color: node.color,
-    features: describeFeatures(graphFeatures),
+    features: describeFeatures(node.features),
   };
 }
 
@@ -66,7 +66,7 @@ export function describeGraphChange(
           identity_key: change.identity,
           alias: node?.alias ?? "",
           color: node?.color ?? "",
-          features: describeFeatures(graphFeatures),
+          features: describeFeatures(node?.features ?? []),
         },
       ],
     };

@@ -20,6 +20,7 @@ export interface JoinLedgerParts {
   readonly identity: string;
   readonly alias: string;
   readonly color: string;
+  readonly features: readonly number[];
   /** `--bitcoin.defaultchanconfs` */
   readonly channelConfirmations: number;
   readonly network: NetworkParams;
@@ -59,6 +60,7 @@ export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
     identity,
     alias,
     color,
+    features: parts.features,
     address: peerAddress,
     payoutScript: scriptOfAddress(payout, network) ?? "",
     confirmationsFor: (capacity, pushed) =>

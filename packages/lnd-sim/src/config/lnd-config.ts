@@ -4,6 +4,7 @@ import { configTexts } from "../errors/config-texts.ts";
 import type { OverrideSettings } from "../overrides/override-settings.ts";
 import { readOverrides } from "../overrides/override-settings.ts";
 import { maxFolderBytes } from "../payments/folder-limits.ts";
+import { announcedFeatures } from "./announced-features.ts";
 import type { ChainBackend } from "./chain-backend.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
@@ -70,6 +71,8 @@ export interface LndConfig {
   readonly coinType: 0 | 1;
   /** Without one, and without `--sim.strict`, the backend that needs no chain. */
   readonly chainBackend: ChainBackend;
+  /** The feature bits that the node announces. */
+  readonly features: readonly number[];
   /** `--accept-keysend` */
   readonly acceptsKeysend: boolean;
   /** `--bitcoin.defaultchanconfs`; 0: as many as lnd wants for a channel's size. */
@@ -171,6 +174,7 @@ export function buildLndConfig(
     chainBackend: values.isSet("bitcoin.node")
       ? (values.get("bitcoin.node") as ChainBackend)
       : "nochainbackend",
+    features: announcedFeatures(values),
     acceptsKeysend: values.get("accept-keysend"),
     channelConfirmations: values.get("bitcoin.defaultchanconfs"),
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),

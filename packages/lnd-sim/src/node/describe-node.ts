@@ -1,7 +1,7 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import { lndVersion } from "../config/lnd-version.ts";
 import type { ChainTip } from "./chain-tip.ts";
-import { describeFeatures, graphFeatures, nodeFeatures } from "./features.ts";
+import { ampInvoiceFeatures, describeFeatures } from "./features.ts";
 
 /** The data behind GetInfo. */
 export interface NodeFacts {
@@ -11,6 +11,8 @@ export interface NodeFacts {
   readonly alias: string;
   /** `--color` */
   readonly color: string;
+  /** The feature bits of its announcement. */
+  readonly features: readonly number[];
   readonly network: string;
   readonly tip: ChainTip;
   readonly isSyncedToChain: boolean;
@@ -33,7 +35,7 @@ export function describeNode(facts: NodeFacts): lnd.GetInfoResponseInput {
     synced_to_chain: facts.isSyncedToChain,
     testnet: facts.network === "testnet",
     chains: [{ chain: "bitcoin", network: facts.network }],
-    features: describeFeatures(nodeFeatures),
+    features: describeFeatures([...facts.features, ...ampInvoiceFeatures]),
     wallet_synced: facts.tip.isWalletSynced,
     graph_cache_status: facts.isServing
       ? "GRAPH_CACHE_STATUS_LOADED"
@@ -48,7 +50,7 @@ export function describeGraphNode(facts: NodeFacts): lnd.LightningNodeInput {
     pub_key: facts.identityPubkey,
     alias: aliasOf(facts),
     color: facts.color.toLowerCase(),
-    features: describeFeatures(graphFeatures),
+    features: describeFeatures(facts.features),
   };
 }
 

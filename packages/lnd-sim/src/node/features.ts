@@ -25,9 +25,17 @@ const names: { readonly [evenBit: number]: string } = {
   38: "onion-messages",
   44: "explicit-commitment-type",
   46: "scid-alias",
+  48: "payment-metadata",
   50: "zero-conf",
   54: "keysend",
+  60: "rbf-coop-close",
+  80: "simple-taproot-chans",
+  160: "rbf-coop-close-x",
+  180: "simple-taproot-chans-x",
   260: "accountable-x",
+  262: "bolt-11-blinded-paths",
+  2022: "script-enforced-lease",
+  2026: "taproot-overlay-chans",
 };
 
 /** Feature bits in the form of lnd's responses. */
@@ -43,10 +51,11 @@ export function describeFeatures(bits: readonly number[]): { readonly [bit: stri
   );
 }
 
-/** The features that lnd announces to peers. */
-export const nodeFeatures = [0, 5, 7, 8, 12, 14, 17, 25, 27, 30, 31, 35, 39, 44, 261] as const;
-/** The features in the graph. */
-export const graphFeatures = nodeFeatures.filter((bit) => bit !== 30);
+/** The features that a node sends to its peers: keysend and accountability are only announced in the graph. */
+export function peerFeatures(announced: readonly number[]): readonly number[] {
+  return announced.filter((bit) => bit !== 55 && bit !== 261);
+}
+
 /** The features in an invoice. */
 export const invoiceFeatures = [8, 14, 17, 25] as const;
 /** The features in an AMP invoice, which can be paid several times. */

@@ -98,6 +98,7 @@ export class NodeLifecycle {
       identityPubkey: this.#served?.identity ?? "",
       alias: this.#config.alias,
       color: this.#config.color,
+      features: this.#config.features,
       network: this.#config.network,
       startedAt: this.#startedAt,
       tip: blockHeight === null ? tip : { ...tip, height: blockHeight },

@@ -49,6 +49,7 @@ export interface NodeServicesParts {
     | "coinType"
     | "alias"
     | "color"
+    | "features"
     | "acceptsKeysend"
     | "channelConfirmations"
     | "holdExpiryDelta"
@@ -115,6 +116,7 @@ export async function createNodeServices(parts: NodeServicesParts): Promise<Node
     identity,
     alias: shownAlias,
     color: color.toLowerCase(),
+    features: config.features,
     channelConfirmations,
     ...{ store, signal, clock },
     onBlock: (height: number) =>

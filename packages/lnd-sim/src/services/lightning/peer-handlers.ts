@@ -2,7 +2,7 @@ import type { Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { LndError } from "../../errors.ts";
 import { readHex } from "../../invoices/read-hex.ts";
-import { describeFeatures, nodeFeatures } from "../../node/features.ts";
+import { describeFeatures, peerFeatures } from "../../node/features.ts";
 import { parsePublicKey } from "../../payment-request/parse-public-key.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
@@ -61,7 +61,7 @@ function describePeer(ledger: Ledger, identity: string): lnd.PeerInput {
     address: ledger.nodeOf(identity)?.address ?? "",
     sync_type: "ACTIVE_SYNC",
     ping_time: -1,
-    features: describeFeatures(nodeFeatures),
+    features: describeFeatures(peerFeatures(ledger.nodeOf(identity)?.features ?? [])),
   };
 }
 

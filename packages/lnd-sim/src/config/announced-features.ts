@@ -1,0 +1,25 @@
+import type { FlagValues } from "./flag-values.ts";
+
+/** The feature bits that no flag removes. */
+const always = [0, 5, 7, 8, 12, 14, 17, 31, 44];
+
+/** The feature bits of a node's announcement, ascending. Mirrors: lnd feature.NewManager, in a release build. */
+export function announcedFeatures(values: FlagValues): readonly number[] {
+  const hasAnchors = !values.get("protocol.no-anchors");
+  const optional: readonly (readonly [isOn: boolean, ...bits: number[]])[] = [
+    [values.get("protocol.wumbo-channels"), 19],
+    [hasAnchors, 23],
+    [!values.get("protocol.no-route-blinding"), 25],
+    [!values.get("protocol.no-any-segwit"), 27],
+    [!values.get("protocol.no-quiescence"), 35],
+    [!values.get("protocol.no-onion-messages"), 39],
+    [values.get("protocol.option-scid-alias"), 47],
+    [values.get("protocol.zero-conf"), 51],
+    [values.get("accept-keysend"), 55],
+    [hasAnchors && values.get("protocol.simple-taproot-chans"), 81, 181],
+    [!values.get("protocol.no-experimental-accountability"), 261],
+    [hasAnchors && !values.get("protocol.no-script-enforced-lease"), 2023],
+  ];
+  const chosen = optional.flatMap(([isOn, ...bits]) => (isOn ? bits : []));
+  return [...always, ...chosen].sort((one, other) => one - other);
+}
