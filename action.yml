@@ -6,7 +6,7 @@ inputs:
     description: Manifests, compose files, scripts and proxy configurations; several are separated by spaces or lines, and may have wildcards
     required: true
   flags:
-    description: Flags of `leaderlab check`; without --lint-only it also runs the probes of the files
+    description: Flags of `leaderlab check`; without --lint-only it also starts proxies and simulates failovers
     default: --lint-only
 runs:
   using: composite
