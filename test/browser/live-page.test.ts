@@ -63,10 +63,10 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "lnd-1", "dead");
     await looks(page, "lnd-2", "leads");
     assert.equal(await title.textContent(), "lnd-2 leads.");
-    await page.getByText(/nobody serves \d\.\d+ s/).waitFor();
+    await page.getByText(/An invoice gets through again, after \d+\.\d s/).waitFor();
     await page.getByText("All events").click();
     const failover = page.locator('[data-part=events] [data-kind="failover"]');
-    assert.match((await failover.textContent()) ?? "", /lnd-1 → lnd-2 in \d+\.\d+ s/);
+    assert.match((await failover.textContent()) ?? "", /lnd-1 → lnd-2: no invoice for \d+\.\d+ s/);
     await deed(page, "start lnd-1").click();
     await looks(page, "lnd-1", "waits");
     assert.deepEqual(errors, []);

@@ -45,7 +45,7 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     const { page, errors } = opened;
     const title = page.locator("[data-part=title]");
     await page.locator('[data-node="lnd-1"][data-look="keyless"]').waitFor();
-    assert.equal(await title.textContent(), "lnd-1 and lnd-2 both serve.");
+    assert.equal(await title.textContent(), "lnd-1 and lnd-2 both lead.");
 
     await page.keyboard.press("Home");
     await page.locator("[data-part=past]").waitFor();

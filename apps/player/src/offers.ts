@@ -47,7 +47,7 @@ function offersForNode({ name, look, isCut }: NodeView): readonly Offer[] {
           {
             deed: { verb: "stop", on: name },
             words: `Stop ${name}`,
-            effect: "it says goodbye",
+            effect: "resigns first",
             key: "S",
           } as const,
         ]),
@@ -56,14 +56,14 @@ function offersForNode({ name, look, isCut }: NodeView): readonly Offer[] {
       : {
           deed: { verb: "cut", on: link },
           words: "Cut it off from etcd",
-          effect: "it serves on",
+          effect: "it keeps running",
           key: "C",
         },
     hasWake
       ? {
           deed: { verb: "resume", on: name },
           words: "Wake it up",
-          effect: "it knows nothing",
+          effect: "where it left off",
           key: "F",
         }
       : {

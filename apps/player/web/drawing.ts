@@ -1,6 +1,13 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
 import { type ClusterLayout, layOut } from "../src/view/cluster-layout.ts";
-import { type NodeView, shownNodes, viewNodes } from "../src/view/node-view.ts";
+import {
+  actsAsLeader,
+  describeOthers,
+  type NodeView,
+  type ShownState,
+  shownNodes,
+  viewNodes,
+} from "../src/view/node-view.ts";
 import { fill, make, type PageChild } from "./elements.ts";
 import { drawEtcdLink } from "./etcd-link.ts";
 import { drawKey, type LeaseView } from "./key-drawing.ts";
@@ -18,11 +25,7 @@ export interface DrawingOptions extends LeaseView {
 }
 
 /** Draws the cluster: apps, proxy, nodes, and each node's key in etcd in the node's row. */
-export function drawCluster(
-  svg: SVGSVGElement,
-  state: ClusterState,
-  options: DrawingOptions,
-): void {
+export function drawCluster(svg: SVGSVGElement, state: ShownState, options: DrawingOptions): void {
   const all = viewNodes(state);
   if (all.length === 0) {
     svg.setAttribute("viewBox", "0 0 900 1");
@@ -57,7 +60,8 @@ export function drawCluster(
     members && make("rect", { ...members.ground, rx: 10, class: "etcd-ground" }),
     ...headings(layout, state, isNarrow),
     ...(isNarrow ? [] : drawPayments(state, nodes, layout, rowY)),
-    ...(isNarrow ? [] : drawWay(state, nodes, layout, rowY)),
+    !isNarrow &&
+      make("g", { class: state.outage && "no-service" }, ...drawWay(state, nodes, layout, rowY)),
     ...nodes.flatMap((node, index) => [
       drawEtcdLink(node, state, layout, rowY(index), options),
       drawNode(node, layout, rowY(index), options),
@@ -68,7 +72,7 @@ export function drawCluster(
       make(
         "text",
         { x: layout.nodeX, y: layout.moreY, class: "quiet" },
-        `and ${more} more that wait`,
+        describeOthers(all.filter((node) => !nodes.includes(node))),
       ),
   );
 }
@@ -177,7 +181,7 @@ function drawPayments(
 
 /** The clients' way to the nodes. */
 function drawWay(
-  state: ClusterState,
+  state: ShownState,
   nodes: readonly NodeView[],
   layout: ClusterLayout,
   rowY: (index: number) => number,
@@ -186,7 +190,7 @@ function drawWay(
   const appsEnd = 8 + appsWidth;
   const middle = middleOf(layout);
   const hasProxy = state.proxyTarget !== undefined;
-  const serving = nodes.filter(({ look }) => look === "leads" || look === "keyless");
+  const serving = nodes.filter(actsAsLeader);
   const targets = hasProxy ? [state.proxyTarget] : (state.ready ?? serving.map(({ name }) => name));
   const startX = hasProxy ? proxyX + proxyWidth : appsEnd;
   const lines = nodes
@@ -206,11 +210,12 @@ function drawWay(
   const box = (x: number, width: number, title: string, text: string) =>
     drawBox({ x, y: middle - boxHeight / 2 }, width, [title, text]);
   const answered = targets.some((name) => name !== null && name !== undefined);
+  const found = answered ? "find a node" : "find nobody";
   return [
     ...lines,
     hasProxy && make("path", { d: `M${appsEnd} ${middle}H${proxyX - 16}`, class: "way used" }),
     hasProxy && make("path", { d: `M${proxyX - 18} ${middle - 9}l18 9l-18 9z`, class: "arrow" }),
-    box(8, appsWidth, "apps", answered ? "find a node" : "find nobody"),
+    make("g", { class: "apps" }, box(8, appsWidth, "apps", state.outage ? "no invoice" : found)),
     hasProxy &&
       box(
         proxyX,
@@ -260,6 +265,7 @@ function drawSign({ look }: NodeView, x: number, y: number): Element | undefined
   const key = keyShape({ x, y });
   switch (look) {
     case "leads":
+    case "failing":
       return make("path", { d: key, class: "sign" });
     case "keyless":
       return make("path", { d: `${key}M${x + 2} ${y + 15}L${x + 34} ${y - 15}`, class: "sign" });

@@ -1,5 +1,5 @@
 import { eventWords, type TimelineEvent } from "@leaderlab/cluster/state";
-import { formatMoment } from "../src/view/format-time.ts";
+import { formatMoment, formatSpan } from "../src/view/format-time.ts";
 import { describeFault } from "../src/view/story.ts";
 import { select } from "./break-form.ts";
 import { make, type PageChild } from "./elements.ts";
@@ -29,13 +29,16 @@ export class EventList {
   }
 
   #drawEvents(
-    { events, cursorMs, state }: Player,
+    player: Player,
     onJump: (atMs: number) => void,
     onChange: () => void,
   ): readonly PageChild[] {
+    const { events, cursorMs, state } = player;
     const listed: TimelineEvent[] = [];
     for (let index = events.length - 1; index >= 0 && listed.length < maxListed; index--) {
       const event = events[index] as TimelineEvent;
+      // Of a row of invoices with the same result, the first says it all.
+      if (event.kind.startsWith("invoice") && events[index - 1]?.kind === event.kind) continue;
       if (event.atMs <= cursorMs + 0.5 && this.#isWanted(event)) listed.push(event);
     }
     const names = state.nodes.map(({ name }) => [name, name] as const);
@@ -47,7 +50,7 @@ export class EventList {
       make(
         "ol",
         { class: "events", "data-part": "events" },
-        ...listed.map((event) => drawEvent(event, onJump)),
+        ...listed.map((event) => drawEvent(event, player, onJump)),
       ),
     ];
   }
@@ -59,7 +62,21 @@ export class EventList {
   }
 }
 
-function drawEvent(event: TimelineEvent, onJump: (atMs: number) => void): PageChild {
+/** A failover by what customers felt: its own duration only begins when the old leader is known to be gone. */
+function failoverWords(event: TimelineEvent, { outages, presentMs }: Player): string | undefined {
+  if (event.kind !== "failover") return undefined;
+  const { from, to, atMs, durationMs } = event;
+  const outage = outages.findLast(({ fromMs }) => fromMs <= atMs);
+  const endMs = outage?.toMs ?? presentMs;
+  if (outage === undefined || endMs < atMs - durationMs) return undefined;
+  return `failover ${from} → ${to}: no invoice for ${formatSpan(endMs - outage.fromMs)}`;
+}
+
+function drawEvent(
+  event: TimelineEvent,
+  player: Player,
+  onJump: (atMs: number) => void,
+): PageChild {
   const { words, tone } = eventWords(event, describeFault);
   return make(
     "li",
@@ -68,7 +85,11 @@ function drawEvent(event: TimelineEvent, onJump: (atMs: number) => void): PageCh
       "button",
       { type: "button", onclick: () => onJump(event.atMs) },
       make("span", { class: "moment" }, formatMoment(event.atMs, undefined)),
-      make("span", {}, "node" in event ? `${event.node} ${words}` : words),
+      make(
+        "span",
+        {},
+        "node" in event ? `${event.node} ${words}` : (failoverWords(event, player) ?? words),
+      ),
     ),
   );
 }

@@ -182,9 +182,10 @@ function factsOf(
   if (node !== undefined) {
     const place = placeOf(node, state);
     const { exit } = node;
+    const answer = node.state === null ? "no answer" : `{"state":"${node.state}"}`;
     return [
       [
-        ["/v1/state", node.state === null ? "no answer" : `{"state":"${node.state}"}`],
+        ["/v1/state", node.isPaused ? "no answer: it times out" : answer],
         ["its key", place === 0 ? "none" : `${place} of ${state.queue.length}`],
       ],
       exit === null ? [] : [["last exit", `${exit.code} ${exit.message ?? ""}`]],

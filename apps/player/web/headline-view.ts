@@ -1,16 +1,29 @@
-import { headlineOf } from "../src/view/headline.ts";
+import { type Headline, headlineOf } from "../src/view/headline.ts";
+import { announce } from "./announce.ts";
 import { part, setText } from "./elements.ts";
 import type { Player } from "./player.ts";
 
 /** Writes who leads at the cursor above everything, and into the title of the tab. */
 export function drawHeadline(player: Player): void {
-  const { state, cursorMs, isPast } = player;
-  const { title, more, isTrouble } = player.isAwaited
-    ? { title: "The cluster starts.", more: "", isTrouble: false }
-    : headlineOf(state, cursorMs, (node) => player.lostAt(node));
+  const { isPast, isOffline } = player;
+  const { title, more, isBad } = headlineAtCursor(player);
+  announce(title);
+  part("cluster").classList.toggle("offline", isOffline && !isPast);
   setText("title", title);
   setText("more", more);
-  part("headline").parentElement?.classList.toggle("bad", isTrouble);
+  part("headline").parentElement?.classList.toggle("bad", isBad);
   part("past").hidden = !isPast;
   document.title = `${title.replace(/\.$/, "")} · leaderlab`;
+}
+
+function headlineAtCursor(player: Player): Headline {
+  if (player.isOffline && !player.isPast) {
+    return {
+      title: "The lab does not answer.",
+      more: "Below is the last thing it reported.",
+      isBad: true,
+    };
+  }
+  if (player.isAwaited) return { title: "The cluster starts.", more: "", isBad: false };
+  return headlineOf(player.state, player.cursorMs, (node) => player.lostAt(node));
 }

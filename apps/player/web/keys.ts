@@ -37,22 +37,46 @@ export function listenToKeys(actions: PageActions): void {
       if (document.body.classList.contains("presenting")) actions.present();
     },
   };
+  keepSpaceForPlaying(actions.toggle);
   addEventListener("keydown", (event) => {
     const { key, target } = event;
-    if (event.ctrlKey || event.metaKey || event.altKey || help.open) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || isDialogOpen()) return;
     const element = target as HTMLElement;
     if (element.matches("input, textarea, select")) return;
-    if (key === " " && element.matches("button, a")) return;
+    if (key === " " && element.matches("button, a, summary")) return;
     const act = Object.hasOwn(named, key) ? named[key] : undefined;
     if (act !== undefined) {
       event.preventDefault();
       act(event);
-    } else if (letters.checked && /^[a-z1-4]$/i.test(key)) {
+    } else if (letters.checked && !event.repeat && /^[a-z1-4]$/i.test(key)) {
       if (key.toUpperCase() === "P") actions.present();
       else if (key.toUpperCase() === "R") actions.reset();
       else actions.press(key.toUpperCase());
     }
   });
+}
+
+function isDialogOpen(): boolean {
+  return document.querySelector("dialog[open]") !== null;
+}
+
+/**
+ * A clicked button keeps the focus, and "Kill" has become "Start" by then. Space presses a button only if the keyboard
+ * moved the focus there.
+ */
+function keepSpaceForPlaying(toggle: () => void): void {
+  let clicked: Element | null = null;
+  addEventListener("pointerdown", ({ target }) => {
+    clicked = (target as Element).closest("button, [role=button]");
+  });
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key === "Tab") clicked = null;
+    if (event.key !== " " || event.target !== clicked || isDialogOpen()) return;
+    event.preventDefault();
+    event.stopPropagation();
+    toggle();
+  };
+  addEventListener("keydown", onKey, { capture: true });
 }
 
 /** Follows the buttons that have a key, too. */

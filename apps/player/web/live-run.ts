@@ -44,15 +44,17 @@ export class LiveRun implements RunSource {
         apiAddress === undefined
           ? "No lab runs beside this page: start one with `leaderlab up`."
           : goneWords;
+      this.#player.isOffline = true;
       return this.#player.touch();
     }
-    const feed = new EventSource(`${apiAddress}events`);
+    const feed = new EventSource(`${apiAddress}events?measure=service`);
     signal.addEventListener("abort", () => feed.close());
     feed.addEventListener("timeline", ({ data }) => this.#hear(JSON.parse(data) as TimelineEvent));
     feed.addEventListener("snapshot", ({ data }) => {
       this.#snapshot = JSON.parse(data) as LiveSnapshot;
       this.#heardMs = performance.now();
       if (this.problem === goneWords) this.problem = "";
+      this.#player.isOffline = false;
       const { unixMs, queue } = this.#snapshot;
       const atMs = unixMs - this.#beganUnixMs;
       this.#player.noteLeaseEnds(
@@ -63,6 +65,7 @@ export class LiveRun implements RunSource {
     });
     feed.addEventListener("error", () => {
       this.problem = goneWords;
+      this.#player.isOffline = true;
       this.#player.touch();
     });
   }

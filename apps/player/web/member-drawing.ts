@@ -41,7 +41,7 @@ export function drawMembers(
         {
           x: sentence.x,
           y: sentence.y + index * 21,
-          class: status.isTrouble ? "etcd-works bad" : "etcd-works",
+          class: status.isBad ? "etcd-works bad" : "etcd-works",
         },
         line,
       ),

@@ -34,9 +34,10 @@ function morph(old: Node, next: Node): boolean {
   }
   if (!(old instanceof Element && next instanceof Element) || !isSameKind(old, next)) return false;
   for (const { name } of [...old.attributes]) {
-    // What a person has opened stays open.
+    // What a person has opened stays open, and a confirmation removes itself.
     const isOpened = name === "open" && old.nodeName === "DETAILS";
-    if (!next.hasAttribute(name) && !isOpened) old.removeAttribute(name);
+    const isKept = isOpened || name === "data-copied";
+    if (!next.hasAttribute(name) && !isKept) old.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {
     if (old.getAttribute(name) !== value) old.setAttribute(name, value);

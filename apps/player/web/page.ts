@@ -1,6 +1,6 @@
 import { readLink } from "../src/run-link.ts";
-import { copyLink } from "./copy-link.ts";
-import { part, setText } from "./elements.ts";
+import { confirmOn, copyLink } from "./copy-link.ts";
+import { part } from "./elements.ts";
 import { takeFiles } from "./file-run.ts";
 import { FreeRun } from "./free-run.ts";
 import { listenToButtons, listenToKeys, type PageActions } from "./keys.ts";
@@ -114,7 +114,7 @@ class Page {
       player.touch();
     });
     part("copy-link").addEventListener("click", async () => {
-      setText("copy-link", await copyLink(this.#screen?.link ?? ""));
+      confirmOn(part("copy-link"), await copyLink(this.#screen?.link ?? ""));
     });
     const reader = savedTimeline() === undefined ? this.#simulation : undefined;
     takeFiles((file) => void this.#open(fileScreen(stage, file, reader)));

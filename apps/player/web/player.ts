@@ -1,13 +1,17 @@
 import {
   type ClusterState,
   causesOf,
+  countFirst,
   initialState,
+  type Outage,
+  ServiceMeter,
   StateHistory,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
 import type { LessonScenario } from "../src/lessons/lesson.ts";
 import { Lanes } from "../src/view/lanes.ts";
-import { type StoryLine, storyLine } from "../src/view/story.ts";
+import type { ShownState } from "../src/view/node-view.ts";
+import { outageLine, recoveryLine, type StoryLine, storyLine } from "../src/view/story.ts";
 
 /** What is known of a cluster before its run is computed. */
 type AwaitedCluster = Pick<LessonScenario, "nodes" | "proxy" | "etcdMembers">;
@@ -22,6 +26,9 @@ export class Player {
   #events: TimelineEvent[] = [];
   #history = new StateHistory();
   #lanes = new Lanes();
+  /** Knows all events, also those after the present: an invoice that hangs is shown from when it was sent. */
+  #service = new ServiceMeter();
+  #outagesInStory = 0;
   #story: StoryLine[] = [];
   #actions: StoryLine[] = [];
   /** Changes whenever the timeline is another one. */
@@ -32,6 +39,8 @@ export class Player {
   #knownMs = 0;
   #isAwaited = false;
   isPlaying = false;
+  /** Whether a live lab has stopped answering, so that the present is unknown. */
+  isOffline = false;
   /** How much faster than real time it plays. */
   speed = 10;
   readonly #listeners = new Set<() => void>();
@@ -81,8 +90,13 @@ export class Player {
     return this.#history.last;
   }
 
-  get state(): ClusterState {
-    return this.#history.at(this.#cursorMs);
+  get state(): ShownState {
+    return { ...this.#history.at(this.#cursorMs), outage: this.#service.at(this.#cursorMs) };
+  }
+
+  /** The times without an invoice, up to the present. */
+  get outages(): readonly Outage[] {
+    return this.#service.until(this.#presentMs);
   }
 
   /** The events up to the present. */
@@ -125,7 +139,10 @@ export class Player {
     this.#isAwaited = false;
     this.#events = [...events];
     this.#leaseEnds.clear();
-    this.#noteLeases(events);
+    this.isOffline = false;
+    this.#service = new ServiceMeter();
+    this.#outagesInStory = 0;
+    this.#lookAhead(events);
     this.#history = new StateHistory([], before);
     this.#lanes = new Lanes(before, events[0]?.atMs);
     this.#story = [];
@@ -163,7 +180,7 @@ export class Player {
   /** More of the same run is known. */
   extend(events: readonly TimelineEvent[], knownMs: number): void {
     for (const event of events) this.#events.push(event);
-    this.#noteLeases(events);
+    this.#lookAhead(events);
     // A live cluster's time is estimated between two reports, and may be found to be earlier.
     this.#knownMs = Math.max(knownMs, this.#knownMs);
   }
@@ -229,8 +246,9 @@ export class Player {
       : this.#story.findLast(({ event }) => event.atMs < this.#cursorMs - slackMs);
   }
 
-  #noteLeases(events: readonly TimelineEvent[]): void {
+  #lookAhead(events: readonly TimelineEvent[]): void {
     for (const event of events) {
+      this.#service.add(event);
       if (event.kind === "leaseExpired") this.#leaseEnds.set(event.lease, event.atMs);
     }
   }
@@ -241,11 +259,29 @@ export class Player {
       if (event.atMs > atMs) break;
       this.#history.add(event);
       this.#lanes.add(event);
-      const line = storyLine(event);
+      const line = this.#lineOf(event);
       if (line !== undefined) this.#story.push(line);
       if (line?.isAction && event.kind !== "nodeStarted") this.#actions.push(line);
     }
     this.#presentMs = atMs;
+    this.#addOutageLines();
+  }
+
+  #lineOf(event: TimelineEvent): StoryLine | undefined {
+    if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last);
+    const ended = this.#service.at(event.atMs - 0.001);
+    return ended && recoveryLine(event, ended);
+  }
+
+  /** A live lab reports a hanging invoice late, so its line may belong before others. */
+  #addOutageLines(): void {
+    for (const outage of this.#service.outages.slice(this.#outagesInStory)) {
+      const { failedMs } = outage;
+      if (failedMs > this.#presentMs) return;
+      const place = countFirst(this.#story, ({ event }) => event.atMs <= failedMs);
+      this.#story.splice(place, 0, outageLine(outage, this.#history.at(failedMs)));
+      this.#outagesInStory += 1;
+    }
   }
 
   /** Something else that is shown beside the run has changed. */

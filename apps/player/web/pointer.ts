@@ -22,7 +22,8 @@ export function followPointer(
   let lastMs = 0;
   const momentOf = ({ clientX }: MouseEvent) => timeAt(clientX);
   lanes.addEventListener("pointerdown", (event) => {
-    if (event.button !== 0 || (event.target as Element).closest(".deed-mark") !== null) return;
+    if (event.button !== 0 || (event.target as Element).closest(".deed-mark, .outage") !== null)
+      return;
     lanes.setPointerCapture(event.pointerId);
     isPanning = event.clientY - svg.getBoundingClientRect().top < rulerHeight;
     lastMs = momentOf(event);

@@ -1,14 +1,16 @@
+import type { Outage } from "@leaderlab/cluster/state";
 import { formatSpan } from "../src/view/format-time.ts";
 import {
-  type Incident,
   type LaneSpan,
   type TimelineLane,
   visibleMoments,
   visibleSpans,
+  withOutages,
 } from "../src/view/lanes.ts";
 import { make, type PageChild } from "./elements.ts";
+import { drawOutages } from "./outage-bars.ts";
 import type { Player } from "./player.ts";
-import { laneHeight, lanesTop, type TimelineScale } from "./timeline-scale.ts";
+import { lanesTop, laneTop, type TimelineScale } from "./timeline-scale.ts";
 
 /** The least width of what must not vanish. */
 const minWidth = 2.5;
@@ -30,8 +32,9 @@ export function drawLanes(
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
   const { x, toMs, presentMs, bottom } = scale;
+  const outages = visibleTimes(player.outages, scale);
   return [
-    ...drawIncidents(player, scale),
+    ...drawIncidents(player, outages, lanes, scale),
     make("rect", {
       x: x(presentMs),
       y: lanesTop - 6,
@@ -39,77 +42,119 @@ export function drawLanes(
       height: bottom - lanesTop + 6,
       class: "unknown",
     }),
-    ...lanes.flatMap((lane, index) => drawLane(lane, lanesTop + index * laneHeight, scale)),
-    ...drawActions(player, scale, onJump),
+    ...lanes.flatMap((lane, index) =>
+      drawLane(lane, laneTop(lanes, index), scale, { outages, onJump }),
+    ),
+    ...drawActions(player.actions, scale, onJump),
   ];
 }
 
-function drawIncidents({ lanes, presentMs }: Player, scale: TimelineScale) {
-  const { x, msPerPixel, bottom } = scale;
-  const began = ({ fromMs }: Incident) => fromMs;
-  // One that began earlier may last into what is visible.
-  const earlier = lanes.incidents.findLast(({ fromMs }) => fromMs < scale.fromMs);
-  const reaching = earlier && (earlier.toMs ?? presentMs) > scale.fromMs ? [earlier] : [];
-  const shown = [...reaching, ...visibleMoments(lanes.incidents, began, scale)];
-  return shown.flatMap(({ window, fromMs, toMs }) => {
-    const endMs = toMs ?? presentMs;
-    const width = Math.max(minWidth, x(endMs) - x(fromMs));
-    const words = window === "overlap" ? "two leaders" : "nobody serves";
-    const hasRoom = width > 70 || (window === "overlap" && shown.length * 150 < 900);
-    const text = { x: x(fromMs) + width / 2, y: 22, "text-anchor": "middle" };
-    return [
-      make("rect", { x: x(fromMs), y: 32, width, height: bottom - 32, class: "trouble-ground" }),
-      make("rect", { x: x(fromMs), y: 28, width, height: 4, class: "trouble-bar" }),
-      hasRoom &&
-        msPerPixel > 0 &&
-        make(
-          "text",
-          { ...text, class: "bad strong small" },
-          `${words} ${formatSpan(endMs - fromMs)}`,
-        ),
-    ];
+/** Those that can be seen and told apart; one that began earlier may last into what is visible. */
+function visibleTimes<Time extends Pick<Outage, "fromMs" | "toMs">>(
+  times: readonly Time[],
+  scale: TimelineScale,
+): readonly Time[] {
+  let drawnX = Number.NEGATIVE_INFINITY;
+  return times.filter(({ fromMs, toMs = scale.presentMs }) => {
+    const isHidden =
+      toMs < scale.fromMs || fromMs > scale.toMs || scale.x(toMs) < drawnX + minWidth;
+    if (!isHidden) drawnX = scale.x(toMs);
+    return !isHidden;
   });
 }
 
+/** Writes labels into a row from left to right, within its edges; one that would touch the last one is left out. */
+function labelRow(y: number, look: string, { x, toMs }: TimelineScale) {
+  let freeX = 0;
+  return (middle: number, words: string): PageChild => {
+    const half = (words.length * letterWidth) / 2;
+    const at = Math.max(half, Math.min(middle, x(toMs) + 10 - half));
+    if (at - half < freeX) return undefined;
+    freeX = at + half + letterWidth;
+    return make("text", { x: at, y, "text-anchor": "middle", class: look }, words);
+  };
+}
+
+/** Two leaders; and no leader, where no red bar says what that meant for invoices. */
+function drawIncidents(
+  player: Player,
+  outages: readonly Outage[],
+  lanes: readonly TimelineLane[],
+  scale: TimelineScale,
+) {
+  const { x, bottom, presentMs } = scale;
+  const top = lanes[0]?.kind === "invoices" ? laneTop(lanes, 1) - 5 : 32;
+  const label = labelRow(25, "bad strong small", scale);
+  return visibleTimes(player.lanes.incidents, scale).flatMap(
+    ({ window, fromMs, toMs = presentMs }) => {
+      const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
+      if (window === "noLeader" && outages.some(covers)) return [];
+      const width = Math.max(minWidth, x(toMs) - x(fromMs));
+      const words = window === "overlap" ? "two leaders" : "no leader";
+      return [
+        make("rect", {
+          x: x(fromMs),
+          y: top,
+          width,
+          height: bottom - top,
+          class: "incident-ground",
+        }),
+        make("rect", { x: x(fromMs), y: 29, width, height: 4, class: "incident-bar" }),
+        (width > 40 || window === "overlap") &&
+          label(x(fromMs) + width / 2, `${words} ${formatSpan(toMs - fromMs)}`),
+      ];
+    },
+  );
+}
+
 function drawActions(
-  { actions }: Player,
+  actions: Player["actions"],
   scale: TimelineScale,
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
-  const { x, toMs, msPerPixel, bottom } = scale;
+  const { x, bottom } = scale;
   const moments = visibleMoments(actions, ({ event }) => event.atMs, scale);
   const lines = moments.map(({ event }) => `M${x(event.atMs)} 36V${bottom}`).join("");
-  let wordsEnd = Number.NEGATIVE_INFINITY;
+  const label = labelRow(10, "strong small", scale);
   let lastMark = Number.NEGATIVE_INFINITY;
   const marks = moments.map(({ event, words }) => {
     const at = x(event.atMs);
     if (at - lastMark < markWidth) return undefined;
     lastMark = at;
-    const isNearEnd = (toMs - event.atMs) / msPerPixel < 80;
-    const wordsWidth = words.length * letterWidth;
-    const wordsBegin = at - (isNearEnd ? wordsWidth : wordsWidth / 2);
-    const hasRoom = wordsBegin > wordsEnd;
-    if (hasRoom) wordsEnd = wordsBegin + wordsWidth + letterWidth;
-    const text = { x: at, y: 12, "text-anchor": isNearEnd ? "end" : "middle" };
     return make(
       "g",
       { class: "deed-mark", onclick: () => onJump(event.atMs) },
       make("title", {}, words),
       make("path", { d: `M${at - markWidth / 2} 28h${markWidth}l-5 7z` }),
-      hasRoom && make("text", { ...text, class: "strong small" }, words),
+      label(at, words),
     );
   });
   return [moments.length <= mostLines && make("path", { d: lines, class: "deed" }), ...marks];
 }
 
-function drawLane(lane: TimelineLane, y: number, scale: TimelineScale): readonly PageChild[] {
+function drawLane(
+  lane: TimelineLane,
+  y: number,
+  scale: TimelineScale,
+  {
+    outages,
+    onJump,
+  }: { readonly outages: readonly Outage[]; readonly onJump?: (atMs: number) => void },
+): readonly PageChild[] {
   const { x, toMs, presentMs } = scale;
-  const label = make(
-    "text",
-    { x: 2, y: y + 15, class: lane.kind === "node" ? "strong" : "quiet" },
-    lane.name.length > 12 ? `${lane.name.slice(0, 11)}…` : lane.name,
-  );
-  const visible = visibleSpans(lane.spans, scale);
+  if (lane.kind === "invoices") {
+    return [
+      drawName(lane, y + 5, scale),
+      make("path", { d: `M0 ${y + 35}H${x(toMs)}`, class: "grid" }),
+      make(
+        "g",
+        { "data-lane": lane.name },
+        ...drawMarks(lane, y + 5, scale),
+        ...drawOutages(outages, y, scale, onJump),
+      ),
+    ];
+  }
+  const visible = visibleSpans(withOutages(visibleSpans(lane.spans, scale), outages), scale);
   const thin = new Map<LaneSpan["look"], string>();
   const spans = visible.map((span) => {
     const endMs = Math.min(presentMs, span.toMs ?? presentMs, toMs);
@@ -124,10 +169,17 @@ function drawLane(lane: TimelineLane, y: number, scale: TimelineScale): readonly
   });
   const bars = [...thin].map(([look, d]) => make("path", { d, class: `thin ${look}` }));
   return [
-    label,
+    drawName(lane, y, scale),
     make("g", { "data-lane": lane.name }, ...spans, ...bars),
     ...drawMarks(lane, y, scale),
   ];
+}
+
+function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
+  const letters = Math.floor(x(fromMs) / 8);
+  const isMain = kind === "node" || kind === "invoices" || kind === "payments";
+  const shown = name.length > letters ? `${name.slice(0, letters - 1)}…` : name;
+  return make("text", { x: 2, y: y + 15, class: isMain ? "strong" : "quiet" }, shown);
 }
 
 function bar(x: number, y: number, width: number): string {
@@ -140,7 +192,7 @@ function drawMarks(lane: TimelineLane, y: number, scale: TimelineScale): readonl
   const shapes = new Map<string, string>();
   for (const { atMs, isGood } of marks) {
     const at = scale.x(atMs);
-    const look = lane.kind === "node" ? "ended" : isGood ? "good" : "bad-mark";
+    const look = isGood ? "good" : "ended";
     const cross = `M${at - 4.5} ${y + 5.5}l9 9M${at + 4.5} ${y + 5.5}l-9 9`;
     shapes.set(look, (shapes.get(look) ?? "") + (isGood ? `M${at} ${y + 5}v10` : cross));
   }

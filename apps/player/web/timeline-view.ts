@@ -2,11 +2,12 @@ import type { TimelineEvent } from "@leaderlab/cluster/state";
 import { formatMoment } from "../src/view/format-time.ts";
 import type { TimelineLane } from "../src/view/lanes.ts";
 import { fill, make, type PageChild } from "./elements.ts";
+import { listOutages } from "./outage-bars.ts";
 import type { Player } from "./player.ts";
 import { drawLanes } from "./timeline-lanes.ts";
+import { clearRulerAt, drawRuler } from "./timeline-ruler.ts";
 import {
-  laneHeight,
-  lanesTop,
+  laneTop,
   pixelOf,
   scaleOf,
   type TimelineScale,
@@ -44,6 +45,7 @@ export class TimelineView {
   readonly #ruler = make<SVGGElement>("g");
   readonly #lanes = make<SVGGElement>("g");
   readonly #marks = make<SVGGElement>("g");
+  readonly #outages = make("div");
   /** Measured when it changes: to ask for it while the page is drawn would lay the page out once more. */
   #width = usualWidth;
   /** What the layers were drawn for. */
@@ -54,6 +56,7 @@ export class TimelineView {
   constructor(svg: SVGSVGElement, onResize: () => void) {
     this.#svg = svg;
     svg.replaceChildren(this.#ruler, this.#lanes, this.#marks);
+    svg.parentElement?.after(this.#outages);
     new ResizeObserver(([entry]) => {
       const width = entry?.contentRect.width || usualWidth;
       if (width === this.#width) return;
@@ -80,12 +83,13 @@ export class TimelineView {
     const lanes = player.lanes.all.filter(({ name, kind }) =>
       kind === "node" ? nodes.has(name) : !isShort || kind === "invoices",
     );
-    const height = lanesTop + lanes.length * laneHeight + 6;
+    const height = laneTop(lanes, lanes.length) + 6;
     const scale = scaleOf(this.#width, time, { presentMs, bottom: height - 4 });
     if (lanesNow !== this.#drawnLanes) {
       this.#svg.setAttribute("viewBox", `0 0 ${this.#width} ${height}`);
       this.#svg.style.height = `${height}px`;
       fill(this.#lanes, ...drawLanes(player, lanes, scale, onJump));
+      fill(this.#outages, ...listOutages(player.outages, onJump));
     }
     fill(this.#ruler, ...drawRuler(scale, anchor?.event.atMs));
     fill(this.#marks, ...drawCauses(causes, lanes, scale), guess && drawGuess(guess, lanes, scale));
@@ -99,38 +103,15 @@ export class TimelineView {
     const { fromMs, toMs } = time;
     const share = (cursorMs - fromMs) / (toMs - fromMs);
     cursor.hidden = share < 0 || share > 1;
-    cursor.style.transform = `translateX(${pixelOf(this.#width, time, cursorMs)}px)`;
+    const at = pixelOf(this.#width, time, cursorMs);
+    const isAtEnd = at > this.#width - 40;
+    cursor.style.transform = `translateX(${at}px)`;
+    clearRulerAt(this.#ruler, cursor.hidden ? undefined : at - (isAtEnd ? 26 : 0));
     const moment = formatMoment(cursorMs, player.anchor?.event.atMs);
-    cursor.classList.toggle("at-end", share > 0.95);
+    cursor.classList.toggle("at-end", isAtEnd);
     const label = cursor.firstElementChild;
     if (label !== null) label.textContent = isPast || player.anchor ? moment : "now";
   }
-}
-
-const steps = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21_600, 86_400];
-
-function drawRuler(
-  { x, fromMs, toMs, msPerPixel, bottom }: TimelineScale,
-  anchorMs: number | undefined,
-) {
-  const stepMs = 1000 * (steps.find((step) => (step * 1000) / msPerPixel >= 76) ?? 86_400);
-  const zeroMs = anchorMs ?? 0;
-  const marks: PageChild[] = [];
-  for (let ms = zeroMs + Math.ceil((fromMs - zeroMs) / stepMs) * stepMs; ms <= toMs; ms += stepMs) {
-    const label =
-      anchorMs === undefined
-        ? formatMoment(ms, undefined)
-        : ms === anchorMs
-          ? "0 s"
-          : formatMoment(ms, anchorMs).replace(/\.0(?= s)| 0 (s|min)$/, "");
-    const isCut = x(toMs) - x(ms) < 16;
-    marks.push(
-      make("path", { d: `M${x(ms)} ${lanesTop - 6}V${bottom}`, class: "grid" }),
-      !isCut &&
-        make("text", { x: x(ms), y: 50, "text-anchor": "middle", class: "quiet small" }, label),
-    );
-  }
-  return marks;
 }
 
 /** A line from each event to the one that it led to. */
@@ -140,9 +121,9 @@ function drawCauses(
   { x, fromMs, toMs }: TimelineScale,
 ): readonly PageChild[] {
   const placeOf = (event: TimelineEvent) => {
-    const name = "node" in event ? event.node : "etcd";
+    const name = "node" in event ? event.node : "member" in event ? "etcd" : "first key";
     const lane = lanes.findIndex((one) => one.name === name);
-    return [x(event.atMs), lanesTop + Math.max(0, lane) * laneHeight + 10] as const;
+    return [x(event.atMs), laneTop(lanes, lane) + 10] as const;
   };
   return causes.slice(1).flatMap((cause, index) => {
     const effect = causes[index] as TimelineEvent;
@@ -162,13 +143,10 @@ function drawGuess(
   lanes: readonly TimelineLane[],
   { x }: TimelineScale,
 ): Element {
-  const y =
-    lanesTop +
-    Math.max(
-      0,
-      lanes.findIndex(({ name }) => name === node),
-    ) *
-      laneHeight;
+  const y = laneTop(
+    lanes,
+    lanes.findIndex(({ name }) => name === node),
+  );
   const at = x(atMs);
   return make(
     "g",

@@ -8,6 +8,7 @@ import {
   NodeStateError,
   OverrideError,
   parseOverrides,
+  startDryRuns,
   TimeError,
   writeTimeline,
 } from "@leaderlab/cluster";
@@ -66,6 +67,7 @@ export interface Api {
  */
 export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork): Api {
   const watchers = new Set<Response>();
+  const measureFor = shareDryRuns(cluster, clock);
   const router = express.Router();
   router.get("/snapshot", (_request, response) => {
     response.json(cluster.snapshot());
@@ -80,9 +82,12 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   router.get("/invariants", (_request, response) => {
     response.json(cluster.invariants());
   });
-  router.get("/events", (_request, response) => {
+  router.get("/events", (request, response) => {
     if (watchers.size >= maxWatchers) response.status(503).json({ error: "too many pages watch" });
-    else watch(cluster, clock, response, watchers);
+    else {
+      watch(cluster, clock, response, watchers);
+      if (request.query["measure"] === "service") measureFor(response);
+    }
   });
   router.post("/nodes/:name/:action", async (request, response) => {
     const { name, action } = request.params;
@@ -111,6 +116,18 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     close: () => {
       for (const watcher of watchers) watcher.end();
     },
+  };
+}
+
+/** Service is measured once for all responses that ask for it, until the last one ends. */
+function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => void {
+  let users = 0;
+  let stop = () => {};
+  return (response) => {
+    if (++users === 1) stop = startDryRuns(cluster, clock);
+    response.on("close", () => {
+      if (--users === 0) stop();
+    });
   };
 }
 

@@ -7,6 +7,7 @@ export {
 } from "@leaderlab/lnd-sim";
 export { type AwaitEventOptions, awaitEvent } from "./await-event.ts";
 export { CrashLoop } from "./clients/crash-loop.ts";
+export { startDryRuns } from "./clients/dry-runs.ts";
 export {
   type AcknowledgedInvoice,
   type FailedInvoice,

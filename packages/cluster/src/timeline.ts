@@ -76,9 +76,15 @@ export type EventBody =
   /** A readiness probe made a node ready, or no longer ready: see `startReadinessProbes`. */
   | { readonly kind: "readinessChanged"; readonly node: string; readonly isReady: boolean }
   /** A client's invoice was accepted by a node, or through the proxy: see `startInvoiceWorkload`. */
-  | { readonly kind: "invoiceAdded"; readonly target: string }
+  | ({ readonly kind: "invoiceAdded"; readonly target: string } & InvoiceAttempt)
   /** It was refused, or not answered in time; `target` is null when there was no node to call. */
-  | { readonly kind: "invoiceFailed"; readonly target: string | null; readonly reason: string }
+  | ({
+      readonly kind: "invoiceFailed";
+      readonly target: string | null;
+      readonly reason: string;
+    } & InvoiceAttempt)
+  /** No invoices are tried for now, so service is not measured. */
+  | { readonly kind: "invoicesPaused" }
   /** A payment of a peer is under way, and stays so while its payee holds it: see `watchPayments`. */
   | {
       readonly kind: "paymentSent";
@@ -111,6 +117,14 @@ export type EventBody =
       readonly invariant: InvariantName;
       readonly message: string;
     };
+
+/** How an invoice was tried. */
+interface InvoiceAttempt {
+  /** How long the client waited, if it timed out or its next invoice was already due. */
+  readonly hungMs?: number;
+  /** The call went to the node's invoice database, but stored nothing: see `startDryRuns`. */
+  readonly isDryRun?: true;
+}
 
 /** What happens to a member of an etcd of several; `member` is its name. */
 type MemberChange =

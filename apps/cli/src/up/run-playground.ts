@@ -233,7 +233,10 @@ function show({ cluster, peers, playground }: Shown, options: UpOptions, termina
   };
   terminal.out(renderBanner(facts, style));
   for (const event of cluster.timeline.events) terminal.out(renderEvent(event, style));
-  cluster.timeline.onEvent((event) => terminal.out(renderEvent(event, style)));
+  cluster.timeline.onEvent((event) => {
+    // An open page tries an invoice every second, which would bury everything else.
+    if (!event.kind.startsWith("invoice")) terminal.out(renderEvent(event, style));
+  });
 }
 
 /** Where a peer is, as plain JSON. */

@@ -27,6 +27,7 @@ export function describePass(expectation: LessonExpectation): string {
 
 const windowWords = {
   overlap: "Two serve at once",
+  noInvoice: "No invoice gets through",
   noLeader: "Nobody serves",
   leaderWithoutKey: "A leader has no key",
 } as const;

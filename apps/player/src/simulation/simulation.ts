@@ -20,7 +20,7 @@ export class Simulation {
   readonly #recordings = new Map<string, string>();
   readonly #timeline = new TimelineParts();
   /** How many events the page already has. */
-  #told = 0;
+  #sentCount = 0;
 
   async answer(request: SimulationRequest): Promise<SimulationAnswers[keyof SimulationAnswers]> {
     switch (request.ask) {
@@ -32,7 +32,7 @@ export class Simulation {
         this.#recordings.set(request.name, request.text);
         return undefined;
       case "run":
-        this.#told = 0;
+        this.#sentCount = 0;
         this.#run = await startRun(request.spec);
         return this.#playTo(this.#run, request.untilMs);
       case "extend":
@@ -66,8 +66,8 @@ export class Simulation {
 
   async #playTo(run: ScenarioRun, untilMs: number): Promise<PlayedPart> {
     await run.runTo(untilMs);
-    const part = this.#partOf(run, this.#told);
-    this.#told = run.events.length;
+    const part = this.#partOf(run, this.#sentCount);
+    this.#sentCount = run.events.length;
     return part;
   }
 

@@ -7,7 +7,7 @@ export interface EtcdStatus {
   readonly sentence: readonly string[];
   /** A few words for its lane. */
   readonly words: string;
-  readonly isTrouble: boolean;
+  readonly isBad: boolean;
   /** Whether enough members reach each other to agree, now or after an election. */
   readonly hasMajority: boolean;
 }
@@ -26,24 +26,24 @@ export function etcdStatus(state: ClusterState): EtcdStatus {
       sentence:
         agreeing === all ? [`${agree}.`] : [`${agree}:`, "that is a majority, so etcd works."],
       words: `${leader.name} leads, term ${term}, ${agreeing} of ${all} agree`,
-      isTrouble: false,
+      isBad: false,
       hasMajority: true,
     };
   }
   const most = Math.max(0, ...members.map((member) => reachedBy(member, state)));
   if (most === 0) {
     const sentence = ["No member answers:", "nobody can renew a key."];
-    return { sentence, words: "no member answers", isTrouble: true, hasMajority: false };
+    return { sentence, words: "no member answers", isBad: true, hasMajority: false };
   }
   if (most < majorityOf(members)) {
     const isNone = `${most} of ${all} members ${most === 1 ? "is" : "are"} no majority`;
     const sentence = [`${isNone}:`, "nobody can renew a key."];
-    return { sentence, words: "no majority", isTrouble: true, hasMajority: false };
+    return { sentence, words: "no majority", isBad: true, hasMajority: false };
   }
   if (members.every(({ term }) => term === 0)) {
     const sentence = ["The members vote for their first leader."];
-    return { sentence, words: "votes", isTrouble: false, hasMajority: true };
+    return { sentence, words: "votes", isBad: false, hasMajority: true };
   }
   const sentence = ["The members vote for a leader.", "Until then nobody can write."];
-  return { sentence, words: "votes", isTrouble: true, hasMajority: true };
+  return { sentence, words: "votes", isBad: true, hasMajority: true };
 }

@@ -21,3 +21,11 @@ export function formatMoment(atMs: number, anchorMs: number | undefined): string
   const size = Math.abs(seconds);
   return `${sign}${size >= 1000 ? formatSpan(size * 1000) : `${size.toFixed(1)} s`}`;
 }
+
+/** A time on a ruler, counted from its zero. All marks that are `stepMs` apart have the same unit. */
+export function formatTick(offsetMs: number, stepMs: number): string {
+  const [unitMs, unit] =
+    stepMs >= 3_600_000 ? [3_600_000, "h"] : stepMs >= 60_000 ? [60_000, "min"] : [1000, "s"];
+  const count = Math.round(offsetMs / unitMs);
+  return `${count < 0 ? "−" : count > 0 ? "+" : ""}${Math.abs(count)} ${unit}`;
+}

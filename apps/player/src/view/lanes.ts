@@ -3,6 +3,7 @@ import {
   countFirst,
   initialState,
   nextState,
+  type Outage,
   placeOf,
   type TimelineEvent,
   type WindowState,
@@ -59,7 +60,8 @@ export interface Incident {
 
 const laneLooks: { readonly [L in NodeLook]: string } = {
   leads: "serves",
-  keyless: "no key",
+  failing: "leads, invoices fail",
+  keyless: "leads without a key",
   starting: "",
   waits: "waits",
   stranded: "has no key, cannot take over",
@@ -82,23 +84,20 @@ export class Lanes {
     for (const { window, sinceMs } of start.windows) this.#openIncident(window, sinceMs);
   }
 
-  /** In the order of the page: nodes, the first key in etcd, etcd's members, its clients, proxy, probes, payments, invoices. */
+  /** In the order of the page: invoices, payments, nodes, the first key in etcd, etcd's members, its clients, proxy, probes. */
   get all(): readonly TimelineLane[] {
-    const order = ["node", "etcd", "members", "client", "proxy", "probes", "payments", "invoices"];
-    const hasMembers = this.#lanes.has("members");
-    return [...this.#lanes.values()]
-      .map((lane) => (hasMembers && lane.kind === "etcd" ? { ...lane, name: "first key" } : lane))
-      .sort((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind));
+    const order = ["invoices", "payments", "node", "etcd", "members", "client", "proxy", "probes"];
+    return [...this.#lanes.values()].sort(
+      (one, other) => order.indexOf(one.kind) - order.indexOf(other.kind),
+    );
   }
 
   /** Adds the next event. */
   add(event: TimelineEvent): void {
     this.#follow(nextState(this.#state, event), event.atMs);
     if (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") {
-      this.#lane("invoices", "invoices").marks.push({
-        atMs: event.atMs,
-        isGood: event.kind === "invoiceAdded",
-      });
+      const { marks } = this.#lane("invoices", "invoices");
+      if (event.kind === "invoiceAdded") marks.push({ atMs: event.atMs, isGood: true });
     }
     const request = requestSpan(event);
     if (request !== undefined) {
@@ -119,9 +118,9 @@ export class Lanes {
     }
     if (state.queue !== before.queue || state.isEtcdRunning !== before.isEtcdRunning) {
       const first = state.queue[0]?.node;
-      const words = state.isEtcdRunning ? (first ?? "no key") : "down";
+      const words = state.isEtcdRunning ? (first ?? "no key") : "etcd is down";
       this.#turn(
-        "etcd",
+        "first key",
         "etcd",
         atMs,
         first === undefined || !state.isEtcdRunning ? "none" : "first",
@@ -129,8 +128,8 @@ export class Lanes {
       );
     }
     if (state.members.length > 0 && isChanged(state, before, "members", "faults")) {
-      const { isTrouble, words } = etcdStatus(state);
-      this.#turn("etcd", "members", atMs, isTrouble ? "minority" : "majority", words);
+      const { isBad, words } = etcdStatus(state);
+      this.#turn("etcd", "members", atMs, isBad ? "minority" : "majority", words);
     }
     if (state.proxyTarget !== before.proxyTarget) {
       const { proxyTarget } = state;
@@ -159,7 +158,7 @@ export class Lanes {
       this.#openIncident(window, event.atMs);
       return;
     }
-    const open = this.incidents.findLast((trouble) => trouble.window === window);
+    const open = this.incidents.findLast((incident) => incident.window === window);
     if (open !== undefined) open.toMs = event.atMs;
   }
 
@@ -206,6 +205,31 @@ function isChanged(
   ...parts: readonly (keyof ClusterState)[]
 ): boolean {
   return parts.some((part) => state[part] !== before[part]);
+}
+
+/** A node's spans, in which "serves" is left only where invoices got through. */
+export function withOutages(
+  spans: readonly LaneSpan[],
+  outages: readonly Outage[],
+): readonly LaneSpan[] {
+  return spans.flatMap((span) => {
+    if (span.look !== "leads") return span;
+    const endMs = span.toMs ?? Number.POSITIVE_INFINITY;
+    const parts: LaneSpan[] = [];
+    let { fromMs } = span;
+    for (const { failedMs, toMs = endMs } of outages) {
+      if (toMs <= fromMs || failedMs >= endMs) continue;
+      if (failedMs > fromMs) parts.push({ ...span, fromMs, toMs: failedMs });
+      const failing = { look: "failing", words: laneLooks.failing } as const;
+      parts.push({
+        ...failing,
+        fromMs: Math.max(fromMs, failedMs),
+        toMs: toMs < endMs ? toMs : span.toMs,
+      });
+      fromMs = toMs;
+    }
+    return fromMs < endMs ? [...parts, { ...span, fromMs }] : parts;
+  });
 }
 
 /** A stretch of time, and how much of it a pixel is. */

@@ -82,11 +82,12 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     const lanes = new Lanes();
     for (const event of events) lanes.add(event);
     const names = lanes.all.map(({ name }) => name);
-    assert.deepEqual(names.slice(3, 5), ["first key", "etcd"]);
-    const words = lanes.all[4]?.spans.map((span) => span.words) ?? [];
+    assert.deepEqual(names.slice(4, 6), ["first key", "etcd"]);
+    const words = lanes.all[5]?.spans.map((span) => span.words) ?? [];
     assert.ok(words.includes("etcd-3 leads, term 2, 2 of 3 agree"), words.join("; "));
     assert.equal(words.at(-1), "no majority");
-    const story = events.flatMap((event) => storyLine(event)?.words ?? []);
+    const { last } = new StateHistory(events);
+    const story = events.flatMap((event) => storyLine(event, last)?.words ?? []);
     assert.ok(story.includes("etcd-2 is cut off from the other members"));
     assert.ok(story.some((line) => /^The members elect etcd-[12]: it leads etcd$/.test(line)));
   });
@@ -109,5 +110,5 @@ test("an etcd of one member has none to show", async () => {
   assert.deepEqual(viewMembers(state), []);
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
-  assert.deepEqual(lanes.all.map(({ name }) => name).slice(3, 5), ["etcd", "proxy"]);
+  assert.deepEqual(lanes.all.map(({ name }) => name).slice(4, 6), ["first key", "proxy"]);
 });

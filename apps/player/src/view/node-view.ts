@@ -1,10 +1,15 @@
-import { type ClusterState, type NodeState, placeOf } from "@leaderlab/cluster/state";
+import { type ClusterState, type NodeState, type Outage, placeOf } from "@leaderlab/cluster/state";
+
+/** A cluster at one moment, and the outage that its customers are in. */
+export type ShownState = ClusterState & { readonly outage?: Outage | undefined };
 
 /** How a node looks: each has its own fill, border, sign and words. */
 export type NodeLook =
   /** It serves, and its key is in etcd. */
   | "leads"
-  /** It serves, but its key is gone. */
+  /** It leads, but no invoice gets through. */
+  | "failing"
+  /** It still thinks it leads, but its key is gone. */
   | "keyless"
   /** It was elected, and does not serve yet. */
   | "starting"
@@ -32,13 +37,19 @@ export interface NodeView {
 }
 
 /** How each node looks at a moment. */
-export function viewNodes(state: ClusterState): readonly NodeView[] {
+export function viewNodes(state: ShownState): readonly NodeView[] {
   return state.nodes.map((node) => viewNode(state, node));
 }
 
-function viewNode(state: ClusterState, node: NodeState): NodeView {
+/** Whether a node acts as the leader, rightly or not. */
+export function actsAsLeader({ look }: NodeView): boolean {
+  return look === "leads" || look === "failing" || look === "keyless";
+}
+
+function viewNode(state: ShownState, node: NodeState): NodeView {
   const place = placeOf(node, state);
-  const look = lookOf(node, place);
+  const own = lookOf(node, place);
+  const look = own === "leads" && state.outage !== undefined ? "failing" : own;
   return {
     name: node.name,
     look,
@@ -65,7 +76,9 @@ function wordsOf(node: NodeState, look: NodeLook, place: number): string {
     case "leads":
       return node.isElected ? "Leads and serves" : "Serves";
     case "keyless":
-      return "Serves without a key";
+      return "Leads without a key";
+    case "failing":
+      return "Leads, invoices fail";
     case "starting":
       return node.state === "WAITING_TO_START" ? "Takes over" : `Takes over: ${node.state}`;
     case "waits":
@@ -106,7 +119,7 @@ export function isCut({ faults }: ClusterState, node: string): boolean {
 /** At most this many nodes have a row of their own. */
 const maxRows = 5;
 
-/** The nodes that have a row of their own: with many, those that lead or have trouble, the selected one, and the next in line. */
+/** The nodes that have a row of their own: with many, those that lead or have a problem, the selected one, and the next in line. */
 export function shownNodes(
   nodes: readonly NodeView[],
   selected: string | undefined,
@@ -121,4 +134,21 @@ export function shownNodes(
     nodes.toSorted((one, other) => weight(one) - weight(other)).slice(0, maxRows),
   );
   return nodes.filter((node) => shown.has(node));
+}
+
+/** The nodes without a row, in words: `and 25 more: 3 waiting, 22 down`. */
+export function describeOthers(others: readonly NodeView[]): string {
+  const words: Partial<Record<NodeLook, string>> = {
+    waits: "waiting",
+    dead: "down",
+    frozen: "frozen",
+    stranded: "without a key",
+  };
+  const states = others.map(
+    (node) => words[node.look] ?? (actsAsLeader(node) ? "leading" : "starting"),
+  );
+  const kinds = [...new Set(states)];
+  if (kinds.length === 1) return `and ${others.length} more, ${kinds[0]}`;
+  const counts = kinds.map((kind) => `${states.filter((state) => state === kind).length} ${kind}`);
+  return `and ${others.length} more: ${counts.join(", ")}`;
 }

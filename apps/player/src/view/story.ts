@@ -1,5 +1,7 @@
-import type { FaultSpec, TimelineEvent } from "@leaderlab/cluster/state";
+import type { ClusterState, FaultSpec, Outage, TimelineEvent } from "@leaderlab/cluster/state";
 import { formatSpan } from "./format-time.ts";
+import { viewMembers } from "./member-view.ts";
+import { actsAsLeader, isCut, type NodeView, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
 /** An event that matters for who leads, in words. */
@@ -8,20 +10,20 @@ export interface StoryLine {
   readonly words: string;
   /** The user did it; no other event led to it. */
   readonly isAction: boolean;
-  readonly isTrouble: boolean;
+  readonly isBad: boolean;
 }
 
-/** The line of an event; undefined for the many that change nothing about who leads. */
-export function storyLine(event: TimelineEvent): StoryLine | undefined {
-  const found = describe(event);
+/** The line of an event; undefined for the many that change nothing about who leads. `state` includes the event. */
+export function storyLine(event: TimelineEvent, state: ClusterState): StoryLine | undefined {
+  const found = describe(event, state);
   if (found === undefined) return undefined;
   const [words, kind] = found;
-  return { event, words, isAction: kind === "action", isTrouble: kind === "trouble" };
+  return { event, words, isAction: kind === "action", isBad: kind === "problem" };
 }
 
-type Described = readonly [words: string, kind?: "action" | "trouble"];
+type Described = readonly [words: string, kind?: "action" | "problem"];
 
-function describe(event: TimelineEvent): Described | undefined {
+function describe(event: TimelineEvent, state: ClusterState): Described | undefined {
   const { cause } = event;
   switch (event.kind) {
     case "killed":
@@ -55,22 +57,59 @@ function describe(event: TimelineEvent): Described | undefined {
     case "etcdAnswered":
       return event.code === "OK"
         ? [`${event.client} ${requestSpan(event)?.words}`]
-        : [`${event.client} gets an error: ${event.message}`, "trouble"];
+        : [`${event.client} gets an error: ${event.message}`, "problem"];
     case "clientKilled":
       return [`${event.client} is killed`, "action"];
     case "leaseExpired":
-      return [`${event.node}'s lease ends, and etcd deletes its key`, "trouble"];
+      return [`${event.node}'s lease ends, and etcd deletes its key`, "problem"];
     case "elected":
       return [`${event.node}'s key is first: it is elected`];
     case "state":
-      return event.state === "SERVER_ACTIVE" ? [`${event.node} serves`] : undefined;
+      if (event.state !== "SERVER_ACTIVE") return undefined;
+      return viewNodes(state).filter(actsAsLeader).length > 1
+        ? [`${event.node} leads too: two leaders`, "problem"]
+        : [`${event.node} is up and leads`];
     case "leadershipLost":
-      return [`${event.node} asks etcd, and learns that it does not lead`, "trouble"];
+      return [`${event.node} ${failedCheck(event.node, state)}, and begins to stop`, "problem"];
     case "exited":
       return [`${event.node} ends`];
     default:
       return undefined;
   }
+}
+
+/** Why a leader's health check failed. A node only learns something when etcd can answer it. */
+function failedCheck(name: string, state: ClusterState): string {
+  if (!state.isEtcdRunning || isCut(state, name)) return "cannot reach etcd";
+  const { member, hasLostKey } = state.nodes.find((node) => node.name === name) ?? {};
+  const { look = "leads" } = viewMembers(state).find((one) => one.name === member) ?? {};
+  if (look !== "leads" && look !== "follows") return `gets no answer from ${member}`;
+  const isAnswered = hasLostKey && state.faults.length === 0;
+  return isAnswered ? "learns that it no longer leads" : "cannot confirm that it leads";
+}
+
+/** The line with which an outage begins. It stands where the invoice was sent, not where its client gave up. */
+export function outageLine({ first, failedMs }: Outage, state: ClusterState): StoryLine {
+  const target = first.target === "proxy" ? state.proxyTarget : first.target;
+  const node = viewNodes(state).find(({ name }) => name === target);
+  const words = `The first invoice ${first.hungMs === undefined ? "fails" : "hangs"}${obstacleOf(node, state)}`;
+  return { event: { ...first, atMs: failedMs }, words, isAction: false, isBad: true };
+}
+
+function obstacleOf(node: NodeView | undefined, { isEtcdRunning }: ClusterState): string {
+  if (node === undefined) return ": there is no node to take it";
+  if (node.look === "dead") return `: ${node.name} is down`;
+  if (node.look === "frozen") return `: ${node.name} is frozen`;
+  if (!actsAsLeader(node)) return `: ${node.name} does not lead`;
+  return node.isCut || !isEtcdRunning
+    ? `: ${node.name} cannot save it in etcd`
+    : ` on ${node.name}`;
+}
+
+/** The line of the invoice that ends an outage. */
+export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
+  const words = `An invoice gets through again, after ${formatSpan(event.atMs - fromMs)}`;
+  return { event, words, isAction: false, isBad: false };
 }
 
 /** A fault in the words of the page. */

@@ -28,13 +28,13 @@ test("the sentence, the nodes and the lanes tell of a leader that does not know 
     viewNodes(history.at(60_000)).map(({ words }) => words),
     ["Leads and serves", "Waits, 2nd in line", "Waits, 3rd in line"],
   );
-  assert.equal(sentence(125_000), "lnd-1 and lnd-2 both serve.");
+  assert.equal(sentence(125_000), "lnd-1 and lnd-2 both lead.");
   assert.deepEqual(looks(125_000), ["keyless", "leads", "waits"]);
   assert.deepEqual(looks(180_000), ["dead", "leads", "waits"]);
 
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
-  const [first] = lanes.all;
+  const [, first] = lanes.all;
   assert.deepEqual(
     first?.spans.map(({ look }) => look),
     ["runs", "waits", "starting", "leads", "keyless", "dead"],
@@ -43,7 +43,7 @@ test("the sentence, the nodes and the lanes tell of a leader that does not know 
     lanes.incidents.map(({ window }) => window),
     ["overlap"],
   );
-  const story = events.flatMap((event) => storyLine(event) ?? []);
+  const story = events.flatMap((event) => storyLine(event, history.at(event.atMs)) ?? []);
   assert.equal(story.find(({ isAction }) => isAction)?.words, "lnd-1 starts");
   assert.ok(story.some(({ words }) => words === "The link lnd-1 – etcd is cut"));
 });

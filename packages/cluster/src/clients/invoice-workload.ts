@@ -1,6 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
+import type { RpcClient } from "@leaderlab/rpc/client";
 import type { ClusterNode } from "../cluster-node.ts";
 
 /** The target and timing of a client. */
@@ -12,8 +13,10 @@ export interface InvoiceWorkloadParts {
   readonly periodMs?: number;
   /** How long the client waits for an answer. Default 5000. */
   readonly timeoutMs?: number;
-  /** Called with the result of each attempt. */
-  readonly onResult?: (result: AcknowledgedInvoice | FailedInvoice) => void;
+  /** Looks an invoice up instead of adding one: the same way to the database, but nothing is stored or remembered. */
+  readonly isDryRun?: boolean;
+  /** Called with the result of each attempt, and with its duration if it timed out or took longer than a period. */
+  readonly onResult?: (result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) => void;
 }
 
 /** Where invoices can be added: a node, or a proxy. */
@@ -67,11 +70,15 @@ class PeriodicInvoices implements InvoiceWorkload {
 
   /** Runs until it is stopped; never rejects. */
   async run(): Promise<void> {
-    const { clock, periodMs = 1000 } = this.#parts;
+    const { clock, periodMs = 1000, timeoutMs = 5000, isDryRun, onResult } = this.#parts;
     const { signal } = this.#stopping;
     let dueMs = clock.now();
     while (!signal.aborted && this.acknowledged.length + this.failed.length < maxInvoices) {
-      await this.#addOne();
+      const sentMs = clock.now();
+      const result = await this.#attempt(timeoutMs);
+      const tookMs = result.atMs - sentMs;
+      if (!isDryRun) this.#remember(result);
+      onResult?.(result, tookMs >= Math.min(periodMs, timeoutMs) ? tookMs : undefined);
       dueMs = Math.max(dueMs + periodMs, clock.now());
       await clock.sleep(dueMs - clock.now(), signal).catch(() => {});
     }
@@ -84,13 +91,7 @@ class PeriodicInvoices implements InvoiceWorkload {
       for (const invoice of this.acknowledged) {
         const r_hash = Buffer.from(invoice.hash, "hex");
         const metadata = { macaroon: node.adminMacaroon };
-        const { LookupInvoice } = lnd.lightning.methods;
-        try {
-          await client.unary(LookupInvoice, { r_hash }, { metadata });
-        } catch (error) {
-          if (!(error instanceof RpcError) || error.code !== "NOT_FOUND") throw error;
-          missing.push(invoice);
-        }
+        if (!(await hasInvoice(client, r_hash, { metadata }))) missing.push(invoice);
       }
     } finally {
       client.close();
@@ -102,35 +103,57 @@ class PeriodicInvoices implements InvoiceWorkload {
     this.#stopping.abort();
   }
 
-  async #addOne(): Promise<void> {
-    const { clock, target, timeoutMs = 5000 } = this.#parts;
+  async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
+    const { clock, target, isDryRun } = this.#parts;
     const node = target();
-    if (node === undefined) {
-      this.#fail({ node: null, reason: "no node to call", atMs: clock.now() });
-      return;
-    }
+    if (node === undefined) return { node: null, reason: "no node to call", atMs: clock.now() };
     const late = new AbortController();
     const timer = clock.setTimer(timeoutMs, () => late.abort());
-    const client = node.connect();
+    let client: RpcClient | undefined;
     try {
+      client = node.connect();
       const settings = { metadata: { macaroon: node.adminMacaroon }, signal: late.signal };
+      if (isDryRun) {
+        await hasInvoice(client, Buffer.alloc(32, 1), settings);
+        return { node: node.name, hash: "", atMs: clock.now() };
+      }
       const { AddInvoice } = lnd.lightning.methods;
       const { r_hash } = await client.unary(AddInvoice, { value: "1000" }, settings);
-      const hash = Buffer.from(r_hash).toString("hex");
-      const invoice = { node: node.name, hash, atMs: clock.now() };
-      this.acknowledged.push(invoice);
-      this.#parts.onResult?.(invoice);
+      return { node: node.name, hash: Buffer.from(r_hash).toString("hex"), atMs: clock.now() };
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      this.#fail({ node: node.name, reason, atMs: clock.now() });
+      return { node: node.name, reason, atMs: clock.now() };
     } finally {
       timer.cancel();
-      client.close();
+      client?.close();
     }
   }
 
-  #fail(attempt: FailedInvoice): void {
-    this.failed.push(attempt);
-    this.#parts.onResult?.(attempt);
+  #remember(result: AcknowledgedInvoice | FailedInvoice): void {
+    if ("reason" in result) this.failed.push(result);
+    else this.acknowledged.push(result);
   }
+}
+
+/** Rejects when the node cannot say. */
+async function hasInvoice(
+  client: RpcClient,
+  r_hash: Buffer,
+  settings: Parameters<RpcClient["unary"]>[2],
+): Promise<boolean> {
+  try {
+    await client.unary(lnd.lightning.methods.LookupInvoice, { r_hash }, settings);
+    return true;
+  } catch (error) {
+    if (error instanceof RpcError && error.code === "NOT_FOUND") return false;
+    throw error;
+  }
+}
+
+/** The result of an attempt, for the timeline. */
+export function invoiceEvent(result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) {
+  const hung = hungMs !== undefined && { hungMs: Math.round(hungMs) };
+  return "reason" in result
+    ? ({ kind: "invoiceFailed", target: result.node, reason: result.reason, ...hung } as const)
+    : ({ kind: "invoiceAdded", target: result.node, ...hung } as const);
 }

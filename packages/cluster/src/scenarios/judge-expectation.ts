@@ -1,5 +1,6 @@
 import type { ClosedWindow } from "../invariants/window-table.ts";
 import { initialState, nextState } from "../state/cluster-state.ts";
+import { measureService } from "../state/service-meter.ts";
 import type { TimelineEvent } from "../timeline.ts";
 import { parseSpan } from "./parse-span.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
@@ -14,6 +15,8 @@ export interface ScenarioRecord {
   /** How much later than expected events may be, in milliseconds: with real sockets a machine may be slow. */
   readonly slackMs: number;
 }
+
+type RecordedEvents = Pick<ScenarioRecord, "events" | "endMs">;
 
 /** Whether an event has all fields of a pattern. */
 export function matches(event: TimelineEvent, pattern: EventPattern): boolean {
@@ -133,6 +136,11 @@ function judgeWindow(
   record: ScenarioRecord,
 ): string | undefined {
   const { slackMs } = record;
+  if (window === "noInvoice") {
+    const service = measureService(record.events);
+    if (!service.hasServed) return "no invoice ever got through";
+    return outside(service.longestMs(endOf(record)), lasts, slackMs);
+  }
   const wanted = nodes?.toSorted().join();
   const fitting = windowsOf(record).filter(
     (found) =>
@@ -143,9 +151,14 @@ function judgeWindow(
   return problems.includes(undefined) ? undefined : problems[0];
 }
 
+function endOf({ events, endMs }: RecordedEvents): number {
+  return endMs ?? events.at(-1)?.atMs ?? 0;
+}
+
 /** All windows; one that is still open has lasted until the end of the record. */
-function windowsOf({ events, endMs }: ScenarioRecord): readonly ClosedWindow[] {
-  const lastMs = endMs ?? events.at(-1)?.atMs ?? 0;
+function windowsOf(record: RecordedEvents): readonly ClosedWindow[] {
+  const { events } = record;
+  const lastMs = endOf(record);
   const closed = events.flatMap((event) => (event.kind === "windowClosed" ? [event] : []));
   const { windows } = events.reduce(nextState, initialState());
   const open = windows.map(({ sinceMs, ...window }) => ({

@@ -1,6 +1,10 @@
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import type { JudgeState } from "../clients/ask-state.ts";
-import { type InvoiceWorkload, startInvoiceWorkload } from "../clients/invoice-workload.ts";
+import {
+  type InvoiceWorkload,
+  invoiceEvent,
+  startInvoiceWorkload,
+} from "../clients/invoice-workload.ts";
 import { startLivenessProbes } from "../clients/liveness-probes.ts";
 import { type ReadinessProbes, startReadinessProbes } from "../clients/readiness-probes.ts";
 import type { Cluster } from "../running-cluster.ts";
@@ -64,12 +68,7 @@ function addInvoices(
       clock,
       periodMs: parseSpan(period) ?? 0,
       target,
-      onResult: (result) =>
-        timeline.append(
-          "reason" in result
-            ? { kind: "invoiceFailed", target: result.node, reason: result.reason }
-            : { kind: "invoiceAdded", target: result.node },
-        ),
+      onResult: (result, hungMs) => timeline.append(invoiceEvent(result, hungMs)),
     });
   });
   return () => {

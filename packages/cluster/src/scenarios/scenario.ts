@@ -85,7 +85,11 @@ export const expectationSchema = z.union([
       .describe("in this order, possibly with others in between"),
   }),
   z.strictObject({
-    window: z.enum(windowNames),
+    window: z
+      .enum([...windowNames, "noInvoice"])
+      .describe(
+        "noInvoice is the longest time in which no invoice got through; it requires invoices",
+      ),
     nodes: z.array(node).exactOptional(),
     lasts: spanRange.describe("minimum and maximum"),
   }),

@@ -58,7 +58,11 @@ export function eventWords(
     case "readinessChanged":
       return event.isReady ? say("ready, says its probe") : say("not ready, says its probe", "bad");
     case "invoiceAdded":
-      return say(`an invoice was added through ${event.target}`);
+      return say(
+        `${event.isDryRun ? "a dry run of an invoice got" : "an invoice was added"} through ${event.target}`,
+      );
+    case "invoicesPaused":
+      return say("invoices are not tried for now", "dim");
     case "invoiceFailed":
       return say(`an invoice failed: ${event.reason}`, "bad");
     case "paymentSent":

@@ -23,4 +23,5 @@ export {
 export { countFirst } from "./count-first.ts";
 export { type EventTone, type EventWords, eventWords } from "./event-words.ts";
 export { leadingMember, type MemberState } from "./member-state.ts";
+export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
 export { StateHistory, stateAt } from "./state-history.ts";

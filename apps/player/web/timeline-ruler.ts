@@ -1,0 +1,43 @@
+import { formatMoment, formatTick } from "../src/view/format-time.ts";
+import { make, type PageChild } from "./elements.ts";
+import { lanesTop, type TimelineScale } from "./timeline-scale.ts";
+
+const steps = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21_600, 86_400];
+/** The least distance between two times, in pixels. */
+const leastGap = 70;
+/** A time nearer than this to the cursor would touch the cursor's label. */
+const cursorGap = 56;
+
+/** The times above the lanes, counted from `anchorMs` if there is one, and their lines. */
+export function drawRuler(
+  { x, fromMs, toMs, msPerPixel, bottom }: TimelineScale,
+  anchorMs: number | undefined,
+): readonly PageChild[] {
+  const stepMs = 1000 * (steps.find((step) => (step * 1000) / msPerPixel >= leastGap) ?? 86_400);
+  const zeroMs = anchorMs ?? 0;
+  const marks: PageChild[] = [];
+  for (let ms = zeroMs + Math.ceil((fromMs - zeroMs) / stepMs) * stepMs; ms <= toMs; ms += stepMs) {
+    const label =
+      anchorMs === undefined ? formatMoment(ms, undefined) : formatTick(ms - anchorMs, stepMs);
+    const isCut = x(toMs) - x(ms) < 16;
+    marks.push(
+      make("path", { d: `M${x(ms)} ${lanesTop - 6}V${bottom}`, class: "grid" }),
+      !isCut &&
+        make(
+          "text",
+          { x: x(ms), y: 50, "text-anchor": "middle", class: "quiet small tick" },
+          label,
+        ),
+    );
+  }
+  return marks;
+}
+
+/** Hides the times below the cursor's label, whose middle is at `labelX`. */
+export function clearRulerAt(ruler: Element, labelX: number | undefined): void {
+  for (const tick of ruler.querySelectorAll(".tick")) {
+    const isCovered =
+      labelX !== undefined && Math.abs(Number(tick.getAttribute("x")) - labelX) < cursorGap;
+    tick.classList.toggle("covered", isCovered);
+  }
+}

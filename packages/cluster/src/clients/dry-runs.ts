@@ -1,0 +1,48 @@
+import type { Clock } from "@leaderlab/clock";
+import type { Cluster } from "../running-cluster.ts";
+import { type InvoiceWorkload, invoiceEvent, startInvoiceWorkload } from "./invoice-workload.ts";
+
+const timeoutMs = 3000;
+
+/**
+ * Measures the service of a cluster whose wallet belongs to the user, and so must not fill up with the lab's invoices:
+ * one dry run in each second of `realClock`, while the cluster's time runs. The returned function stops them.
+ */
+export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
+  const { timeline, time, nodes, proxy } = cluster;
+  let workload: InvoiceWorkload | undefined;
+  /** Of two leaders, the one that was elected last. */
+  const leader = () =>
+    nodes
+      .filter(({ state }) => state === "SERVER_ACTIVE")
+      .toSorted((one, other) => other.keyRevision - one.keyRevision)[0];
+  const start = () => {
+    const started = startInvoiceWorkload({
+      clock: realClock,
+      target: () => proxy ?? leader(),
+      timeoutMs,
+      isDryRun: true,
+      onResult(result, hungMs) {
+        if (workload !== started) return;
+        timeline.append({ ...invoiceEvent(result, hungMs && hungMs * time.speed), isDryRun: true });
+      },
+    });
+    workload = started;
+  };
+  const pause = () => {
+    if (workload === undefined) return;
+    workload.stop();
+    workload = undefined;
+    timeline.append({ kind: "invoicesPaused" });
+  };
+  const follow = () => {
+    if (time.speed === 0) pause();
+    else if (workload === undefined && leader() !== undefined) start();
+  };
+  const unsubscribe = timeline.onEvent(follow);
+  follow();
+  return () => {
+    unsubscribe();
+    pause();
+  };
+}
