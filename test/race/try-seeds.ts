@@ -9,10 +9,11 @@ export interface TriedRace {
   readonly error: string | undefined;
 }
 
-/** Runs a race of one of the workers beside this file: `wrong/no_lease.py`. */
+/** Runs a race of one of the workers beside this file, `wrong/no_lease.py`, or of a program at an absolute path. */
 export function tryRace(program: string, seed: number): Promise<TriedRace> {
-  const path = fileURLToPath(new URL(`workers/${program}`, import.meta.url));
-  return tryProgram([program.endsWith(".py") ? "python3" : process.execPath, path], seed);
+  const path = fileURLToPath(new URL(program, new URL("workers/", import.meta.url)));
+  if (program.endsWith(".py")) return tryProgram(["python3", path], seed);
+  return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed);
 }
 
 /** Runs a race with default settings, until its first finding. */

@@ -106,11 +106,21 @@ export class FaultPlayer {
       // The one that took over works for a while: so does the former one, if it is wrong.
       if ((await this.#findTarget()) === undefined) return;
       await this.#wait(fault.afterMs);
+      await this.#watchOverlap();
       const copy = await this.#findTarget();
       if (copy === undefined) return;
       await this.#begin(fault, copy, fault, signal);
       // What a copy does when it wakes up shows only while the one that took over still works.
       while (copy.isFrozen && !this.#isOver) await this.#wait(lookEveryMs);
+    }
+  }
+
+  /** While two copies work, the next fault would end the overlap, perhaps before it is long enough to count. */
+  async #watchOverlap(): Promise<void> {
+    const { stage, workers } = this.#parts;
+    const untilMs = stage.record.nowMs + this.#expected.takeOverMs;
+    while (workers.all.length > 1 && stage.record.nowMs < untilMs && !this.#isOver) {
+      await this.#wait(lookEveryMs);
     }
   }
 
