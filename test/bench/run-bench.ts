@@ -1,7 +1,8 @@
 /**
  * Measures our etcd next to a real one, and simulations, for docs/performance.md:
  * `npm run bench`; `npm run bench -- --quick` for a quick run that writes nothing, `-- --simulation` for simulations
- * only, `-- --members` for the rows about three members only. LEADERLAB_ETCD36 names the real etcd.
+ * only, `-- --members` for the rows about three members only, `-- --everyday` for lnd, `check` and the page.
+ * LEADERLAB_ETCD36 names the real etcd.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -13,6 +14,7 @@ import { benchCases } from "./bench-cases.ts";
 import { clusterCases, startBenchCluster } from "./bench-cluster.ts";
 import { benchCommand, type Side, startBenchServer } from "./bench-server.ts";
 import { type CostAt, notifyCosts, putCosts } from "./core-costs.ts";
+import { measureEveryday } from "./everyday-speed.ts";
 import { figuresPage, writeSection } from "./figures-page.ts";
 import { buildLoad, doLoad, findCoreLoad } from "./load.ts";
 import { type Measured, type Row, renderPage, replaceRows } from "./performance-page.ts";
@@ -21,7 +23,11 @@ import { measureSimulation } from "./simulation-speed.ts";
 
 const isQuick = process.argv.includes("--quick");
 if (process.argv.includes("--simulation")) {
-  benchSimulation();
+  report(measureSimulation(isQuick));
+  process.exit(0);
+}
+if (process.argv.includes("--everyday")) {
+  report(await measureEveryday(isQuick));
   process.exit(0);
 }
 const repetitions = isQuick ? 1 : 3;
@@ -143,10 +149,10 @@ if (!isQuick && isRealThere) {
   writeSection(text);
   writeFileSync(picture, drawRatios([...rows.values()]));
 }
-benchSimulation();
+report(measureSimulation(isQuick));
+report(await measureEveryday(isQuick));
 
-function benchSimulation(): void {
-  const simulation = measureSimulation(isQuick);
-  console.log(simulation);
-  if (!isQuick) writeSection(simulation);
+function report(section: string): void {
+  console.log(section);
+  if (!isQuick) writeSection(section);
 }

@@ -1,0 +1,105 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { cpus } from "node:os";
+import { join } from "node:path";
+import { startNetwork } from "@leaderlab/lnd-sim";
+import { lightning, router } from "@leaderlab/proto/lnd";
+import { createRpcClient } from "@leaderlab/rpc/client";
+import { leaderlabBin } from "../harness/leaderlab.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+
+type Timing = readonly [what: string, medianMs: number];
+type Network = Awaited<ReturnType<typeof startNetwork>>;
+
+/** Measures what users wait for, as a section of the figures' page. Needs a finished build. */
+export async function measureEveryday(isQuick: boolean): Promise<string> {
+  const timings = [
+    await listInvoices(isQuick ? 1000 : 10_000),
+    await payAmongChannels(),
+    ...(await checkFiles(isQuick ? 50 : 500)),
+  ];
+  const rows = timings.map(([what, ms]) => `| ${what} | ${ms.toFixed(ms < 100 ? 1 : 0)} |`);
+  return `## Everyday tasks
+
+Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with Node ${process.versions.node}: medians of 5 runs, and of 300 payments.
+Calls of lnd go over gRPC with TLS, and include the client's work in the same process.
+
+| task | ms |
+|---|---|
+${rows.join("\n")}
+`;
+}
+
+async function medianMs(runs: number, run: () => unknown): Promise<number> {
+  const times: number[] = [];
+  while (times.length < runs) {
+    const startMs = performance.now();
+    await run();
+    times.push(performance.now() - startMs);
+  }
+  return times.sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
+}
+
+function connect(network: Network, name: string) {
+  const { rpcAddress, cert, macaroon } = network.node(name);
+  const client = createRpcClient(rpcAddress, { ca: Buffer.from(cert) });
+  const options = { metadata: { macaroon } };
+  const addInvoice = () => client.unary(lightning.methods.AddInvoice, { value: "100" }, options);
+  return { client, options, addInvoice, [Symbol.dispose]: () => client.close() };
+}
+
+async function listInvoices(count: number): Promise<Timing> {
+  await using network = await startNetwork();
+  using node = connect(network, "alice");
+  for (let added = 0; added < count; added++) await node.addInvoice();
+  const ms = await medianMs(5, async () => {
+    const request = { num_max_invoices: String(count) };
+    const list = await node.client.unary(lightning.methods.ListInvoices, request, node.options);
+    assert.equal(list.invoices.length, count);
+  });
+  return [`list ${count.toLocaleString("en")} invoices`, ms];
+}
+
+/** Ten nodes in a ring, each with channels to the next three. */
+async function payAmongChannels(): Promise<Timing> {
+  const nodes = Array.from({ length: 10 }, (_, index) => `node${index}`);
+  const channels = nodes.flatMap((from, index) =>
+    [1, 2, 3].map((step) => ({ from, to: `node${(index + step) % 10}`, capacity: 1_000_000 })),
+  );
+  await using network = await startNetwork({ nodes, channels });
+  using payer = connect(network, "node0");
+  using payee = connect(network, "node5");
+  const invoices: string[] = [];
+  while (invoices.length < 300) invoices.push((await payee.addInvoice()).payment_request);
+  const ms = await medianMs(invoices.length, async () => {
+    const request = { payment_request: invoices.pop() ?? "", fee_limit_sat: "100" };
+    const updates = payer.client.serverStream(router.methods.SendPaymentV2, request, payer.options);
+    let status = "";
+    for await (const update of updates) status = update.status;
+    assert.equal(status, "SUCCEEDED");
+  });
+  return [`pay over two hops among ${channels.length} channels`, ms];
+}
+
+async function checkFiles(count: number): Promise<readonly Timing[]> {
+  const run = (...args: string[]) => {
+    const ended = spawnSync(process.execPath, [leaderlabBin, ...args], { maxBuffer: 2 ** 26 });
+    assert.equal(ended.status, 0, `${ended.stdout}${ended.stderr}`.slice(-2000));
+    return ended.stdout.toString();
+  };
+  using folder = temporaryFolder();
+  const manifest = run("generate", "kubernetes");
+  for (let index = 0; index < count; index++) {
+    const own = manifest.replaceAll(/^metadata:$/gm, `metadata:\n  namespace: team-${index}`);
+    writeFileSync(join(folder.path, `lnd-${index}.yaml`), own);
+  }
+  const probe = "lncli state | grep -q SERVER_ACTIVE";
+  return [
+    ["`check` one probe", await medianMs(5, () => run("check", "--command", probe))],
+    [
+      `\`check\` ${count} manifests, each a whole cluster of lnd`,
+      await medianMs(5, () => run("check", folder.path)),
+    ],
+  ];
+}
