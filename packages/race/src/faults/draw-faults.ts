@@ -34,15 +34,16 @@ export function drawRound(
   const outage = fault("outage", 1.1 * ttlMs, 1.3 * ttlMs);
   const long = [fault("cut", 2 * ttlMs, 2.4 * ttlMs), fault("freeze", 1.2 * ttlMs, 1.4 * ttlMs)];
   const kill = fault("kill", 300, 1000);
+  const terminate = fault("terminate", 300, 1000);
   const short = [
-    fault("terminate", 300, 1000),
     fault("reset", 0, 0),
     fault("etcdAway", 500, 1500),
     fault("slow", 2 * ttlMs, 3 * ttlMs),
     ...(etcdMembers > 1 ? [fault("memberAway", ttlMs, 2 * ttlMs)] : []),
   ];
-  if (!isFirst) return shuffled([outage, ...long, kill, ...short], random);
-  const usual = [...shuffled(long, random), outage, ...shuffled(short, random)];
+  if (!isFirst) return shuffled([outage, ...long, kill, terminate, ...short], random);
+  // Slow links or a restart of etcd would delay the handover after SIGTERM, and hide an overlap in it.
+  const usual = [...shuffled(long, random), outage, terminate, ...shuffled(short, random)];
   const [first = kill, ...others] = hasLeases ? [...usual, kill] : [kill, ...usual];
   return [{ ...first, afterMs: Math.round(1.5 * ttlMs) }, ...others];
 }
