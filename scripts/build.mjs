@@ -2,6 +2,7 @@
 // `leaderlab`. When only the packages for running the lab are installed, it does so without types; `--no-types`
 // asks for that quicker build.
 import { spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -24,7 +25,13 @@ export async function build({ withTypes = true } = {}) {
   } else if (withTypes && isComplete()) {
     compile();
     copyDeclarations();
-  } else await transpile();
+  } else {
+    await transpile();
+    // These come with the full build, and would run instead of the new code.
+    for (const name of ["etcd.cjs", "check.cjs"]) {
+      rmSync(join(root, "apps", "cli", "dist", name), { force: true });
+    }
+  }
   await bundle();
   await buildSite();
   linkItself();
