@@ -26,17 +26,14 @@ export type { EtcdOptions, StopOptions } from "./etcd-options.ts";
 export { type EtcdServer, startEtcd } from "./etcd-server.ts";
 export type { ListenAddress } from "./listeners/listeners.ts";
 export { type Log, type LogLevel, silentLog } from "./log/log.ts";
-export type {
-  ControllableEtcd,
-  ControlledEtcd,
-  ControlledProcess,
-} from "./process/etcd-control.ts";
+export type { ControllableEtcd, ControlledEtcd } from "./process/etcd-control.ts";
 export {
   type EtcdExit,
   type EtcdProcess,
   type EtcdReadyFile,
   runEtcd,
 } from "./process/run-etcd.ts";
+export type { ControlledProcess } from "./process/start-from-config.ts";
 export type { AutoCompaction } from "./storage/auto-compactor.ts";
 export { checkDump } from "./storage/check-dump.ts";
 export type { TimeMode } from "./storage/server-time.ts";

@@ -7,7 +7,7 @@ export type {
   LeaderChoice,
 } from "./choose-leader.ts";
 export type { Choice, ElectionSight, LeaderTurn, Standing, Turn } from "./deprecated.ts";
-export { type LeaderProxy, type LeaderProxyOptions, startLeaderProxy } from "./leader-proxy.ts";
+export { type LeaderProxy, startLeaderProxy } from "./leader-proxy.ts";
 export {
   type LeaderChange,
   type Leadership,
@@ -15,6 +15,7 @@ export {
   type LeaderTrackerOptions,
 } from "./leader-tracker.ts";
 export type { GateCounters, GateName } from "./proxy-counters.ts";
+export type { LeaderProxyOptions } from "./proxy-options.ts";
 export { stateConnectionOver } from "./rpc-state-connection.ts";
 export type { Gate } from "./sockets/gate.ts";
 export { parseAddress, type SocketAddress } from "./sockets/parse-address.ts";

@@ -2,8 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import { goDialError, goQuote } from "@leaderlab/golang";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import { type Call, type Router, RpcError } from "@leaderlab/rpc";
-import type { Connection } from "./connection.ts";
-import type { ConnectionOptions } from "./connection-options.ts";
+import type { Connection, ConnectionOptions } from "./connection.ts";
 import { lncliTexts } from "./lncli-texts.ts";
 
 /** What a client finds at a port: lnd's gRPC or REST, nothing, no answer, or something that is not TLS. */

@@ -1,20 +1,12 @@
 import { goJoinPath, goReadError } from "@leaderlab/golang";
 import { cleanAndExpandPath } from "@leaderlab/lnd-sim/clean-path";
 import type { ReadMacaroon } from "./bound-macaroon.ts";
+import type { ConnectionOptions } from "./connection.ts";
 import type { FlagValues } from "./flag.ts";
 import { networks } from "./global-flags.ts";
 import type { LncliTerminal } from "./lncli-terminal.ts";
 import { LncliError, lncliTexts } from "./lncli-texts.ts";
-import { parseRpcServer, type RpcServer } from "./rpc-server.ts";
-
-/** How to reach a node, from the global flags. */
-export interface ConnectionOptions {
-  readonly server: RpcServer;
-  /** Undefined: plain text. A `ca` left out: the system's certificate authorities. */
-  readonly tls: { readonly ca?: Buffer } | undefined;
-  /** Sent with every call: the macaroon in hexadecimal, and the entries of `--metadata`. */
-  readonly metadata: Readonly<Record<string, string>>;
-}
+import { parseRpcServer } from "./rpc-server.ts";
 
 /** What the options are built from, besides the flags. */
 export interface ConnectionNeeds extends Pick<LncliTerminal, "env" | "clock" | "machine"> {

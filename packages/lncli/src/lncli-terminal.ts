@@ -1,8 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Files } from "@leaderlab/lnd-sim";
 import type { LndEnvironment } from "@leaderlab/lnd-sim/environment";
-import type { Connection } from "./connection.ts";
-import type { ConnectionOptions } from "./connection-options.ts";
+import type { Connection, ConnectionOptions } from "./connection.ts";
 
 /** What lncli needs of its process. */
 export interface LncliTerminal {

@@ -1,4 +1,4 @@
-import { type Clock, createSeededRandom } from "@leaderlab/clock";
+import { createSeededRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { awaitFirstWork } from "./await-first-work.ts";
 import type { RacedProgram } from "./copies/program-copy.ts";
@@ -11,7 +11,8 @@ import { WorkersNow } from "./evidence/workers-now.ts";
 import { drawRound, slowStart } from "./faults/draw-faults.ts";
 import { FaultPlayer } from "./faults/fault-player.ts";
 import type { PlannedFault, PlayedFault, RaceFaultKind } from "./faults/race-fault.ts";
-import { openStage, type Stage } from "./open-stage.ts";
+import { openStage } from "./open-stage.ts";
+import type { RaceHooks } from "./race-hooks.ts";
 
 /** How one can see that a copy works. Requests to LAB_WORK always count. */
 export interface WorkSign {
@@ -38,21 +39,6 @@ export interface RaceOptions {
   readonly kinds?: readonly RaceFaultKind[] | undefined;
   /** How long nobody may work while a copy could. Default: by the program's leases. */
   readonly longestGapMs?: number | undefined;
-}
-
-/** Who hears of a race while it runs. */
-export interface RaceHooks {
-  readonly clock?: Clock;
-  /** Ends the race early; its result is what it showed until then. */
-  readonly signal?: AbortSignal;
-  /** Once somebody works. */
-  onWork?(ttlMs: number | undefined): void;
-  onFault?(fault: PlayedFault): void;
-  /** When a moment is noticed, which may still last; returning false ends the race. */
-  onMoment?(moment: Moment): boolean | undefined;
-  onLine?(copy: string, line: string): void;
-  /** Called when etcd runs, before the first copy starts. */
-  onStage?(stage: Stage): void;
 }
 
 /** What a race showed. */

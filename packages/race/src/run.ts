@@ -14,11 +14,6 @@ export {
 } from "./faults/race-fault.ts";
 export { followOnTimeline } from "./follow-on-timeline.ts";
 export { RaceError } from "./race-error.ts";
-export {
-  type RaceHooks,
-  type RaceOptions,
-  type RaceResult,
-  runRace,
-  type WorkSign,
-} from "./run-race.ts";
+export type { RaceHooks } from "./race-hooks.ts";
+export { type RaceOptions, type RaceResult, runRace, type WorkSign } from "./run-race.ts";
 export { type ShrinkRaceOptions, type SmallestRace, shrinkRace } from "./shrink-race.ts";

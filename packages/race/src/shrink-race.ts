@@ -1,7 +1,8 @@
 import type { Moment } from "./evidence/moments.ts";
 import { causeOf } from "./faults/cause-of.ts";
 import type { PlannedFault } from "./faults/race-fault.ts";
-import { type RaceHooks, type RaceOptions, type RaceResult, runRace } from "./run-race.ts";
+import type { RaceHooks } from "./race-hooks.ts";
+import { type RaceOptions, type RaceResult, runRace } from "./run-race.ts";
 
 /** How a failing race is made smaller. */
 export interface ShrinkRaceOptions extends Pick<RaceHooks, "clock" | "signal"> {

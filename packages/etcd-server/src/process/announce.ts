@@ -1,6 +1,5 @@
 import type { EtcdConfig } from "../config/etcd-config.ts";
 import type { Settings } from "../config/settings.ts";
-import type { EtcdServer } from "../etcd-server.ts";
 import type { ListenAddress } from "../listeners/listeners.ts";
 import type { Log } from "../log/log.ts";
 import { type MemberIdentity, memberIdentity } from "./member-identity.ts";
@@ -14,7 +13,7 @@ export function logStarting(config: EtcdConfig, settings: Settings, log: Log): v
 /** The lines that test harnesses wait for; the last two or three once per address. */
 export function announce(
   config: EtcdConfig,
-  server: EtcdServer,
+  server: { readonly endpoints: readonly string[] },
   listen: readonly ListenAddress[],
   log: Log,
 ): void {

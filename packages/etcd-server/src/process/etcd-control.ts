@@ -1,21 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Etcd } from "@leaderlab/etcd-core";
 import type { EtcdConfig } from "../config/etcd-config.ts";
 import type { ClusterHooks, EtcdCluster } from "../etcd-cluster.ts";
 import type { EtcdServer } from "../etcd-server.ts";
 import { startClusterFromConfig } from "./start-cluster-from-config.ts";
-import { type StartParts, startEtcdFromConfig } from "./start-from-config.ts";
-
-/** What whoever controls an etcd decides about one process of it. */
-export interface ControlledProcess {
-  /** The time of the store and its leases. */
-  readonly clock: Clock;
-  readonly wrapCore: (core: Etcd) => Etcd;
-  /** Keeps the state until the next process starts, unless --snapshot-on-exit names a file for that. */
-  readonly stateFile: string;
-  /** Where the last process listened; empty for the first one. Ports that the system chose stay the same. */
-  readonly endpoints: readonly string[];
-}
+import {
+  type ControlledProcess,
+  type StartParts,
+  startEtcdFromConfig,
+} from "./start-from-config.ts";
 
 /** An etcd that a command line describes, to be started by whoever controls it. */
 export interface ControllableEtcd {

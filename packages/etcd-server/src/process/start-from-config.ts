@@ -1,5 +1,6 @@
 import { existsSync, unlinkSync } from "node:fs";
 import type { Clock, Random } from "@leaderlab/clock";
+import type { Etcd } from "@leaderlab/etcd-core";
 import type { MuxTls } from "@leaderlab/rpc";
 import { stateFileIn } from "../backend/state-file.ts";
 import { StateFileError } from "../backend/state-file-error.ts";
@@ -18,7 +19,6 @@ import { makeAutoTls } from "../tls/auto-tls.ts";
 import { openSslCiphers } from "../tls/cipher-suites.ts";
 import { clientTls, describeTls } from "../tls/client-tls.ts";
 import { announce, logStarting } from "./announce.ts";
-import type { ControlledProcess } from "./etcd-control.ts";
 import { serverOptions } from "./server-options.ts";
 import { listenRefusal, refusing } from "./start-refusal.ts";
 import { holdBack, warnOfQuota, warnOfRequestLimit } from "./start-warnings.ts";
@@ -155,4 +155,15 @@ function loadKeys({ hasGateway }: EtcdConfig, tls: TlsConfig, log: Log): MuxTls 
 /** Left behind by an etcd that was killed. Mirrors: etcd transport newUnixListener. */
 function removeStaleSocket({ socketPath }: ListenAddress): void {
   if (socketPath !== undefined && existsSync(socketPath)) unlinkSync(socketPath);
+}
+
+/** What whoever controls an etcd decides about one process of it. */
+export interface ControlledProcess {
+  /** The time of the store and its leases. */
+  readonly clock: Clock;
+  readonly wrapCore: (core: Etcd) => Etcd;
+  /** Keeps the state until the next process starts, unless --snapshot-on-exit names a file for that. */
+  readonly stateFile: string;
+  /** Where the last process listened; empty for the first one. Ports that the system chose stay the same. */
+  readonly endpoints: readonly string[];
 }

@@ -1,8 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import { goQuote } from "@leaderlab/golang";
 import { createRpcClient, RpcError } from "@leaderlab/rpc/client";
-import type { Connection } from "../connection.ts";
-import type { ConnectionOptions } from "../connection-options.ts";
+import type { Connection, ConnectionOptions } from "../connection.ts";
 import { lncliTexts } from "../lncli-texts.ts";
 import type { RpcServer } from "../rpc-server.ts";
 import { dialFailure } from "./dial-failure.ts";

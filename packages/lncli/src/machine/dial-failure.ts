@@ -4,7 +4,7 @@ import { connect as connectTcp, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { goDialError, goErrorReason, goQuote, goTexts } from "@leaderlab/golang";
-import type { ConnectionOptions } from "../connection-options.ts";
+import type { ConnectionOptions } from "../connection.ts";
 import { lncliTexts } from "../lncli-texts.ts";
 import type { RpcServer } from "../rpc-server.ts";
 import { certificateProblem } from "./certificate-problem.ts";

@@ -2,7 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { ProgramCopy } from "../copies/program-copy.ts";
 import type { WorkersNow } from "../evidence/workers-now.ts";
 import type { Stage } from "../open-stage.ts";
-import type { RaceHooks } from "../run-race.ts";
+import type { RaceHooks } from "../race-hooks.ts";
 import { beginFault } from "./play-fault.ts";
 import type { PlannedFault, PlayedFault, RaceFaultKind } from "./race-fault.ts";
 
