@@ -13,16 +13,9 @@ import * as etcd from "@leaderlab/proto/etcd";
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { flagTable } from "../packages/etcd-server/src/config/flag-table.ts";
 import { lndFlagRows } from "../packages/lnd-sim/src/config/lnd-flags.ts";
-import {
-  createLndServices,
-  type LndServicesParts,
-} from "../packages/lnd-sim/src/services/lnd-services.ts";
-import {
-  type Difference,
-  etcdDifferences,
-  lndDifferences,
-  lndRefusals,
-} from "./fidelity/differences.ts";
+import { type Difference, etcdDifferences, lndDifferences } from "./fidelity/differences.ts";
+import { renderLndMethods } from "./fidelity/lnd-methods.ts";
+import { codeList, table } from "./fidelity/markdown.ts";
 
 const services = [
   etcd.kv,
@@ -39,102 +32,87 @@ const page = new URL("../docs/fidelity.md", import.meta.url);
 
 /** The page as text. */
 export async function renderFidelity(): Promise<string> {
-  const methods = await etcdMethods();
-  const lndMethods = methodsOfLnd();
-  const flagsOf = (effect: string) =>
-    flagTable.filter((row) => row[3] === effect).map(([name]) => `--${name}`);
-  const lndFlagsOf = (effect: string) =>
-    lndFlagRows.filter((row) => row.effect === effect).map((row) => `--${row.name}`);
+  const etcdFlags = flagTable.map(([name, , , effect]) => [
+    codeList([`--${name}`]),
+    effect.replace("noEffect", "no effect"),
+  ]);
+  const lndFlags = lndFlagRows
+    .filter(({ effect }) => effect === "used")
+    .map(({ name, description }) => [codeList([`--${name}`]), description]);
   return `# Fidelity
 
-What is simulated, what is refused, and where leaderlab differs from the real thing. It is compared with etcd 3.6.16
-and lnd master of August 2026. What is not listed as different is meant to be the same: a difference in it is a bug.
+leaderlab aims to answer clients as etcd 3.6.16 and lnd (master of August 2026, or [an older version](upgrade.md)) do.
+The methods and flags below are either simulated, refused by name, or listed as having no effect; these tables come from
+the code (\`npm run gen\`). The tables of differences list the known ones and are not complete. Our etcd is tested
+against the real one. Our lnd follows recorded responses and lnd's source, and only models the Lightning protocol and
+the chain: test against a real lnd before you move real funds.
 
-Written by \`npm run gen\`; the tables come from the code.
+- etcd: [differences](#etcd), [methods](#etcd-methods), [flags](#etcd-flags)
+- lnd: [differences](#lnd), [methods](#lnd-methods), [flags](#lnd-flags)
 
 ## etcd
 
 ${differenceTable(etcdDifferences)}
 
-### Methods
+### etcd methods
 
-Served: ${list(methods.served)}.
-
-Refused with UNIMPLEMENTED: ${list(methods.refused)}.
-
-### Flags
-
-Used: ${list(flagsOf("used"))}.
-
-Accepted, named in the log and without effect: ${list(flagsOf("noEffect"))}.
-
-Refused by name: ${list(flagsOf("refused"))}.
+${table(["method", "status"], await etcdMethods())}
 
 ## lnd
 
 ${differenceTable(lndDifferences)}
 
-### Methods
+### lnd methods
 
-Served: ${list(lndMethods.served)}.
+${renderLndMethods()}
 
-Refused with UNIMPLEMENTED, after the checks of state and macaroon:
+## Flags
 
-${refusalTable(lndMethods.refused)}
+### etcd flags
 
-### Flags
+A flag without effect is named in the log.
 
-Used: ${list(lndFlagsOf("used"))}.
+${table(["flag", "status"], etcdFlags.sort())}
 
-Every other flag of lnd is read and checked as lnd does, and has no effect here; a notice names it when it is given.
+### lnd flags
+
+These flags work. Every other flag of a release of lnd is parsed, has no effect, and gets a notice. Flags of lnd's test
+builds, such as \`--dev.*\` and \`--protocol.anchors\`, get a warning; \`--sim.strict\` refuses them, as a release does.
+
+${table(["flag", "effect"], lndFlags.sort())}
 `;
 }
 
 function differenceTable(differences: readonly Difference[]): string {
-  const rows = differences.map(({ topic, here }) => `| ${topic} | ${here} |`);
-  return ["| topic | here |", "|---|---|", ...rows].join("\n");
-}
-
-/** Each refused call with its reason. Throws an Error for one that has none. */
-function refusalTable(refused: readonly string[]): string {
-  const left = new Set(refused);
-  const rows = lndRefusals.map(({ calls, reason }) => {
-    const named = [...left].filter((name) => calls.test(name));
-    for (const name of named) left.delete(name);
-    return `| ${list(named)} | ${reason} |`;
-  });
-  if (left.size > 0) throw new Error(`no reason is given for ${[...left].join(", ")}`);
-  return ["| calls | why |", "|---|---|", ...rows].join("\n");
-}
-
-function list(names: readonly string[]): string {
-  if (names.length === 0) return "none";
-  return names.map((name) => `\`${name}\``).join(", ");
+  return table(
+    ["topic", "here"],
+    differences.map(({ topic, here }) => [topic, here]),
+  );
 }
 
 /** A method that waits, for example for a lock, counts as served. */
 const waitMs = 500;
 
 /** Calls every method of a running server. */
-async function etcdMethods(): Promise<{ served: string[]; refused: string[] }> {
+async function etcdMethods(): Promise<string[][]> {
   const server = await startEtcd({ clock: createVirtualClock(), random: createSeededRandom(1) });
   const client = createRpcClient(server.endpoint.replace("http://", ""));
   const clock = createRealClock();
-  const [served, refused]: [string[], string[]] = [[], []];
+  const rows: string[][] = [];
   try {
     for (const service of services) {
       for (const method of Object.values(service.methods)) {
         const name = `${service.name.split(".").at(-1)}.${method.name}`;
         const settings = { deadline: clock.now() + waitMs };
         const isServed = await answers(() => firstResponse(client, method, settings));
-        (isServed ? served : refused).push(name);
+        rows.push([codeList([name]), isServed ? "served" : "refused"]);
       }
     }
   } finally {
     client.close();
     await server.stop();
   }
-  return { served, refused };
+  return rows;
 }
 
 /** Calls a method of any kind with an empty request, until it responds or ends. */
@@ -147,16 +125,6 @@ async function firstResponse(
   const stream = method.kind === "bidi" ? client.bidi(method as never, settings) : undefined;
   stream?.end();
   for await (const _ of stream ?? client.serverStream(method as never, {}, settings)) return;
-}
-
-/** lnd's methods, by whether they are implemented. */
-function methodsOfLnd(): { served: string[]; refused: string[] } {
-  const endpoints = createLndServices({} as LndServicesParts).flatMap(({ endpoints: all }) => all);
-  const names = (isServed: boolean) =>
-    endpoints
-      .filter(({ handler }) => (handler !== undefined) === isServed)
-      .map(({ service, method }) => `${service.split(".")[1]}.${method.name}`);
-  return { served: names(true), refused: names(false) };
 }
 
 async function answers(call: () => Promise<unknown>): Promise<boolean> {

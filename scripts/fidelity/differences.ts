@@ -88,7 +88,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "services",
-    here: "A call that is not served passes the same checks of state and macaroon as in lnd, and then fails with UNIMPLEMENTED, `unknown method …`; over REST with 501. WalletKit.SubmitPackage and XCreateAccount, which are in no release yet, are unknown in every state.",
+    here: "A call that is not served passes the same checks of state and macaroon as in lnd, and then fails with UNIMPLEMENTED, `unknown method …`; over REST with 501. WalletKit.SubmitPackage and XCreateAccount, and the fields that patch releases of 0.21 added for leases, are unknown in every version.",
   },
   {
     topic: "payments",
@@ -129,6 +129,10 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "files",
     here: "tls.cert, tls.key, the eight macaroons, and channel.backup, which can be verified, and from which nothing can be restored. No logs.",
+  },
+  {
+    topic: "TLS to Postgres",
+    here: "`require`, `verify-ca` and `verify-full` work, with `sslrootcert`, `sslcert` and `sslkey` from the DSN only. `prefer` and `allow` connect without TLS. Errors about certificates are shorter than lnd's.",
   },
   { topic: "ports", here: "No port for Lightning peers (--listen)." },
   {

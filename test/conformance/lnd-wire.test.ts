@@ -14,15 +14,6 @@ const published = {
 } as const;
 const needed = needs(parts.lndClients);
 
-/** Calls that lnd has dropped since. */
-const dropped = new Set([
-  "SendPayment",
-  "SendPaymentSync",
-  "SendToRoute",
-  "SendToRouteSync",
-  "TrackPayment",
-]);
-
 const ours = loadOurs();
 
 for (const [name, load] of Object.entries(published)) {
@@ -59,8 +50,8 @@ for (const [name, load] of Object.entries(published)) {
       if (!(node instanceof protobuf.Service && own instanceof protobuf.Service)) continue;
       for (const method of node.methodsArray) {
         const same: protobuf.Method | undefined = own.methods[method.name];
-        if (same === undefined) assert.ok(dropped.has(method.name), `${path}.${method.name}`);
-        else assert.deepEqual(signatureOf(same), signatureOf(method));
+        assert.ok(same, `${path}.${method.name}`);
+        assert.deepEqual(signatureOf(same), signatureOf(method));
         compared += 1;
       }
     }

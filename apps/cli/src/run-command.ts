@@ -63,6 +63,10 @@ export const commands = {
       "Whether two copies of any program that elects a leader through etcd ever work at once.",
     load: async () => (await import("./commands/race.ts")).runRace,
   },
+  upgrade: {
+    summary: "Runs a program's tests on two versions of lnd, and lists what the upgrade breaks.",
+    load: async () => (await import("./commands/upgrade.ts")).runUpgrade,
+  },
   sim: {
     summary: "Simulates hours of a cluster with random faults in seconds, and checks it.",
     load: async () => (await import("./commands/sim.ts")).runSim,
@@ -119,6 +123,7 @@ const answersWithOne: ReadonlySet<string> = new Set([
   "explain",
   "generate",
   "race",
+  "upgrade",
   "replay",
   "scenario",
   "sim",

@@ -4,6 +4,7 @@ import { macaroonErrors } from "./errors/macaroon-errors.ts";
 import { paymentRequestErrors } from "./errors/payment-request-errors.ts";
 import { rpcErrors } from "./errors/rpc-errors.ts";
 import { seedErrors } from "./errors/seed-errors.ts";
+import { versionErrors } from "./errors/version-errors.ts";
 
 export { configTexts } from "./errors/config-texts.ts";
 export type { ErrorRow, LndErrorCode } from "./errors/error-row.ts";
@@ -18,6 +19,7 @@ export { mainErrorText, startupTexts } from "./errors/startup-texts.ts";
 export const lndErrors = {
   ...rpcErrors,
   ...macaroonErrors,
+  ...versionErrors,
   ...seedErrors,
   ...paymentRequestErrors,
   ...lightningErrors,

@@ -32,6 +32,7 @@ export {
   LabNetwork,
   type LabNode,
 } from "./embedded/lab-network.ts";
+export type { LndHistory } from "./embedded/lnd-history.ts";
 export type {
   DecidePayment,
   OutgoingPayment,
@@ -73,4 +74,5 @@ export {
   createLightningNetwork,
   type LightningNetwork,
 } from "./payments/lightning-network.ts";
+export type { ApiUsage, ApiUse } from "./versions/api-usage.ts";
 export { type WalletState, walletStates } from "./wallet/wallet-state.ts";

@@ -5,6 +5,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { readApiHistory, renderApiHistory } from "./api-history.ts";
 import { loadProtos } from "./load-protos.ts";
 import { renderCodecs } from "./render-codecs.ts";
 import { renderMethods } from "./render-methods.ts";
@@ -46,6 +47,7 @@ export function generate(): Map<string, string> {
   files.set("etcd-schema.ts", renderSchema(root, "etcdSchema", etcdFile ?? []));
   files.set("lnd-schema.ts", renderSchema(root, "lndSchema", lndFiles.flat()));
   files.set("lnd-methods.ts", renderMethods(root, "lndMethods", lndFiles.flat()));
+  files.set("lnd-history.ts", renderApiHistory(readApiHistory()));
   return files;
 }
 

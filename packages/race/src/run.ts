@@ -1,5 +1,5 @@
 export { placeholders } from "./copies/placeholders.ts";
-export { killAllGroups } from "./copies/process-group.ts";
+export { killAllGroups, ProcessGroup } from "./copies/process-group.ts";
 export type { RacedProgram } from "./copies/program-copy.ts";
 export { describeMoment } from "./evidence/describe-moment.ts";
 export { type LineSign, usualLines } from "./evidence/line-sign.ts";

@@ -1,5 +1,6 @@
 export type { Gate, OpenTap, Passage, Tap } from "./deprecated.ts";
 export type { GatewayHandler, GatewayRequest, GatewayResponse } from "./gateway/http-exchange.ts";
+export { pathPattern } from "./gateway/http-rule.ts";
 export {
   createJsonGateway,
   type JsonDialect,
@@ -37,6 +38,7 @@ export {
   startPortMux,
 } from "./port-mux.ts";
 export { type Awaitable, after } from "./routing/after.ts";
+export type { ApiView } from "./routing/api-view.ts";
 export { answerEach, type EachRequest } from "./routing/conversation.ts";
 export {
   type Bidi,

@@ -123,3 +123,10 @@ export const port = numberFrom(0, 65_535);
 
 /** Takes a duration such as `10s`, and returns milliseconds. */
 export const duration: ReadText<number> = (text, name) => parseMs(`--${name}`, text);
+
+/** Takes an environment variable as `NAME=TEXT`. */
+export function readVariable(text: string, name: string): readonly [string, string] {
+  const [, variable, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? [];
+  if (variable !== undefined && value !== undefined) return [variable, value];
+  throw new UsageError(`--${name} takes NAME=TEXT, such as LOG_LEVEL=debug, not "${text}"`);
+}

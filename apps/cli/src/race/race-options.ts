@@ -13,6 +13,7 @@ import {
   flag,
   numberFrom,
   oneOf,
+  readVariable,
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
@@ -191,12 +192,6 @@ function readKey(text: string, name: string): string {
   throw new UsageError(
     `--${name} takes a key with the copy's name, such as working/{name}, not "${text}"; the program gets it as LAB_NAME`,
   );
-}
-
-function readVariable(text: string, name: string): readonly [string, string] {
-  const [, variable, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? [];
-  if (variable !== undefined && value !== undefined) return [variable, value];
-  throw new UsageError(`--${name} takes NAME=TEXT, such as ETCD_URL=http://{etcd}, not "${text}"`);
 }
 
 /** The flags that run the same race again with other faults. */

@@ -16,6 +16,7 @@ import {
 import { UsageError } from "../command-line/usage-error.ts";
 import { endpointOf, userOf } from "../etcd-endpoint.ts";
 import { checkOutput } from "../files/check-output.ts";
+import { versionFlag } from "../lnd/version-flag.ts";
 
 /** The options of `leaderlab up`. */
 export interface UpOptions {
@@ -184,6 +185,7 @@ const flags = {
   }),
   "accept-keysend": toggle("Every node and peer accepts keysend payments."),
   "accept-amp": toggle("Every node and peer accepts AMP payments without an invoice."),
+  "lnd-version": versionFlag("The version of lnd that every node and peer simulates"),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
     help: "A flag of lnd for every node and peer, such as --lnd-flag=--requireinterceptor.",
@@ -286,7 +288,10 @@ function checkWithoutNodes(values: Values): void {
 
 function lndFlagsOf(values: Values): readonly string[] {
   const toggled = (["accept-keysend", "accept-amp"] as const).filter((name) => values[name]);
-  return [...toggled, ...values["lnd-flag"]].map((one) => (one.startsWith("-") ? one : `--${one}`));
+  const version = values["lnd-version"] ? [`sim.version=${values["lnd-version"].text}`] : [];
+  return [...toggled, ...version, ...values["lnd-flag"]].map((one) =>
+    one.startsWith("-") ? one : `--${one}`,
+  );
 }
 
 const maxPeers = 10;

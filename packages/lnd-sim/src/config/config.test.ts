@@ -227,3 +227,13 @@ test("arguments that are not flags are ignored, as in lnd", () => {
   const { config } = accept(["start", "--bitcoin.regtest", "--", "--nope"]);
   assert.equal(config.network, "regtest");
 });
+
+test("a flag of test builds gets a warning, and --sim.strict refuses it as a release does", () => {
+  const argv = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend", "--protocol.no-anchors"];
+  assert.deepEqual(accept([...argv, "--sim.strict"]).warnings, []);
+  assert.match(accept([...argv, "--dev.unsafeconnect"]).warnings.join(), /only in test builds/);
+  assert.equal(
+    exit(["--sim.strict", "--protocol.anchors"]).stderr[0],
+    "unknown flag `protocol.anchors'",
+  );
+});

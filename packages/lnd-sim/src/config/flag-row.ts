@@ -33,9 +33,9 @@ export interface FlagRow<N extends string = string, T extends FlagType = FlagTyp
   readonly type: T;
   /**
    * `used`: works as in lnd. `accepted`: exists in lnd and has no effect here; setting it gives a notice. `hidden`:
-   * accepted, and missing in lnd's help because it is deprecated.
+   * accepted, and missing in lnd's help because it is deprecated. `testBuild`: not in lnd's releases.
    */
-  readonly effect: "used" | "accepted" | "hidden";
+  readonly effect: "used" | "accepted" | "hidden" | "testBuild";
   readonly short: string | undefined;
   /** As written on the command line; `$LNDDIR` and the like are expanded. */
   readonly default: string;
@@ -77,6 +77,14 @@ export function hidden<const N extends string, const T extends FlagType>(
   type: T,
 ): FlagRow<N, T> {
   return row("hidden", name, type, {});
+}
+
+/** A flag that only lnd's builds for integration tests have: accepted with a warning, refused by `--sim.strict`. */
+export function testBuild<const N extends string, const T extends FlagType>(
+  name: N,
+  type: T,
+): FlagRow<N, T> {
+  return row("testBuild", name, type, {});
 }
 
 function row<N extends string, T extends FlagType>(

@@ -4,6 +4,8 @@ import { configTexts } from "../errors/config-texts.ts";
 import type { OverrideSettings } from "../overrides/override-settings.ts";
 import { readOverrides } from "../overrides/override-settings.ts";
 import { maxFolderBytes } from "../payments/folder-limits.ts";
+import type { LndRelease } from "../versions/lnd-release.ts";
+import { readRelease } from "../versions/read-release.ts";
 import { announcedFeatures } from "./announced-features.ts";
 import type { ChainBackend } from "./chain-backend.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
@@ -62,6 +64,8 @@ export type DatabaseBackend = "bolt" | "etcd" | "postgres" | "sqlite";
 export interface LndConfig {
   /** `--sim.strict` */
   readonly strict: boolean;
+  /** `--sim.version`; without it, master. */
+  readonly release?: LndRelease;
   /** The `--sim.…` flags that can be changed while the node runs. */
   readonly knobs: OverrideSettings;
   /** A folder in which other processes' nodes are found for payments; empty: none. */
@@ -167,6 +171,7 @@ export function buildLndConfig(
   const ttlSeconds = values.get("cluster.leader-session-ttl");
   const config: LndConfig = {
     strict: values.get("sim.strict"),
+    release: readRelease(values, environment),
     knobs: readOverrides(values),
     lightningNetworkDir: readNetworkDir(values, environment),
     network,

@@ -14,12 +14,16 @@ const descriptionColumn = 46;
 export function lndHelp(environment: LndEnvironment): string {
   const groups = flatten(lndFlags).map(({ title, rows }) => ({ title, rows }));
   const parts = [...groups, { title: "Help Options", rows: [helpRow] }]
-    .map(({ title, rows }) => ({ title, rows: rows.filter((row) => row.effect !== "hidden") }))
+    .map(({ title, rows }) => ({ title, rows: rows.filter(isListed) }))
     .filter(({ rows }) => rows.length > 0)
     .map(({ title, rows }) =>
       [`${title}:`, ...rows.map((row) => line(row, environment))].join("\n"),
     );
   return [`Usage:\n  ${environment.programName} [OPTIONS]`, ...parts].join("\n\n");
+}
+
+function isListed({ effect }: FlagRow): boolean {
+  return effect === "used" || effect === "accepted";
 }
 
 function line(row: FlagRow, environment: LndEnvironment): string {

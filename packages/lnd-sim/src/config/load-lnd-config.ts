@@ -1,10 +1,14 @@
 import { goJoinPath, goReadError } from "@leaderlab/golang";
 import { nearest } from "@leaderlab/options";
 import { configTexts, simulationTexts } from "../errors/config-texts.ts";
+import { flagTexts } from "../errors/flag-texts.ts";
 import type { LogLevel } from "../log/log.ts";
+import { versionText } from "../versions/lnd-release.ts";
+import { readRelease } from "../versions/read-release.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
 import { subsystems } from "./debug-level.ts";
+import type { FlagRow } from "./flag-row.ts";
 import type { FlagSettings } from "./flag-settings.ts";
 import { FlagValues } from "./flag-values.ts";
 import { FlagError, type ParsedFlags, parseFlags } from "./go-flags.ts";
@@ -13,7 +17,6 @@ import { buildLndConfig, type LndConfig } from "./lnd-config.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { flagsOfLeaderGuide, lndFlagRows, lndFlags, lookUpLndFlags } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
-import { lndVersion } from "./lnd-version.ts";
 import { resolveDefault } from "./resolve-default.ts";
 import { type ConfigOutput, validateConfig } from "./validate-config.ts";
 
@@ -85,7 +88,7 @@ function hintAt({ message }: FlagError, argv: readonly string[]): Pick<ConfigExi
   const [, name] = /^unknown flag `(.+)'$/.exec(message) ?? [];
   const names = lndFlagRows.map((row) => row.name);
   const meant = name === undefined ? undefined : nearest(name, names);
-  return meant === undefined ? {} : { hint: `did you mean --${meant}?` };
+  return meant === undefined || meant === name ? {} : { hint: `did you mean --${meant}?` };
 }
 
 /** lnd's output so far. */
@@ -110,12 +113,17 @@ function readConfig(
   const flags = readFlags(argv, asksForStrict(argv));
   if (flags.wantsHelp) return exitWith(lndHelp(environment));
   const ofFlags = valuesOf([flags.settings], environment);
-  if (ofFlags.get("version")) return exitWith(`${environment.programName} version ${lndVersion}`);
+  if (ofFlags.get("version")) {
+    const version = versionText(readRelease(ofFlags, environment));
+    return exitWith(`${environment.programName} version ${version}`);
+  }
   const file = readConfFile(ofFlags, environment);
   const values = valuesOf([flags.settings, file.settings], environment);
   const strict = values.get("sim.strict");
   // Only now is it known whether the file sets strict; the guide's old names are then refused.
   if (strict) readFlags(argv, true);
+  const testFlags = givenFlags(values, "testBuild");
+  if (strict && testFlags[0]) throw new FlagError(flagTexts.unknownFlag(testFlags[0]));
   if (values.get("debuglevel") === "show") {
     return exitWith(`Supported subsystems [${subsystems.join(" ")}]`);
   }
@@ -128,8 +136,10 @@ function readConfig(
     config: buildLndConfig(values, checked, environment),
     stdout: said.stdout,
     log: said.lines,
-    warnings: strict ? [] : [...guideWarnings(argv), ...assumed],
-    notices: notices(values),
+    warnings: strict
+      ? []
+      : [...guideWarnings(argv), ...assumed, ...testFlags.map(simulationTexts.testBuildFlag)],
+    notices: givenFlags(values, "accepted").map(simulationTexts.noEffect),
   };
 }
 
@@ -188,18 +198,16 @@ function readConfFile(values: FlagValues, environment: LndEnvironment): ConfFile
 }
 
 function logDeprecations(values: FlagValues, said: Said): void {
-  const set = values.namesSet();
-  for (const { name, effect } of lndFlagRows) {
-    if (effect !== "hidden" || !set.has(name)) continue;
+  for (const name of givenFlags(values, "hidden")) {
     said.log("WRN", `Config '${name}' is deprecated, please remove it`);
   }
 }
 
-function notices(values: FlagValues): readonly string[] {
+function givenFlags(values: FlagValues, effect: FlagRow["effect"]): readonly string[] {
   const set = values.namesSet();
   return lndFlagRows
-    .filter((row) => row.effect === "accepted" && set.has(row.name))
-    .map((row) => simulationTexts.noEffect(row.name));
+    .filter((row) => row.effect === effect && set.has(row.name))
+    .map((row) => row.name);
 }
 
 function exitWith(text: string): ConfigExit {

@@ -9,7 +9,7 @@ test("a DSN can be a URL, with defaults", () => {
     user: "bob",
     password: "p@w",
     database: "lnd",
-    isTls: true,
+    tls: { mode: "require", rootCertPath: "", certPath: "", keyPath: "" },
   });
   const { host, port, database } = parsePostgresDsn("postgresql://bob@[::1]");
   assert.deepEqual([host, port, database], ["::1", 5432, "bob"]);

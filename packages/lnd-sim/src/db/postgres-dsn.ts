@@ -1,5 +1,4 @@
 import { goQuote, goTexts } from "@leaderlab/golang";
-import type { ClientConfig } from "pg";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import { DatabaseError } from "./key-value-store.ts";
 
@@ -10,7 +9,10 @@ export interface PostgresDsn {
   readonly user: string;
   readonly password: string;
   readonly database: string;
-  readonly isTls: boolean;
+  /** Undefined: without TLS. A path is empty when it is not given. */
+  readonly tls:
+    | Readonly<Record<"mode" | "rootCertPath" | "certPath" | "keyPath", string>>
+    | undefined;
 }
 
 const defaults = { host: "localhost", port: "5432", user: "postgres" } as const;
@@ -32,15 +34,17 @@ export function parsePostgresDsn(dsn: string): PostgresDsn {
     user,
     password: settings["password"] ?? "",
     database: settings["dbname"] || user,
-    isTls: /^(require|verify-ca|verify-full)$/.test(settings["sslmode"] ?? ""),
+    tls: readTls(settings),
   };
 }
 
-/** The options for `pg`. Only for `verify-full` is the certificate verified, by `pg` itself. */
-export function clientConfig(dsn: PostgresDsn): ClientConfig {
-  const { host, port, user, password, database, isTls } = dsn;
-  const ssl = isTls ? { rejectUnauthorized: false } : false;
-  return { host, port, user, password, database, ssl };
+function readTls(settings: Settings): PostgresDsn["tls"] {
+  const { sslmode: mode = "", sslrootcert = "", sslcert = "", sslkey = "" } = settings;
+  if (["", "disable", "allow", "prefer"].includes(mode)) return undefined;
+  if (!["require", "verify-ca", "verify-full"].includes(mode)) {
+    throw new DatabaseError(postgresTexts.tlsConfig("sslmode is invalid"));
+  }
+  return { mode, rootCertPath: sslrootcert, certPath: sslcert, keyPath: sslkey };
 }
 
 type Settings = Readonly<Record<string, string>>;

@@ -42,10 +42,20 @@ export function connectFailure(error: unknown, dsn: PostgresDsn): string {
 }
 
 function reasonOf(failure: PostgresError, { host, port }: PostgresDsn): string {
+  const problem = certificateProblem(failure.code ?? "", host);
+  if (problem !== undefined) return postgresTexts.handshake(goTexts.distrusted(problem));
   if (failure.severity === undefined) {
     return postgresTexts.dialing(goDialError(`tcp ${failure.address ?? host}:${port}`, failure));
   }
   const isAuthentication = authentication.has(failure.code ?? "");
   const text = isAuthentication ? postgresTexts.authentication : postgresTexts.server;
   return text(statementFailure(failure));
+}
+
+function certificateProblem(code: string, host: string): string | undefined {
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return `certificate is not valid for ${host}`;
+  if (/^CERT_(HAS_EXPIRED|NOT_YET)/.test(code))
+    return "certificate has expired or is not yet valid";
+  const isUnknown = /SELF_SIGNED|^UNABLE_TO_|^CERT_SIGNATURE/.test(code);
+  return isUnknown ? "certificate signed by unknown authority" : undefined;
 }

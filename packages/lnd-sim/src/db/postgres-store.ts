@@ -5,8 +5,9 @@ import type pg from "pg";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import { LndError } from "../errors.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
-import { clientConfig, type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
+import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
 import { connectFailure, statementFailure } from "./postgres-failure.ts";
+import { tlsOptionsOf } from "./postgres-tls.ts";
 import { PostgresTx, postgresTables } from "./postgres-tx.ts";
 import { retryConflicts } from "./retry-conflicts.ts";
 
@@ -41,7 +42,8 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   // Loaded here, because most nodes use another database.
   const { Pool } = createRequire(import.meta.url)("pg") as typeof pg;
   const pool = new Pool({
-    ...clientConfig(dsn),
+    ...dsn,
+    ssl: tlsOptionsOf(dsn),
     max: options.maxConnections > 0 ? options.maxConnections : maxConnections,
     ...(options.timeoutMs > 0 && { statement_timeout: options.timeoutMs }),
   });

@@ -3,6 +3,7 @@ import type { LndOptions } from "./start-lnd.ts";
 import type { NetworkOptions } from "./start-network.ts";
 
 const sharedOptions = {
+  version: true,
   clock: true,
   seed: true,
   flags: true,

@@ -9,7 +9,7 @@ import {
 import { createRealClock } from "@leaderlab/clock/real";
 import { durationMs } from "@leaderlab/golang";
 import { checkOptions } from "@leaderlab/options";
-import { createRequestHistory, type HistoryLimits, type RequestHistory } from "@leaderlab/rpc";
+import { createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
 import { parseLndConfig } from "../config/config.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
 import { silentLog } from "../log/log.ts";
@@ -17,7 +17,9 @@ import type { OverrideSettings } from "../overrides/override-settings.ts";
 import { createLightningNetwork, type LightningNetwork } from "../payments/lightning-network.ts";
 import { payFromOutside } from "../payments/pay-from-outside.ts";
 import { createRunFolder } from "../run-folder/create-run-folder.ts";
+import { UsageCounter } from "../versions/api-usage.ts";
 import type { WalletState } from "../wallet/wallet-state.ts";
+import { createLndHistory, type LndHistory } from "./lnd-history.ts";
 import { lndOptionTable } from "./option-tables.ts";
 import { type NodePorts, RestartableNode } from "./restartable-node.ts";
 import { type DecidePayment, ScriptedPayments } from "./scripted-payments.ts";
@@ -38,6 +40,8 @@ const secrets: ReadonlySet<string> = new Set([
 ]);
 
 export interface LndOptions {
+  /** The version of lnd, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  readonly version?: string;
   /** "real" (the default), or "virtual": time stands still from the start, and only `advance` moves it. */
   readonly clock?: "real" | "virtual";
   /** Repeatable keys, invoices and macaroons. Default: different ones each time. */
@@ -66,7 +70,7 @@ export interface Lnd extends AsyncDisposable {
   readonly macaroonPath: string;
   readonly state: WalletState;
   /** The requests of clients and the responses, without passwords, seeds and macaroons. */
-  readonly history: RequestHistory;
+  readonly history: LndHistory;
   /** Lets a held node continue. */
   release(): void;
   /** Changes what lnd's own flags cannot: delays, failures, `GetInfo`. */
@@ -114,6 +118,7 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
   const removeFolder = () => rmSync(folder, { recursive: true, force: true });
   const payments = new ScriptedPayments(lightning);
   const history = createRequestHistory({ clock, limits: options.history, secrets });
+  const counter = new UsageCounter();
   const ended = new AbortController();
   let htlcIndex = 0;
   try {
@@ -124,6 +129,7 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       lightning: payments,
       log: silentLog,
       interceptors: history.interceptors,
+      counters: [counter],
       describeEnd: (message) => `startLnd: ${message}`,
     });
     const stop = async () => {
@@ -146,7 +152,7 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       get state() {
         return node.process.state;
       },
-      history,
+      history: createLndHistory(history, counter),
       release: () => node.override({ holdIn: null }),
       override: (changes) => node.override(changes),
       payInvoice: (request, amountMsat) => {
@@ -171,7 +177,7 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
 function readFlags(
   lndDir: string,
   { rpc, rest }: NodePorts,
-  { flags = [], holdIn }: LndOptions,
+  { flags = [], version, holdIn }: LndOptions,
 ): LndConfig {
   const outcome = parseLndConfig([
     `--lnddir=${lndDir}`,
@@ -181,6 +187,7 @@ function readFlags(
     `--restlisten=${rest}`,
     "--noseedbackup",
     ...(holdIn === undefined ? ["--sim.synced-to-chain"] : [`--sim.hold-in=${holdIn}`]),
+    ...(version === undefined ? [] : [`--sim.version=${version}`]),
     ...flags,
   ]);
   if (outcome.outcome === "config") return outcome.config;

@@ -10,7 +10,8 @@ import { networkOptionTable } from "./option-tables.ts";
 import { type Lnd, type LndOptions, startLndWith } from "./start-lnd.ts";
 
 /** What `startNetwork` starts. */
-export interface NetworkOptions extends Pick<LndOptions, "clock" | "seed" | "flags" | "history"> {
+export interface NetworkOptions
+  extends Pick<LndOptions, "version" | "clock" | "seed" | "flags" | "history"> {
   /** Their names. Default: alice and bob. */
   readonly nodes?: readonly string[];
   /** Channels that are open from the start, with coins for them. Default: one of 1,000,000 satoshis between neighbours. */

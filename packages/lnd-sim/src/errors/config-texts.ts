@@ -173,5 +173,7 @@ export const simulationTexts = {
   assumedNetwork:
     "lnd asks for a network: add --bitcoin.regtest (and --bitcoin.node=nochainbackend where no " +
     "chain backend runs). regtest is assumed here; --sim.strict refuses it, as lnd does.",
+  testBuildFlag: (name: string) =>
+    `--${name} exists only in test builds of lnd. It is ignored here; --sim.strict refuses it, as a release does.`,
   noEffect: (name: string) => `--${name} is a flag of lnd's that has no effect here.`,
 } as const;

@@ -12,6 +12,9 @@ export const postgresTexts = {
   statement: (severity: string, message: string, code: string) =>
     `${severity}: ${message} (SQLSTATE ${code})`,
   resolving: (reason: string) => `hostname resolving error: ${reason}`,
+  /** This and the next are not recorded. */
+  tlsConfig: (reason: string) => `failed to configure TLS (${reason})`,
+  handshake: (reason: string) => `failed to write startup message: ${reason}`,
   /** Go's words, for a caller that uses a database that has been closed. */
   closed: "sql: database is closed",
   /** lnd's own: serializable transactions kept conflicting. */

@@ -22,6 +22,7 @@ const webSocketRules = {
   forwardedHeaders: ["origin", "referer", "grpc-metadata-macaroon"],
   protocolHeaders: ["grpc-metadata-macaroon"],
   requestStreams: [
+    /^\/v1\/channels\/transaction-stream$/,
     /^\/v1\/channels\/acceptor$/,
     /^\/v2\/router\/htlcinterceptor$/,
     /^\/v1\/middleware$/,

@@ -2,6 +2,7 @@ import { type Permission, parsePermissions } from "./permission.ts";
 
 /**
  * The required permissions of each method of each service. Recorded: the response of lnd's master to ListPermissions.
+ * Removed methods are from the source of v0.18.3.
  */
 const permissionTexts: { readonly [service: string]: { readonly [method: string]: string } } = {
   "autopilotrpc.Autopilot": {
@@ -83,6 +84,10 @@ const permissionTexts: { readonly [service: string]: { readonly [method: string]
     SendCustomMessage: "offchain:write",
     SendMany: "onchain:write",
     SendOnionMessage: "offchain:write",
+    SendPayment: "offchain:write",
+    SendPaymentSync: "offchain:write",
+    SendToRoute: "offchain:write",
+    SendToRouteSync: "offchain:write",
     SignMessage: "message:write",
     StopDaemon: "info:write",
     SubscribeChannelBackups: "offchain:read",
@@ -120,10 +125,13 @@ const permissionTexts: { readonly [service: string]: { readonly [method: string]
     QueryMissionControl: "offchain:read",
     QueryProbability: "offchain:read",
     ResetMissionControl: "offchain:write",
+    SendPayment: "offchain:write",
     SendPaymentV2: "offchain:write",
+    SendToRoute: "offchain:write",
     SendToRouteV2: "offchain:write",
     SetMissionControlConfig: "offchain:write",
     SubscribeHtlcEvents: "offchain:read",
+    TrackPayment: "offchain:read",
     TrackPaymentV2: "offchain:read",
     TrackPayments: "offchain:read",
     UpdateChanStatus: "offchain:write",

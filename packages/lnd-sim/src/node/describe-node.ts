@@ -1,5 +1,4 @@
 import type * as lnd from "@leaderlab/proto/lnd";
-import { lndVersion } from "../config/lnd-version.ts";
 import type { ChainTip } from "./chain-tip.ts";
 import { ampInvoiceFeatures, describeFeatures } from "./features.ts";
 
@@ -25,7 +24,6 @@ export interface NodeFacts {
 /** GetInfo's response, like that of an lnd that is not synced to a chain. */
 export function describeNode(facts: NodeFacts): lnd.GetInfoResponseInput {
   return {
-    version: lndVersion,
     identity_pubkey: facts.identityPubkey,
     alias: aliasOf(facts),
     color: facts.color.toLowerCase(),

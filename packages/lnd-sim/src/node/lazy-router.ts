@@ -14,6 +14,9 @@ export function createLazyRouter(create: () => Router): Router {
     get endpoints() {
       return router().endpoints;
     },
+    get view() {
+      return router().view;
+    },
     answerUnary: (endpoint, request, call) => router().answerUnary(endpoint, request, call),
     answerServerStream: (endpoint, request, call) =>
       router().answerServerStream(endpoint, request, call),

@@ -8,6 +8,9 @@ import { LogLevels } from "../log/log-levels.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import type { LightningNetwork } from "../payments/lightning-network.ts";
 import { createLndServices } from "../services/lnd-services.ts";
+import type { UsageCounter } from "../versions/api-usage.ts";
+import { masterRelease } from "../versions/lnd-release.ts";
+import { VersionSchema } from "../versions/version-schema.ts";
 import { checkRpcAllowed, needsMacaroon, type WalletState } from "../wallet/wallet-state.ts";
 import { createLazyRouter } from "./lazy-router.ts";
 import type { NodeEvent, NodeExit } from "./node-events.ts";
@@ -24,6 +27,8 @@ export interface HostedNodeParts {
   readonly lightning?: LightningNetwork;
   /** Observe or change the calls of clients; the first one is the outermost. Default: none. */
   readonly interceptors?: readonly CreateInterceptor[];
+  /** Count what clients use of lnd's API. Default: none. */
+  readonly counters?: readonly UsageCounter[];
   /** Called for everything that happens, in order. */
   readonly onEvent?: (event: NodeEvent) => void;
 }
@@ -60,7 +65,8 @@ export async function startHostedNode(config: LndConfig, given: HostedNodeParts)
   const logLevels = new LogLevels(config.debugLevels);
   const log = logLevels.filter(given.log);
   const parts = { ...given, log };
-  const { clock, random, machine } = parts;
+  const { clock, random, machine, counters = [], interceptors = [] } = parts;
+  const { release = masterRelease } = config;
   const lifecycle = new NodeLifecycle(config, parts);
   const router = createLazyRouter(() =>
     createRouter({
@@ -75,6 +81,7 @@ export async function startHostedNode(config: LndConfig, given: HostedNodeParts)
         facts: () => lifecycle.facts(),
         served: () => lifecycle.served(),
         requestShutdown: () => lifecycle.requestShutdown("Received shutdown request."),
+        release,
         logLevels,
         hasMacaroons: config.macaroons.isEnabled,
         describeFlags: () => describeFlags(config),
@@ -89,7 +96,13 @@ export async function startHostedNode(config: LndConfig, given: HostedNodeParts)
           if (needsMacaroon(call.method.path)) await lifecycle.checkMacaroon(call);
         },
       ],
-      ...(given.interceptors && { interceptors: given.interceptors }),
+      interceptors: [...counters.map((counter) => counter.interceptor), ...interceptors],
+      view: {
+        schema: VersionSchema.of(release.api),
+        onUnknown(kind, name) {
+          for (const counter of counters) counter.onUnknown(kind, name);
+        },
+      },
       onFault: (error, call) => log("ERR", "RPCS", `${call.method.path}: ${describe(error)}`),
     }),
   );

@@ -5,6 +5,7 @@ import type { HostEnvironment } from "../host/host-environment.ts";
 import { thisMachine } from "../host/this-machine.ts";
 import { createFolderNetwork } from "../payments/folder-network.ts";
 import type { LightningNetwork } from "../payments/lightning-network.ts";
+import { reportingCounters } from "../versions/usage-files.ts";
 import { type HostedNodeParts, type LndNode, startHostedNode } from "./lnd-node.ts";
 
 /** What a node needs besides its configuration. */
@@ -29,6 +30,7 @@ export async function startLndNode(config: LndConfig, given: LndNodeParts): Prom
     lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, parts.clock));
   return startHostedNode(config, {
     ...parts,
+    counters: [...(parts.counters ?? []), ...reportingCounters()],
     machine: { openLocalStore, ...machine },
     ...(network && { lightning: network }),
   });

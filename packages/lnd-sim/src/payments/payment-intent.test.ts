@@ -29,6 +29,7 @@ const direct: routerrpc.SendPaymentRequest = {
   dest_features: [],
   max_parts: 0,
   no_inflight_updates: false,
+  outgoing_chan_id: "0",
   outgoing_chan_ids: [],
   payment_addr: Buffer.alloc(32, 2),
   max_shard_size_msat: "0",

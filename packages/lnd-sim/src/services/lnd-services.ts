@@ -1,10 +1,12 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Implementation } from "@leaderlab/rpc";
+import type { Endpoint, Implementation } from "@leaderlab/rpc";
 import type { MacaroonPaths } from "../config/lnd-config.ts";
 import { refuseFields } from "../fields/refuse-fields.ts";
 import type { DeriveKey } from "../host/derive-key.ts";
 import type { Files } from "../host/files.ts";
 import type { StateHub } from "../node/state-hub.ts";
+import { asVersion, hasMethod } from "../versions/as-version.ts";
+import { withLegacyPayments } from "../versions/legacy-payments.ts";
 import type { WalletLoader } from "../wallet/wallet-loader.ts";
 import { createInvoicesService } from "./invoices.ts";
 import type { LightningParts } from "./lightning/lightning-parts.ts";
@@ -26,19 +28,33 @@ export interface LndServicesParts extends LightningParts {
   readonly deriveKey: DeriveKey;
 }
 
-/** Every service of lnd. Unsimulated methods are refused after the checks, like unknown ones. */
-export function createLndServices(parts: LndServicesParts): readonly Implementation[] {
+/** The methods of all versions of lnd. One without a handler is refused after the checks, like an unknown one. */
+export function createLndEndpoints(parts: LndServicesParts): readonly Endpoint[] {
   const { hub, loader, macaroonPaths } = parts;
-  return [
+  const services = [
     createStateService(hub),
     createWalletUnlockerService(loader, macaroonPaths, parts),
-    createVersionerService(),
+    createVersionerService(parts.release),
     createLightningService(parts),
     createRouterService(parts),
     createInvoicesService(parts),
     ...createSmallerServices(parts),
-  ].map(({ service, endpoints }) => ({
+  ];
+  const endpoints = services.flatMap((service) => service.endpoints);
+  return withLegacyPayments(
+    endpoints.map((endpoint) => refuseFields(endpoint)),
+    parts,
+  );
+}
+
+/** The services of the node's version of lnd. */
+export function createLndServices(parts: LndServicesParts): readonly Implementation[] {
+  const { api } = parts.release;
+  const endpoints = createLndEndpoints(parts)
+    .filter(({ method }) => hasMethod(api, method.path))
+    .map((endpoint) => asVersion(api, endpoint));
+  return [...new Set(endpoints.map(({ service }) => service))].map((service) => ({
     service,
-    endpoints: endpoints.map((one) => refuseFields(one)),
+    endpoints: endpoints.filter((endpoint) => endpoint.service === service),
   }));
 }

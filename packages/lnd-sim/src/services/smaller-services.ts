@@ -6,6 +6,25 @@ import type { LightningParts } from "./lightning/lightning-parts.ts";
 import { createSigner } from "./signer.ts";
 import { createWalletKit } from "./wallet-kit.ts";
 
+/** Subsystems that are always switched off: every call fails with lnd's error for that. */
+export const inactiveServices = [
+  implement(lnd.watchtower, {
+    GetInfo() {
+      throw new LndError("watchtowerInactive");
+    },
+  }),
+  implement(lnd.watchtowerClient, {
+    ...{ ListTowers: noTowers, Stats: noTowers, Policy: noTowers, AddTower: noTowers },
+    ...{ RemoveTower: noTowers, DeactivateTower: noTowers, TerminateSession: noTowers },
+    GetTowerInfo: noTowers,
+  }),
+  implement(lnd.neutrinoKit, {
+    ...{ Status: noNeutrino, AddPeer: noNeutrino, DisconnectPeer: noNeutrino },
+    ...{ IsBanned: noNeutrino, GetBlockHeader: noNeutrino, GetBlock: noNeutrino },
+    ...{ GetCFilter: noNeutrino, GetBlockHash: noNeutrino },
+  }),
+];
+
 /** lnd's smaller services, as far as they work on an isolated node. */
 export function createSmallerServices(parts: LightningParts): readonly Implementation[] {
   return [
@@ -13,21 +32,7 @@ export function createSmallerServices(parts: LightningParts): readonly Implement
     createChainKit(parts),
     createChainNotifier(parts),
     implement(lnd.autopilot, { Status: () => ({}) }),
-    implement(lnd.watchtower, {
-      GetInfo() {
-        throw new LndError("watchtowerInactive");
-      },
-    }),
-    implement(lnd.watchtowerClient, {
-      ...{ ListTowers: noTowers, Stats: noTowers, Policy: noTowers, AddTower: noTowers },
-      ...{ RemoveTower: noTowers, DeactivateTower: noTowers, TerminateSession: noTowers },
-      GetTowerInfo: noTowers,
-    }),
-    implement(lnd.neutrinoKit, {
-      ...{ Status: noNeutrino, AddPeer: noNeutrino, DisconnectPeer: noNeutrino },
-      ...{ IsBanned: noNeutrino, GetBlockHeader: noNeutrino, GetBlock: noNeutrino },
-      ...{ GetCFilter: noNeutrino, GetBlockHash: noNeutrino },
-    }),
+    ...inactiveServices,
     createSigner(parts),
     implement(lnd.peers, {}),
   ];

@@ -12,6 +12,8 @@ export type ResolveHoldForwardAction = "SETTLE" | "FAIL" | "RESUME" | "RESUME_MO
 
 export type ChanStatusAction = "ENABLE" | "DISABLE" | "AUTO";
 
+export type PaymentState = "IN_FLIGHT" | "SUCCEEDED" | "FAILED_TIMEOUT" | "FAILED_NO_ROUTE" | "FAILED_ERROR" | "FAILED_INCORRECT_PAYMENT_DETAILS" | "FAILED_INSUFFICIENT_BALANCE";
+
 export interface SendPaymentRequest {
   dest: Buffer;
   amt: string;
@@ -20,6 +22,7 @@ export interface SendPaymentRequest {
   payment_request: string;
   timeout_seconds: number;
   fee_limit_sat: string;
+  outgoing_chan_id: string;
   cltv_limit: number;
   route_hints: lnd.RouteHint[];
   dest_custom_records: Record<string, Buffer>;
@@ -46,6 +49,7 @@ export interface SendPaymentRequestInput {
   payment_request?: string | undefined;
   timeout_seconds?: number | undefined;
   fee_limit_sat?: string | number | undefined;
+  outgoing_chan_id?: string | number | undefined;
   cltv_limit?: number | undefined;
   route_hints?: readonly lnd.RouteHintInput[] | undefined;
   dest_custom_records?: Record<string, Uint8Array> | undefined;
@@ -86,12 +90,14 @@ export interface RouteFeeRequest {
   amt_sat: string;
   payment_request: string;
   timeout: number;
+  outgoing_chan_ids: string[];
 }
 export interface RouteFeeRequestInput {
   dest?: Uint8Array | undefined;
   amt_sat?: string | number | undefined;
   payment_request?: string | undefined;
   timeout?: number | undefined;
+  outgoing_chan_ids?: readonly (string | number)[] | undefined;
 }
 
 export interface RouteFeeResponse {
@@ -431,6 +437,7 @@ export interface ForwardHtlcInterceptRequest {
   onion_blob: Buffer;
   auto_fail_height: number;
   in_wire_custom_records: Record<string, Buffer>;
+  outgoing_requested_node_id: Buffer;
 }
 export interface ForwardHtlcInterceptRequestInput {
   incoming_circuit_key?: CircuitKeyInput | undefined;
@@ -444,6 +451,7 @@ export interface ForwardHtlcInterceptRequestInput {
   onion_blob?: Uint8Array | undefined;
   auto_fail_height?: number | undefined;
   in_wire_custom_records?: Record<string, Uint8Array> | undefined;
+  outgoing_requested_node_id?: Uint8Array | undefined;
 }
 
 export interface ForwardHtlcInterceptResponse {
@@ -547,6 +555,26 @@ export interface DeleteForwardingHistoryResponseInput {
   status?: string | undefined;
 }
 
+export interface PaymentStatus {
+  state: PaymentState;
+  preimage: Buffer;
+  htlcs: lnd.HTLCAttempt[];
+}
+export interface PaymentStatusInput {
+  state?: PaymentState | undefined;
+  preimage?: Uint8Array | undefined;
+  htlcs?: readonly lnd.HTLCAttemptInput[] | undefined;
+}
+
+export interface SendToRouteResponse {
+  preimage: Buffer;
+  failure: lnd.Failure | null;
+}
+export interface SendToRouteResponseInput {
+  preimage?: Uint8Array | undefined;
+  failure?: lnd.FailureInput | undefined;
+}
+
 /** routerrpc.Router */
 export interface RouterService {
   SendPaymentV2: {
@@ -639,6 +667,27 @@ export interface RouterService {
     requestInput: SubscribeHtlcEventsRequestInput;
     response: HtlcEvent;
     responseInput: HtlcEventInput;
+  };
+  SendPayment: {
+    kind: "serverStream";
+    request: SendPaymentRequest;
+    requestInput: SendPaymentRequestInput;
+    response: PaymentStatus;
+    responseInput: PaymentStatusInput;
+  };
+  TrackPayment: {
+    kind: "serverStream";
+    request: TrackPaymentRequest;
+    requestInput: TrackPaymentRequestInput;
+    response: PaymentStatus;
+    responseInput: PaymentStatusInput;
+  };
+  SendToRoute: {
+    kind: "unary";
+    request: SendToRouteRequest;
+    requestInput: SendToRouteRequestInput;
+    response: SendToRouteResponse;
+    responseInput: SendToRouteResponseInput;
   };
   HtlcInterceptor: {
     kind: "bidi";

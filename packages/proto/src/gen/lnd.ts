@@ -1735,6 +1735,7 @@ export interface QueryRoutesRequest {
   ignored_pairs: NodePair[];
   cltv_limit: number;
   dest_custom_records: Record<string, Buffer>;
+  outgoing_chan_id: string;
   last_hop_pubkey: Buffer;
   route_hints: RouteHint[];
   blinded_payment_paths: BlindedPaymentPath[];
@@ -1755,6 +1756,7 @@ export interface QueryRoutesRequestInput {
   ignored_pairs?: readonly NodePairInput[] | undefined;
   cltv_limit?: number | undefined;
   dest_custom_records?: Record<string, Uint8Array> | undefined;
+  outgoing_chan_id?: string | number | undefined;
   last_hop_pubkey?: Uint8Array | undefined;
   route_hints?: readonly RouteHintInput[] | undefined;
   blinded_payment_paths?: readonly BlindedPaymentPathInput[] | undefined;
@@ -3136,6 +3138,67 @@ export interface InterceptFeedbackInput {
   replacement_serialized?: Uint8Array | undefined;
 }
 
+export interface SendRequest {
+  dest: Buffer;
+  dest_string: string;
+  amt: string;
+  amt_msat: string;
+  payment_hash: Buffer;
+  payment_hash_string: string;
+  payment_request: string;
+  final_cltv_delta: number;
+  fee_limit: FeeLimit | null;
+  outgoing_chan_id: string;
+  last_hop_pubkey: Buffer;
+  cltv_limit: number;
+  dest_custom_records: Record<string, Buffer>;
+  allow_self_payment: boolean;
+  dest_features: FeatureBit[];
+  payment_addr: Buffer;
+}
+export interface SendRequestInput {
+  dest?: Uint8Array | undefined;
+  dest_string?: string | undefined;
+  amt?: string | number | undefined;
+  amt_msat?: string | number | undefined;
+  payment_hash?: Uint8Array | undefined;
+  payment_hash_string?: string | undefined;
+  payment_request?: string | undefined;
+  final_cltv_delta?: number | undefined;
+  fee_limit?: FeeLimitInput | undefined;
+  outgoing_chan_id?: string | number | undefined;
+  last_hop_pubkey?: Uint8Array | undefined;
+  cltv_limit?: number | undefined;
+  dest_custom_records?: Record<string, Uint8Array> | undefined;
+  allow_self_payment?: boolean | undefined;
+  dest_features?: readonly FeatureBit[] | undefined;
+  payment_addr?: Uint8Array | undefined;
+}
+
+export interface SendResponse {
+  payment_error: string;
+  payment_preimage: Buffer;
+  payment_route: Route | null;
+  payment_hash: Buffer;
+}
+export interface SendResponseInput {
+  payment_error?: string | undefined;
+  payment_preimage?: Uint8Array | undefined;
+  payment_route?: RouteInput | undefined;
+  payment_hash?: Uint8Array | undefined;
+}
+
+export interface SendToRouteRequest {
+  payment_hash: Buffer;
+  payment_hash_string: string;
+  route: Route | null;
+}
+export interface SendToRouteRequestInput {
+  payment_hash?: Uint8Array | undefined;
+  payment_hash_string?: string | undefined;
+  route?: RouteInput | undefined;
+}
+
 export interface VersionRequest {
 
 }
@@ -3429,6 +3492,34 @@ export interface LightningService {
     requestInput: AbandonChannelRequestInput;
     response: AbandonChannelResponse;
     responseInput: AbandonChannelResponseInput;
+  };
+  SendPayment: {
+    kind: "bidi";
+    request: SendRequest;
+    requestInput: SendRequestInput;
+    response: SendResponse;
+    responseInput: SendResponseInput;
+  };
+  SendPaymentSync: {
+    kind: "unary";
+    request: SendRequest;
+    requestInput: SendRequestInput;
+    response: SendResponse;
+    responseInput: SendResponseInput;
+  };
+  SendToRoute: {
+    kind: "bidi";
+    request: SendToRouteRequest;
+    requestInput: SendToRouteRequestInput;
+    response: SendResponse;
+    responseInput: SendResponseInput;
+  };
+  SendToRouteSync: {
+    kind: "unary";
+    request: SendToRouteRequest;
+    requestInput: SendToRouteRequestInput;
+    response: SendResponse;
+    responseInput: SendResponseInput;
   };
   AddInvoice: {
     kind: "unary";

@@ -1,5 +1,6 @@
 import { schema } from "@leaderlab/proto/schema";
 import { GoJsonError } from "../json/go-json-scanner.ts";
+import { jsonName } from "../json/json-name.ts";
 import { type JsonReadOptions, ProtoJsonError, readProtoJson } from "../json/proto-json-read.ts";
 import type { Endpoint } from "../routing/handler.ts";
 import { messageTooLarge, RpcError } from "../routing/status.ts";
@@ -69,8 +70,16 @@ function addPathParameters(fields: Fields, type: string, { pattern, path }: Gate
 }
 
 /** If all fields of a request are in the path, or there are none, the query is ignored. */
-function addQuery(fields: Fields, type: string, { pattern, query }: GatewayRequestParts): void {
-  const all = schema.messages[type] ?? [];
+function addQuery(fields: Fields, type: string, parts: GatewayRequestParts): void {
+  const { pattern, query, options } = parts;
+  const all = (options.schema ?? schema).messages[type] ?? [];
   if (all.every(({ name }) => pattern.names.includes(name))) return;
-  populateQuery(fields, type, readQuery(query), pattern.names);
+  const known = new Map(readQuery(query));
+  for (const parameter of known.keys()) {
+    const [asked] = parameter.split(/[.[]/);
+    if (all.some(({ name }) => name === asked || jsonName(name) === asked)) continue;
+    options.onUnknown?.("field", `${type}.${asked}`);
+    known.delete(parameter);
+  }
+  populateQuery(fields, type, known, pattern.names);
 }

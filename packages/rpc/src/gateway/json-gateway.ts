@@ -59,9 +59,10 @@ export function createJsonGateway(router: Router, dialect: JsonDialect): JsonGat
     routes ??= router.endpoints.flatMap(routesOf);
     const path = pathOf(request.url ?? "/");
     const onPath = routes.filter((route) => route.pattern.matches(path));
-    if (onPath.length === 0) return false;
     const route = onPath.find((candidate) => candidate.binding.verb === request.method);
     if (route === undefined) {
+      router.view?.onUnknown?.("route", `${request.method} ${path}`);
+      if (onPath.length === 0) return false;
       sendError(response, new RpcError("UNIMPLEMENTED", "Method Not Allowed"), dialect);
     } else {
       void answer({ router, dialect, route, path, request, response });
@@ -180,7 +181,7 @@ async function* readRequests(exchange: Exchange): AsyncIterable<unknown> {
 }
 
 function requestOf(exchange: Exchange, body: Buffer | undefined): unknown {
-  const { dialect, route, path, request } = exchange;
+  const { router, dialect, route, path, request } = exchange;
   const { endpoint, pattern } = route;
   const { maxMessageBytes } = dialect;
   const message = readGatewayRequest({
@@ -189,7 +190,7 @@ function requestOf(exchange: Exchange, body: Buffer | undefined): unknown {
     path,
     query: queryOf(request.url ?? ""),
     body,
-    options: dialect,
+    options: { ...dialect, ...router.view },
     ...(maxMessageBytes !== undefined && { maxMessageBytes }),
   });
   return endpoint.method.decodeRequest(message);
@@ -225,12 +226,13 @@ function bodyTooLarge(maxBytes: number): RpcError {
 const maxBufferedBytes = 2048;
 
 async function sendMessage(
-  { dialect, route, response }: Exchange,
+  { router, dialect, route, response }: Exchange,
   message: unknown,
   signal: AbortSignal,
 ): Promise<void> {
   const { responseType } = route.endpoint.method;
-  const pieces = protoJsonPieces(message as object, responseType, dialect.unary);
+  const style = { ...dialect.unary, ...router.view };
+  const pieces = protoJsonPieces(message as object, responseType, style);
   response.removeHeader("Connection");
   const rest = await writePieces(response, pieces, signal);
   const bytes = Buffer.byteLength(rest);
@@ -283,15 +285,16 @@ function collectText(pieces: Iterator<() => string>): string | Buffer {
 
 /** One `{"result":…}` line per message, no faster than the client reads them. */
 async function sendStream(
-  { dialect, route, response }: Exchange,
+  { router, dialect, route, response }: Exchange,
   messages: AsyncIterable<unknown>,
   signal: AbortSignal,
 ): Promise<void> {
   const { responseType } = route.endpoint.method;
+  const style = { ...dialect.stream, ...router.view };
   for await (const message of messages) {
     if (signal.aborted) return;
     startStream(response);
-    const pieces = protoJsonPieces(message as object, responseType, dialect.stream);
+    const pieces = protoJsonPieces(message as object, responseType, style);
     const rest = await writePieces(response, resultLine(pieces), signal);
     if (signal.aborted) return;
     if (!response.write(rest)) await drained(response, signal);

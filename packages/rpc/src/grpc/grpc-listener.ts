@@ -235,6 +235,7 @@ function startCall(
   }
   const path = headers[":path"] ?? "";
   const endpoint = served.get(path);
+  if (endpoint === undefined) router.view?.onUnknown?.("method", path);
   const error = refusalOf(request) ?? (endpoint === undefined && router.refuseUnknown(path));
   if (error || endpoint === undefined) {
     stream.discard();

@@ -1,5 +1,6 @@
 import type { FieldSchema } from "@leaderlab/proto";
 import { schema } from "@leaderlab/proto/schema";
+import type { ApiView } from "../routing/api-view.ts";
 import { type GoJson, type GoJsonMember, readLeadingGoJson } from "./go-json.ts";
 import { GoJsonTextError, goJsonText } from "./go-json-text.ts";
 import { jsonName } from "./json-name.ts";
@@ -10,7 +11,7 @@ export class ProtoJsonError extends Error {
   override readonly name = "ProtoJsonError";
 }
 
-export interface JsonReadOptions {
+export interface JsonReadOptions extends ApiView {
   /** Whether an unknown field is ignored (etcd) or refused (lnd). */
   readonly ignoreUnknown: boolean;
   /**
@@ -62,12 +63,13 @@ class MessageReader {
 
   message(value: GoJson, typeName: string): Fields {
     if (value.kind !== "object") throw this.#unexpected(value);
-    const fields = schema.messages[typeName] ?? [];
+    const fields = (this.#options.schema ?? schema).messages[typeName] ?? [];
     const message: Fields = {};
     const seen = new Set<string>();
     for (const member of value.members) {
       const asked = this.#text(member.nameAt);
       const field = fields.find(({ name }) => name === asked || jsonName(name) === asked);
+      if (field === undefined) this.#options.onUnknown?.("field", `${typeName}.${asked}`);
       if (field !== undefined) this.#member(member, field, { typeName, seen, message });
       else if (this.#options.ignoreUnknown) this.#passOver(member.value);
       else throw this.#error(member.nameAt, `unknown field ${asWritten(member.rawName)}`);
@@ -124,7 +126,8 @@ class MessageReader {
   #enumValue(scalar: JsonScalar, type: string): unknown {
     if (scalar.kind === "number") return readScalar(scalar, "int32");
     if (scalar.kind !== "string") return undefined;
-    if (Object.hasOwn(schema.enums[type] ?? {}, scalar.text)) return scalar.text;
+    const { enums } = this.#options.schema ?? schema;
+    if (Object.hasOwn(enums[type] ?? {}, scalar.text)) return scalar.text;
     return this.#options.ignoreUnknown ? 0 : undefined;
   }
 

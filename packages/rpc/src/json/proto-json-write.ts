@@ -1,9 +1,10 @@
 import type { FieldSchema } from "@leaderlab/proto";
 import { schema } from "@leaderlab/proto/schema";
+import type { ApiView } from "../routing/api-view.ts";
 import { indentJson } from "./indent-json.ts";
 
 /** A product's JSON format; protobuf leaves these points open. */
-export interface JsonStyle {
+export interface JsonStyle extends Pick<ApiView, "schema"> {
   /** Whether fields with default values are written (lnd) or left out (etcd). */
   readonly emitUnset: boolean;
   /** The separator between two members: "," or ", ". */
@@ -38,7 +39,7 @@ export function* protoJsonPieces(
   style: JsonStyle,
 ): Iterable<() => string> {
   let before = "{";
-  for (const field of schema.messages[typeName] ?? []) {
+  for (const field of (style.schema ?? schema).messages[typeName] ?? []) {
     const value = (message as Fields)[field.name];
     const start = `${before}${JSON.stringify(field.name)}:`;
     if (field.label === "repeated" && field.kind === "message" && Array.isArray(value)) {
@@ -60,7 +61,7 @@ export function* protoJsonPieces(
 
 function writeMessage(message: object, typeName: string, style: JsonStyle): string {
   const members: string[] = [];
-  for (const field of schema.messages[typeName] ?? []) {
+  for (const field of (style.schema ?? schema).messages[typeName] ?? []) {
     const member = writeMember(message, field, style);
     if (member !== undefined) members.push(member);
   }

@@ -1,6 +1,7 @@
 import { goQuote } from "@leaderlab/golang";
 import type { MethodTypes } from "@leaderlab/proto";
 import { after } from "./after.ts";
+import type { ApiView } from "./api-view.ts";
 import { type Conversation, eachOf } from "./conversation.ts";
 import type {
   Bidi,
@@ -19,6 +20,7 @@ export type Guard = (call: Call) => void | Promise<void>;
 
 export interface RouterOptions {
   readonly implementations: readonly Implementation[];
+  readonly view?: ApiView;
   /** In this order; the first that throws decides. */
   readonly guards?: readonly Guard[];
   /** The outermost first; all of them are outside the guards. */
@@ -34,6 +36,7 @@ export interface RouterOptions {
 /** Finds the handler for a method's path and calls it after the guards; shared by all listeners. */
 export interface Router {
   readonly endpoints: readonly Endpoint[];
+  readonly view?: ApiView | undefined;
   /**
    * Returns the response directly when neither guards, interceptors nor the handler wait, else a promise; it throws or
    * rejects. Every failure of this and the methods below is an RpcError.
@@ -78,6 +81,7 @@ export function createRouter(given: RouterOptions): Router {
 
   return {
     endpoints,
+    view: given.view,
     answerUnary(endpoint, request, call) {
       const interceptors = CallInterceptors.open(openers, call);
       const fail = (thrown: unknown): never => {

@@ -1,4 +1,4 @@
-import { accepted } from "../flag-row.ts";
+import { accepted, testBuild } from "../flag-row.ts";
 
 /** Profiling, metrics, log output and flags for lnd's own tests. */
 export const diagnosticsRows = {
@@ -28,13 +28,13 @@ export const diagnosticsRows = {
     accepted("logging.file.max-file-size", "int", "20"),
   ],
   dev: [
-    accepted("dev.processchannelreadywait", "time.Duration"),
-    accepted("dev.reservationtimeout", "time.Duration"),
-    accepted("dev.zombiesweeperinterval", "time.Duration"),
-    accepted("dev.unsafedisconnect", "bool"),
-    accepted("dev.maxwaitnumblocksfundingconf", "uint32"),
-    accepted("dev.unsafeconnect", "bool"),
-    accepted("dev.force-channel-close-confs", "uint32"),
-    accepted("dev.min-fwd-history-age", "time.Duration"),
+    testBuild("dev.processchannelreadywait", "time.Duration"),
+    testBuild("dev.reservationtimeout", "time.Duration"),
+    testBuild("dev.zombiesweeperinterval", "time.Duration"),
+    testBuild("dev.unsafedisconnect", "bool"),
+    testBuild("dev.maxwaitnumblocksfundingconf", "uint32"),
+    testBuild("dev.unsafeconnect", "bool"),
+    testBuild("dev.force-channel-close-confs", "uint32"),
+    testBuild("dev.min-fwd-history-age", "time.Duration"),
   ],
 } as const;

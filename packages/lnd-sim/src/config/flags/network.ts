@@ -1,4 +1,4 @@
-import { accepted, hidden, used } from "../flag-row.ts";
+import { accepted, hidden, testBuild, used } from "../flag-row.ts";
 
 /** Peers, gossip, routing, towers and fees: parts of lnd that are not simulated. */
 export const networkRows = {
@@ -90,10 +90,10 @@ export const networkRows = {
     accepted("protocol.wumbo-channels", "bool"),
     accepted("protocol.simple-taproot-chans", "bool"),
     accepted("protocol.simple-taproot-overlay-chans", "bool"),
-    accepted("protocol.anchors", "bool"),
+    testBuild("protocol.anchors", "bool"),
     used("protocol.no-anchors", "bool", "Do not announce anchor channels (bit 23)"),
     accepted("protocol.rbf-coop-close", "bool"),
-    accepted("protocol.script-enforced-lease", "bool"),
+    testBuild("protocol.script-enforced-lease", "bool"),
     used("protocol.no-script-enforced-lease", "bool", "Do not announce bit 2023"),
     accepted("protocol.option-scid-alias", "bool"),
     accepted("protocol.zero-conf", "bool"),

@@ -1,10 +1,16 @@
 import { overrideTable } from "../../overrides/override-table.ts";
+import { versionChoices } from "../../versions/lnd-release.ts";
 import { used } from "../flag-row.ts";
 
 /** Flags that lnd does not have. */
 export const simulationRows = {
   sim: [
     used("sim.strict", "bool", "Refuse what the real lnd refuses, in its words"),
+    used(
+      "sim.version",
+      "string",
+      `The version of lnd to simulate: ${versionChoices} (the default)`,
+    ),
     ...Object.values(overrideTable).map(({ flag }) => flag),
     used(
       "sim.lightning-network",

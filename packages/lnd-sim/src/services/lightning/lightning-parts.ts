@@ -3,6 +3,7 @@ import type { Handlers } from "@leaderlab/rpc";
 import type { LogLevels } from "../../log/log-levels.ts";
 import type { NodeFacts } from "../../node/describe-node.ts";
 import type { NodeServices } from "../../node/node-services.ts";
+import type { LndRelease } from "../../versions/lnd-release.ts";
 
 /** What lnd's services need. */
 export interface LightningParts {
@@ -12,6 +13,7 @@ export interface LightningParts {
   served(): NodeServices;
   /** Begins a graceful stop; the call is answered first. */
   requestShutdown(): void;
+  readonly release: LndRelease;
   readonly logLevels: LogLevels;
   /** The node's flags, without passwords. */
   describeFlags(): Readonly<Record<string, string>>;

@@ -2,6 +2,7 @@ import { LndError } from "../../errors.ts";
 import { defaultRootKeyId } from "../../macaroon/bake.ts";
 import { allMethodPermissions, permissionsOf } from "../../macaroon/method-permissions.ts";
 import type { Permission } from "../../macaroon/permission.ts";
+import { hasMethod } from "../../versions/as-version.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
 /** The valid permissions of a macaroon. Mirrors: lnd rpcserver.go validActions, validEntities. */
@@ -12,7 +13,11 @@ const entities: readonly string[] =
   );
 
 /** Calls about macaroons. */
-export function macaroonHandlers({ served, hasMacaroons }: LightningParts): LightningHandlers {
+export function macaroonHandlers({
+  served,
+  hasMacaroons,
+  release,
+}: LightningParts): LightningHandlers {
   const service = () => {
     if (!hasMacaroons) throw new LndError("macaroonsDisabled");
     return served().macaroons;
@@ -21,7 +26,9 @@ export function macaroonHandlers({ served, hasMacaroons }: LightningParts): Ligh
     async BakeMacaroon({ permissions, root_key_id, allow_external_permissions }) {
       const { bake } = service();
       if (permissions.length === 0) throw new LndError("noPermissions");
-      if (!allow_external_permissions) permissions.forEach(checkPermission);
+      if (!allow_external_permissions) {
+        for (const permission of permissions) checkPermission(permission, release.api);
+      }
       return { macaroon: (await bake(permissions, root_key_id)).toString("hex") };
     },
     async ListMacaroonIDs() {
@@ -34,7 +41,9 @@ export function macaroonHandlers({ served, hasMacaroons }: LightningParts): Ligh
     },
     ListPermissions: () => ({
       method_permissions: Object.fromEntries(
-        [...allMethodPermissions()].map(([path, permissions]) => [path, { permissions }]),
+        [...allMethodPermissions()]
+          .filter(([path]) => hasMethod(release.api, path))
+          .map(([path, permissions]) => [path, { permissions }]),
       ),
     }),
     async CheckMacaroonPermissions(request, call) {
@@ -42,7 +51,9 @@ export function macaroonHandlers({ served, hasMacaroons }: LightningParts): Ligh
       if (isByPath && request.permissions.length > 0) throw new LndError("permissionsAndPath");
       if (isByPath && path === "") throw new LndError("permissionsPathMissing");
       const permissions = isByPath ? permissionsOf(path) : request.permissions;
-      if (permissions === undefined) throw new LndError("noDefaultPermissions", path);
+      if (permissions === undefined || (isByPath && !hasMethod(release.api, path))) {
+        throw new LndError("noDefaultPermissions", path);
+      }
       const { checkPermissions } = service();
       try {
         await checkPermissions(request.macaroon, { permissions, path }, call);
@@ -55,9 +66,11 @@ export function macaroonHandlers({ served, hasMacaroons }: LightningParts): Ligh
   };
 }
 
-function checkPermission({ entity, action }: Permission): void {
+function checkPermission({ entity, action }: Permission, version: string): void {
   if (!entities.includes(entity)) throw new LndError("invalidEntity");
   if (entity === "uri") {
-    if (permissionsOf(action) === undefined) throw new LndError("invalidUri");
+    if (permissionsOf(action) === undefined || !hasMethod(version, action)) {
+      throw new LndError("invalidUri");
+    }
   } else if (!actions.includes(action)) throw new LndError("invalidAction");
 }

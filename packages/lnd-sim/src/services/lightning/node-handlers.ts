@@ -3,12 +3,17 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { DebugLevelError, servedSubsystems } from "../../config/debug-level.ts";
 import { LndError } from "../../errors.ts";
 import { describeNode } from "../../node/describe-node.ts";
+import { versionText } from "../../versions/lnd-release.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
 /** Calls about the node itself. */
 export function nodeHandlers(parts: LightningParts): LightningHandlers {
   return {
-    GetInfo: () => ({ ...describeNode(parts.facts()), ...countChannels(parts) }),
+    GetInfo: () => ({
+      version: versionText(parts.release),
+      ...describeNode(parts.facts()),
+      ...countChannels(parts),
+    }),
     // The simulated lnd writes no log file.
     GetDebugInfo: () => ({ config: parts.describeFlags(), log: [] }),
     GetRecoveryInfo: () => ({}),

@@ -1,0 +1,113 @@
+import { rmSync } from "node:fs";
+import { startNetwork } from "@leaderlab/lnd-sim";
+import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
+import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
+import { killAllGroups, ProcessGroup, RaceError } from "@leaderlab/race/run";
+import { InputError } from "../command-line/usage-error.ts";
+import type { ChosenVersion } from "../lnd/version-flag.ts";
+import {
+  bySignal,
+  type Ending,
+  type EndSignal,
+  firstSignal,
+  type Terminal,
+} from "../terminal/terminal.ts";
+import { defaultVariables, fillPlaceholders } from "./node-placeholders.ts";
+import type { UpgradeOptions } from "./upgrade-options.ts";
+import { compareRuns, renderUpgrade, type VersionRun } from "./upgrade-report.ts";
+
+const channel = { from: "alice", to: "bob", capacity: 10_000_000, pushed: 5_000_000 };
+const walletSatoshis = 100_000_000;
+const exitCodes = { works: 0, breaks: 1, inconclusive: 2 } as const;
+
+interface Rehearsal {
+  readonly options: UpgradeOptions;
+  readonly terminal: Terminal;
+  readonly interrupted: Promise<EndSignal>;
+}
+
+/** Runs the program on both versions and prints the report. */
+export async function rehearseUpgrade(
+  options: UpgradeOptions,
+  terminal: Terminal,
+): Promise<Ending> {
+  terminal.onExit(killAllGroups);
+  terminal.onExit(removeRunFolders);
+  let signal: EndSignal | undefined;
+  const interrupted = firstSignal(terminal, { ending: bySignal });
+  void interrupted.then((received) => {
+    signal = received;
+  });
+  const rehearsal = { options, terminal, interrupted };
+  const before = await runOn(options.from, rehearsal);
+  if (signal !== undefined) return { signal };
+  const after = await runOn(options.to, rehearsal);
+  if (signal !== undefined) return { signal };
+  const report = compareRuns(before, after);
+  terminal.out(options.isJson ? `${JSON.stringify(report)}\n` : renderUpgrade(report));
+  return { code: exitCodes[report.verdict] };
+}
+
+async function runOn(
+  { text: version, api }: ChosenVersion,
+  rehearsal: Rehearsal,
+): Promise<VersionRun> {
+  const { options, terminal } = rehearsal;
+  const plan = { version, flags: options.lndFlags, channels: [channel], history: false } as const;
+  const network = await startNetwork(plan).catch((error: Error) => {
+    throw new InputError(error.message.replace(/^startLnd:/, "cannot start lnd:"));
+  });
+  const folder = createRunFolder("upgrade");
+  try {
+    await network.fund(channel.from, walletSatoshis);
+    const nodes = [network.node(channel.from), network.node(channel.to)] as const;
+    for (const node of nodes) node.history.clear();
+    const variables = [...defaultVariables, ...options.variables].map(([name, text]) => [
+      name,
+      fillPlaceholders(text, ...nodes),
+    ]);
+    const env = {
+      ...terminal.env,
+      ...Object.fromEntries(variables),
+      [versionVariable]: version,
+      [usageVariable]: folder,
+    };
+    terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
+    const failure = await runProgram(env, rehearsal);
+    return {
+      version: api,
+      failure,
+      nodes: [...nodes.map((node) => node.history.usage()), ...readUsage(folder)],
+    };
+  } catch (error) {
+    throw error instanceof RaceError ? new InputError(error.message) : error;
+  } finally {
+    await network.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Resolves with how the program failed, or undefined when it passed. */
+async function runProgram(
+  env: Terminal["env"],
+  { options, terminal, interrupted }: Rehearsal,
+): Promise<string | undefined> {
+  let end: (failure: string | undefined) => void = () => {};
+  const ended = new Promise<string | undefined>((resolve) => {
+    end = resolve;
+  });
+  const group = await ProcessGroup.start({
+    command: options.command,
+    env,
+    onLine(line) {
+      if (!options.isQuiet) terminal.err(`  ${line}\n`);
+    },
+    onEnd: ({ code, signal }) => end(code === 0 ? undefined : (signal ?? `exit code ${code}`)),
+  });
+  void interrupted.then((signal) => group.signal(signal));
+  const timer = terminal.clock.setTimer(options.timeoutMs, () => {
+    group.signal("SIGKILL");
+    end("killed after --timeout");
+  });
+  return ended.finally(() => timer.cancel());
+}

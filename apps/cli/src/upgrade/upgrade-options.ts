@@ -1,0 +1,94 @@
+import { isOlder } from "@leaderlab/lnd-sim/versions";
+import type { CommandLine } from "../command-line/command-line.ts";
+import {
+  anyText,
+  duration,
+  flag,
+  readVariable,
+  repeatedFlag,
+  toggle,
+} from "../command-line/flag.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import { type ChosenVersion, versionFlag } from "../lnd/version-flag.ts";
+import { nodePlaceholders, unknownPlaceholder } from "./node-placeholders.ts";
+
+/** The options of `leaderlab upgrade`. */
+export interface UpgradeOptions {
+  readonly from: ChosenVersion;
+  readonly to: ChosenVersion;
+  readonly command: readonly string[];
+  readonly variables: readonly (readonly [name: string, text: string])[];
+  readonly lndFlags: readonly string[];
+  readonly timeoutMs: number;
+  readonly isQuiet: boolean;
+  readonly isJson: boolean;
+}
+
+const maxTimeoutMs = 24 * 3_600_000;
+
+const flags = {
+  from: versionFlag("The version of lnd that you run today"),
+  to: versionFlag("The version to upgrade to"),
+  env: repeatedFlag({
+    placeholder: "NAME=TEXT",
+    help: `Another variable for the program. The text may contain ${nodePlaceholders}, and the same for the peer: {peer-address}.`,
+    read: readVariable,
+  }),
+  "lnd-flag": repeatedFlag({
+    placeholder: "FLAG",
+    help: "A flag of lnd for both nodes, such as --lnd-flag=--accept-keysend.",
+    read: anyText,
+  }),
+  timeout: flag({
+    placeholder: "DURATION",
+    help: "A run that takes longer is killed and counts as failed.",
+    initial: "30m",
+    read: duration,
+  }),
+  quiet: toggle("Hide the program's output, which otherwise goes to stderr.", "q"),
+  json: toggle("Print the report as JSON."),
+};
+
+/** The command line of `leaderlab upgrade`. */
+export const upgradeLine: CommandLine<typeof flags, UpgradeOptions> = {
+  name: "upgrade",
+  forms: ["--from VERSION --to VERSION [flags] -- PROGRAM [ARGUMENT ...]"],
+  about: [
+    "Runs a program, usually its tests, against two versions of lnd, and lists the calls, routes and fields it used that are removed, changed, deprecated or new.",
+    "Each run gets a fresh node with coins and a channel to a peer, in LND_ADDRESS, LND_REST_URL, LND_CERT_PATH, LND_MACAROON_PATH and LND_MACAROON_HEX; the peer is in LND_PEER_ADDRESS and so on. Nodes that the program starts with startLnd, startNetwork or leaderlab lnd take the run's version and are included in the report.",
+  ].join("\n\n"),
+  flags,
+  hasWords: true,
+  examples: [
+    "--from 0.20 --to 0.21 -- npm test",
+    "--from 0.18 --to 0.21 --env 'LND_SOCKET={address}' -- pytest",
+  ],
+  notes:
+    "Exits with 0 when the program works on the new version; with 1 when it fails only there, or uses something that is removed there; with 2 when it fails on both, or never calls a node.",
+  read(values, command) {
+    const { from, to, env: variables, timeout: timeoutMs } = values;
+    if (from === undefined || to === undefined) {
+      throw new UsageError("name both versions, such as --from 0.20 --to 0.21");
+    }
+    if (!isOlder(from.api, to.api))
+      throw new UsageError("--to must be a later minor version than --from");
+    if (!command[0]) throw new UsageError("name the program after --, such as -- npm test");
+    if (timeoutMs <= 0 || timeoutMs > maxTimeoutMs)
+      throw new UsageError("--timeout must be between 1ms and 24h");
+    const unknown = unknownPlaceholder(variables.map(([, text]) => text).join(" "));
+    if (unknown !== undefined) {
+      throw new UsageError(`--env: unknown placeholder ${unknown}; expected ${nodePlaceholders}`);
+    }
+    const lndFlags = values["lnd-flag"].map((one) => (one.startsWith("-") ? one : `--${one}`));
+    return {
+      from,
+      to,
+      command,
+      variables,
+      lndFlags,
+      timeoutMs,
+      isQuiet: values.quiet,
+      isJson: values.json,
+    };
+  },
+};

@@ -1,0 +1,35 @@
+import type { ConnectionOptions } from "node:tls";
+import { readFile } from "@leaderlab/files";
+import { goReadError } from "@leaderlab/golang";
+import { postgresTexts } from "../errors/postgres-texts.ts";
+import { DatabaseError } from "./key-value-store.ts";
+import type { PostgresDsn } from "./postgres-dsn.ts";
+
+const maxPemBytes = 4 * 1024 * 1024;
+
+/**
+ * The TLS options of a connection. `verify-ca` checks the certificate's chain, as does `require` with a root
+ * certificate; `verify-full` also checks the host name. Throws a DatabaseError for a file that cannot be read.
+ */
+export function tlsOptionsOf({ host, tls }: PostgresDsn): ConnectionOptions | false {
+  if (tls === undefined) return false;
+  const { mode, rootCertPath, certPath, keyPath } = tls;
+  const isSystem = rootCertPath === "system";
+  return {
+    host,
+    rejectUnauthorized: mode !== "require" || rootCertPath !== "",
+    ...(mode !== "verify-full" && !isSystem && { checkServerIdentity: () => undefined }),
+    ...(rootCertPath !== "" && !isSystem && { ca: readPem("CA file", rootCertPath) }),
+    ...(certPath !== "" && { cert: readPem("cert", certPath), key: readPem("sslkey", keyPath) }),
+  };
+}
+
+function readPem(what: string, path: string): Buffer {
+  try {
+    return readFile(path, maxPemBytes);
+  } catch (error) {
+    throw new DatabaseError(
+      postgresTexts.tlsConfig(`unable to read ${what}: ${goReadError(path, error)}`),
+    );
+  }
+}

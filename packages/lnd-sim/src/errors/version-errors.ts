@@ -1,0 +1,10 @@
+import { goError } from "./error-row.ts";
+
+/** Errors that only older versions of lnd return. From the source of v0.18.3. */
+export const versionErrors = {
+  timeoutUnspecified: goError("timeout_seconds must be specified"),
+  channelAndChannels: goError("outgoing_chan_id and outgoing_chan_ids are mutually exclusive"),
+  partsNeedV2: goError("for multi-part payments, use SendPaymentV2"),
+  legacyKeyLength: goError("invalid key length"),
+  legacyRouteMissing: goError("unable to send, no route provided"),
+} as const;
