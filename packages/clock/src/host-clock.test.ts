@@ -149,3 +149,11 @@ test("a timer that is reset fires once, at its new time, whether it was waiting,
   again.reset(1);
   assert.equal(base.pending, 0);
 });
+
+test("skew changes the time of day, and not the time that timers count", () => {
+  const base = createVirtualClock();
+  const host = createHostClock(base);
+  host.skewMs = 600_000;
+  assert.equal(host.unixNow() - base.unixNow(), 600_000);
+  assert.equal(host.now(), base.now());
+});

@@ -7,6 +7,8 @@ const maxDrift = 500_000;
 export interface HostClockOptions {
   /** How much faster than its base it runs, in parts per million (negative: slower). Default 0. */
   readonly driftPartsPerMillion?: number;
+  /** How far its time of day is ahead. Default 0. */
+  readonly skewMs?: number;
 }
 
 /**
@@ -21,6 +23,8 @@ export interface HostClock extends Clock {
   readonly isPaused: boolean;
   readonly hasEnded: boolean;
   readonly driftPartsPerMillion: number;
+  /** How far its time of day (`unixNow`) is set ahead. `now` and timers are monotonic, and ignore it. */
+  skewMs: number;
   /** Holds every timer back, as SIGSTOP does. Has no effect on a paused clock. */
   pause(): void;
   /** Lets timers fire again, as SIGCONT does. Has no effect on a running clock. */
@@ -41,6 +45,7 @@ export interface HostClock extends Clock {
 export function createHostClock(base: Clock, options: HostClockOptions = {}): HostClock {
   const clock = new DriftingClock(base);
   if (options.driftPartsPerMillion !== undefined) clock.setDrift(options.driftPartsPerMillion);
+  clock.skewMs = options.skewMs ?? 0;
   return clock;
 }
 
@@ -74,6 +79,7 @@ class HostTimer implements Timer {
 }
 
 class DriftingClock implements HostClock {
+  skewMs = 0;
   readonly #base: Clock;
   #first: HostTimer | undefined;
   #last: HostTimer | undefined;
@@ -112,8 +118,8 @@ class DriftingClock implements HostClock {
   }
 
   unixNow(): number {
-    if (this.#since === undefined) return this.#base.unixNow();
-    return this.#base.unixNow() + (this.now() - this.#base.now());
+    if (this.#since === undefined) return this.#base.unixNow() + this.skewMs;
+    return this.#base.unixNow() + this.skewMs + (this.now() - this.#base.now());
   }
 
   setTimer(delayMs: number, callback: () => unknown): Timer {

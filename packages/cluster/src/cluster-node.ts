@@ -239,6 +239,11 @@ export class ClusterNode {
     this.#parts.host.clock.setDrift(partsPerMillion);
   }
 
+  /** Sets its time of day ahead by this much, or back if negative. Timers are not affected. */
+  shiftClock(byMs: number): void {
+    this.#parts.host.clock.skewMs += byMs;
+  }
+
   /** How much faster its clock runs than the cluster's, in parts per million. */
   get driftPartsPerMillion(): number {
     return this.#parts.host.clock.driftPartsPerMillion;

@@ -31,11 +31,15 @@ export function createFaultTargets(parts: FaultTargetsParts): FaultTargets {
       await node.pause();
       return () => (node.isPaused ? node.resume() : undefined);
     },
-    driftClock(name, partsPerMillion) {
+    driftClock(name, partsPerMillion, skewMs = 0) {
       const node = parts.node(name);
       const before = node.driftPartsPerMillion;
       node.drift(partsPerMillion);
-      return () => node.drift(before);
+      node.shiftClock(skewMs);
+      return () => {
+        node.drift(before);
+        node.shiftClock(-skewMs);
+      };
     },
     async stopEtcd(stopMs, name) {
       const { clock } = runtime;

@@ -168,6 +168,8 @@ type ClientEvent =
       readonly message?: string;
       /** Nothing was written, because the key had this value and not the expected one. */
       readonly found?: string | null;
+      /** Nothing was written, because the client had lost the lock that fenced the write. */
+      readonly isFencedOff?: true;
       readonly tookMs: number;
     } & AskedOfEtcd)
   /** A watch reports a key's new value; null: it was deleted. */
@@ -180,6 +182,9 @@ type ClientEvent =
     }
   /** A client's session has ended, so it can no longer rely on its lock. */
   | { readonly kind: "lockLost"; readonly client: string; readonly key: string }
+  /** Its process was frozen: it renews no lease. */
+  | { readonly kind: "clientPaused"; readonly client: string }
+  | { readonly kind: "clientResumed"; readonly client: string }
   /** Its process was killed: its leases must run out. */
   | { readonly kind: "clientKilled"; readonly client: string };
 

@@ -24,6 +24,10 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
       return { client: event.client, look: "ready", words: `${event.key} = ${event.value}` };
     case "lockLost":
       return { client: event.client, look: "several", words: `lost ${event.key}` };
+    case "clientPaused":
+      return { client: event.client, look: "none", words: "frozen" };
+    case "clientResumed":
+      return { client: event.client, look: "ready", words: "awake" };
     case "clientKilled":
       return { client: event.client, look: "none", words: "dead" };
     default:
@@ -35,6 +39,7 @@ const verbs = { get: "reads", watch: "watches", lock: "wants the lock" } as cons
 
 function resultWords(event: Extract<TimelineEvent, { kind: "etcdAnswered" }>): string {
   const { request, key, value, found } = event;
+  if (event.isFencedOff) return "is refused: its lock is gone";
   if (found !== undefined) return `not written: ${key} is ${found}`;
   if (request === "lock") return `has the lock ${key}`;
   if (request === "put") return `wrote ${key} = ${value}`;

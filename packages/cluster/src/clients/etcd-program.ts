@@ -1,5 +1,6 @@
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, createHostClock, type HostClock } from "@leaderlab/clock";
 import {
+  type Compare,
   EtcdClientError,
   Mutex,
   openSession,
@@ -42,14 +43,24 @@ const retryMs = 100;
  */
 export class EtcdProgram {
   readonly name: string;
-  readonly #parts: EtcdProgramParts;
+  readonly #parts: EtcdProgramParts & { readonly clock: HostClock };
+  /** The fencing token of each lock that it took, as a compare. */
+  readonly #fences = new Map<string, Compare>();
   readonly #connections = new Map<string, ObserverClient>();
   readonly #sessions = new Set<Session>();
   readonly #killed = new AbortController();
 
   constructor(parts: EtcdProgramParts) {
     this.name = parts.name;
-    this.#parts = parts;
+    this.#parts = { ...parts, clock: createHostClock(parts.clock) };
+  }
+
+  /** Freezes its timers, so that it renews no lease, or lets them run again. */
+  setPaused(isPaused: boolean): void {
+    const { clock, timeline } = this.#parts;
+    timeline.append({ kind: isPaused ? "clientPaused" : "clientResumed", client: this.name });
+    if (isPaused) clock.pause();
+    else clock.resume();
   }
 
   /** Ends it like `kill -9`: nothing is answered or renewed any more, and its leases run out. */
@@ -68,7 +79,8 @@ export class EtcdProgram {
 
   /** Asks until an attempt succeeds or all have failed. Never rejects. Throws for a member that does not exist. */
   ask(request: EtcdRequest): Promise<void> {
-    const { members } = this.#parts;
+    const { members, clock } = this.#parts;
+    if (clock.isPaused) throw new Error(`${this.name} is paused: resume it first`);
     const asked = [request.at ?? members[0] ?? ""].flat();
     const unknown = asked.find((member) => !members.includes(member));
     if (unknown !== undefined) {
@@ -115,11 +127,18 @@ export class EtcdProgram {
     const client = this.#connection(member);
     const { deadline = "lock" in request ? longestWait : usualDeadline } = request;
     const run = (signal: AbortSignal): Promise<KeyAnswer> => {
-      if ("put" in request) return putValue(client, request, signal);
+      if ("put" in request) return putValue(client, request, signal, this.#fence(request.fencedBy));
       if ("get" in request) return getValue(client, request, signal);
       return this.#lock(request, client, signal);
     };
     return withDeadline(this.#parts.clock, parseSpan(deadline) ?? 0, run, this.#killed.signal);
+  }
+
+  #fence(lock: string | undefined): readonly Compare[] {
+    if (lock === undefined) return [];
+    const fence = this.#fences.get(lock);
+    if (fence === undefined) throw new Error(`${this.name} never held the lock ${lock}`);
+    return [fence];
   }
 
   /** Reports each change of a key, until the stream ends with an error. */
@@ -149,7 +168,9 @@ export class EtcdProgram {
     const session = await openSession(client, { clock, ttlSeconds, signal });
     this.#sessions.add(session);
     try {
-      await new Mutex(session, key).lock(signal);
+      const mutex = new Mutex(session, key);
+      await mutex.lock(signal);
+      this.#fences.set(key, mutex.isOwner());
     } catch (error) {
       void session.orphan();
       throw error;

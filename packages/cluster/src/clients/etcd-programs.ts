@@ -25,6 +25,12 @@ export class EtcdPrograms {
     return this.#running.delete(name);
   }
 
+  /** Freezes a program or wakes it up; false if none has this name. */
+  setPaused(name: string, isPaused: boolean): boolean {
+    this.#running.get(name)?.setPaused(isPaused);
+    return this.#running.has(name);
+  }
+
   /** Ends all of them. */
   close(): void {
     for (const program of this.#running.values()) program.close();

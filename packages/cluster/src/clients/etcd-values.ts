@@ -1,4 +1,4 @@
-import { type EtcdClient, toBytes } from "@leaderlab/election";
+import { type Compare, type EtcdClient, toBytes } from "@leaderlab/election";
 
 /** What an answer says beyond its code. */
 export interface KeyAnswer {
@@ -6,6 +6,8 @@ export interface KeyAnswer {
   readonly value?: string | null;
   /** The value that kept a write from being done. */
   readonly found?: string | null;
+  /** Nothing was written, because the client had lost its lock. */
+  readonly isFencedOff?: true;
 }
 
 /** Reads a key. */
@@ -17,25 +19,30 @@ export async function getValue(
   return { value: (await read(client, { key, serializable }, signal)).value };
 }
 
-/** Writes a key, if it has the expected value. */
+/** Writes a key, if it has the expected value and the fence holds. */
 export async function putValue(
   client: EtcdClient,
   write: { readonly put: string; readonly value: string; readonly expects?: string },
   signal: AbortSignal,
+  fence: readonly Compare[],
 ): Promise<KeyAnswer> {
   const { put, value, expects } = write;
   const key = toBytes(put);
   const success = [{ kind: "put", request: { key, value: toBytes(value) } } as const];
   if (expects === undefined) {
-    await client.txn({ compare: [], success, failure: [] }, signal);
-    return {};
+    const { succeeded } = await client.txn({ compare: fence, success, failure: [] }, signal);
+    return succeeded ? {} : { isFencedOff: true };
   }
   const before = await read(client, { key: put, serializable: false }, signal);
   if (before.value !== expects) return { found: before.value };
-  const compare = [{ key, target: "mod", result: "equal", operand: before.modRevision } as const];
+  const compare = [
+    ...fence,
+    { key, target: "mod", result: "equal", operand: before.modRevision } as const,
+  ];
   const { succeeded } = await client.txn({ compare, success, failure: [] }, signal);
   if (succeeded) return {};
-  return { found: (await read(client, { key: put, serializable: false }, signal)).value };
+  const after = await read(client, { key: put, serializable: false }, signal);
+  return after.modRevision === before.modRevision ? { isFencedOff: true } : { found: after.value };
 }
 
 async function read(

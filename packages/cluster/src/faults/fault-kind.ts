@@ -36,7 +36,7 @@ export interface FaultTargets {
   /** Freezes a node like SIGSTOP. */
   pauseNode(node: string): Undo | Promise<Undo>;
   /** Makes a node's clock run faster (above 0) or slower than the cluster's. */
-  driftClock(node: string, partsPerMillion: number): Undo | Promise<Undo>;
+  driftClock(node: string, partsPerMillion: number, skewMs?: number): Undo | Promise<Undo>;
   /** Ends etcd's process, or that of one member; undoing it starts a new one with the old state. */
   stopEtcd(stopMs: number, member?: string): Undo | Promise<Undo>;
   strikeRpc(fault: RpcFault): Undo | Promise<Undo>;

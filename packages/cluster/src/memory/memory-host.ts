@@ -67,8 +67,8 @@ export class MemoryHost implements Host, NetworkHost {
 
   boot() {
     const { clock, seed } = this.#options;
-    const { driftPartsPerMillion } = this.#clock;
-    this.#clock = createHostClock(clock, { driftPartsPerMillion });
+    const { driftPartsPerMillion, skewMs } = this.#clock;
+    this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
     const life = this.#lives++;
     return {
       clock: this.#clock,

@@ -31,6 +31,11 @@ export const etcdRequestSchema = z.union([
       .string()
       .exactOptional()
       .describe("writes only if the key still has this value: a transaction on its mod revision"),
+    fencedBy: key
+      .exactOptional()
+      .describe(
+        "a lock that this client took: writes only if etcd still has its key, with the same revision",
+      ),
     deadline,
     ...shared,
   }),

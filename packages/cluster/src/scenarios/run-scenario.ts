@@ -148,8 +148,12 @@ async function act(
   if (step.kill !== undefined && !programs.kill(step.kill)) {
     await cluster.process(step.kill).kill();
   }
-  if (step.pause !== undefined) await cluster.process(step.pause).pause();
-  if (step.resume !== undefined) await cluster.process(step.resume).resume();
+  if (step.pause !== undefined && !programs.setPaused(step.pause, true)) {
+    await cluster.process(step.pause).pause();
+  }
+  if (step.resume !== undefined && !programs.setPaused(step.resume, false)) {
+    await cluster.process(step.resume).resume();
+  }
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
   if (step.etcd !== undefined) programs.ask(step.etcd);
   if (step.inject !== undefined) {

@@ -14,6 +14,8 @@ const mostFeeSatoshis = 1000;
 export class ScenarioNetwork {
   readonly #cluster: Cluster;
   readonly #lab: LabNetwork;
+  /** By the names that the steps gave them. */
+  readonly #invoices = new Map<string | undefined, lnd.AddInvoiceResponse>();
 
   private constructor(cluster: Cluster, lab: LabNetwork) {
     this.#cluster = cluster;
@@ -50,11 +52,19 @@ export class ScenarioNetwork {
   }
 
   /** Pays an invoice of one node from another, and puts the payment on the timeline. Rejects when a node refuses. */
-  async pay({ from, to, satoshis }: NonNullable<ScenarioStep["pay"]>): Promise<void> {
+  async pay({
+    from,
+    to,
+    satoshis,
+    invoice: name,
+  }: NonNullable<ScenarioStep["pay"]>): Promise<void> {
     const { timeline } = this.#cluster;
-    const invoice = await asked(this.#node(to), (client, settings) =>
-      client.unary(lnd.lightning.methods.AddInvoice, { value: satoshis }, settings),
-    );
+    const invoice =
+      this.#invoices.get(name) ??
+      (await asked(this.#node(to), (client, settings) =>
+        client.unary(lnd.lightning.methods.AddInvoice, { value: satoshis }, settings),
+      ));
+    if (name !== undefined) this.#invoices.set(name, invoice);
     const payment = invoice.r_hash.toString("hex");
     timeline.append({ kind: "paymentSent", payment, from, to, satoshis });
     const status = await asked(this.#node(from), async (client, settings) => {

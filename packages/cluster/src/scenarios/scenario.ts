@@ -41,7 +41,7 @@ const step = z
     stop: node.exactOptional().describe("like SIGTERM"),
     restart: node.exactOptional().describe("a stop and a start"),
     kill: node.exactOptional().describe("like kill -9; a client of etcd can be killed, too"),
-    pause: node.exactOptional().describe("like SIGSTOP"),
+    pause: node.exactOptional().describe("like SIGSTOP; a client of etcd can be paused, too"),
     resume: node.exactOptional().describe("like SIGCONT"),
     inject: faultSchema.exactOptional().describe("injects a fault until it is undone"),
     as: z.string().min(1).exactOptional().describe("a name for the injected fault, for undo"),
@@ -51,6 +51,11 @@ const step = z
         from: node,
         to: node.describe("a node or a peer, or lnd for the leader"),
         satoshis: z.int().min(1),
+        invoice: z
+          .string()
+          .min(1)
+          .exactOptional()
+          .describe("a name: a later step with the same one pays the same invoice again"),
       })
       .exactOptional()
       .describe("waits for its result, which is on the timeline"),

@@ -38,8 +38,8 @@ export class SocketsHost implements Host {
 
   boot() {
     const { clock, random } = this.#parts;
-    const { driftPartsPerMillion } = this.#clock;
-    this.#clock = createHostClock(clock, { driftPartsPerMillion });
+    const { driftPartsPerMillion, skewMs } = this.#clock;
+    this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
     const { environment } = this.machine;
     return { clock: this.#clock, random, machine: environment };
   }

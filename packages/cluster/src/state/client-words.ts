@@ -19,6 +19,10 @@ export function clientWords(event: ClientEvent): EventWords {
       return { words: `${client} sees ${event.key} = ${valueWords(event.value)}`, tone: "good" };
     case "lockLost":
       return { words: `${client} can no longer rely on its lock ${event.key}`, tone: "bad" };
+    case "clientPaused":
+      return { words: `${client} is frozen`, tone: "bad" };
+    case "clientResumed":
+      return { words: `${client} wakes up`, tone: "plain" };
     case "clientKilled":
       return { words: `${client} is killed: its leases must run out`, tone: "bad" };
   }
@@ -33,6 +37,7 @@ function requestWords({ kind, request, key, value, serializable }: Asked): strin
 function answerWords(event: Extract<ClientEvent, { kind: "etcdAnswered" }>): string {
   const { code, message, request, found, value } = event;
   if (code !== "OK") return message ?? code;
+  if (event.isFencedOff) return "not written, its lock is gone";
   if (found !== undefined) return `not written, it is ${valueWords(found)}`;
   if (request === "get") return valueWords(value);
   return { put: "written", watch: "ended", lock: "it has the lock" }[request];

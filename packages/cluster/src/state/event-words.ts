@@ -37,6 +37,8 @@ export function eventWords(
     case "etcdAnswered":
     case "changeSeen":
     case "lockLost":
+    case "clientPaused":
+    case "clientResumed":
     case "clientKilled":
       return clientWords(event);
     case "postgresStarted":

@@ -4,6 +4,7 @@ import { nodeField } from "../fields.ts";
 
 /** A host's clock runs at least at half of the cluster's speed. */
 const maxPartsPerMillion = 500_000;
+const maxSkewMs = 365 * 86_400_000;
 
 const schema = z.strictObject({
   kind: z.literal("clockDrift"),
@@ -13,6 +14,12 @@ const schema = z.strictObject({
     .min(-maxPartsPerMillion)
     .max(maxPartsPerMillion)
     .describe("how much faster its clock runs than the cluster's; negative: slower"),
+  skewMs: z
+    .int()
+    .min(-maxSkewMs)
+    .max(maxSkewMs)
+    .exactOptional()
+    .describe("how far its time of day jumps ahead; negative: back"),
 });
 
 /** A wrong clock: the node's timers fire early or late. etcd counts its leases by its own clock. */
@@ -21,7 +28,12 @@ export const clockDrift: FaultKind<typeof schema> = {
   on: "node",
   fabrics: everyRuntime,
   summary: "the node's clock runs faster or slower than the others'",
-  describe: ({ node, partsPerMillion }) =>
-    `the clock of ${node} goes ${Math.abs(partsPerMillion)} ppm too ${partsPerMillion < 0 ? "slow" : "fast"}`,
-  start: ({ node, partsPerMillion }, targets) => targets.driftClock(node, partsPerMillion),
+  describe: ({ node, partsPerMillion, skewMs = 0 }) => {
+    const drift = `goes ${Math.abs(partsPerMillion)} ppm too ${partsPerMillion < 0 ? "slow" : "fast"}`;
+    if (skewMs === 0) return `the clock of ${node} ${drift}`;
+    const skew = `is ${Math.abs(skewMs) / 1000} s ${skewMs < 0 ? "behind" : "ahead"}`;
+    return `the clock of ${node} ${skew}${partsPerMillion === 0 ? "" : ` and ${drift}`}`;
+  },
+  start: ({ node, partsPerMillion, skewMs }, targets) =>
+    targets.driftClock(node, partsPerMillion, skewMs),
 };
