@@ -33,7 +33,7 @@ export async function buildSite() {
       { in: "web/style.css", out: "style" },
     ],
   });
-  // The shell for probes is a file of its own, which the simulation loads when it needs it.
+  // The shell for probes and the ledger are separate files, which the simulation loads when it needs them.
   const buildingSimulation = build({
     ...inBrowser,
     entryPoints: [{ in: "web/simulation-worker.ts", out: "simulation" }],
@@ -72,14 +72,10 @@ function readLessons(readLesson) {
   };
 }
 
-/**
- * Modules of Node are imported by code that a simulation does not use; esbuild leaves them out with it. A chain and its
- * channels would be loaded only by a scenario that has them, and no lesson does.
- */
+/** Modules of Node are imported by code that a simulation does not use; esbuild leaves them out with it. */
 const withoutNode = {
   name: "without-node",
   setup({ onResolve }) {
-    onResolve({ filter: /^@leaderlab\/ledger$/ }, ({ path }) => ({ path, external: true }));
     onResolve({ filter: /^node:/ }, ({ path }) =>
       /^node:(buffer|zlib)$/.test(path)
         ? { path: join(player, "web", `${path.replace(":", "-")}.ts`) }

@@ -24,6 +24,8 @@ export function playgroundScenario(nodes = 3, ttl = "60s", etcdMembers = 1): Les
     proxy: true,
     probes: true,
     invoices: "2s",
+    peers: [],
+    channels: [],
     steps: [],
     expect: [],
   };

@@ -77,7 +77,8 @@ export function drawCluster(svg: SVGSVGElement, state: ShownState, options: Draw
   );
 }
 
-function hatching(): Element {
+/** The stripes of a leader without a key. */
+export function hatching(): Element {
   return make(
     "defs",
     {},

@@ -6,13 +6,17 @@ import type { Player } from "./player.ts";
 /** Writes who leads at the cursor above everything, and into the title of the tab. */
 export function drawHeadline(player: Player): void {
   const { isPast, isOffline } = player;
-  const { title, more, isBad } = headlineAtCursor(player);
-  announce(title);
+  showHeadline(headlineAtCursor(player));
   part("cluster").classList.toggle("offline", isOffline && !isPast);
+  part("past").hidden = !isPast;
+}
+
+/** Shows any headline, and reads its title aloud. */
+export function showHeadline({ title, more, isBad }: Headline): void {
+  announce(title);
   setText("title", title);
   setText("more", more);
   part("headline").parentElement?.classList.toggle("bad", isBad);
-  part("past").hidden = !isPast;
   document.title = `${title.replace(/\.$/, "")} · leaderlab`;
 }
 

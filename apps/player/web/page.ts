@@ -6,6 +6,7 @@ import { FreeRun } from "./free-run.ts";
 import { listenToButtons, listenToKeys, type PageActions } from "./keys.ts";
 import { lessonScreen } from "./lesson-screen.ts";
 import { opensLive } from "./live-lab.ts";
+import { NightScreen } from "./night/night-screen.ts";
 import { fileScreen, liveScreen, simulationScreen } from "./run-screen.ts";
 import { offerSaving, savedTimeline } from "./save.ts";
 import type { Screen } from "./screen.ts";
@@ -52,6 +53,7 @@ class Page {
     if (lesson !== undefined || hash === "#lessons") {
       return lessonScreen(stage, this.#simulation, lesson);
     }
+    if (/^#cluster(&|$)/.test(hash)) return new NightScreen(this.#simulation, hash);
     const file = /^#file=([\w.-]+)$/.exec(hash)?.[1];
     if (file !== undefined) return fileScreen(stage, file, this.#simulation);
     if (hash === "#live" || (hash === "" && opensLive)) return liveScreen(stage);

@@ -2,15 +2,16 @@ import { fill, make } from "./elements.ts";
 import { apiAddress } from "./live-lab.ts";
 import { savedTimeline } from "./save.ts";
 
-/** Where the shown run comes from; beside a running cluster with a way to the other source. */
+/** Where the shown run comes from, with links to the other sources. */
 export function drawSource(element: HTMLElement, name: string): void {
-  if (apiAddress === undefined || savedTimeline() !== undefined) {
+  if (savedTimeline() !== undefined) {
     fill(element, name);
     return;
   }
   const sources = [
-    ["Live", "#live"],
+    ...(apiAddress === undefined ? [] : [["Live", "#live"]]),
     ["Simulation", "#seed=1"],
+    ["Your cluster", "#cluster"],
   ] as const;
   fill(
     element,

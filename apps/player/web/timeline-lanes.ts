@@ -114,7 +114,7 @@ function drawActions(
 ): readonly PageChild[] {
   const { x, bottom } = scale;
   const moments = visibleMoments(actions, ({ event }) => event.atMs, scale);
-  const lines = moments.map(({ event }) => `M${x(event.atMs)} 36V${bottom}`).join("");
+  const lines = moments.map(({ event }) => `M${x(event.atMs)} 56V${bottom}`).join("");
   const label = labelRow(10, "strong small", scale);
   let lastMark = Number.NEGATIVE_INFINITY;
   const marks = moments.map(({ event, words }) => {
@@ -132,7 +132,8 @@ function drawActions(
   return [moments.length <= mostLines && make("path", { d: lines, class: "deed" }), ...marks];
 }
 
-function drawLane(
+/** One lane with its name, from `y` down. */
+export function drawLane(
   lane: TimelineLane,
   y: number,
   scale: TimelineScale,

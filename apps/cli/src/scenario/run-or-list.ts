@@ -22,7 +22,8 @@ export async function runOrList(options: ScenarioOptions, terminal: Terminal): P
       terminal.out(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
       return { code: 0 };
     case "run":
-      return run(options, terminal);
+      if (options.phases === undefined) return run(options, terminal);
+      return (await import("./run-phases.ts")).runPhases(options, options.phases, terminal);
   }
 }
 

@@ -23,6 +23,8 @@ export type ScenarioOptions =
       readonly fabric: "memory" | "sockets";
       readonly etcd: readonly EtcdEndpoint[];
       readonly seed: number;
+      /** Undefined: one run, as written. */
+      readonly phases: number | undefined;
       readonly isJson: boolean;
     };
 
@@ -45,6 +47,11 @@ const flags = {
     initial: "1",
     read: numberFrom(0, 999_999_999_999_999),
   }),
+  phases: flag({
+    placeholder: "N",
+    help: "Run it N times, with the first fault a little later each time, and print the worst time without invoices, with two leaders and with traffic to a wrong node. Simulation only.",
+    read: numberFrom(1, 200),
+  }),
   json: toggle("Print every event and the verdicts as one JSON object per line."),
 };
 
@@ -55,7 +62,11 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
   about:
     'Runs a scenario: the nodes, the faults and their times, and the expected result, from a YAML file or by the name of one that comes with the lab. "list" shows those; "schema" prints the JSON schema of such a file.',
   flags,
-  examples: ["run leader-cut-off", "run paused-leader --fabric sockets"],
+  examples: [
+    "run leader-cut-off",
+    "run killed-leader --phases 20",
+    "run paused-leader --fabric sockets",
+  ],
   notes: "Exit code 0: every expectation held; 1: one did not; 2: bad input.",
   hasWords: true,
   read(values, [verb, name, ...more]) {
@@ -69,11 +80,24 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
     const fabric = values.fabric ?? (etcd.length > 0 ? "sockets" : "memory");
     if (fabric === "memory" && etcd.length > 0)
       throw new UsageError("--etcd goes with --fabric sockets");
+    if (fabric !== "memory" && values.phases !== undefined) {
+      throw new UsageError(
+        "--phases runs in virtual time: it cannot be used on sockets or with --etcd",
+      );
+    }
     const scenario = load(name);
     if (!scenario.fabrics.includes(fabric)) {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
-    return { verb, scenario, fabric, etcd, seed: values.seed, isJson: values.json };
+    return {
+      verb,
+      scenario,
+      fabric,
+      etcd,
+      seed: values.seed,
+      phases: values.phases,
+      isJson: values.json,
+    };
   },
 };
 

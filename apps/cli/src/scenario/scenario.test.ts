@@ -78,3 +78,30 @@ test("the schema is JSON schema", async () => {
   assert.equal(schema.type, "object");
   assert.deepEqual(schema.required, ["scenario", "title", "steps", "expect"]);
 });
+
+test("--phases finds the moment at which an incident costs most, and names what it breaks", async () => {
+  const timed = mine.replace("ttl: 3s", "ttl: 30s\nhealthCheck: { interval: 10s }");
+  const path = file(`${timed}  - { window: noLeader, lasts: [0s, 27s] }\n`);
+  const { ending, out } = await run("run", path, "--phases", "4");
+  const outages = [...out.matchAll(/^ +\+[\d.]+ s +([\d.]+) s +never/gm)].map(([, seconds]) =>
+    Number(seconds),
+  );
+  assert.equal(new Set(outages).size, 4, out);
+  assert.ok(
+    outages.every((seconds) => seconds > 20 && seconds < 33),
+    "two thirds of a lease to a whole one",
+  );
+  assert.match(out, new RegExp(`worst +${Math.max(...outages).toFixed(1)} s`));
+  assert.match(out, /broken in [12] of 4: noLeader lasts from 0s to 27s; at \+/);
+  assert.deepEqual(ending, { code: 1 });
+});
+
+test("--phases refuses a scenario in which nothing breaks", async () => {
+  const { ending, err } = await run(
+    "run",
+    file(mine.replace("  - kill: lnd-1\n", "")),
+    "--phases=2",
+  );
+  assert.match(err, /phases need a step that breaks something/);
+  assert.deepEqual(ending, { code: 2 });
+});

@@ -42,7 +42,7 @@ const lessonExpectationSchema = z.union([
 
 /** A scenario, with probes as shell commands. They are judged, not run. */
 const lessonScenarioSchema = scenarioSchema
-  .omit({ scenario: true, title: true, about: true, fabrics: true, peers: true, channels: true })
+  .omit({ scenario: true, title: true, about: true, fabrics: true })
   .extend({
     expect: z.array(lessonExpectationSchema).max(100),
     recording: z

@@ -3,6 +3,7 @@ import { findAnswer, isStop } from "../lessons/find-answer.ts";
 import { changeScenario, type LessonExpectation } from "../lessons/lesson.ts";
 import { withOwnSettings } from "../lessons/own-settings.ts";
 import { describePass } from "../lessons/pass-words.ts";
+import { studyNight } from "../night/study-night.ts";
 import type { PlayedRun } from "./played-run.ts";
 import { isUnknown, judgeRun, startLessonRun, startRun, statesOf } from "./start-run.ts";
 import { TimelineParts } from "./timeline-parts.ts";
@@ -18,6 +19,7 @@ const unknownProbe =
 export class Simulation {
   #run: ScenarioRun | undefined;
   readonly #recordings = new Map<string, string>();
+  #study: ReturnType<typeof studyNight> | undefined;
   readonly #timeline = new TimelineParts();
   /** How many events the page already has. */
   #sentCount = 0;
@@ -26,6 +28,9 @@ export class Simulation {
     switch (request.ask) {
       case "timeline":
         return this.#timeline.read(await request.file.text(), request.name);
+      case "night":
+        if (request.night !== undefined) this.#study = studyNight(request.night);
+        return (await this.#study?.next())?.value ?? { kind: "done" };
       case "timelinePart":
         return this.#timeline.partFrom(request.from);
       case "recording":

@@ -32,8 +32,6 @@ export async function startRun({ scenario, seed, steps }: RunSpec): Promise<Scen
       scenario: "run",
       title: "run",
       fabrics: ["memory"],
-      peers: [],
-      channels: [],
       expect: [],
     },
     seed,

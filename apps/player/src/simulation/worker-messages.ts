@@ -2,6 +2,8 @@ import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { Lesson } from "../lessons/lesson.ts";
 import type { OwnSettings } from "../lessons/own-settings.ts";
+import type { Night } from "../night/night.ts";
+import type { NightProgress } from "../night/night-report.ts";
 import type { RunSpec } from "./start-run.ts";
 import type { ReadTimeline } from "./timeline-parts.ts";
 
@@ -11,6 +13,8 @@ export type SimulationRequest =
   | { readonly ask: "run"; readonly spec: RunSpec; readonly untilMs: number }
   /** Goes on with the present run. */
   | { readonly ask: "extend"; readonly untilMs: number }
+  /** Begins to study a reader's night or, without one, does the next run of that study. */
+  | { readonly ask: "night"; readonly night?: Night }
   /** Reads a timeline's file; its events are asked for part by part. */
   | { readonly ask: "timeline"; readonly file: Blob; readonly name: string }
   | { readonly ask: "timelinePart"; readonly from: number }
@@ -47,6 +51,7 @@ export interface PlayedLesson extends PlayedPart {
 /** The answer to each question. */
 export interface SimulationAnswers {
   readonly run: PlayedPart;
+  readonly night: NightProgress;
   readonly extend: PlayedPart;
   readonly timeline: ReadTimeline;
   readonly timelinePart: readonly TimelineEvent[];

@@ -1,7 +1,10 @@
 /** Simulated clusters alone: nothing here loads sockets, disks or threads. */
+
+export { readLeaderSettings } from "@leaderlab/lnd-sim";
 export { CrashLoop } from "../clients/crash-loop.ts";
 export { type ProbeAnswer, ProbeWorker } from "../clients/probe-worker.ts";
 export type { Cluster } from "../running-cluster.ts";
+export { type PlayedPhase, playPhase } from "../scenarios/play-phase.ts";
 export {
   ScenarioRun,
   type ScenarioRunOptions,

@@ -79,6 +79,15 @@ export function judgeExpectations(
   });
 }
 
+/** What is expected of every run. */
+export function judgeInvariants(events: readonly TimelineEvent[]): ExpectationResult {
+  const broken = events.flatMap((event) => (event.kind === "violation" ? [event.message] : []));
+  return {
+    expectation: "every invariant holds",
+    ...(broken.length > 0 && { problem: broken.join("; ") }),
+  };
+}
+
 /** Undefined when it holds; otherwise what happened instead. */
 export function judgeExpectation(
   expectation: Expectation,

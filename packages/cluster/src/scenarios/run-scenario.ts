@@ -11,6 +11,7 @@ import {
   describePattern,
   type ExpectationResult,
   judgeExpectations,
+  judgeInvariants,
   matches,
   walletStates,
 } from "./judge-expectation.ts";
@@ -70,9 +71,7 @@ export async function runScenario(
   unsubscribe();
   const record = { events, states: walletStates(cluster.nodes), slackMs };
   verdicts.push(...judgeExpectations(scenario.expect, record));
-  const broken = events.flatMap((event) => (event.kind === "violation" ? [event.message] : []));
-  const problem = broken.length === 0 ? {} : { problem: broken.join("; ") };
-  verdicts.push({ expectation: "every invariant holds", ...problem });
+  verdicts.push(judgeInvariants(events));
   return { verdicts, holds: verdicts.every((verdict) => verdict.problem === undefined) };
 }
 

@@ -2,6 +2,7 @@ import type { ProbeSettings } from "@leaderlab/lnd-timing";
 import type { JudgeState } from "../clients/ask-state.ts";
 import {
   type InvoiceWorkload,
+  type InvoiceWorkloadParts,
   invoiceEvent,
   startInvoiceWorkload,
 } from "../clients/invoice-workload.ts";
@@ -25,7 +26,11 @@ export interface ScenarioProbes {
  * Starts the clients that a scenario asks for; the timeline shows what they see. The returned function stops them.
  */
 export function startClients(
-  { probes, invoices }: Pick<Scenario, "probes" | "invoices">,
+  {
+    probes,
+    invoices,
+    isDryRun = false,
+  }: Pick<Scenario, "probes" | "invoices"> & { readonly isDryRun?: boolean },
   cluster: Cluster,
   { readiness: accepts, liveness, settings = {} }: ScenarioProbes = {},
 ): () => void {
@@ -39,7 +44,9 @@ export function startClients(
   const stopLiveness =
     liveness && startLivenessProbes({ nodes, clock, timeline, accepts: liveness });
   const stopInvoices =
-    invoices === undefined ? undefined : addInvoices(invoices, cluster, readiness);
+    invoices === undefined
+      ? undefined
+      : addInvoices({ periodMs: parseSpan(invoices) ?? 0, isDryRun }, cluster, readiness);
   return () => {
     readiness?.stop();
     stopLiveness?.();
@@ -49,7 +56,7 @@ export function startClients(
 
 /** A client that adds invoices from the moment at which a node serves: no client uses a cluster that never did. */
 function addInvoices(
-  period: string,
+  manner: Pick<InvoiceWorkloadParts, "periodMs" | "isDryRun">,
   { nodes, clock, timeline, proxy }: Cluster,
   readiness: ReadinessProbes | undefined,
 ): () => void {
@@ -66,7 +73,7 @@ function addInvoices(
     if (workload !== undefined || event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
     workload = startInvoiceWorkload({
       clock,
-      periodMs: parseSpan(period) ?? 0,
+      ...manner,
       target,
       onResult: (result, hungMs) => timeline.append(invoiceEvent(result, hungMs)),
     });

@@ -8,6 +8,7 @@ import { type ExpectationResult, judgeExpectations, walletStates } from "./judge
 import { doSteps, scenarioCluster } from "./run-scenario.ts";
 import type { Expectation, Scenario, ScenarioStep } from "./scenario.ts";
 import { type ScenarioProbes, startClients } from "./scenario-clients.ts";
+import { ScenarioNetwork } from "./scenario-network.ts";
 
 /** A step at a moment of the timeline. */
 export interface TimedStep {
@@ -22,6 +23,8 @@ export interface ScenarioRunOptions {
   /** What the user does besides the scenario's steps. */
   readonly extraSteps?: readonly TimedStep[];
   readonly probes?: ScenarioProbes;
+  /** Invoices are only dry runs, which saves signing them: most of the work of a run. */
+  readonly isDryRun?: boolean;
 }
 
 /**
@@ -35,15 +38,19 @@ export class ScenarioRun {
   /** By the names that the steps gave them. */
   readonly #faults = new Map<string, ActiveFault>();
   readonly #programs: EtcdPrograms;
+  /** Undefined without peers. Steps wait until the channels are open. */
+  readonly #network: Promise<ScenarioNetwork | undefined> | undefined;
   #isDone = false;
 
-  private constructor(cluster: Cluster, { scenario, extraSteps = [], probes }: ScenarioRunOptions) {
+  private constructor(cluster: Cluster, options: ScenarioRunOptions) {
+    const { scenario, extraSteps = [], probes, isDryRun = false } = options;
     this.#cluster = cluster;
     this.#programs = new EtcdPrograms(cluster);
     this.#events = [...cluster.timeline.events];
     cluster.timeline.onEvent((event) => this.#events.push(event));
     if (scenario.supervised) supervise(cluster);
-    startClients(scenario, cluster, probes);
+    startClients({ ...scenario, isDryRun }, cluster, probes);
+    if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);
     void this.#do(scenario.steps).then(() => {
       this.#isDone = true;
     });
@@ -101,7 +108,12 @@ export class ScenarioRun {
 
   async #do(steps: readonly ScenarioStep[]): Promise<void> {
     try {
-      await doSteps(steps, this.#cluster, { faults: this.#faults, programs: this.#programs });
+      const network = this.#network && (await this.#network);
+      await doSteps(steps, this.#cluster, {
+        faults: this.#faults,
+        programs: this.#programs,
+        network,
+      });
     } catch (error) {
       this.#problems.push((error as Error).message);
     }

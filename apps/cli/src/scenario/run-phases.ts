@@ -1,0 +1,77 @@
+import { type PlayedPhase, playPhase } from "@leaderlab/cluster/memory";
+import { ScenarioError } from "@leaderlab/cluster/scenarios";
+import { type Harm, worstHarm } from "@leaderlab/cluster/state";
+import type { Ending, Terminal } from "../terminal/terminal.ts";
+import { visibleValue } from "../terminal/visible-terminal.ts";
+import { createStyle } from "../up/style.ts";
+import type { ScenarioOptions } from "./scenario-options.ts";
+
+type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
+type PhaseResult = Omit<PlayedPhase, "events">;
+
+/** Plays a scenario once for each phase, and prints a row for each and one with the worst figures. */
+export async function runPhases(
+  options: RunOptions,
+  count: number,
+  terminal: Terminal,
+): Promise<Ending> {
+  const { scenario, seed, isJson } = options;
+  const style = createStyle(terminal.hasColor);
+  const print = (json: object, ...lines: string[]) =>
+    terminal.out(`${isJson ? JSON.stringify(json) : lines.join("\n")}\n`);
+  const cellsOf = ({ noInvoiceMs, twoLeadersMs, wrongTrafficMs }: Harm) => [
+    duration(noInvoiceMs),
+    duration(twoLeadersMs),
+    scenario.probes || scenario.proxy ? duration(wrongTrafficMs) : "no probes",
+  ];
+  const heading = [
+    style.bold(visibleValue(scenario.title)),
+    row("begins", "no invoice", "two leaders", "wrong traffic"),
+  ];
+  const results: PhaseResult[] = [];
+  try {
+    for (let index = 0; index < count; index++) {
+      const { shiftMs, harm, verdicts } = await playPhase({ scenario, seed }, index, count);
+      const result = { shiftMs, harm, verdicts };
+      results.push(result);
+      print(result, ...(index === 0 ? heading : []), row(`+${seconds(shiftMs)}`, ...cellsOf(harm)));
+    }
+  } catch (error) {
+    const { message } = error as Error;
+    if (!(error instanceof ScenarioError) && !message.startsWith("failed to load config"))
+      throw error;
+    terminal.err(`leaderlab scenario: ${scenario.scenario}: ${visibleValue(message)}\n`);
+    return { code: 2 };
+  }
+  const worst = worstHarm(results);
+  const broken = visibleValue(describeBroken(results));
+  const holds = broken.length === 0;
+  const last = holds
+    ? style.good("Every expectation held in every phase.")
+    : style.bad("Not every expectation held in every phase.");
+  print({ worst, holds }, style.bold(row("worst", ...cellsOf(worst))), "", ...broken, last);
+  return { code: holds ? 0 : 1 };
+}
+
+/** Each broken expectation once, with the first phase that broke it. */
+function describeBroken(results: readonly PhaseResult[]): readonly string[] {
+  const broken = results.flatMap(({ shiftMs, verdicts }) =>
+    verdicts
+      .filter(({ problem }) => problem !== undefined)
+      .map((verdict) => ({ shiftMs, ...verdict })),
+  );
+  return broken.flatMap((one) => {
+    const same = broken.filter(({ expectation }) => expectation === one.expectation);
+    if (same[0] !== one) return [];
+    return `  broken in ${same.length} of ${results.length}: ${one.expectation}; at +${seconds(one.shiftMs)} ${one.problem}`;
+  });
+}
+
+const row = (first: string, ...cells: string[]) =>
+  first.padStart(9) + cells.map((cell) => cell.padStart(16)).join("");
+const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
+
+function duration(ms: number): string {
+  if (ms === 0) return "never";
+  return Number.isFinite(ms) ? seconds(ms) : "does not end";
+}

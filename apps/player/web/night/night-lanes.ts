@@ -1,0 +1,54 @@
+import type { NightTry } from "../../src/night/night-report.ts";
+import { hatching } from "../drawing.ts";
+import { make } from "../elements.ts";
+import { drawLane } from "../timeline-lanes.ts";
+import { drawRuler } from "../timeline-ruler.ts";
+import { lanesTop, laneTop, scaleOf } from "../timeline-scale.ts";
+
+/** A try and, below it on the same ruler, one with the changed line. */
+export function drawNightLanes(
+  incident: string,
+  before: NightTry,
+  after: NightTry | undefined,
+  width: number,
+): Element {
+  const tries = after === undefined ? [before] : [before, after];
+  const names = after === undefined ? ["invoices"] : ["before", "after"];
+  const lengthMs =
+    1.1 * Math.max(20_000, ...tries.map(({ beginMs, settledMs }) => settledMs - beginMs));
+  const pitch = laneTop(before.lanes, before.lanes.length) - lanesTop + 14;
+  const bottom = lanesTop + tries.length * pitch - 14;
+  const scaleFor = ({ beginMs, endMs }: NightTry) =>
+    scaleOf(
+      width,
+      { fromMs: beginMs - 8000, toMs: beginMs + lengthMs },
+      { presentMs: endMs, bottom },
+    );
+  const lanes = tries.flatMap((played, block) =>
+    played.lanes.flatMap((lane, index) => {
+      const name = lane.kind === "invoices" ? (names[block] ?? "") : lane.name;
+      return drawLane(
+        { ...lane, name },
+        laneTop(played.lanes, index) + block * pitch,
+        scaleFor(played),
+        played,
+      );
+    }),
+  );
+  const scale = scaleFor(before);
+  const x = scale.x(before.beginMs);
+  return make(
+    "svg",
+    {
+      viewBox: `0 0 ${width} ${bottom}`,
+      role: "img",
+      "aria-label": `Timeline of one try: ${incident}`,
+    },
+    hatching(),
+    ...drawRuler(scale, before.beginMs),
+    ...lanes,
+    make("text", { x: x - 6, y: 16, class: "strong small" }, incident),
+    make("g", { class: "deed-mark" }, make("path", { d: `M${x - 5} 26h10l-5 7z` })),
+    make("path", { d: `M${x} 56V${bottom}`, class: "deed" }),
+  );
+}

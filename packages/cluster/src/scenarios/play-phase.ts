@@ -1,0 +1,107 @@
+import { readLeaderSettings } from "@leaderlab/lnd-sim";
+import { type Harm, HarmMeter } from "../state/harm.ts";
+import type { TimelineEvent } from "../timeline.ts";
+import { type ExpectationResult, judgeInvariants } from "./judge-expectation.ts";
+import { ScenarioError } from "./read-scenario.ts";
+import { scenarioCluster } from "./run-scenario.ts";
+import type { Scenario, ScenarioStep } from "./scenario.ts";
+import { ScenarioRun, type ScenarioRunOptions } from "./scenario-run.ts";
+
+/** One run of a scenario whose incident begins a little later than in the run before. */
+export interface PlayedPhase {
+  /** How much later than in the first phase. */
+  readonly shiftMs: number;
+  readonly harm: Harm;
+  readonly verdicts: readonly ExpectationResult[];
+  readonly events: readonly TimelineEvent[];
+}
+
+/** Every incident is put off by this long, so that probes have found the leader and invoices get through. */
+const warmUpMs = 15_000;
+/** The longest time that the steps may take. */
+const stepsLimitMs = 86_400_000;
+/** A little more than a shutdown without a database takes. */
+const shutdownMs = 40_000;
+const strideMs = 5000;
+
+/**
+ * Plays phase `index` (from 0) of `count`. What an incident costs depends on when it begins between two renewals of the
+ * lease and between two health checks, so the phases are spread over the longer of these cycles. After the last step
+ * the run continues until the cluster has recovered. Rejects with a ScenarioError when no step breaks anything.
+ */
+export async function playPhase(
+  { scenario, ...options }: Pick<ScenarioRunOptions, "scenario" | "seed" | "probes">,
+  index: number,
+  count: number,
+): Promise<PlayedPhase> {
+  const { ttlMs, intervalMs, checkMs } = timesOf(scenario);
+  const shiftMs = Math.round((Math.max(ttlMs / 3, intervalMs) * index) / count);
+  const steps = delayIncident(scenario.steps, warmUpMs + shiftMs);
+  const run = await ScenarioRun.start({
+    ...options,
+    scenario: { invoices: "1s", ...scenario, steps },
+    isDryRun: scenario.invoices === undefined,
+  });
+  await run.runToEnd(stepsLimitMs);
+  const problems = run.isDone ? run.problems : ["the steps take more than a day"];
+  const verdicts = [
+    ...problems.map((problem) => ({ expectation: "every step can be done", problem })),
+    ...run.judge(scenario.expect),
+    judgeInvariants(run.events),
+  ];
+  const recoveryMs = Math.min(stepsLimitMs, 2 * (ttlMs + checkMs + shutdownMs));
+  const harm = await runUntilRecovered(run, Math.max(ttlMs, shutdownMs) + strideMs, recoveryMs);
+  return { shiftMs, harm, verdicts, events: run.events };
+}
+
+/** The first node's lease, the interval of its health check, and the longest time until that check fails. */
+function timesOf(scenario: Scenario) {
+  const { lndFlags, sessionTtlSeconds: ttl } = scenarioCluster(scenario);
+  const flags = [`--cluster.leader-session-ttl=${ttl}`, ...(lndFlags?.(0) ?? [])];
+  const named = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
+  try {
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, named);
+    const { intervalMs, attempts, timeoutMs, backoffMs } = leaderCheck;
+    const checkMs = intervalMs + attempts * (timeoutMs + backoffMs);
+    return { ttlMs: sessionTtlSeconds * 1000, intervalMs, checkMs };
+  } catch (error) {
+    throw new ScenarioError((error as Error).message);
+  }
+}
+
+function delayIncident(steps: readonly ScenarioStep[], delayMs: number): ScenarioStep[] {
+  const index = steps.findIndex(
+    (step) =>
+      step.kill ?? step.stop ?? step.restart ?? step.pause ?? step.inject ?? step.moveLeader,
+  );
+  const incident = steps[index];
+  if (incident === undefined) {
+    throw new ScenarioError(
+      "phases need a step that breaks something: kill, stop, restart, pause, inject or moveLeader",
+    );
+  }
+  const { after = "0s", await: awaited, within, ...action } = incident;
+  const waiting = { after, ...(awaited && { await: awaited }), ...(within && { within }) };
+  return steps.toSpliced(index, 1, waiting, { after: `${delayMs}ms`, ...action });
+}
+
+/** A cluster that looks healthy may still lose a lease: it has recovered once nothing happened for `quietMs`. */
+async function runUntilRecovered(
+  run: ScenarioRun,
+  quietMs: number,
+  recoveryMs: number,
+): Promise<Harm> {
+  const meter = new HarmMeter();
+  const limitMs = run.nowMs + 2 * recoveryMs;
+  let changedMs = 0;
+  let measured = 0;
+  do {
+    await run.runTo(run.nowMs + strideMs);
+    for (const event of run.events.slice(measured)) {
+      meter.add(event);
+      if (event.kind !== "invoiceAdded") changedMs = event.atMs;
+    }
+    measured = run.events.length;
+  } while (run.nowMs < limitMs && !(meter.isHealthy && run.nowMs - changedMs >= quietMs));
+  return meter.harm(run.nowMs, recoveryMs);
+}
