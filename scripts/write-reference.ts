@@ -1,0 +1,19 @@
+/** Writes the reference pages in docs/ from the code's tables. Part of `npm run gen`. */
+import { writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { renderCommands } from "./reference/commands-page.ts";
+import { renderHttpApi } from "./reference/http-api-page.ts";
+import { renderScenarioFormat } from "./reference/scenario-page.ts";
+
+/** Each generated page, with the function that returns its text. */
+export const referencePages = {
+  "docs/commands.md": renderCommands,
+  "docs/http-api.md": renderHttpApi,
+  "docs/scenario-format.md": renderScenarioFormat,
+};
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  for (const [page, render] of Object.entries(referencePages)) {
+    writeFileSync(new URL(`../${page}`, import.meta.url), await render());
+  }
+}
