@@ -35,8 +35,8 @@ function listing(): string {
 }
 
 async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
-  const { scenario, fabric, isJson } = options;
-  const folder = fabric === "memory" ? undefined : ownFolder(terminal);
+  const { scenario, runtime, isJson } = options;
+  const folder = runtime === "memory" ? undefined : ownFolder(terminal);
   const style = createStyle(terminal.hasColor);
   // Listing scenarios must not load everything that a cluster needs.
   const { runScenario } = await import("@leaderlab/cluster");
@@ -49,7 +49,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
     if (!isJson) terminal.out(`${style.bold(visibleValue(scenario.title))}\n`);
     for (const event of cluster.timeline.events) show(event);
     const stopShowing = cluster.timeline.onEvent(show);
-    const slackMs = fabric === "sockets" ? socketsSlackMs : 0;
+    const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
     const outcome = await runScenario(scenario, cluster, { slackMs });
     stopShowing();
     terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : render(outcome));
@@ -97,9 +97,9 @@ async function start(
   terminal: Terminal,
 ): Promise<Cluster> {
   const { scenarioCluster, startCluster } = await import("@leaderlab/cluster");
-  const { scenario, fabric, etcd, seed } = options;
+  const { scenario, runtime, etcd, seed } = options;
   const shape = scenarioCluster(scenario);
-  if (folder === undefined || fabric === "memory")
+  if (folder === undefined || runtime === "memory")
     return startCluster({ runtime: "memory", seed, ...shape });
   const { clock, random } = terminal;
   // Its own namespace keeps two runs on one real etcd apart.

@@ -20,7 +20,7 @@ export type ScenarioOptions =
   | {
       readonly verb: "run";
       readonly scenario: Scenario;
-      readonly fabric: "memory" | "sockets";
+      readonly runtime: "memory" | "sockets";
       readonly etcd: readonly EtcdEndpoint[];
       readonly seed: number;
       /** Undefined: one run, as written. */
@@ -28,14 +28,15 @@ export type ScenarioOptions =
       readonly isJson: boolean;
     };
 
-const fabrics = ["memory", "sockets"] as const;
+const runtimes = ["memory", "sockets"] as const;
 
 const flags = {
-  fabric: choice({
+  runtime: choice({
     placeholder: "NAME",
     help: "memory: simulated, in virtual time; sockets: real ports, in real time. Default: memory, or sockets with --etcd.",
-    names: fabrics,
+    names: runtimes,
   }),
+  fabric: choice({ placeholder: "NAME", help: "The former name of --runtime.", names: runtimes }),
   etcd: repeatedFlag({
     placeholder: "URL",
     help: "A real etcd, on sockets; faults of etcd's own process are refused then.",
@@ -65,7 +66,7 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
   examples: [
     "run leader-cut-off",
     "run killed-leader --phases 20",
-    "run paused-leader --fabric sockets",
+    "run paused-leader --runtime sockets",
   ],
   notes: "Exit code 0: every expectation held; 1: one did not; 2: bad input.",
   hasWords: true,
@@ -77,22 +78,22 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
     const etcd = values.etcd
       .flatMap((text) => text.split(","))
       .map((url) => ({ ...endpointOf(url), insecureSkipVerify: false }));
-    const fabric = values.fabric ?? (etcd.length > 0 ? "sockets" : "memory");
-    if (fabric === "memory" && etcd.length > 0)
-      throw new UsageError("--etcd goes with --fabric sockets");
-    if (fabric !== "memory" && values.phases !== undefined) {
+    const runtime = values.runtime ?? values.fabric ?? (etcd.length > 0 ? "sockets" : "memory");
+    if (runtime === "memory" && etcd.length > 0)
+      throw new UsageError("--etcd goes with --runtime sockets");
+    if (runtime !== "memory" && values.phases !== undefined) {
       throw new UsageError(
         "--phases runs in virtual time: it cannot be used on sockets or with --etcd",
       );
     }
     const scenario = load(name);
-    if (!scenario.fabrics.includes(fabric)) {
+    if (!scenario.fabrics.includes(runtime)) {
       throw new UsageError(`${scenario.scenario} is for ${scenario.fabrics.join(" and ")} only`);
     }
     return {
       verb,
       scenario,
-      fabric,
+      runtime,
       etcd,
       seed: values.seed,
       phases: values.phases,
