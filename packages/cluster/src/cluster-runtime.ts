@@ -29,7 +29,7 @@ export interface ClusterRuntime {
     members?: MembersWanted,
   ): Promise<OwnEtcd>;
   /** The host of a node, by its index: files, ports and clock. Called once for each. */
-  createHost(name: string, index: number, options?: HostOptions): Host;
+  createHost(name: string, index: number, plan: HostPlan): Host;
   /** A client of etcd for the lab itself, as an observer: faults on links do not affect it. */
   connectObserver(endpoint: EtcdEndpoint): ObserverClient;
   /** A client of etcd for a program outside of the cluster, over the link `NAME:etcd`. It connects at the first call. */
@@ -72,6 +72,9 @@ export interface HistoryUse {
   /** How long a client other than these nodes may be cut off from etcd. */
   readonly cutOffMs: number;
 }
+
+/** The options of a host, with its password decided. */
+export type HostPlan = HostOptions & { readonly unlockPassword: string };
 
 /** The differences between a host and the others. */
 export interface HostOptions {

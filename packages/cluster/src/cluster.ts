@@ -8,7 +8,7 @@ import type { EtcdEndpoint } from "./node-flags.ts";
 import { clusterOptionTable } from "./option-tables.ts";
 import type { Cluster } from "./running-cluster.ts";
 import { SocketsRuntime } from "./sockets/sockets-runtime.ts";
-import { type AnyClusterOptions, startClusterOn, walletPassword } from "./start-cluster.ts";
+import { type AnyClusterOptions, startClusterOn } from "./start-cluster.ts";
 import { type PostgresOptions, startDatabase } from "./start-database.ts";
 
 /** A cluster on real sockets of 127.0.0.1. */
@@ -53,7 +53,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     postgres,
   } = options;
   const runtime = new SocketsRuntime({
-    ...{ ...options, clock, random, folder, password: walletPassword },
+    ...{ ...options, clock, random, folder },
     onClose: () => {
       if (options.folder === undefined) rmSync(folder, { recursive: true, force: true });
     },

@@ -5,7 +5,7 @@ import type { ControllableEtcd } from "@leaderlab/etcd-server";
 import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import type { Cluster } from "./running-cluster.ts";
 import { SocketsRuntime } from "./sockets/sockets-runtime.ts";
-import { startClusterOn, walletPassword } from "./start-cluster.ts";
+import { startClusterOn } from "./start-cluster.ts";
 
 /**
  * Starts an etcd that a command line describes as the etcd of a cluster without nodes, so that its time, links, faults
@@ -18,7 +18,6 @@ export async function controlEtcd(givenEtcd: ControllableEtcd, random: Random): 
     random,
     folder,
     givenEtcd,
-    password: walletPassword,
     onClose: () => rmSync(folder, { recursive: true, force: true }),
   });
   try {

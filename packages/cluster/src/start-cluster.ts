@@ -169,7 +169,8 @@ function createNode(
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];
   if (etcd === undefined) throw new Error("a cluster needs an etcd");
-  const host = runtime.createHost(name, index, options.hosts?.(index));
+  const { unlockPassword = walletPassword, ...hostOptions } = options.hosts?.(index) ?? {};
+  const host = runtime.createHost(name, index, { ...hostOptions, unlockPassword });
   const flags = {
     name,
     lndDir: host.folder,

@@ -5,7 +5,7 @@ import type {
   ClientOptions,
   ClusterRuntime,
   HistoryUse,
-  HostOptions,
+  HostPlan,
   MembersWanted,
   OwnEtcd,
   OwnMember,
@@ -32,8 +32,6 @@ export interface MemoryRuntimeOptions {
   /** The same seed, with the same nodes, options and calls, gives the same timeline byte for byte. */
   readonly seed: number;
   readonly network?: NetworkSpeed;
-  /** The password of the lab's wallet. */
-  readonly password: string;
   /** Wraps each node's connection to etcd; for tests only. */
   readonly spoilConnection?: (connection: EtcdConnection) => EtcdConnection;
 }
@@ -113,11 +111,11 @@ export class MemoryRuntime implements ClusterRuntime {
     return members;
   }
 
-  createHost(name: string, index: number, { unlockPassword }: HostOptions = {}): MemoryHost {
-    const { seed, password, spoilConnection = (connection) => connection } = this.#options;
+  createHost(name: string, index: number, { unlockPassword }: HostPlan): MemoryHost {
+    const { seed, spoilConnection = (connection) => connection } = this.#options;
     const { clock } = this;
     const places = { network: this.#network, outside: this.#client };
-    const parts = { clock, seed, password: unlockPassword ?? password, spoilConnection, ...places };
+    const parts = { clock, seed, password: unlockPassword, spoilConnection, ...places };
     const onProxied = () => this.#onProxied(name);
     const host = new MemoryHost({ name, index, ...parts, onProxied });
     this.#hosts.set(name, host);

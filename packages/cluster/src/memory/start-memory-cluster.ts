@@ -2,7 +2,7 @@ import { checkOptions } from "@leaderlab/options";
 import { clusterOptionTable } from "../option-tables.ts";
 import type { PlantedBug } from "../planted-bug.ts";
 import type { Cluster } from "../running-cluster.ts";
-import { type AnyClusterOptions, startClusterOn, walletPassword } from "../start-cluster.ts";
+import { type AnyClusterOptions, startClusterOn } from "../start-cluster.ts";
 import type { NetworkSpeed } from "./memory-network.ts";
 import { MemoryRuntime } from "./memory-runtime.ts";
 
@@ -35,6 +35,6 @@ export async function startMemoryClusterWith(
   }
   const spoilConnection = planted?.spoilConnection;
   const spoiled = { ...options, ...(spoilConnection && { spoilConnection }) };
-  const runtime = new MemoryRuntime({ ...spoiled, password: walletPassword });
+  const runtime = new MemoryRuntime(spoiled);
   return startClusterOn(runtime, options, { spoilEtcd: planted?.spoilEtcd });
 }

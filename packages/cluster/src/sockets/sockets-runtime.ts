@@ -11,7 +11,7 @@ import type {
   ClusterRuntime,
   HistoryUse,
   Host,
-  HostOptions,
+  HostPlan,
   MembersWanted,
   ObserverClient,
   OwnEtcd,
@@ -49,8 +49,6 @@ export interface SocketsRuntimeOptions {
   /** The first node's ports, the others follow; 0 for free ones. */
   readonly rpcPort?: number;
   readonly restPort?: number;
-  /** The password of the lab's wallet. */
-  readonly password: string;
   /** Called when everything has stopped. */
   readonly onClose?: () => void;
 }
@@ -68,7 +66,6 @@ export class SocketsRuntime implements ClusterRuntime {
   readonly #work = new PendingWork();
   readonly #certificate = new LabCertificate();
   readonly #hosts: SocketsHost[] = [];
-  readonly #passwordFile: string;
   readonly #programs: ProgramLinks;
   #proxy: SocketsProxy | undefined;
   /** Carries what the members of an etcd say to each other. */
@@ -76,7 +73,7 @@ export class SocketsRuntime implements ClusterRuntime {
   #ownMembers: SocketsMembers | undefined;
 
   constructor(options: SocketsRuntimeOptions) {
-    const { clock, folder, password } = options;
+    const { clock, folder } = options;
     this.clock = clock;
     this.time = new SocketsTime({
       clock,
@@ -87,14 +84,11 @@ export class SocketsRuntime implements ClusterRuntime {
     this.#options = options;
     const { random } = options;
     this.#programs = new ProgramLinks({ clock, random, registry: this.#registry });
-    this.#passwordFile = join(folder, "wallet-password");
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    writeFileSync(this.#passwordFile, `${password}\n`, { mode: 0o600 });
   }
 
-  #passwordFileOf(name: string, { unlockPassword }: HostOptions): string {
-    if (unlockPassword === undefined) return this.#passwordFile;
-    const path = `${this.#passwordFile}-of-${name}`;
+  #writePasswordFile(name: string, { unlockPassword }: HostPlan): string {
+    const path = join(this.#options.folder, `wallet-password-of-${name}`);
     writeFileSync(path, `${unlockPassword}\n`, { mode: 0o600 });
     return path;
   }
@@ -159,13 +153,13 @@ export class SocketsRuntime implements ClusterRuntime {
     return this.#programs.open(name, etcd);
   }
 
-  createHost(name: string, index: number, options: HostOptions = {}): Host {
+  createHost(name: string, index: number, options: HostPlan): Host {
     const { clock, random, folder, rpcPort = 0, restPort = 0 } = this.#options;
     const { listen } = options;
     const addressOf = (first: number) => `127.0.0.1:${first === 0 ? 0 : first + index}`;
     const place = {
       folder: nodeFolder(folder, name),
-      passwordFile: this.#passwordFileOf(name, options),
+      passwordFile: this.#writePasswordFile(name, options),
       rpcAddress: listen === undefined ? addressOf(rpcPort) : `${listen.host}:${listen.rpcPort}`,
       restAddress: listen === undefined ? addressOf(restPort) : `${listen.host}:${listen.restPort}`,
     };
