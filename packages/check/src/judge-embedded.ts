@@ -1,10 +1,12 @@
-import { type Deployment, isAboutLnd } from "./deployment/read-probe.ts";
+import type { Deployment } from "./deployment/deployment.ts";
+import { isAboutLnd } from "./deployment/read-probe.ts";
 import { type EmbeddedFile, embeddedFiles } from "./files/embedded-files.ts";
-import type { Linted, LintSettings, SourceText } from "./files/file-kind.ts";
+import type { Linted, LintSettings } from "./files/file-kind.ts";
 import { fileKindOf } from "./files/file-kinds.ts";
 import { mentionsLnd } from "./files/mentions-lnd.ts";
 import { SourceError } from "./files/source-error.ts";
 import { SourcePositions } from "./files/source-positions.ts";
+import type { SourceText } from "./files/source-text.ts";
 import type { Edit, Finding, Notice, Position } from "./findings/finding.ts";
 import { judgeDeployment } from "./findings/judge-deployment.ts";
 

@@ -1,7 +1,8 @@
-import type { FileKind, Linted, LintSettings, SourceText } from "./files/file-kind.ts";
+import type { FileKind, Linted, LintSettings } from "./files/file-kind.ts";
 import { fileKindOf, readsYaml } from "./files/file-kinds.ts";
 import { SourceError } from "./files/source-error.ts";
 import { maxPlainChars, refuseLarge } from "./files/source-limit.ts";
+import type { SourceText } from "./files/source-text.ts";
 import { judgeDeployment } from "./findings/judge-deployment.ts";
 import { judgeEmbedded } from "./judge-embedded.ts";
 

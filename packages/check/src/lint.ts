@@ -13,7 +13,6 @@ export {
   type Linted,
   type LintSettings,
   type Shell,
-  type SourceText,
   shells,
   type Unjudged,
 } from "./files/file-kind.ts";
@@ -22,6 +21,7 @@ export { SourceError } from "./files/source-error.ts";
 export { maxSourceBytes, tooLarge } from "./files/source-limit.ts";
 export { sourceOf } from "./files/source-of.ts";
 export { SourcePositions } from "./files/source-positions.ts";
+export type { SourceText } from "./files/source-text.ts";
 export type { Edit, Finding, Notice, Position } from "./findings/finding.ts";
 export { type FixedFile, proposeFixes, type Unfixed } from "./findings/fix/fix-file.ts";
 export { judgeFile, type LintedFile, type LintFileSettings } from "./judge-file.ts";

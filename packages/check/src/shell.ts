@@ -1,7 +1,7 @@
 /*
  * The shell in which checks are played: nothing of this machine exists in it, and a node in memory answers.
  */
-import { playedNodesFor } from "./play/lab/played-node.ts";
+import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
 import type { HeldState } from "./report/check-report.ts";
 import { PlayedScript } from "./scripts/played-script.ts";
 import type { Judgement } from "./scripts/script-verdict.ts";

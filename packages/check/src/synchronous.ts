@@ -1,6 +1,7 @@
 import { callInThread } from "./call-in-thread.ts";
-import type { FileKind, LintSettings, SourceText } from "./files/file-kind.ts";
+import type { FileKind, LintSettings } from "./files/file-kind.ts";
 import { fileKindOf as kindOf, fileKinds as kinds } from "./files/file-kinds.ts";
+import type { SourceText } from "./files/source-text.ts";
 import type { FixedFile } from "./findings/fix/fix-file.ts";
 import type { LintedFile, LintFileSettings } from "./judge-file.ts";
 

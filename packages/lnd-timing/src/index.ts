@@ -40,4 +40,9 @@ export {
   type ProbeSettings,
   type TimingSettings,
 } from "./timing-settings.ts";
-export { getsTraffic, type TrafficContract, trafficContracts } from "./traffic-contract.ts";
+export {
+  getsTraffic,
+  statesWithTraffic,
+  type TrafficContract,
+  trafficContracts,
+} from "./traffic-contract.ts";

@@ -8,6 +8,8 @@ interface StateRow {
   readonly next: readonly string[];
   /** The contracts by which a node in this state gets traffic. */
   readonly traffic: readonly TrafficContract[];
+  /** What clients can do, besides asking for the state. */
+  readonly allows: "nothing" | "walletCreation" | "unlock" | "stop" | "everything";
 }
 
 /**
@@ -18,12 +20,17 @@ interface StateRow {
  *                     └──► LOCKED ─────────┘
  */
 export const stateTable = {
-  WAITING_TO_START: { number: 255, next: ["NON_EXISTING", "LOCKED"], traffic: [] },
-  NON_EXISTING: { number: 0, next: ["UNLOCKED"], traffic: ["leader"] },
-  LOCKED: { number: 1, next: ["UNLOCKED"], traffic: ["leader"] },
-  UNLOCKED: { number: 2, next: ["RPC_ACTIVE"], traffic: ["leader"] },
-  RPC_ACTIVE: { number: 3, next: ["SERVER_ACTIVE"], traffic: ["leader"] },
-  SERVER_ACTIVE: { number: 4, next: [], traffic: ["leader", "serving"] },
+  WAITING_TO_START: {
+    number: 255,
+    next: ["NON_EXISTING", "LOCKED"],
+    traffic: [],
+    allows: "nothing",
+  },
+  NON_EXISTING: { number: 0, next: ["UNLOCKED"], traffic: ["leader"], allows: "walletCreation" },
+  LOCKED: { number: 1, next: ["UNLOCKED"], traffic: ["leader"], allows: "unlock" },
+  UNLOCKED: { number: 2, next: ["RPC_ACTIVE"], traffic: ["leader"], allows: "stop" },
+  RPC_ACTIVE: { number: 3, next: ["SERVER_ACTIVE"], traffic: ["leader"], allows: "everything" },
+  SERVER_ACTIVE: { number: 4, next: [], traffic: ["leader", "serving"], allows: "everything" },
 } as const satisfies { readonly [state: string]: StateRow };
 
 /** A state of lnd's wallet. */

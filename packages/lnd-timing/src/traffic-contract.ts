@@ -1,4 +1,4 @@
-import { type LndState, stateTable } from "./lnd-states.ts";
+import { type LndState, lndStates, stateTable } from "./lnd-states.ts";
 
 /**
  * Which states get traffic. `serving`: only SERVER_ACTIVE, in which every call works. `leader`: everything except
@@ -13,4 +13,9 @@ export type TrafficContract = (typeof trafficContracts)[number];
 export function getsTraffic(state: string | number, contract: TrafficContract): boolean {
   const row = Object.hasOwn(stateTable, state) ? stateTable[state as LndState] : undefined;
   return row?.traffic.some((name) => name === contract) ?? false;
+}
+
+/** The states that get traffic, in the order in which a node passes them. */
+export function statesWithTraffic(contract: TrafficContract): readonly LndState[] {
+  return lndStates.filter((state) => getsTraffic(state, contract));
 }

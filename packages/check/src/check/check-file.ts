@@ -1,13 +1,13 @@
 import { checkOptions } from "@leaderlab/options";
-import type { SourceText } from "../files/file-kind.ts";
 import { mentionsLnd } from "../files/mentions-lnd.ts";
 import { SourceError } from "../files/source-error.ts";
+import type { SourceText } from "../files/source-text.ts";
 import { judgeFile, type LintedFile } from "../judge-file.ts";
-import { checkSettingTable } from "../option-tables.ts";
 import { proxyFormats } from "../proxies/proxy-formats.ts";
 import type { CheckReport } from "../report/check-report.ts";
 import { placeWord } from "../report/verdict-words.ts";
 import type { CheckSettings } from "./check-settings.ts";
+import { checkSettingTable } from "./check-settings.ts";
 import { planProbes } from "./plan-probes.ts";
 import { nothing } from "./run-part.ts";
 import { withFixes } from "./with-fixes.ts";

@@ -1,7 +1,7 @@
-import type { Deployment } from "../deployment/read-probe.ts";
-import type { SourceText } from "../files/file-kind.ts";
+import type { Deployment } from "../deployment/deployment.ts";
 import { fileKindOf } from "../files/file-kinds.ts";
 import { SourceError } from "../files/source-error.ts";
+import type { SourceText } from "../files/source-text.ts";
 import { judgeTogether } from "../findings/judge-deployment.ts";
 import type { CheckReport } from "../report/check-report.ts";
 import { checkFile } from "./check-file.ts";

@@ -1,6 +1,7 @@
+import type { OptionTable } from "@leaderlab/options";
 import type { ProbeRole } from "../deployment/probe.ts";
 import type { Shell } from "../files/file-kind.ts";
-import type { JudgedObjects } from "../findings/rollouts/judge-rollouts.ts";
+import type { JudgedObjects } from "../findings/rollouts/judged-cluster.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import type { RunSettings } from "../play/run/index.ts";
 import type { CheckContract } from "../report/check-report.ts";
@@ -61,3 +62,36 @@ export interface CheckSettings extends RunSettings {
 export function contractOf({ contract = "serving" }: CheckSettings): CheckContract {
   return contract;
 }
+
+/** The settings of `checkFile`, `checkCommand` and `checkUrl`. */
+export const checkSettingTable: OptionTable<CheckSettings> = {
+  clock: true,
+  random: true,
+  lncli: true,
+  shells: true,
+  env: true,
+  ports: { rest: true, rpc: true },
+  waiterLimitMs: true,
+  patience: true,
+  concurrency: true,
+  signal: true,
+  contract: true,
+  role: true,
+  kind: true,
+  timeoutMs: true,
+  kubernetes: true,
+  readFile: true,
+  together: true,
+  isOnMachine: true,
+  isLintOnly: true,
+  runsAnything: true,
+  hasNoScenarios: true,
+  hasNoFixes: true,
+  seed: true,
+  runningProxy: {
+    nodes: { host: true, grpcPort: true, restPort: true },
+    grpc: { host: true, port: true },
+  },
+  onRun: true,
+  onProgress: true,
+};

@@ -1,9 +1,9 @@
 import { checkOptions } from "@leaderlab/options";
 import type { ProbeRole } from "../deployment/probe.ts";
-import { checkSettingTable } from "../option-tables.ts";
 import type { CheckReport } from "../report/check-report.ts";
 import { checkSource } from "./check-file.ts";
 import type { CheckSettings } from "./check-settings.ts";
+import { checkSettingTable } from "./check-settings.ts";
 import { nothing } from "./run-part.ts";
 
 /** The probe's name in reports. */

@@ -1,4 +1,4 @@
-import type { SourceText } from "../files/file-kind.ts";
+import type { SourceText } from "../files/source-text.ts";
 import type { Notice } from "../findings/finding.ts";
 import type { LintedFile } from "../judge-file.ts";
 import { checkProxy, type ProxyUnderTest } from "../play/proxies/check-proxy.ts";

@@ -1,6 +1,6 @@
-import type { SourceText } from "../files/file-kind.ts";
 import { fileKindOf } from "../files/file-kinds.ts";
 import { SourceError } from "../files/source-error.ts";
+import type { SourceText } from "../files/source-text.ts";
 import { duplicateIds, lndConfKind } from "../manifests/lnd-conf/lnd-conf-kind.ts";
 import { readConf } from "../manifests/lnd-conf/read-conf.ts";
 import type { CheckReport } from "../report/check-report.ts";

@@ -1,4 +1,4 @@
-import type { SourceText } from "../files/file-kind.ts";
+import type { SourceText } from "../files/source-text.ts";
 import type { Finding } from "../findings/finding.ts";
 import { proposeFixes } from "../findings/fix/fix-file.ts";
 import type { LintFileSettings } from "../judge-file.ts";

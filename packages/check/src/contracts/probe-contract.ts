@@ -1,9 +1,9 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
 import type { ProbeRole } from "../deployment/probe.ts";
-import { probeContractTable } from "../option-tables.ts";
 import { timeScenarios } from "../play/over-time/index.ts";
 import { expectedOf, type RunLncli } from "../play/run/index.ts";
 import { type CheckContract, type CheckReport, heldStates } from "../report/check-report.ts";
@@ -85,3 +85,14 @@ function holds(cases: readonly ReportCase[]): void {
   const said = failed.map(({ message, detail }) => [message, ...detail].join("\n  "));
   throw new ContractError(said.join("\n"));
 }
+
+/** The options of `probeContract`. */
+const probeContractTable: OptionTable<ProbeContractOptions> = {
+  contract: true,
+  role: true,
+  lncli: true,
+  shells: true,
+  ports: { rest: true, rpc: true },
+  timeoutMs: true,
+  signal: true,
+};

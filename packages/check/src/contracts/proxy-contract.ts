@@ -1,9 +1,9 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
-import type { SourceText } from "../files/file-kind.ts";
 import { fileKindOf } from "../files/file-kinds.ts";
-import { proxyContractTable } from "../option-tables.ts";
+import type { SourceText } from "../files/source-text.ts";
 import { checkProxy, type ProxyUnderTest } from "../play/proxies/check-proxy.ts";
 import {
   type LabScenarioName,
@@ -77,3 +77,9 @@ function holds({ holds: isKept, demands, measures }: ScenarioVerdict): void {
     ].join("\n"),
   );
 }
+
+/** The options of `proxyContract`. */
+const proxyContractTable: OptionTable<ProxyContractOptions> = {
+  scenarios: true,
+  signal: true,
+};

@@ -1,5 +1,5 @@
-import { isElected } from "../manifests/lnd-conf/judge-settings.ts";
-import type { ConfEntry } from "../manifests/lnd-conf/read-conf.ts";
+import type { ConfEntry } from "./lnd-settings.ts";
+import { isElected } from "./lnd-settings.ts";
 import type { KubernetesObjects, Service, Workload } from "./workload.ts";
 
 /** Whether nodes elect a leader; `unknown` when their settings are not in the files. */

@@ -1,4 +1,4 @@
-import type { Deployment } from "./read-probe.ts";
+import type { Deployment } from "./deployment.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
 /** Several files that describe one deployment, such as the manifests of a folder. */

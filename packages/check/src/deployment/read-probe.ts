@@ -1,11 +1,6 @@
-import type { Edit, Notice, Position } from "../findings/finding.ts";
-import type { LndSettings } from "../manifests/lnd-conf/judge-settings.ts";
-import type { ProxiedPool } from "../proxies/proxied-pool.ts";
+import type { Edit, Position } from "../findings/finding.ts";
 import type { ScriptText } from "../scripts/script-text.ts";
-import type { ComposeProject } from "./compose-project.ts";
 import { kubernetesTimings, type Probe } from "./probe.ts";
-import type { ServiceUnit } from "./service-unit.ts";
-import type { KubernetesObjects } from "./workload.ts";
 
 /** What runs a probe's script. */
 export type ShellProgram = "sh" | "bash" | "dash" | "ash" | "busybox";
@@ -78,24 +73,6 @@ export interface ReadContainer {
   /** `none`: its node elects no leader. */
   readonly standbys?: "none";
   readonly probes: readonly ReadProbe[];
-}
-
-/** What a file says of a cluster, and notices about parts that were not understood. */
-export interface Deployment {
-  readonly containers: readonly ReadContainer[];
-  /** The pools of servers of its proxies. */
-  readonly pools?: readonly ProxiedPool[];
-  readonly notices: readonly Notice[];
-  /** Parts that may have probes and could not be read. */
-  readonly unjudged?: readonly Notice[];
-  /** The lnds that it starts, with the settings in their commands. */
-  readonly nodes?: readonly LndSettings[];
-  /** The objects of Kubernetes that belong to lnd's pods. */
-  readonly kubernetes?: KubernetesObjects;
-  /** The services of a compose file. */
-  readonly project?: ComposeProject;
-  /** A service of systemd that runs an lnd. */
-  readonly unit?: ServiceUnit;
 }
 
 /**

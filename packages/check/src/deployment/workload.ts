@@ -1,6 +1,5 @@
 import type { Edit, Position } from "../findings/finding.ts";
-import type { LndSettings } from "../manifests/lnd-conf/judge-settings.ts";
-import type { ConfEntry } from "../manifests/lnd-conf/read-conf.ts";
+import type { ConfEntry, LndSettings } from "./lnd-settings.ts";
 import type { ProbeRole, ProbeTimings } from "./probe.ts";
 import type { ReadProbe } from "./read-probe.ts";
 

@@ -1,7 +1,7 @@
 import { type ScriptText, scriptOfScalar } from "../scripts/script-text.ts";
-import type { SourceText } from "./file-kind.ts";
 import { kindsByName, refusalOf } from "./kind-by-name.ts";
 import { SourcePositions } from "./source-positions.ts";
+import type { SourceText } from "./source-text.ts";
 import { yamlRoots } from "./yaml-document.ts";
 import type { YamlNode, YamlScalar } from "./yaml-node.ts";
 

@@ -1,24 +1,14 @@
+import type { Deployment } from "../deployment/deployment.ts";
 import type { ProbedContainer, ProbeRole } from "../deployment/probe.ts";
-import type { Deployment } from "../deployment/read-probe.ts";
 import type { Edit, Finding, Notice } from "../findings/finding.ts";
-import type { JudgedObjects } from "../findings/rollouts/judge-rollouts.ts";
+import type { JudgedObjects } from "../findings/rollouts/judged-cluster.ts";
 import type {
   CheckContract,
   ScenarioVerdict,
   Survival,
   TruthTable,
 } from "../report/check-report.ts";
-
-/** A file that is checked. */
-export interface SourceText {
-  /** As the user named it; appears in positions. */
-  readonly file: string;
-  readonly text: string;
-  /** Whether the file was UTF-16, which only YAML readers accept; default false. */
-  readonly isUtf16?: boolean;
-  /** Whether the file around it is about lnd. */
-  readonly isInLndsFile?: boolean;
-}
+import type { SourceText } from "./source-text.ts";
 
 /** The shells in which an exec probe may run. */
 export const shells = ["dash", "bash", "busybox"] as const;
@@ -87,7 +77,7 @@ export interface Rewrite {
 
 /** A kind of file that can be checked: one row of the table, one folder. */
 export interface FileKind {
-  /** As `--kind` names it: kubernetes, compose, dockerfile, script, haproxy, nginx, caddy, envoy, traefik. */
+  /** As `--kind` names it, such as `kubernetes` or `haproxy`. */
   readonly name: string;
   /** Whether the file looks like this kind. Kinds are tried in the order of the table; the first match wins. */
   recognises(source: SourceText): boolean;

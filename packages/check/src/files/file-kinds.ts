@@ -9,10 +9,11 @@ import { systemdKind } from "../manifests/systemd/read-unit.ts";
 import { workflowKind } from "../manifests/workflows/read-workflow.ts";
 import { allProxyFormats, proxyKinds } from "../proxies/proxy-formats.ts";
 import { scriptKind, startsShell } from "../scripts/script-kind.ts";
-import type { FileKind, SourceText } from "./file-kind.ts";
+import type { FileKind } from "./file-kind.ts";
 import { kindsByName, refusalOf } from "./kind-by-name.ts";
 import { SourceError } from "./source-error.ts";
 import { refuseLarge } from "./source-limit.ts";
+import type { SourceText } from "./source-text.ts";
 
 /**
  * The kinds of files that can be checked. Contents are matched in this order, so kinds that match almost anything come

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ruleIds } from "../findings/rules/rule-table.ts";
+import { ruleIds } from "../findings/rules/rule-id.ts";
 import { judgeFile } from "../judge-file.ts";
 import { fixtures } from "../testing/fixtures.ts";
 import { fileKindOf } from "./file-kinds.ts";

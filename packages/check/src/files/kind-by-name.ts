@@ -1,6 +1,6 @@
 import { allProxyFormats } from "../proxies/proxy-formats.ts";
-import type { SourceText } from "./file-kind.ts";
 import { hasLine } from "./has-line.ts";
+import type { SourceText } from "./source-text.ts";
 
 /** The kinds that a file's name allows, and the one to use when the content matches none of them. */
 export interface NamedKinds {

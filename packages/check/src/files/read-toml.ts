@@ -1,8 +1,8 @@
 import { type AST, ParseError, parseTOML } from "toml-eslint-parser";
 import type { Position } from "../findings/finding.ts";
-import type { SourceText } from "./file-kind.ts";
 import { SourceError } from "./source-error.ts";
 import { SourcePositions } from "./source-positions.ts";
+import type { SourceText } from "./source-text.ts";
 import type { YamlEntry, YamlNode } from "./yaml-node.ts";
 
 /** The deepest nesting of values; real configurations have a few levels. */

@@ -1,5 +1,5 @@
-import type { SourceText } from "./file-kind.ts";
 import { SourceError } from "./source-error.ts";
+import type { SourceText } from "./source-text.ts";
 
 const mebibyte = 1024 * 1024;
 

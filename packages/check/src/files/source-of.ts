@@ -1,5 +1,5 @@
-import type { SourceText } from "./file-kind.ts";
 import { SourceError } from "./source-error.ts";
+import type { SourceText } from "./source-text.ts";
 
 /**
  * The text of a file's bytes: UTF-8, or UTF-16 with the byte order mark that Windows writes. Throws a SourceError for

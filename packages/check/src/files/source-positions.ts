@@ -1,5 +1,5 @@
 import type { Position } from "../findings/finding.ts";
-import type { SourceText } from "./file-kind.ts";
+import type { SourceText } from "./source-text.ts";
 
 /** Lines and columns of a text's offsets. Offsets and columns count UTF-16 units, as editors' protocols do. */
 export class SourcePositions {

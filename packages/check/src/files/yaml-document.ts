@@ -9,9 +9,9 @@ import {
   type ParsedNode,
   Parser,
 } from "yaml";
-import type { SourceText } from "./file-kind.ts";
 import { SourceError } from "./source-error.ts";
 import { SourcePositions } from "./source-positions.ts";
+import type { SourceText } from "./source-text.ts";
 import {
   entryOf,
   type ScalarStyle,

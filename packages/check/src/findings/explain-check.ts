@@ -9,8 +9,8 @@ import {
 } from "../play/proxies/play-check.ts";
 import { type HttpCheck, isGrpcPort } from "../proxies/proxied-pool.ts";
 import { lndStates } from "../report/check-report.ts";
-import type { BrokenRule } from "./judge-pool.ts";
-import type { RuleId } from "./rules/rule-table.ts";
+import type { BrokenRule } from "./broken-rule.ts";
+import type { RuleId } from "./rules/rule-id.ts";
 
 /** A reason why lnd refuses a request, found by changing that and asking again. */
 interface Refusal {

@@ -1,5 +1,5 @@
 import type { Severity } from "./rules/rule.ts";
-import type { RuleId } from "./rules/rule-table.ts";
+import type { RuleId } from "./rules/rule-id.ts";
 
 /** A range in a file. Lines and columns count from 1; the end is exclusive. */
 export interface Position {

@@ -1,22 +1,13 @@
 import { leaderDefaults } from "@leaderlab/lnd-timing";
 import type { Linted, LintSettings } from "../files/file-kind.ts";
-import { type PlayedNodes, playedNodesFor } from "../play/lab/played-node.ts";
+import type { PlayedNodes } from "../play/lab/played-node.ts";
+import { playedNodesFor } from "../play/lab/start-played-nodes.ts";
 import { leadsToLeaderProxy, lndPools } from "../proxies/lnd-pools.ts";
 import { isTooShort, type PoolCheck, type ProxiedPool, peerPort } from "../proxies/proxied-pool.ts";
-import type { Finding, Notice, Position } from "./finding.ts";
+import type { BrokenRule } from "./broken-rule.ts";
+import type { Finding, Notice } from "./finding.ts";
 import { askedBy, judgeCheck, judgeTransport } from "./judge-requests.ts";
 import { findingOf } from "./rules/finding-of.ts";
-import type { Severity } from "./rules/rule.ts";
-import type { RuleId } from "./rules/rule-table.ts";
-
-/** A rule that a pool breaks, before it becomes a finding. */
-export interface BrokenRule {
-  readonly rule: RuleId;
-  readonly message: string;
-  readonly position: Position;
-  /** If absent, that of the rule. */
-  readonly severity?: Severity;
-}
 
 /**
  * Applies the rules about proxies to every pool of a configuration that belongs to lnd. The flags are those of the lnds

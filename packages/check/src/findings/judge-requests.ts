@@ -8,8 +8,8 @@ import {
   type Transport,
 } from "../proxies/proxied-pool.ts";
 import type { CheckContract } from "../report/check-report.ts";
+import type { BrokenRule } from "./broken-rule.ts";
 import { explainRefusals, explainStates } from "./explain-check.ts";
-import type { BrokenRule } from "./judge-pool.ts";
 import type { Severity } from "./rules/rule.ts";
 
 /** The paths of leader-proxy's own endpoints, where the status alone is enough. */

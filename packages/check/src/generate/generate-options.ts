@@ -1,3 +1,4 @@
+import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { TrafficContract } from "../report/check-report.ts";
 
 /** A node in a configuration. */
@@ -46,7 +47,7 @@ export const generateDefaults: GenerateOptions = {
 export function bodyPattern(contract: TrafficContract): { text: string; isRegex: boolean } {
   return contract === "serving"
     ? { text: '"state":"SERVER_ACTIVE"', isRegex: false }
-    : { text: '"state":"(NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE)"', isRegex: true };
+    : { text: `"state":"(${statesWithTraffic(contract).join("|")})"`, isRegex: true };
 }
 
 /** The command that starts the proxy to which a configuration forwards. */

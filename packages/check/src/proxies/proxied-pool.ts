@@ -1,5 +1,5 @@
 import type { Edit, Position } from "../findings/finding.ts";
-import type { RuleId } from "../findings/rules/rule-table.ts";
+import type { RuleId } from "../findings/rules/rule-id.ts";
 
 /** An address to which a proxy sends traffic. */
 export interface PooledServer {

@@ -1,4 +1,5 @@
-import type { FileKind, SourceText } from "../files/file-kind.ts";
+import type { FileKind } from "../files/file-kind.ts";
+import type { SourceText } from "../files/source-text.ts";
 import type { Notice, Position } from "../findings/finding.ts";
 import type { GenerateOptions } from "../generate/generate-options.ts";
 import type { ProxyEngine } from "../play/proxies/proxy-engine.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { playedNodesFor } from "../play/lab/played-node.ts";
+import { playedNodesFor } from "../play/lab/start-played-nodes.ts";
 import type { HeldState } from "../report/check-report.ts";
 import { PlayableScript } from "./playable-script.ts";
 

@@ -1,46 +1,28 @@
-import type { PlayedNode } from "../play/lab/played-node.ts";
 import { adaptScript } from "./adapt-script.ts";
 import { usesOf } from "./command-uses.ts";
 import type { ScriptNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
-import type { CommandUse } from "./machine.ts";
 import { observeLine } from "./observe-line.ts";
 import { outerVariables, visit } from "./outer-variables.ts";
+import type { PlayOptions, PreparedScript, StartedCommand } from "./prepared-script.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { ShellSession } from "./shell-session.ts";
 import { locateScript } from "./syntax/read-script.ts";
-import type { Block, SimpleCommand } from "./syntax/syntax.ts";
-
-/** How a script is played. */
-export interface PlayOptions {
-  readonly node: PlayedNode;
-  /** Spaces after a colon in lncli's output; default 2. */
-  readonly spaces?: 1 | 2;
-  /** Whether programs that are not known succeed; default true. */
-  readonly unknownSucceeds?: boolean;
-}
-
-/** A command of a script, and what the script does with its result. */
-export interface StartedCommand {
-  readonly command: SimpleCommand;
-  readonly use: CommandUse;
-}
+import type { Block } from "./syntax/syntax.ts";
 
 /** Variables that every container has. */
 const usualVariables = { HOME: "/root", HOSTNAME: "localhost", POD_IP: "127.0.0.1", USER: "root" };
 
 /** A script that can be played any number of times. */
-export class PlayableScript {
+export class PlayableScript implements PreparedScript {
   readonly text: string;
   readonly block: Block;
   readonly env: ReadonlyMap<string, string>;
-  /** Whether it compares something with a variable that it expects from outside. */
   readonly comparesUnknown: boolean;
-  /** The functions of its top level, which its background jobs know too. */
   readonly functions: readonly StatementNode[];
   readonly jobs: readonly StatementNode[];
   readonly script: ScriptNode;
-  /** Is told of each command that begins. */
   #last: Promise<unknown> = Promise.resolve();
+  /** Called when a command begins. */
   #listener: ((started: StartedCommand | undefined) => void) | undefined;
 
   private constructor(

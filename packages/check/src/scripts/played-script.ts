@@ -3,6 +3,7 @@ import type { HeldState } from "../report/check-report.ts";
 import { AskedNode, type Exchange } from "./asked-node.ts";
 import { isAboutLightning } from "./lnd-addresses.ts";
 import { PlayableScript } from "./playable-script.ts";
+import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { hasPassed, type Judgement, judgeWatcher } from "./script-verdict.ts";
@@ -234,16 +235,18 @@ function isIdle(command: ShellCommand): boolean {
   });
 }
 
-/** Programs that ask servers; those that ask lnd are known. */
+/** Programs that query servers, besides lnd's clients. */
 const asksServer =
-  /^(?:nc|ncat|netcat|telnet|curl|wget|wait-.*|dockerize|pg_isready|redis-cli|mysqladmin|(?:bitcoin|lightning|elements)-cli)$/;
+  /^(?:telnet|wait-.*|dockerize|pg_isready|redis-cli|mysqladmin|(?:bitcoin|lightning|elements)-cli)$/;
 
 /** Whether a script that fails with unknown programs only misses something else than lnd, which will be there soon. */
 function isAboutOthers(run: ScriptRun, failing: ScriptRun): boolean {
   if (run.asksLnd && !failing.asksLnd) return true;
   return (
     failing.outcome === "waiting" &&
-    [...failing.unknown.keys()].every((name) => asksServer.test(name))
+    [...failing.unknown.keys()].every(
+      (name) => lndClients.get(name)?.hangs || asksServer.test(name),
+    )
   );
 }
 

@@ -1,7 +1,9 @@
+import type { Deployment } from "../deployment/deployment.ts";
 import { kubernetesTimings } from "../deployment/probe.ts";
-import type { Deployment, ShellProgram } from "../deployment/read-probe.ts";
-import type { LintSettings, SourceText } from "../files/file-kind.ts";
+import type { ShellProgram } from "../deployment/read-probe.ts";
+import type { LintSettings } from "../files/file-kind.ts";
 import { SourcePositions } from "../files/source-positions.ts";
+import type { SourceText } from "../files/source-text.ts";
 import { scriptOfFile, unixLines } from "./script-text.ts";
 
 /** A script or a command as one probe. Without a given role, a script with a loop is a waiter. */

@@ -1,5 +1,5 @@
-import type { SourceText } from "../files/file-kind.ts";
 import { SourcePositions } from "../files/source-positions.ts";
+import type { SourceText } from "../files/source-text.ts";
 import type { ReadCommand } from "./read-command.ts";
 import { type ScriptText, scriptOfFile, unixLines } from "./script-text.ts";
 

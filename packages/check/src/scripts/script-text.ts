@@ -1,6 +1,6 @@
-import type { SourceText } from "../files/file-kind.ts";
 import { scalarOffsets } from "../files/scalar-offsets.ts";
 import type { SourcePositions } from "../files/source-positions.ts";
+import type { SourceText } from "../files/source-text.ts";
 import type { YamlScalar } from "../files/yaml-node.ts";
 import type { Edit, Position } from "../findings/finding.ts";
 import type { Range } from "./syntax/syntax.ts";

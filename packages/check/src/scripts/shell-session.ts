@@ -17,7 +17,7 @@ import { Machine, type ProgramRun } from "./machine.ts";
 import { machineFiles } from "./machine-files.ts";
 import { observeLine } from "./observe-line.ts";
 import { visit } from "./outer-variables.ts";
-import type { PlayableScript, PlayOptions, StartedCommand } from "./playable-script.ts";
+import type { PlayOptions, PreparedScript, StartedCommand } from "./prepared-script.ts";
 import { callOf } from "./program-call.ts";
 import { endedWith, type ShellProgram, unknownProgram } from "./programs/program.ts";
 import { programs } from "./programs/program-table.ts";
@@ -38,7 +38,7 @@ const limitReached = /limit exceeded|maximum .* exceeded|too many/i;
 
 /** One run of a script in a shell of its own. */
 export class ShellSession {
-  readonly #script: PlayableScript;
+  readonly #script: PreparedScript;
   readonly #machine: Machine;
   readonly #repetition: Repetition;
   readonly #programs: ProgramRun[] = [];
@@ -47,7 +47,7 @@ export class ShellSession {
   #known: ReadonlySet<string> = new Set();
   #shell: Bash | undefined;
 
-  private constructor(script: PlayableScript, options: PlayOptions) {
+  private constructor(script: PreparedScript, options: PlayOptions) {
     const { node, spaces = 2, unknownSucceeds = true } = options;
     const isAboutLnd = isAboutLightning(script.text);
     this.#script = script;
@@ -56,7 +56,7 @@ export class ShellSession {
     this.#machine = new Machine({ node, spaces, unknownSucceeds, isAboutLnd });
   }
 
-  static async open(script: PlayableScript, options: PlayOptions): Promise<ShellSession> {
+  static async open(script: PreparedScript, options: PlayOptions): Promise<ShellSession> {
     const session = new ShellSession(script, options);
     const own = await ownPrograms();
     session.#known = new Set([...own, ...programs.keys(), innerPrograms.job]);

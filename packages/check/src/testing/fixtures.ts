@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { ProbeRole } from "../deployment/probe.ts";
-import type { SourceText } from "../files/file-kind.ts";
+import type { SourceText } from "../files/source-text.ts";
 import type { RuleId } from "../findings/rules/index.ts";
 import type { HeldState, TrafficContract } from "../report/check-report.ts";
 

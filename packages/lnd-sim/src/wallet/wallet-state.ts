@@ -33,18 +33,17 @@ export function checkRpcAllowed(state: WalletState, path: string): LndError | un
   const service = serviceOf(path);
   if (service === stateService) return undefined;
   const isUnlocker = service === unlockerService;
-  switch (state) {
-    case "WAITING_TO_START":
+  switch (stateTable[state].allows) {
+    case "nothing":
       return new LndError("waitingToStart");
-    case "NON_EXISTING":
+    case "walletCreation":
       return isUnlocker ? undefined : new LndError("walletNotCreated");
-    case "LOCKED":
+    case "unlock":
       return isUnlocker ? undefined : new LndError("walletLocked");
-    case "UNLOCKED":
+    case "stop":
       if (isUnlocker) return new LndError("walletUnlocked");
       return path === stopDaemon ? undefined : new LndError("rpcStarting");
-    case "RPC_ACTIVE":
-    case "SERVER_ACTIVE":
+    case "everything":
       return isUnlocker ? new LndError("walletUnlocked") : undefined;
   }
 }

@@ -1,6 +1,6 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { type Replacement, replaceRanges } from "../../files/replace-ranges.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { Edit } from "../finding.ts";
 
 /** The text with its edits; everything else stays byte for byte. Of two that overlap, the first one given wins. */

@@ -1,9 +1,10 @@
 import { createTwoFilesPatch, diffLines, FILE_HEADERS_ONLY } from "diff";
-import type { Rewrite, SourceText } from "../../files/file-kind.ts";
+import type { Rewrite } from "../../files/file-kind.ts";
 import { fileKindOf } from "../../files/file-kinds.ts";
 import type { Replacement } from "../../files/replace-ranges.ts";
 import { SourceError } from "../../files/source-error.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { judgeAs, type LintFileSettings } from "../../judge-file.ts";
 import type { Edit, Finding } from "../finding.ts";
 import { rewritesOf } from "../probes/rewrites.ts";

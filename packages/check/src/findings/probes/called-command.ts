@@ -1,6 +1,7 @@
 import type { ReadProbe, ShellProgram } from "../../deployment/read-probe.ts";
 import type { PlayedScript } from "../../scripts/played-script.ts";
 import { parseLncli } from "../../scripts/programs/lncli.ts";
+import { lndClients } from "../../scripts/programs/lnd-clients.ts";
 import { urlIn } from "../../scripts/programs/web-request.ts";
 import { inlineScript, innerCommand } from "../../scripts/programs/wrappers.ts";
 import type { ScriptText } from "../../scripts/script-text.ts";
@@ -95,7 +96,7 @@ export function asksFor({ name, args }: CalledCommand, what: "state" | "info"): 
     if (what === "state") return verb === "state";
     return verb !== undefined && !/^(?:state|unlock|create|help|version|stop)$/.test(verb);
   }
-  if (name !== "curl" && name !== "wget") return false;
+  if (!lndClients.get(name)?.isHttp) return false;
   const path = urlIn(args)?.pathname ?? pathIn(args) ?? "";
   if (what === "state") return /^\/v1\/state\/?$/.test(path);
   return /^\/v1\/(?!state|unlockwallet|initwallet|genseed)\w/.test(path);

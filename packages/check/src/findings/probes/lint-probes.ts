@@ -1,11 +1,8 @@
-import type { Deployment, ReadContainer, ReadProbe } from "../../deployment/read-probe.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import { isElected, type LndSettings } from "../../deployment/lnd-settings.ts";
+import type { ReadContainer, ReadProbe } from "../../deployment/read-probe.ts";
 import type { Linted, LintSettings, Unjudged } from "../../files/file-kind.ts";
-import {
-  isElected,
-  judgeSettings,
-  type LndSettings,
-  sameIdFindings,
-} from "../../manifests/lnd-conf/judge-settings.ts";
+import { judgeSettings, sameIdFindings } from "../../manifests/lnd-conf/judge-settings.ts";
 import type { HeldState } from "../../report/check-report.ts";
 import { literalOf, type SimpleCommand } from "../../scripts/syntax/syntax.ts";
 import type { Finding } from "../finding.ts";

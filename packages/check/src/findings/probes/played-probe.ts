@@ -1,8 +1,8 @@
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
 import { missedBy, type ReadProbe } from "../../deployment/read-probe.ts";
 import type { LintSettings } from "../../files/file-kind.ts";
-import type { ConfEntry } from "../../manifests/lnd-conf/read-conf.ts";
 import { answerFlags } from "../../play/lab/answer-flags.ts";
-import { playedNodesFor } from "../../play/lab/played-node.ts";
+import { playedNodesFor } from "../../play/lab/start-played-nodes.ts";
 import { type NetworkOutcome, playNetwork } from "../../play/run/play-probe.ts";
 import { type HeldState, heldStates, lndStates } from "../../report/check-report.ts";
 import { onlyAsks } from "../../scripts/asked-node.ts";

@@ -1,18 +1,10 @@
+import { getsTraffic } from "@leaderlab/lnd-timing";
 import { expectationsOf } from "../../deployment/expected-of.ts";
-import {
-  type HeldState,
-  lndStates,
-  type ProbeRun,
-  type TruthTable,
-} from "../../report/check-report.ts";
+import type { HeldState, ProbeRun, TruthTable } from "../../report/check-report.ts";
 import { verdictOf } from "../../report/verdict-words.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 
 const maxOutput = 1000;
-/** A script that opens the wallet waits for one of these; which one is its own matter. */
-const ofLeaders: ReadonlySet<HeldState> = new Set(
-  lndStates.filter((state) => state !== "WAITING_TO_START"),
-);
 
 /** What a probe answers in every state; undefined when a result is not known, or it never ends. */
 export function tableOf(probe: PlayedProbe): TruthTable | undefined {
@@ -22,7 +14,10 @@ export function tableOf(probe: PlayedProbe): TruthTable | undefined {
   // A script that asks for getinfo may continue some 50 ms early, which PROBE010 says.
   const isSoon = probe.limitMs === undefined && probe.stateCommand() === undefined;
   const rows = expectations.map(({ state, expected: wanted }) => {
-    const isOpen = probe.opensWallet ? ofLeaders.has(state) : isSoon && state === "RPC_ACTIVE";
+    // A script that opens the wallet may wait for any state of a leader.
+    const isOpen = probe.opensWallet
+      ? getsTraffic(state, "leader")
+      : isSoon && state === "RPC_ACTIVE";
     const expected = isOpen ? "either" : wanted;
     const runs = ([2, 1] as const).flatMap((spaces) => runOf(probe, state, spaces) ?? []);
     return { state, expected, runs, verdict: verdictOf(runs) };

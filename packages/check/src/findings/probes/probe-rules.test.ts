@@ -4,7 +4,7 @@ import type { LintSettings } from "../../files/file-kind.ts";
 import { judgeFile } from "../../judge-file.ts";
 import { manifest } from "../../testing/manifest.ts";
 import type { Finding } from "../finding.ts";
-import type { RuleId } from "../rules/rule-table.ts";
+import type { RuleId } from "../rules/rule-id.ts";
 
 /** Lints scripts and manifests, and shows only what these rules find: a new rule never changes the tests of others. */
 function linterOf(...ids: readonly RuleId[]) {

@@ -1,5 +1,6 @@
-import type { Deployment } from "../../deployment/read-probe.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
 import type { LintSettings, Rewrite } from "../../files/file-kind.ts";
+import { lndClients } from "../../scripts/programs/lnd-clients.ts";
 import type { Block, Range, ShellCommand } from "../../scripts/syntax/syntax.ts";
 import type { Edit } from "../finding.ts";
 import type { CalledCommand } from "./called-command.ts";
@@ -35,16 +36,14 @@ function rewriteOf(probe: PlayedProbe): Rewrite {
     // A container that runs lnd has lncli; whether it has curl and jq is unknown.
     isPreferred:
       probe.read.image !== undefined &&
-      probe.commands.some(({ name }) => /^(curl|wget|jq)$/.test(name)),
+      probe.commands.some(({ name }) => name === "jq" || lndClients.get(name)?.isHttp),
   };
 }
 
-/** The programs of checks: a script with only these has no other effect that a rewrite could lose. */
+/** A script with only these and lnd's clients has no side effect that a rewrite could lose. */
 const checking = new Set(
-  `lncli curl wget jq grep egrep fgrep set exit test [ [[ true false : cat tr head tail cut seq nc ncat netcat pidof
-   pgrep grpc_health_probe grpcurl sleep break continue echo printf sh bash dash ash return export sed awk`.split(
-    /\s+/,
-  ),
+  `jq grep egrep fgrep set exit test [ [[ true false : cat tr head tail cut seq
+   sleep break continue echo printf sh bash dash ash return export sed awk`.split(/\s+/),
 );
 
 /** Why a script cannot be replaced as a whole: it does something else too. */
@@ -52,7 +51,7 @@ function obstacleOf(probe: PlayedProbe): string | undefined {
   if (probe.syntaxError !== undefined) return "its script is not understood";
   for (const command of probe.commands) {
     const { name, args } = command;
-    if (!checking.has(name)) return `it also calls ${name}`;
+    if (!checking.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
     if (
       name === "lncli" &&
       /^(unlock|create|init|stop)/.test(String(args.find((arg) => !arg?.startsWith("-"))))
@@ -90,10 +89,7 @@ function conditionEdits(probe: PlayedProbe, check: string): readonly (Edit | und
 
 function asksIn({ commands }: PlayedProbe, { range: [start, end] }: Block): boolean {
   return commands.some(
-    ({ name, range }) =>
-      /^(lncli|curl|wget|nc|ncat|netcat|pidof|pgrep)$/.test(name) &&
-      range[0] >= start &&
-      range[1] <= end,
+    ({ name, range }) => lndClients.has(name) && range[0] >= start && range[1] <= end,
   );
 }
 

@@ -1,9 +1,12 @@
+import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import { parseLncli } from "../../scripts/programs/lncli.ts";
 import { urlIn } from "../../scripts/programs/web-request.ts";
 import { asksFor, type CalledCommand } from "./called-command.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 
-const leaderStates = "-e NON_EXISTING -e LOCKED -e UNLOCKED -e RPC_ACTIVE -e SERVER_ACTIVE";
+const leaderStates = statesWithTraffic("leader")
+  .map((state) => `-e ${state}`)
+  .join(" ");
 
 /**
  * The correct check for a probe, as one pipeline that works in any shell and has no quotes. It queries lnd in the same

@@ -1,9 +1,5 @@
-import {
-  clientServices,
-  type ElectionUse,
-  electionOf,
-  selects,
-} from "../../deployment/election.ts";
+import { clientServices, electionOf, selects } from "../../deployment/election.ts";
+import { lastOf } from "../../deployment/lnd-settings.ts";
 import type { ReadProbe } from "../../deployment/read-probe.ts";
 import type {
   DisruptionBudget,
@@ -14,25 +10,14 @@ import type {
   Workload,
 } from "../../deployment/workload.ts";
 import type { LintSettings } from "../../files/file-kind.ts";
-import { lastOf } from "../../manifests/lnd-conf/judge-settings.ts";
-import type { ClusterPlan, PlannedProbe } from "../../play/kubernetes/cluster-plan.ts";
+import type { PlannedProbe } from "../../play/kubernetes/cluster-plan.ts";
 import {
   defaultKubernetesVersion,
   kubernetesVersion,
 } from "../../play/kubernetes/kubernetes-version.ts";
 import type { HeldState } from "../../report/check-report.ts";
 import { type PlayedProbe, playedStates } from "../probes/played-probe.ts";
-
-/** A cluster in the files, and what can be played of it. */
-export interface PlannedCluster {
-  readonly plan: ClusterPlan;
-  /** In the order of the plan. */
-  readonly workloads: readonly Workload[];
-  readonly services: readonly Service[];
-  readonly budgets: readonly DisruptionBudget[];
-  /** `unknown`: several nodes whose settings are elsewhere, behind a Service. */
-  readonly election: ElectionUse;
-}
+import type { PlannedCluster } from "./judged-cluster.ts";
 
 /** Whether it is the headless Service of a StatefulSet. */
 const namesPods = ({ name, isHeadless }: Service, { serviceName }: Workload) =>

@@ -9,17 +9,8 @@ import type { PlayedCluster } from "../../play/kubernetes/played-cluster.ts";
 import { spanWord } from "../../report/verdict-words.ts";
 import type { Finding } from "../finding.ts";
 import { findingOf } from "../rules/finding-of.ts";
-import type { PlannedCluster } from "./cluster-plans.ts";
+import type { ExplainedFault, PlannedCluster, ScenarioName } from "./judged-cluster.ts";
 import type { rolloutRules } from "./rollout-rules.ts";
-
-/** A part of the run. */
-export type ScenarioName = "start" | "update" | "standbyDrain" | "leaderDrain" | "traffic";
-
-/** A finding about what happened in some parts of the run. */
-export interface ExplainedFault {
-  readonly scenarios: readonly ScenarioName[];
-  readonly finding: Finding;
-}
 
 /** A failover by a graceful stop takes seconds; this is the time of a session that has to expire. */
 const outageMs = 45_000;

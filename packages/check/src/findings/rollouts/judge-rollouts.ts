@@ -1,25 +1,13 @@
-import type { Deployment, ReadProbe } from "../../deployment/read-probe.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import type { ReadProbe } from "../../deployment/read-probe.ts";
 import type { KubernetesObjects, Workload } from "../../deployment/workload.ts";
 import type { Linted, LintSettings } from "../../files/file-kind.ts";
-import type { PlayedCluster } from "../../play/kubernetes/played-cluster.ts";
 import { playCluster } from "../play-once.ts";
 import type { PlayedProbe } from "../probes/played-probe.ts";
-import { clusterPlans, type PlannedCluster } from "./cluster-plans.ts";
-import { type ExplainedFault, explainRun } from "./explain-run.ts";
+import { clusterPlans } from "./cluster-plans.ts";
+import { explainRun } from "./explain-run.ts";
+import type { JudgedCluster, JudgedObjects } from "./judged-cluster.ts";
 import { survivalOf, verdictsOf } from "./verdicts.ts";
-
-/** A cluster, what happened to it, and why. */
-export interface JudgedCluster {
-  readonly cluster: PlannedCluster;
-  readonly run: PlayedCluster;
-  readonly faults: readonly ExplainedFault[];
-}
-
-/** The objects of files that are checked together, and their clusters. */
-export interface JudgedObjects {
-  readonly objects: KubernetesObjects;
-  readonly clusters: readonly JudgedCluster[];
-}
 
 /** Plays each cluster on Kubernetes, and explains what went wrong. */
 export async function judgeClusters(

@@ -2,8 +2,7 @@ import type { PlayedCluster, PlayedScenario } from "../../play/kubernetes/played
 import type { Lane, ScenarioVerdict, Survival, SurvivalAnswer } from "../../report/check-report.ts";
 import { spanWord } from "../../report/verdict-words.ts";
 import type { Severity } from "../rules/rule.ts";
-import type { PlannedCluster } from "./cluster-plans.ts";
-import type { ExplainedFault } from "./explain-run.ts";
+import type { ExplainedFault, PlannedCluster } from "./judged-cluster.ts";
 
 /** The scenarios as reports name them, and what each demands. */
 const scenarios = {

@@ -1,6 +1,7 @@
 import type { Edit, Finding, Position } from "../finding.ts";
 import type { Severity } from "./rule.ts";
-import { type RuleId, ruleTable } from "./rule-table.ts";
+import type { RuleId } from "./rule-id.ts";
+import { ruleTable } from "./rule-table.ts";
 
 /** What is known of a finding; severity and advice are those of its rule, if it has none of its own. */
 interface FindingParts extends Pick<Finding, "message" | "subject"> {

@@ -1,4 +1,5 @@
-import { type RuleId, ruleTable } from "./rule-table.ts";
+import type { RuleId } from "./rule-id.ts";
+import { ruleTable } from "./rule-table.ts";
 
 /** A rule in full, for a terminal; lines have at most `width` characters, except in examples. */
 export function ruleLines(id: RuleId, width = 100): readonly string[] {

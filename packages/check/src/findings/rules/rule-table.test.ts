@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile } from "../../judge-file.ts";
 import { judgeIn } from "../../shell.ts";
-import { ruleIds, ruleTable } from "./rule-table.ts";
+import { ruleIds } from "./rule-id.ts";
+import { ruleTable } from "./rule-table.ts";
 
 /** Those whose examples are scripts as a whole. */
 const scripts = ruleIds.filter(

@@ -2,6 +2,7 @@ import { probeRules } from "../probes/probe-rules/all-probe-rules.ts";
 import { rolloutRules } from "../rollouts/rollout-rules.ts";
 import { startRules } from "../starts/start-rules.ts";
 import type { Rule } from "./rule.ts";
+import type { RuleId } from "./rule-id.ts";
 
 const otherRules = {
   PROBE015: {
@@ -131,16 +132,11 @@ const otherRules = {
   },
   ...rolloutRules,
   ...startRules,
-} as const satisfies { readonly [id: string]: Rule };
+} as const satisfies { readonly [Id in RuleId]?: Rule };
 
-/** The stable name of a rule. */
-export type RuleId = (typeof probeRules)[number]["id"] | keyof typeof otherRules;
+const probeRulesById = Object.fromEntries<Rule>(
+  probeRules.map((rule) => [rule.id, rule]),
+) as Record<(typeof probeRules)[number]["id"], Rule>;
 
-/** Every rule by its id. An id is never reused for another rule. */
-export const ruleTable = {
-  ...Object.fromEntries(probeRules.map((rule) => [rule.id, rule])),
-  ...otherRules,
-} as unknown as { readonly [Id in RuleId]: Rule };
-
-/** The ids, in order. */
-export const ruleIds = Object.keys(ruleTable) as readonly RuleId[];
+/** Every rule by its id. */
+export const ruleTable: { readonly [Id in RuleId]: Rule } = { ...probeRulesById, ...otherRules };

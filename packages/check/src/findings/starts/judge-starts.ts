@@ -1,4 +1,4 @@
-import type { Deployment } from "../../deployment/read-probe.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
 import type { Linted } from "../../files/file-kind.ts";
 import { unknownOptions } from "../../manifests/lnd-conf/unknown-options.ts";
 import { judgeProject } from "./judge-project.ts";

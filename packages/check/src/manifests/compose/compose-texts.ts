@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { textAt, type YamlNode, type YamlScalar } from "../../files/yaml-node.ts";
 import { type ScriptText, scriptOfScalar } from "../../scripts/script-text.ts";
 import { expanded, lostVariables, substitutionOf, variablesSetIn } from "./compose-variables.ts";

@@ -1,4 +1,4 @@
-import type { SourceText } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { readYaml } from "../../files/yaml-document.ts";
 import { itemsAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import type { ComposeTexts } from "./compose-texts.ts";

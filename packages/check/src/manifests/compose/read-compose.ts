@@ -1,6 +1,7 @@
 import type { ComposeService } from "../../deployment/compose-project.ts";
-import type { Deployment } from "../../deployment/read-probe.ts";
-import type { FileKind, LintSettings, SourceText } from "../../files/file-kind.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import type { FileKind, LintSettings } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { yamlRoots } from "../../files/yaml-document.ts";
 import { nodeAt } from "../../files/yaml-node.ts";
 import type { Notice } from "../../findings/finding.ts";

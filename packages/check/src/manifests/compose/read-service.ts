@@ -1,5 +1,6 @@
 import type { ComposeService, ServiceDependency } from "../../deployment/compose-project.ts";
 import { electionUseOf } from "../../deployment/election.ts";
+import type { LndSettings } from "../../deployment/lnd-settings.ts";
 import {
   isAboutLnd,
   type ReadContainer,
@@ -10,7 +11,6 @@ import { itemsAt, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts
 import type { Notice } from "../../findings/finding.ts";
 import { withScriptFile } from "../../scripts/script-file.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import type { LndSettings } from "../lnd-conf/judge-settings.ts";
 import type { ComposeTexts } from "./compose-texts.ts";
 import { type ContainerCommand, commandOf } from "./read-command-field.ts";
 import { isOff, readHealthcheck, unknownFields } from "./read-healthcheck.ts";

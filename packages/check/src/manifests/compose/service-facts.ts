@@ -1,6 +1,7 @@
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import { type FindScript, scriptBeside } from "../../scripts/script-file.ts";
-import { type ConfEntry, settingsIn } from "../lnd-conf/read-conf.ts";
+import { settingsIn } from "../lnd-conf/read-conf.ts";
 import type { ComposeTexts } from "./compose-texts.ts";
 
 /** Programs around lnd, whose images are named after it. */

@@ -1,15 +1,12 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
+import type { Deployment } from "../../deployment/deployment.ts";
 import type { ProbeTimings } from "../../deployment/probe.ts";
-import {
-  type Deployment,
-  isAboutLnd,
-  type ReadProbe,
-  shellOf,
-} from "../../deployment/read-probe.ts";
-import type { FileKind, LintSettings, SourceText } from "../../files/file-kind.ts";
+import { isAboutLnd, type ReadProbe, shellOf } from "../../deployment/read-probe.ts";
+import type { FileKind, LintSettings } from "../../files/file-kind.ts";
 import { hasLine } from "../../files/has-line.ts";
 import { SourceError } from "../../files/source-error.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { ReadCommand } from "../../scripts/read-command.ts";
 import { scriptBeside, withScriptFile } from "../../scripts/script-file.ts";
 import { scriptOfFile } from "../../scripts/script-text.ts";

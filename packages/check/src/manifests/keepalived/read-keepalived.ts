@@ -1,13 +1,10 @@
+import type { Deployment } from "../../deployment/deployment.ts";
 import type { ProbeTimings } from "../../deployment/probe.ts";
-import {
-  type Deployment,
-  isAboutLnd,
-  type ReadContainer,
-  type ReadProbe,
-} from "../../deployment/read-probe.ts";
-import type { FileKind, LintSettings, SourceText } from "../../files/file-kind.ts";
+import { isAboutLnd, type ReadContainer, type ReadProbe } from "../../deployment/read-probe.ts";
+import type { FileKind, LintSettings } from "../../files/file-kind.ts";
 import { hasLine } from "../../files/has-line.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { Notice } from "../../findings/finding.ts";
 import { virtualServers } from "../../proxies/keepalived/virtual-servers.ts";
 import { readCommand } from "../../scripts/read-command.ts";

@@ -7,8 +7,8 @@ import {
   waiterOf,
 } from "../../deployment/read-probe.ts";
 import type { PodContainer, ProxiedProbe } from "../../deployment/workload.ts";
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { entryOf, itemsAt, nodeAt, plainOf, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import type { Notice } from "../../findings/finding.ts";
 import type { ReadCommand } from "../../scripts/read-command.ts";

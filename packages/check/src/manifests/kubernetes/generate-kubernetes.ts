@@ -1,3 +1,4 @@
+import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { GenerateOptions } from "../../generate/generate-options.ts";
 
 /** A StatefulSet of lnd nodes with the probes that a standby needs, and the Services in front of it. */
@@ -104,9 +105,7 @@ function containerOf(grpcPort: number, restPort: number): string {
 /** Readiness by the state, liveness by whether there is one. */
 function probesOf(grpcPort: number, contract: GenerateOptions["contract"]): string {
   const pattern =
-    contract === "serving"
-      ? "SERVER_ACTIVE"
-      : "(NON_EXISTING|LOCKED|UNLOCKED|RPC_ACTIVE|SERVER_ACTIVE)";
+    contract === "serving" ? "SERVER_ACTIVE" : `(${statesWithTraffic(contract).join("|")})`;
   return `        # The image has lncli but no curl; \`state\` needs neither macaroon nor wallet. Its JSON has one or two spaces
         # after the colon, and UNLOCKED contains LOCKED, hence the pattern.
         readinessProbe:

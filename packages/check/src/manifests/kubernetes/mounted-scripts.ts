@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { yamlRoots } from "../../files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import type { FindScript } from "../../scripts/script-file.ts";

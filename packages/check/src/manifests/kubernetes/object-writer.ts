@@ -1,6 +1,6 @@
 import type { FieldValue, FieldValues, KubernetesObject } from "../../deployment/workload.ts";
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { entryOf, nodeAt, textAt, type YamlMap, type YamlNode } from "../../files/yaml-node.ts";
 import type { Edit } from "../../findings/finding.ts";
 

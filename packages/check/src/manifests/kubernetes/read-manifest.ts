@@ -1,12 +1,14 @@
-import type { Deployment } from "../../deployment/read-probe.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
 import type { KubernetesObjects } from "../../deployment/workload.ts";
-import type { FileKind, SourceText } from "../../files/file-kind.ts";
+import type { FileKind } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { isKubernetesObject, readYaml, yamlRoots } from "../../files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import type { Notice } from "../../findings/finding.ts";
 import { ingressPools } from "../../proxies/nginx/ingress-pools.ts";
 import { ingressRoutePools } from "../../proxies/traefik/ingress-routes.ts";
-import { type ConfEntry, settingsIn } from "../lnd-conf/read-conf.ts";
+import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { ContainerReader } from "./container-reader.ts";
 import { ObjectWriter } from "./object-writer.ts";
 import { podsIn, textsAt } from "./read-pods.ts";

@@ -1,14 +1,16 @@
-import type { Deployment, ReadContainer } from "../../deployment/read-probe.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import { isElected, type LndSettings } from "../../deployment/lnd-settings.ts";
+import type { ReadContainer } from "../../deployment/read-probe.ts";
 import { embeddedFiles } from "../../files/embedded-files.ts";
-import type { FileKind, SourceText } from "../../files/file-kind.ts";
+import type { FileKind } from "../../files/file-kind.ts";
 import { mentionsLnd } from "../../files/mentions-lnd.ts";
 import { SourceError } from "../../files/source-error.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { readYaml, yamlRoots } from "../../files/yaml-document.ts";
 import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../files/yaml-node.ts";
 import { scriptOfScalar } from "../../scripts/script-text.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import { isElected, type LndSettings } from "../lnd-conf/judge-settings.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { ContainerReader, noPod, probeFields } from "./container-reader.ts";
 

@@ -1,12 +1,12 @@
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
+import { type LndSettings, lastOf } from "../../deployment/lnd-settings.ts";
 import { shellOf } from "../../deployment/read-probe.ts";
 import type { Workload } from "../../deployment/workload.ts";
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import { scriptOfScalar } from "../../scripts/script-text.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import { type LndSettings, lastOf } from "../lnd-conf/judge-settings.ts";
-import type { ConfEntry } from "../lnd-conf/read-conf.ts";
 import { commandOf, isLnd, onlyRunsScript, ownValues, variablesOf } from "./container-facts.ts";
 import type { ReadPod } from "./container-reader.ts";
 import type { ObjectWriter } from "./object-writer.ts";

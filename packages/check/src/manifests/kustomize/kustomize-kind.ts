@@ -1,5 +1,6 @@
-import type { Deployment } from "../../deployment/read-probe.ts";
-import type { FileKind, SourceText } from "../../files/file-kind.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import type { FileKind } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { yamlRoots } from "../../files/yaml-document.ts";
 import { entryOf, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import { readValues } from "../kubernetes/read-values.ts";

@@ -1,5 +1,5 @@
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
 import type { ScriptText } from "../../scripts/script-text.ts";
-import type { ConfEntry } from "./read-conf.ts";
 
 /** Flags that are true without a value. */
 const switches =

@@ -10,38 +10,15 @@ import {
   suggestSettings,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
+import { isElected, type LndSettings, lastOf } from "../../deployment/lnd-settings.ts";
 import type { Edit, Finding } from "../../findings/finding.ts";
 import { findingOf } from "../../findings/rules/finding-of.ts";
-import type { ConfEntry } from "./read-conf.ts";
-
-/** The settings with which one or several lnds are started: from an lnd.conf, or from the flags of a command. */
-export interface LndSettings {
-  /** `lnd.conf`, `StatefulSet lnd, container lnd`. */
-  readonly subject: string;
-  readonly entries: readonly ConfEntry[];
-  /** How many nodes start with them; default 1. */
-  readonly nodes?: number;
-  /** Whether each node has a hostname of its own, which is what cluster.id is when it is not set. */
-  readonly hasOwnHostname?: boolean;
-  /** Whether a setting can be added on a line of its own. */
-  readonly isFile?: boolean;
-}
 
 /** Whether the settings of these nodes fit together, and whether each has its own id. */
 export function judgeSettings(settings: LndSettings): readonly Finding[] {
   if (!isElected(settings.entries)) return [];
   return [...timeFindings(settings), ...idFindings(settings)];
-}
-
-/** The entry that counts of several with one name. */
-export function lastOf(entries: readonly ConfEntry[], name: string): ConfEntry | undefined {
-  return entries.findLast((entry) => entry.name === name);
-}
-
-/** Whether a node takes part in an election. */
-export function isElected(entries: readonly ConfEntry[]): boolean {
-  const value = lastOf(entries, "cluster.enable-leader-election")?.value;
-  return value !== undefined && /^(1|t|true|)$/i.test(value);
 }
 
 /** A finding about one entry. */

@@ -1,6 +1,7 @@
-import type { Deployment } from "../../deployment/read-probe.ts";
-import type { FileKind, SourceText } from "../../files/file-kind.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import type { FileKind } from "../../files/file-kind.ts";
 import { hasLine } from "../../files/has-line.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { Finding } from "../../findings/finding.ts";
 import { sameIdFindings } from "./judge-settings.ts";
 import { readConf } from "./read-conf.ts";

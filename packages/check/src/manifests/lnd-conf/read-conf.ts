@@ -1,20 +1,8 @@
 import { ConfLineError, type ConfProblem, readConfLines } from "@leaderlab/lnd-timing";
-import type { SourceText } from "../../files/file-kind.ts";
+import type { ConfEntry } from "../../deployment/lnd-settings.ts";
 import { SourceError } from "../../files/source-error.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
-import type { Position } from "../../findings/finding.ts";
-
-/** One `name=value` of an lnd.conf. */
-export interface ConfEntry {
-  readonly name: string;
-  readonly value: string;
-  /** Whether the value differs from node to node: it comes from a pod's name or address. */
-  readonly isOwn?: boolean;
-  /** The whole line, without surrounding white space. */
-  readonly position: Position;
-  readonly namePosition: Position;
-  readonly valuePosition: Position;
-}
+import type { SourceText } from "../../files/source-text.ts";
 
 /** Reads an lnd.conf as lnd does. Throws a SourceError for a line that lnd refuses. */
 export function readConf(source: SourceText): readonly ConfEntry[] {

@@ -1,7 +1,8 @@
 import { lndFlagRows } from "@leaderlab/lnd-sim";
+import type { LndSettings } from "../../deployment/lnd-settings.ts";
 import { nearest } from "../../files/near-names.ts";
 import type { Finding } from "../../findings/finding.ts";
-import { type LndSettings, settingFinding } from "./judge-settings.ts";
+import { settingFinding } from "./judge-settings.ts";
 
 const known = new Set(
   lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),

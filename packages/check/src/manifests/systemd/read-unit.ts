@@ -1,18 +1,15 @@
+import type { Deployment } from "../../deployment/deployment.ts";
 import { electionUseOf } from "../../deployment/election.ts";
-import {
-  type Deployment,
-  isAboutLnd,
-  type ReadContainer,
-  waiterOf,
-} from "../../deployment/read-probe.ts";
+import type { LndSettings } from "../../deployment/lnd-settings.ts";
+import { isAboutLnd, type ReadContainer, waiterOf } from "../../deployment/read-probe.ts";
 import type { ServiceUnit } from "../../deployment/service-unit.ts";
-import type { FileKind, LintSettings, SourceText } from "../../files/file-kind.ts";
+import type { FileKind, LintSettings } from "../../files/file-kind.ts";
 import { hasLine } from "../../files/has-line.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { Notice } from "../../findings/finding.ts";
 import { readCommand } from "../../scripts/read-command.ts";
 import { type FindScript, scriptsNamed, withScriptFile } from "../../scripts/script-file.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import type { LndSettings } from "../lnd-conf/judge-settings.ts";
 import { readUnitSettings, type UnitSetting, unitTimeMs } from "./unit-settings.ts";
 
 /** systemd services: the flags of an lnd, and commands that wait for one. */

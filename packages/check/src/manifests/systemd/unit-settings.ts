@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { Position } from "../../findings/finding.ts";
 import { spanMs } from "../../proxies/time-span.ts";
 import { type ScriptText, scriptOfFile } from "../../scripts/script-text.ts";

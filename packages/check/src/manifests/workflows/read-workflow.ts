@@ -1,11 +1,8 @@
-import {
-  type Deployment,
-  isAboutLnd,
-  type ReadContainer,
-  waiterOf,
-} from "../../deployment/read-probe.ts";
-import type { FileKind, SourceText } from "../../files/file-kind.ts";
+import type { Deployment } from "../../deployment/deployment.ts";
+import { isAboutLnd, type ReadContainer, waiterOf } from "../../deployment/read-probe.ts";
+import type { FileKind } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { readYaml, yamlRoots } from "../../files/yaml-document.ts";
 import { itemsAt, nodeAt, type YamlNode, type YamlScalar } from "../../files/yaml-node.ts";
 import { type Substitution, scriptOfScalar } from "../../scripts/script-text.ts";

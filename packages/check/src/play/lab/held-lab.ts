@@ -2,8 +2,8 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
-import { heldLabTable, holdTable } from "../../option-tables.ts";
 import type { HeldState } from "../../report/check-report.ts";
 import type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import { takePorts } from "./held-node-ports.ts";
@@ -113,3 +113,13 @@ class Lab implements HeldLab {
     return this.#walletFolder;
   }
 }
+
+/** The options of `startHeldLab`. */
+const heldLabTable: OptionTable<HeldLabOptions> = { clock: true, random: true };
+
+/** The options of a held node. */
+const holdTable: OptionTable<HoldOptions> = {
+  slowMs: true,
+  ports: { rest: true, rpc: true },
+  isStoppable: true,
+};

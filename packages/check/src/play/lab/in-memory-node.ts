@@ -1,5 +1,5 @@
 import type { PortInMemory } from "@leaderlab/lncli";
-import type { WalletState } from "@leaderlab/lnd-sim";
+import { stateTable } from "@leaderlab/lnd-timing";
 import { answerInMemory, plainHttpRefusal } from "@leaderlab/rpc";
 import type { HeldState } from "../../report/check-report.ts";
 import { clientFiles } from "./client-files.ts";
@@ -21,9 +21,6 @@ const brokenPorts: { readonly [S in HeldState]?: "closed" | "silent" | "garbage"
   "stopped-leader": "silent",
   garbage: "garbage",
 };
-
-/** lnd opens its port for other nodes with its server, before that is active. */
-const opensPeerPort: ReadonlySet<WalletState> = new Set(["RPC_ACTIVE", "SERVER_ACTIVE"]);
 
 /** The steps in which time passes for a node while a client waits, and for how long it does. */
 const stepMs = 200;
@@ -107,7 +104,8 @@ export class InMemoryNode implements PlayedNode {
     const isOneOf = (places: readonly object[]) =>
       places.some((place) => "port" in place && place.port === port);
     const isRpc = isOneOf(config.rpc.listeners);
-    const isPeer = port === peerPortOf(this.#parts.flags) && opensPeerPort.has(lndState);
+    const isPeer =
+      port === peerPortOf(this.#parts.flags) && stateTable[lndState].allows === "everything";
     if (!isListening || !(isRpc || isPeer || isOneOf(config.rest.listeners))) return "closed";
     return brokenPorts[this.state] ?? (isRpc ? "grpc" : isPeer ? "garbage" : "rest");
   }

@@ -10,7 +10,8 @@ import { runAt } from "@leaderlab/lncli/testing";
 import { heldStates } from "../../report/check-report.ts";
 import { startHeldLab } from "./held-lab.ts";
 import type { HeldNode } from "./held-node.ts";
-import { type HttpReply, type HttpRequest, startPlayedNodes } from "./played-node.ts";
+import type { HttpReply, HttpRequest } from "./played-node.ts";
+import { startPlayedNodes } from "./start-played-nodes.ts";
 
 const clock = createRealClock();
 const onSockets = await startHeldLab({ clock, random: createSystemRandom() });

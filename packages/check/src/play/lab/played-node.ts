@@ -72,5 +72,3 @@ export interface PlayedNodesOptions {
   /** lnd's flags of the checked deployment, where they change answers. */
   readonly flags?: readonly string[];
 }
-
-export { playedNodesFor, startPlayedNodes } from "./start-played-nodes.ts";

@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import type { Clock, Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
-import type { SourceText } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { isLeaderProxy } from "../../proxies/lnd-pools.ts";
 import { type ProxyEngineName, proxyEngines } from "../../proxies/proxy-formats.ts";
 import type { ScenarioVerdict } from "../../report/check-report.ts";

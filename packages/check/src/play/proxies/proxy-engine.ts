@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import type { Replacement } from "../../files/replace-ranges.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { ProxiedPool } from "../../proxies/proxied-pool.ts";
 import type { Protocol } from "./answers.ts";
 import type { Program } from "./program.ts";

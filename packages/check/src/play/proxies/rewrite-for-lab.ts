@@ -1,6 +1,6 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { type Replacement, replaceRanges } from "../../files/replace-ranges.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { leadsToLeaderProxy, lndPools } from "../../proxies/lnd-pools.ts";
 import { isTooShort, type ProxiedPool, peerPort } from "../../proxies/proxied-pool.ts";
 import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";

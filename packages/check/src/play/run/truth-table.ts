@@ -11,7 +11,7 @@ import {
 } from "../../scripts/real-shell/exec-probe.ts";
 import { ExecSandbox } from "../../scripts/real-shell/exec-sandbox.ts";
 import type { HeldLab } from "../lab/index.ts";
-import { playedNodesFor } from "../lab/played-node.ts";
+import { playedNodesFor } from "../lab/start-played-nodes.ts";
 import { ConcurrencyLimit } from "./concurrency-limit.ts";
 import { playNetwork } from "./play-probe.ts";
 import { ProbeProblem, type RunSettings, type TruthTableOptions } from "./run-settings.ts";

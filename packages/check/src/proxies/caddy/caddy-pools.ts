@@ -6,7 +6,8 @@ import { addressIn, type HostAddress } from "../text/address.ts";
 import { putAt, type Word, withComment } from "../text/config-text.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { spanMs } from "../time-span.ts";
-import { type Caddyfile, type CaddySegment, type CaddySite, segmentOf } from "./read-caddyfile.ts";
+import type { CaddySegment, CaddySite } from "./caddy-site.ts";
+import { type Caddyfile, segmentOf } from "./read-caddyfile.ts";
 
 /** An upstream's address, and the word that contains it. */
 export interface CaddyUpstream extends HostAddress {

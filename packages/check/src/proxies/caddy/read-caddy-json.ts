@@ -1,8 +1,8 @@
-import type { SourceText } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { readYaml } from "../../files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../files/yaml-node.ts";
 import type { Word } from "../text/config-text.ts";
-import type { CaddySegment, CaddySite } from "./read-caddyfile.ts";
+import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 
 /** Whether this is Caddy's JSON, into which it converts Caddyfiles. */
 export function isCaddyJson(text: string): boolean {

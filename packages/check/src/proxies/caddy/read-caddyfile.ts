@@ -1,19 +1,8 @@
-import type { SourceText } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { type ConfigText, configText, type Word } from "../text/config-text.ts";
-import { type Directive, directiveIn, readBlocks } from "../text/read-blocks.ts";
+import { directiveIn, readBlocks } from "../text/read-blocks.ts";
+import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 import { isCaddyJson, sitesInJson } from "./read-caddy-json.ts";
-
-/** A line of words, and the block that it may open. */
-export type CaddySegment = Directive;
-
-/** A site: its addresses and directives. */
-export interface CaddySite {
-  readonly addresses: readonly Word[];
-  readonly segments: readonly CaddySegment[];
-  readonly from: number;
-  /** Where another directive can be inserted. */
-  readonly bodyFrom: number;
-}
 
 /** A parsed Caddyfile; snippets are inserted where they are imported. */
 export interface Caddyfile extends ConfigText {

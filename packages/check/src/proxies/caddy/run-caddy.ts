@@ -3,7 +3,8 @@ import type { ProxyEngine, RewriteTargets } from "../../play/proxies/proxy-engin
 import { trafficOf } from "../../play/proxies/traffic-of.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
-import { type Caddyfile, type CaddySite, readCaddyfile, segmentOf } from "./read-caddyfile.ts";
+import type { CaddySite } from "./caddy-site.ts";
+import { type Caddyfile, readCaddyfile, segmentOf } from "./read-caddyfile.ts";
 
 /** Global options that need privileges, other files or other machines. */
 const droppedOptions =

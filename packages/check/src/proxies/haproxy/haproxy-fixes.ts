@@ -3,7 +3,7 @@ import { isGrpcPort, type ProxiedPool } from "../proxied-pool.ts";
 import { putAt } from "../text/config-text.ts";
 import { spanMs } from "../time-span.ts";
 import { type CheckLines, requestOf } from "./haproxy-check.ts";
-import type { HaproxyPool } from "./haproxy-pools.ts";
+import type { HaproxyPool } from "./haproxy-pool.ts";
 import { type HaproxyFile, type HaproxyLine, lastLine, startsWith } from "./read-haproxy.ts";
 
 interface FixedPool extends Omit<HaproxyPool, "fixes"> {

@@ -1,19 +1,13 @@
 import type { Notice } from "../../findings/finding.ts";
 import { type CheckSchedule, detectionOf } from "../detection.ts";
-import { type IdleLimit, isGrpcPort, type ProxiedPool, type Transport } from "../proxied-pool.ts";
+import { type IdleLimit, isGrpcPort, type Transport } from "../proxied-pool.ts";
 import { withComment } from "../text/config-text.ts";
 import { spanMs } from "../time-span.ts";
 import { acceptsLnd, checkLinesOf, checkOf } from "./haproxy-check.ts";
 import { fixesOf } from "./haproxy-fixes.ts";
+import type { HaproxyPool } from "./haproxy-pool.ts";
 import { type HaproxyServer, serversOf } from "./haproxy-server.ts";
 import { type HaproxyFile, type HaproxySection, lastLine, startsWith } from "./read-haproxy.ts";
-
-/** A backend or listen section, and its properties. */
-export interface HaproxyPool extends ProxiedPool {
-  readonly section: HaproxySection;
-  readonly mode: "tcp" | "http";
-  readonly haproxyServers: readonly HaproxyServer[];
-}
 
 /** The pools of a configuration; a `server-template` counts as at least two servers. */
 export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly HaproxyPool[] {

@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourceError } from "../../files/source-error.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { type ConfigText, configText, type Word } from "../text/config-text.ts";
 
 /** One word of a line. */

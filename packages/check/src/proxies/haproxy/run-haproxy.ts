@@ -1,7 +1,8 @@
 import type { Replacement } from "../../files/replace-ranges.ts";
 import type { LabPlace, ProxyEngine, RewriteTargets } from "../../play/proxies/proxy-engine.ts";
 import { trafficOf } from "../../play/proxies/traffic-of.ts";
-import { frontendsOf, type HaproxyPool, haproxyPools } from "./haproxy-pools.ts";
+import type { HaproxyPool } from "./haproxy-pool.ts";
+import { frontendsOf, haproxyPools } from "./haproxy-pools.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
 import {
   type HaproxyFile,

@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourceError } from "../../files/source-error.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { BodyMatch, PoolCheck, ProxiedPool } from "../proxied-pool.ts";
 import { type ConfigText, configText, withComment } from "../text/config-text.ts";
 import { allDirectives, type Directive, directiveIn, readBlocks } from "../text/read-blocks.ts";

@@ -4,7 +4,7 @@ import type { BodyMatch, PoolCheck } from "../proxied-pool.ts";
 import { requestIn } from "../text/http-request.ts";
 import { allDirectives, directiveIn } from "../text/read-blocks.ts";
 import { spanMs } from "../time-span.ts";
-import type { NginxPass } from "./nginx-pools.ts";
+import type { NginxPass } from "./nginx-pass.ts";
 import type { NginxDirective, NginxFile } from "./read-nginx.ts";
 
 /** A check, and how soon it marks a server down. */

@@ -12,23 +12,8 @@ import { putAt, withComment } from "../text/config-text.ts";
 import { allDirectives, directiveIn } from "../text/read-blocks.ts";
 import { spanOr } from "../time-span.ts";
 import { checkOf } from "./nginx-check.ts";
+import type { NginxPass } from "./nginx-pass.ts";
 import { around, inherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
-
-/** A `proxy_pass` or `grpc_pass`, and its target, with the values of its variables. */
-export interface NginxPass {
-  readonly directive: NginxDirective;
-  readonly kind: "http" | "grpc" | "stream";
-  readonly isTls: boolean;
-  /** The name of an upstream, or `host:port`. */
-  readonly target: string;
-  /** `https://`, or empty. */
-  readonly scheme: string;
-  /** Further targets that a variable may have. */
-  readonly others: readonly string[];
-  readonly upstream: NginxDirective | undefined;
-  /** The part of a URL after the target. */
-  readonly path: string;
-}
 
 /** An upstream, or the single server of a pass, with the passes that use it. */
 export interface NginxPool extends ProxiedPool {

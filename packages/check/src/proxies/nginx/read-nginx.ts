@@ -1,4 +1,4 @@
-import type { SourceText } from "../../files/file-kind.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { type ConfigText, configText } from "../text/config-text.ts";
 import { type Directive, directiveIn, readBlocks } from "../text/read-blocks.ts";
 

@@ -3,7 +3,8 @@ import type { ProxyEngine, RewriteTargets } from "../../play/proxies/proxy-engin
 import { trafficOf } from "../../play/proxies/traffic-of.ts";
 import { addressIn } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
-import { type NginxPass, type NginxPool, nginxPools } from "./nginx-pools.ts";
+import type { NginxPass } from "./nginx-pass.ts";
+import { type NginxPool, nginxPools } from "./nginx-pools.ts";
 import { around, type NginxDirective, readNginx } from "./read-nginx.ts";
 
 /** Directives that need privileges or other system paths, and do not affect requests. */

@@ -1,5 +1,5 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { SourcePositions } from "../../files/source-positions.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import type { Edit, Position } from "../../findings/finding.ts";
 
 /** A word without its quotes. Offsets are those in the text, quotes included. */

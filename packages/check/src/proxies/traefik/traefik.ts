@@ -1,7 +1,7 @@
-import type { SourceText } from "../../files/file-kind.ts";
 import { hasLine } from "../../files/has-line.ts";
 import { readToml } from "../../files/read-toml.ts";
 import { SourceError } from "../../files/source-error.ts";
+import type { SourceText } from "../../files/source-text.ts";
 import { readYaml, yamlRoots } from "../../files/yaml-document.ts";
 import { entryOf, nodeAt, withKeys, type YamlNode } from "../../files/yaml-node.ts";
 import type { ProxyFormat } from "../proxy-format.ts";

@@ -1,9 +1,8 @@
 import { innerPrograms } from "../adapt-script.ts";
 import { date, sleep, waitForJobs } from "./clock.ts";
-import { curl } from "./curl.ts";
 import { grep } from "./grep.ts";
-import { grpcHealthProbe, grpcurl } from "./grpc.ts";
-import { lncli, lndinit } from "./lncli.ts";
+import { lndinit } from "./lncli.ts";
+import { lndClients } from "./lnd-clients.ts";
 import { connectToPort, nc, waitForPort } from "./ports.ts";
 import { findProcess, ps } from "./processes.ts";
 import type { ShellProgram } from "./program.ts";
@@ -19,7 +18,6 @@ import {
   succeed,
   tail,
 } from "./small-programs.ts";
-import { wget } from "./wget.ts";
 import { su, timeout, wrapper } from "./wrappers.ts";
 
 const named = (names: string, program: ShellProgram) =>
@@ -28,15 +26,11 @@ const named = (names: string, program: ShellProgram) =>
 /** The programs that the lab answers, by their names; the shell has others of its own. */
 export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...quietPrograms.map((name) => [name, succeed] as const),
-  ...named("lncli", lncli),
+  ...[...lndClients].map(([name, { run }]) => [name, run] as const),
   ...named("lndinit", lndinit),
-  ...named("curl", curl),
-  ...named("wget", wget),
-  ...named("nc ncat netcat telnet", nc),
+  ...named("telnet", nc),
   ...named("wait-for-it wait-for-it.sh wait-for wait-for.sh dockerize wait-on", waitForPort),
-  ...named("grpcurl", grpcurl),
-  ...named("grpc_health_probe", grpcHealthProbe),
-  ...named("pidof pgrep killall", findProcess),
+  ...named("killall", findProcess),
   ...named("ps", ps),
   ...named("systemctl service", service),
   ...named("docker podman docker-compose kubectl oc", wrapper),

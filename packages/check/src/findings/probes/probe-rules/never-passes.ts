@@ -1,21 +1,11 @@
+import { lndClients } from "../../../scripts/programs/lnd-clients.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
 
 /** Why a request of a script gets no answer although lnd serves. */
-const webProblems: { readonly [program: string]: { readonly [exitCode: number]: string } } = {
-  curl: {
-    22: "lnd answers with an error",
-    60: "curl does not trust the certificate, which lnd signs itself: add --cacert or -k",
-  },
-  wget: {
-    5: "wget does not trust the certificate, which lnd signs itself: add --no-check-certificate",
-    8: "lnd answers with an error",
-  },
-};
-
 function webProblem({ script }: PlayedProbe): string | undefined {
   const runs = script?.runIn("SERVER_ACTIVE")?.programs ?? [];
-  return runs.map(({ name, exitCode }) => webProblems[name]?.[exitCode]).find(Boolean);
+  return runs.map(({ name, exitCode }) => lndClients.get(name)?.failures?.[exitCode]).find(Boolean);
 }
 
 /** PROBE020: a check that fails for every node keeps a healthy cluster from working. */

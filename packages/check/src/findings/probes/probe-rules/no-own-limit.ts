@@ -1,15 +1,5 @@
+import { lndClients } from "../../../scripts/programs/lnd-clients.ts";
 import type { ProbeRule } from "./probe-rule.ts";
-
-/** Programs that wait for an lnd that hangs. */
-const asking = /^(lncli|curl|wget|nc|ncat|netcat|grpcurl)$/;
-const limits: { readonly [program: string]: RegExp } = {
-  curl: /^(-m|--max-time)/,
-  wget: /^(-T|--timeout)/,
-  nc: /^-w/,
-  ncat: /^(-w|--wait)/,
-  netcat: /^-w/,
-  grpcurl: /^-+max-time/,
-};
 
 /** PROBE017: when a probe takes too long, only its first process is killed. */
 export const noOwnLimit: ProbeRule<"PROBE017"> = {
@@ -28,8 +18,7 @@ export const noOwnLimit: ProbeRule<"PROBE017"> = {
     if (probe.role === "waiter" || !probe.read.isContainer) return;
     const found = probe.commands.find(
       ({ name, args, range, innerRange }) =>
-        asking.test(name) &&
-        !args.some((arg) => arg === undefined || limits[name]?.test(arg) === true) &&
+        mayHang(name, args) &&
         !isLimited(probe.read.script?.text.text.slice(range[0], innerRange[0]) ?? ""),
     );
     if (found?.text === undefined) return;
@@ -39,6 +28,11 @@ export const noOwnLimit: ProbeRule<"PROBE017"> = {
     };
   },
 };
+
+function mayHang(name: string, args: readonly (string | undefined)[]): boolean {
+  const hangs = lndClients.get(name)?.hangs;
+  return hangs !== undefined && !args.some((arg) => arg === undefined || hangs.unless?.test(arg));
+}
 
 function isLimited(before: string): boolean {
   return /\btimeout\b/.test(before);

@@ -1,5 +1,6 @@
 import type { Edit, Position } from "../../finding.ts";
 import type { Rule, Severity } from "../../rules/rule.ts";
+import type { RuleId } from "../../rules/rule-id.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 
 /** A rule's finding; missing parts come from its row in the table of rules. */
@@ -18,7 +19,7 @@ export const onlyAnswers = "Check only whether lnd responds: lncli state >/dev/n
 export const stateUrl = "https://localhost:8080/v1/state";
 
 /** A rule about probes: its texts and its check. To add one, write its file and add it to `probeRules`. */
-export interface ProbeRule<Id extends string = string> extends Rule {
+export interface ProbeRule<Id extends RuleId = RuleId> extends Rule {
   /** Never reused for another rule. */
   readonly id: Id;
   /** At most one finding per position. */

@@ -1,7 +1,8 @@
+import { getsTraffic, statesWithTraffic } from "@leaderlab/lnd-timing";
 import { asksFor } from "../called-command.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-const early = ["NON_EXISTING", "LOCKED", "UNLOCKED", "RPC_ACTIVE"] as const;
+const early = statesWithTraffic("leader").filter((state) => !getsTraffic(state, "serving"));
 
 /** PROBE012: accepts states in which a leader does not serve yet. */
 export const tooEarly: ProbeRule<"PROBE012"> = {

@@ -1,0 +1,17 @@
+import type { NginxDirective } from "./read-nginx.ts";
+
+/** A `proxy_pass` or `grpc_pass`, and its target, with the values of its variables. */
+export interface NginxPass {
+  readonly directive: NginxDirective;
+  readonly kind: "http" | "grpc" | "stream";
+  readonly isTls: boolean;
+  /** The name of an upstream, or `host:port`. */
+  readonly target: string;
+  /** `https://`, or empty. */
+  readonly scheme: string;
+  /** Further targets that a variable may have. */
+  readonly others: readonly string[];
+  readonly upstream: NginxDirective | undefined;
+  /** The part of a URL after the target. */
+  readonly path: string;
+}

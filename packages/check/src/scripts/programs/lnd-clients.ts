@@ -1,0 +1,47 @@
+import { curl } from "./curl.ts";
+import { grpcHealthProbe, grpcurl } from "./grpc.ts";
+import { lncli } from "./lncli.ts";
+import { nc } from "./ports.ts";
+import { findProcess } from "./processes.ts";
+import type { ShellProgram } from "./program.ts";
+import { wget } from "./wget.ts";
+
+/** A program with which scripts query lnd: how it runs, and what the rules and `fix` need to know about it. */
+interface LndClient {
+  readonly run: ShellProgram;
+  /** Whether it takes a URL. */
+  readonly isHttp?: true;
+  /** Set if it waits forever for an lnd that hangs, with the flag that limits the wait. */
+  readonly hangs?: { readonly unless?: RegExp };
+  /** Why it fails although lnd serves, by exit code. */
+  readonly failures?: { readonly [exitCode: number]: string };
+}
+
+const refused = "lnd responds with an error";
+const untrusted = "does not trust lnd's self-signed certificate";
+
+/** These programs by name. */
+export const lndClients: ReadonlyMap<string, LndClient> = new Map(
+  Object.entries<LndClient>({
+    lncli: { run: lncli, hangs: {} },
+    curl: {
+      run: curl,
+      isHttp: true,
+      hangs: { unless: /^(-m|--max-time)/ },
+      failures: { 22: refused, 60: `curl ${untrusted}: add --cacert or -k` },
+    },
+    wget: {
+      run: wget,
+      isHttp: true,
+      hangs: { unless: /^(-T|--timeout)/ },
+      failures: { 5: `wget ${untrusted}: add --no-check-certificate`, 8: refused },
+    },
+    nc: { run: nc, hangs: { unless: /^-w/ } },
+    ncat: { run: nc, hangs: { unless: /^(-w|--wait)/ } },
+    netcat: { run: nc, hangs: { unless: /^-w/ } },
+    grpcurl: { run: grpcurl, hangs: { unless: /^-+max-time/ } },
+    grpc_health_probe: { run: grpcHealthProbe },
+    pidof: { run: findProcess },
+    pgrep: { run: findProcess },
+  }),
+);
