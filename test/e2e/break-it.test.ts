@@ -112,7 +112,7 @@ describe("a playground that is broken from the command line", { timeout }, () =>
       [["fault", "fire"], 2, /kind is "fire"; it is one of blackhole/],
       [["kill", "lnd-9"], 1, /unknown node lnd-9/],
       [["heal", "fault-9"], 1, /no active fault has the id fault-9/],
-      [["heal"], 2, /name faults by their ids/],
+      [["heal"], 2, /expected fault ids/],
       [["time", "step"], 1, /time is running: pause it first/],
       [["time", "backwards"], 2, /pause, resume, step, advance DURATION, speed X/],
       [["time", "speed", "2000"], 1, /speed is 2000; it is from 0 to 1000/],

@@ -35,7 +35,7 @@ export const commands = {
     load: async () => (await import("./commands/lncli.ts")).runLncli,
   },
   check: {
-    summary: "Whether a probe or a proxy finds the leader: by rules, in every state, over time.",
+    summary: "Checks that probes, proxies and deployments find the leader.",
     load: async () => (await import("./commands/check.ts")).runCheck,
   },
   fix: {
@@ -59,8 +59,7 @@ export const commands = {
     load: async () => (await import("./commands/scenario.ts")).runScenarioCommand,
   },
   race: {
-    summary:
-      "Whether two copies of any program that elects a leader through etcd ever work at once.",
+    summary: "Tests whether two copies of your program can work at once, despite their election.",
     load: async () => (await import("./commands/race.ts")).runRace,
   },
   upgrade: {
@@ -76,19 +75,19 @@ export const commands = {
     load: async () => (await import("./commands/replay.ts")).runReplay,
   },
   timing: {
-    summary: "How long failovers take and two nodes may lead at worst, for given settings.",
+    summary: "Calculates the longest outage, and the longest time with two leaders.",
     load: async () => (await import("./commands/timing.ts")).runTiming,
   },
   "serve-lab": {
-    summary: "Nodes held in given states on given ports, for tests in any language.",
+    summary: "Holds nodes in given states on given ports, for tests in any language.",
     load: async () => (await import("./commands/serve-lab.ts")).runServeLab,
   },
   link: {
-    summary: "A link between any two programs, such as a real lnd and a real etcd, for faults.",
+    summary: "Injects faults between any two programs, such as a real lnd and a real etcd.",
     load: async () => (await import("./commands/link.ts")).runLink,
   },
   doctor: {
-    summary: "Whether this machine has what leaderlab needs, and what to do if not.",
+    summary: "Checks that this machine has what leaderlab needs.",
     load: async () => (await import("./commands/doctor.ts")).runDoctor,
   },
   completion: {

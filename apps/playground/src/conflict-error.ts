@@ -1,4 +1,4 @@
-/** A request that does not go with the lab's state. */
+/** A request that cannot be combined with the lab's state. */
 export class ConflictError extends Error {
   override readonly name = "ConflictError";
 }

@@ -15,7 +15,7 @@ const maxDump = "1gb";
  *     GET    /etcd/keys           the keys with ?prefix=, ascending, at most ?limit=
  *     PUT    /etcd/keys           { key, value }: writes it
  *     DELETE /etcd/keys           deletes the one that ?key= names
- *     GET    /etcd/leases         the leases, the one that expires first at the front
+ *     GET    /etcd/leases         the leases, in order of expiry
  *     DELETE /etcd/leases/ID      ends one as if it had expired; ID is hexadecimal, as etcdctl prints it
  *     GET    /etcd/dump           the whole state as JSON lines, with the hashes of passwords
  *     PUT    /etcd/dump           starts etcd again with such a state

@@ -196,8 +196,11 @@ test("an added learner gets every key when it is started, and can be promoted", 
 
 test("options that do not go with several members are refused by name", async () => {
   const refused: readonly (readonly [EtcdOptions, RegExp])[] = [
-    [{ stateFile: "a.db" }, /^stateFile does not go with several members: members keep their/],
-    [{ dataDir: "a" }, /^dataDir does not go with several members/],
+    [
+      { stateFile: "a.db" },
+      /^stateFile cannot be combined with several members: members keep their/,
+    ],
+    [{ dataDir: "a" }, /^dataDir cannot be combined with several members/],
     [{ listen: [] }, /^listen does not .*: each member has one port: give port or ports/],
     [{ name: "a" }, /^name does not .*: members are called etcd-1/],
     [{ peerUrls: [] }, /^peerUrls does not/],

@@ -92,7 +92,7 @@ function checkClusterOptions(options: EtcdClusterOptions): void {
   }
   for (const [option, reason] of Object.entries(refused)) {
     if (options[option as keyof EtcdOptions] === undefined) continue;
-    throw new RangeError(`${option} does not go with several members: ${reason}`);
+    throw new RangeError(`${option} cannot be combined with several members: ${reason}`);
   }
   for (const [option, list] of Object.entries({ ports, advertiseClientUrls })) {
     if (list === undefined || list.length === members) continue;

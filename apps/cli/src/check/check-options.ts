@@ -65,7 +65,7 @@ const flags = {
   }),
   node: repeatedFlag({
     placeholder: "HOST:GRPC:REST",
-    help: "Where that proxy expects a node, on this machine; once for each. Default: 127.0.0.1 with 10009:8080, 10010:8081 and 10011:8082.",
+    help: "The local address at which that proxy expects a node; repeat it for each node. Default: 127.0.0.1 with 10009:8080, 10010:8081 and 10011:8082.",
     read: readNode,
   }),
   grpc: flag({
@@ -77,23 +77,23 @@ const flags = {
   kind: kindFlag(fileKinds),
   role: choice({
     placeholder: "ROLE",
-    help: `What a command, a URL or a script decides: ${roles.join(", ")}. Default: readiness.`,
+    help: `The role of a command, URL or script: ${roles.join(", ")}. Default: readiness.`,
     names: roles,
   }),
   shell: repeatedFlag({
     placeholder: "SHELL",
-    help: `What sh is: ${shells.join(", ")}. Commands of probes also run in it, on this machine. May be given more than once.`,
+    help: `The shell behind sh: ${shells.join(", ")}. Probe commands then also run in it, on this machine. May be given more than once.`,
     choices: shells,
     read: oneOf(shells),
   }),
   kubernetes: flag({
     placeholder: "VERSION",
-    help: "The version on which manifests are played, such as 1.35: rolling updates differ. Default: 1.34.",
+    help: "The Kubernetes version to simulate, such as 1.35; it affects rolling updates. Default: 1.34.",
     read: readKubernetes,
   }),
   timeout: flag({
     placeholder: "D",
-    help: "The limit of a command or URL. Default: 1s, as in Kubernetes; 10s for a waiter.",
+    help: "The timeout of a command or URL. Default: 1s, as in Kubernetes; 10s for a waiter.",
     read: readTimeout,
   }),
   "rest-port": flag({
@@ -108,11 +108,11 @@ const flags = {
     initial: "10009",
     read: probePort,
   }),
-  "lint-only": toggle("Starts no proxy, no shell of this machine and no cluster."),
+  "lint-only": toggle("Does not start a proxy, a real shell or a cluster."),
   "run-anything": toggle(
     "Also runs whole scripts in the given shells, and a proxy whose configuration runs programs.",
   ),
-  "no-scenarios": toggle("Leaves out the scenarios over time."),
+  "no-scenarios": toggle("Skips the scenarios."),
   seed: flag({
     placeholder: "N",
     help: "The seed of the scenarios. Default: 1.",
@@ -140,7 +140,7 @@ export const checkLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Whether a probe or a proxy finds the leader: plays it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. Commands and scripts run in a shell in which nothing of this machine exists; --shell names one that runs them here, too.`,
+  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. Commands and scripts run in a virtual shell with no access to this machine; --shell also runs them in a real one.`,
   flags,
   examples: [
     "deploy/lnd.yaml",
@@ -152,7 +152,7 @@ export const checkLine: CommandLine<typeof flags, CheckOptions> = {
   read(values, files) {
     const { command: commands, url: urls, shell, node, grpc } = values;
     if (files.length + commands.length + urls.length === 0) {
-      throw new UsageError("name a FILE, a --command or a --url");
+      throw new UsageError("expected a FILE, a --command or a --url");
     }
     checkFiles(files);
     if (values.output !== undefined) checkOutput("--output", values.output, files);
@@ -183,7 +183,7 @@ export const parseCheckOptions = (argv: readonly string[]) => readCommandLine(ch
 
 function readCommand(text: string): string {
   if (text.trim() !== "") return text;
-  throw new UsageError("--command takes a shell command, not an empty text");
+  throw new UsageError("--command takes a shell command, not an empty string");
 }
 
 function readKubernetes(text: string): string {

@@ -79,7 +79,7 @@ test("a report never replaces a file that is checked, whatever it is called", as
       assert.deepEqual(ending, { code: 2 });
       assert.match(
         stderr,
-        /^leaderlab check: --output would replace \S+probe\.sh, which is read; /,
+        /^leaderlab check: --output would replace \S+probe\.sh, which is an input; /,
       );
       assert.equal(readFileSync(probe, "utf8"), script);
     }
@@ -103,7 +103,7 @@ test("a file that cannot be read, or has no known kind, gives exit code 2 and wh
   assert.match(url.stdout, /--url takes/);
 });
 
-test("a folder's files are checked; those that have nothing of lnd are counted and change nothing", async () => {
+test("a folder's files are checked; those that have nothing to do with lnd are counted and change nothing", async () => {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-check-"));
   const write = (path: string, text: string) => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -118,7 +118,7 @@ test("a folder's files are checked; those that have nothing of lnd are counted a
     write("node_modules/lnd/lnd.yaml", manifest(script));
     const others = await lint([folder]);
     assert.deepEqual(others.ending, { code: 0 }, others.seen);
-    assert.equal(others.stdout, "4 files have nothing of lnd\n");
+    assert.equal(others.stdout, "4 files have nothing to do with lnd\n");
     write("lnd.yaml", manifest("lncli state | grep -q SERVER_ACTIVE"));
     const good = await lint([folder]);
     assert.deepEqual(good.ending, { code: 0 }, good.seen);

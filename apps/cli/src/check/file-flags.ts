@@ -5,7 +5,7 @@ import { UsageError } from "../command-line/usage-error.ts";
 export const roles = ["readiness", "liveness", "startup", "waiter"] as const;
 
 const contractHelp =
-  "Which states get traffic: serving (SERVER_ACTIVE), or leader (every state of a node that leads, as lnd's guide means)";
+  "Which states get traffic: serving (SERVER_ACTIVE), or leader (every state of a node that leads, as in lnd's guide)";
 
 /** `--contract` of the commands that judge or check proxies. */
 export const contractFlag = choice({
@@ -28,7 +28,7 @@ export const kindFlag = (kinds: readonly { readonly name: string }[]) => {
   const names = kinds.map(({ name }) => name);
   return choice({
     placeholder: "KIND",
-    help: `What FILE is: ${names.join(", ")}. Default: what it looks like.`,
+    help: `The kind of FILE: ${names.join(", ")}. Default: detected from the file.`,
     names,
   });
 };

@@ -32,7 +32,7 @@ export function filesIn(path: string): FoundFiles {
       if (entry.isDirectory()) visit(inside);
       else if (entry.isFile() && readable.test(entry.name)) files.push(inside);
       if (files.length > maxFiles) {
-        throw new Error(`${path} has more than ${maxFiles} files: name a folder in it`);
+        throw new Error(`${path} has more than ${maxFiles} files: pass a subfolder`);
       }
     }
   };

@@ -14,5 +14,5 @@ export function probePlanLines(what: readonly string[]): string {
       ...(left > 0 ? [`    … and ${left} more lines`] : []),
     ];
   });
-  return `Run now on this machine, in a temporary folder (--lint-only runs nothing):\n${lines.join("\n")}\n\n`;
+  return `About to run on this machine, in a temporary folder (--lint-only runs nothing):\n${lines.join("\n")}\n\n`;
 }

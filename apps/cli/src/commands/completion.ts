@@ -19,7 +19,7 @@ const completionLine: CommandLine<Record<never, Flag>, Shell> = {
   hasWords: true,
   read(_values, [shell = "bash", ...more]) {
     if (Object.hasOwn(scripts, shell) && more.length === 0) return shell as Shell;
-    throw new UsageError(`it takes ${Object.keys(scripts).join(", ")}`);
+    throw new UsageError(`expected one of ${Object.keys(scripts).join(", ")}`);
   },
 };
 

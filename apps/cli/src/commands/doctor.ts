@@ -1,16 +1,17 @@
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
 import { toggle } from "../command-line/flag.ts";
 
-const flags = { json: toggle("Print the same as JSON.") };
+const flags = { json: toggle("Print the output as JSON.") };
 
 const doctorLine: CommandLine<typeof flags, { readonly isJson: boolean }> = {
   name: "doctor",
   forms: ["[flags]"],
   about:
-    "Looks at what leaderlab needs on this machine: Node, free ports, the programs that probes call. For each problem it says what to do.",
+    "Checks what leaderlab needs on this machine: Node, free ports, the programs that probes call. For each problem it says what to do.",
   flags,
   examples: [""],
-  notes: "Exit code 0: `leaderlab up` can start; 1: it cannot, without the advice; 2: bad input.",
+  notes:
+    "Exit code 0: `leaderlab up` can start; 1: it cannot until you follow the advice; 2: bad input.",
   read: ({ json }) => ({ isJson: json }),
 };
 

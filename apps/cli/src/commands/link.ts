@@ -17,7 +17,7 @@ const flags = {
   }),
   control: flag({
     placeholder: "PORT",
-    help: "The port of 127.0.0.1 for faults; 0 takes a free one.",
+    help: "The port of 127.0.0.1 for faults; 0 picks a free one.",
     initial: "5171",
     read: port,
   }),
@@ -47,7 +47,9 @@ const linkLine: CommandLine<typeof flags, LinkOptions> = {
   examples: ["--listen 127.0.0.1:12379 --to 127.0.0.1:2379"],
   read({ listen, to, name, control, seed, json }) {
     if (listen === undefined || to === undefined) {
-      throw new UsageError("name both ends, such as --listen 127.0.0.1:12379 --to 127.0.0.1:2379");
+      throw new UsageError(
+        "both ends are required, such as --listen 127.0.0.1:12379 --to 127.0.0.1:2379",
+      );
     }
     return { listen, to, name, controlPort: control, seed, isJson: json };
   },
@@ -80,7 +82,7 @@ export const runLink = defineCommand(linkLine, async (options, terminal) => {
   } catch (error) {
     const { code, port } = error as NodeJS.ErrnoException & { readonly port?: number };
     if (code === undefined || port === undefined) throw error;
-    terminal.err(`leaderlab link: port ${port} cannot be listened on (${code})\n`);
+    terminal.err(`leaderlab link: cannot listen on port ${port} (${code})\n`);
     return { code: 1 };
   }
 });

@@ -35,8 +35,8 @@ const replayLine: CommandLine<typeof flags, ReplayOptions> = {
     "Exit code 0: they are equal, or the recording is from a release that simulated differently; 1: they differ, or the page's port is taken; 2: bad input. The first difference is always shown.",
   hasWords: true,
   read({ page, at, port: pagePort }, [path, ...more]) {
-    if (path === undefined || more.length > 0) throw new UsageError("name one file");
-    if (page && at !== undefined) throw new UsageError("--page and --at do not go together");
+    if (path === undefined || more.length > 0) throw new UsageError("expected exactly one file");
+    if (page && at !== undefined) throw new UsageError("--page and --at cannot be combined");
     return { path, isPage: page, atMs: at, port: pagePort };
   },
 };

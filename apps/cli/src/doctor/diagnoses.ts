@@ -38,7 +38,7 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
       return {
         result: "problem",
         what: `port ${taken.join(", ")}, ${what}: ${reasons}`,
-        advice: `leaderlab up --${flag} 0 takes a free one`,
+        advice: `leaderlab up --${flag} 0 picks a free one`,
       };
     }),
   );

@@ -6,5 +6,5 @@ export function checkOutput(flag: string, output: string, inputs: readonly strin
   const input = inputs.find((one) => isSameFile(one === "-" ? 0 : one, output));
   if (input === undefined) return;
   const read = input === "-" ? "standard input" : input;
-  throw new InputError(`${flag} would replace ${read}, which is read; name another file`);
+  throw new InputError(`${flag} would replace ${read}, which is an input; choose another file`);
 }

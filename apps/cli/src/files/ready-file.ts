@@ -22,7 +22,7 @@ export class ReadyFile {
     const old = statSync(path, { throwIfNoEntry: false });
     if (old !== undefined && !isReadyFile(path, old)) {
       throw new InputError(
-        `${name}: ${path} exists and is not a ready file; remove it, or name another`,
+        `${name}: ${path} exists and is not a ready file; remove it, or choose another path`,
       );
     }
     new FileReplacement(path, userOnly).discard();

@@ -26,7 +26,7 @@ const flags = {
   }),
   role: choice({
     placeholder: "ROLE",
-    help: `What a script decides: ${roles.join(", ")}.`,
+    help: `The role of a script: ${roles.join(", ")}.`,
     names: roles,
   }),
 };
@@ -43,7 +43,7 @@ export const fixLine: CommandLine<typeof flags, FixOptions> = {
     "Exit code 0: nothing is left to fix (or nothing was); 1: something is left; 2: a file cannot be read or written.",
   hasWords: true,
   read({ write, contract, kind, shell, role }, files) {
-    if (files.length === 0) throw new UsageError("name a FILE");
+    if (files.length === 0) throw new UsageError("expected a FILE");
     if (write && files.includes("-")) {
       throw new UsageError("--write needs a file to write to, not standard input (-)");
     }

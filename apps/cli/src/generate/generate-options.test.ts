@@ -21,13 +21,13 @@ test("nodes, addresses and ports are parsed", () => {
 
 test("an invalid request is refused with the valid values", () => {
   const wrong = [
-    ["", /name one of haproxy, nginx/],
-    ["squid", /name one of haproxy, nginx/],
-    ["haproxy --node a=x", /at least twice/],
-    ["haproxy --node a=x --node a=y", /one name/],
+    ["", /expected one of haproxy, nginx/],
+    ["squid", /expected one of haproxy, nginx/],
+    ["haproxy --node a=x", /at least two/],
+    ["haproxy --node a=x --node a=y", /the same name/],
     ["haproxy --node a", /NAME=HOST/],
     ["haproxy --listen 10.0.0.1", /\[HOST:\]GRPC/],
-    ["haproxy --proxy-admin 0", /is no port/],
+    ["haproxy --proxy-admin 0", /is not a valid port/],
     ["haproxy --contract maybe", /serving or leader/],
     ["haproxy --frob", /frob/],
   ] as const;

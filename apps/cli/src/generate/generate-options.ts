@@ -61,14 +61,14 @@ export const generateLine: CommandLine<typeof flags, GenerateRequest> = {
     const target = generatorNames.find((one) => one === name);
     if (target === undefined || more.length > 0) {
       throw new UsageError(
-        `name one of ${generatorNames.join(", ")}${hintAt(name ?? "", generatorNames)}`,
+        `expected one of ${generatorNames.join(", ")}${hintAt(name ?? "", generatorNames)}`,
       );
     }
     const nodes = node.length === 0 ? generateDefaults.nodes : node;
     if (nodes.length < 2)
-      throw new UsageError("--node is given at least twice: one leads, one waits");
+      throw new UsageError("at least two --node flags are required: a leader and a standby");
     if (new Set(nodes.map((one) => one.name)).size < nodes.length) {
-      throw new UsageError("two --node have one name");
+      throw new UsageError("two --node flags have the same name");
     }
     return { target, options: { nodes, contract, listen, leaderProxy: { ...proxy, adminPort } } };
   },
@@ -105,5 +105,5 @@ function readPlace(text: string, name: string) {
 function portOf(name: string, text: string | undefined, otherwise: number): number {
   const port = text === undefined ? otherwise : Number(text);
   if (Number.isInteger(port) && port > 0 && port < 65_536) return port;
-  throw new UsageError(`--${name}: ${text} is no port`);
+  throw new UsageError(`--${name}: ${text} is not a valid port`);
 }

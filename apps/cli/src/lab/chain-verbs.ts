@@ -9,13 +9,13 @@ interface ChainReply {
 /** `leaderlab mine`: finds blocks on the lab's chain. */
 export const mineVerb: LabVerb = {
   form: "[BLOCKS]",
-  about: "Finds blocks on the chain of a running playground, one by default.",
+  about: "Mines blocks on the chain of a running playground, one by default.",
   flags: {},
   examples: ["", "6"],
   async run({ api, words }) {
     const [count = "1", ...more] = words;
     if (!/^\d{1,4}$/.test(count) || more.length > 0) {
-      throw new UsageError("it takes a number of blocks, such as 6");
+      throw new UsageError("expected a number of blocks, such as 6");
     }
     const reply = await api.post<ChainReply>("chain/mine", { blocks: Number(count) });
     return { json: reply, text: `block ${reply.height}, ${reply.hash}` };
@@ -27,7 +27,7 @@ const satoshisPer: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 1
 /** `leaderlab fund`: pays coins to a node. */
 export const fundVerb: LabVerb = {
   form: "NODE|ADDRESS AMOUNT",
-  about: `Pays coins from the playground's faucet to a node (lnd is the cluster) or to an address, and finds a block.
+  about: `Pays coins from the playground's faucet to a node (lnd is the cluster) or to an address, and mines a block.
 
 AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
   flags: {},
@@ -35,7 +35,7 @@ AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
   async run({ api, words }) {
     const [to, amount, ...more] = words;
     if (to === undefined || amount === undefined || more.length > 0) {
-      throw new UsageError("it takes a node and an amount, such as alice 1btc");
+      throw new UsageError("expected a node and an amount, such as alice 1btc");
     }
     const satoshis = readAmount(amount);
     const reply = await api.post<{ readonly txid: string }>("chain/fund", { to, satoshis });
@@ -52,5 +52,5 @@ function readAmount(text: string): number {
   if (whole !== "" && fraction.length <= places) {
     return Number(whole) * scale + Number(fraction.padEnd(places, "0") || "0");
   }
-  throw new UsageError(`an amount is as 100000 or 0.5btc, not "${text}"`);
+  throw new UsageError(`expected an amount such as 100000 or 0.5btc, not "${text}"`);
 }

@@ -9,7 +9,7 @@ export function etcdVerb(action: "stop" | "start", meaning: string): LabVerb {
     flags: {},
     examples: [""],
     async run({ api, words }) {
-      if (words.length > 0) throw new UsageError(`it takes no "${words[0]}"`);
+      if (words.length > 0) throw new UsageError(`unexpected argument "${words[0]}"`);
       const { isEtcdRunning, etcdEndpoints } = await api.post<ClusterSnapshot>(`etcd/${action}`);
       const text = `etcd at ${etcdEndpoints.join(", ")} ${isEtcdRunning ? "runs" : "is down"}`;
       return { json: { isEtcdRunning, etcdEndpoints }, text };

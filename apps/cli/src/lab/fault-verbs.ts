@@ -71,7 +71,7 @@ ${kindLines().trimEnd()}`,
   async run({ api, words, flags }) {
     const [kind, ...more] = words;
     if (kind === undefined || more.length > 0) {
-      throw new UsageError(`name one kind of fault: ${faultNames.join(", ")}`);
+      throw new UsageError(`expected one kind of fault: ${faultNames.join(", ")}`);
     }
     const spec = specOf(kind, flags);
     const { for: forMs } = flags;
@@ -126,7 +126,7 @@ export const faultsVerb: LabVerb = {
   flags: {},
   examples: [""],
   async run({ api, words }) {
-    if (words.length > 0) throw new UsageError(`it takes no "${words[0]}"`);
+    if (words.length > 0) throw new UsageError(`unexpected argument "${words[0]}"`);
     const faults = await api.get<readonly FaultSnapshot[]>("faults");
     return { json: faults, text: faultLines(faults) };
   },
@@ -143,7 +143,7 @@ export const healVerb: LabVerb<typeof healFlags> = {
   async run({ api, words, flags }) {
     const isAll = flags.all;
     if (isAll === words.length > 0) {
-      throw new UsageError("name faults by their ids, such as fault-1, or --all");
+      throw new UsageError("expected fault ids, such as fault-1, or --all");
     }
     let left: readonly FaultSnapshot[] = [];
     if (isAll) left = await api.delete("faults");

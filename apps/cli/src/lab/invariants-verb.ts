@@ -9,7 +9,7 @@ export const invariantsVerb: LabVerb = {
   flags: {},
   examples: ["", "--json"],
   async run({ api, words }) {
-    if (words.length > 0) throw new UsageError("it takes flags only");
+    if (words.length > 0) throw new UsageError("this command takes no arguments");
     const report = await api.get<InvariantReport>("invariants");
     const lines = [
       ...report.invariants.flatMap(invariantLines),

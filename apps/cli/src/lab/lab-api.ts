@@ -39,7 +39,7 @@ export class LabApi {
       reply = JSON.parse(text);
     } catch {
       throw new LabError(
-        `${this.#base} is no leaderlab playground: it answered ${response.status}`,
+        `${this.#base} is not a leaderlab playground: it answered ${response.status}`,
       );
     }
     if (this.#isForPeople) reply = visibleValue(reply);
@@ -62,7 +62,7 @@ export class LabApi {
       const { code } = cause as { readonly code?: string };
       const reason = code ?? (cause instanceof Error ? cause.message : String(cause));
       throw new LabError(
-        `no playground answers at ${this.#base} (${reason}); start one with \`leaderlab up\`, or name it with --api`,
+        `no playground answers at ${this.#base} (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`,
       );
     }
   }

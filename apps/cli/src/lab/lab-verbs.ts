@@ -15,7 +15,7 @@ export const labVerbs = {
     "stop",
     "Stops a node as SIGTERM does: a leader resigns, a waiting node's key stays.",
   ),
-  start: nodeVerb("start", "Starts a node that does not run: it joins the queue at the end."),
+  start: nodeVerb("start", "Starts a stopped node: it joins the queue at the end."),
   restart: nodeVerb("restart", "Stops a node if it runs, then starts it again."),
   pause: nodeVerb("pause", "Freezes a node's process as SIGSTOP does."),
   resume: nodeVerb("resume", "Lets a frozen node continue, as SIGCONT does."),

@@ -13,7 +13,7 @@ export function nodeVerb(action: string, meaning: string): LabVerb {
     async run({ api, words }) {
       const [name, ...more] = words;
       if (name === undefined || more.length > 0)
-        throw new UsageError("name one node, such as lnd-1");
+        throw new UsageError("expected one node, such as lnd-1");
       const path = `nodes/${encodeURIComponent(name)}/${action}`;
       const { nodes, members, leader } = await api.post<ClusterSnapshot>(path);
       const member = members.find((candidate) => candidate.name === name);

@@ -41,7 +41,7 @@ function bodyOf(words: readonly string[]): object | undefined {
     if (action === "speed") return { action, speed: speedOf(value ?? "") };
     if (["pause", "resume", "step"].includes(action)) return { action };
   }
-  throw new UsageError("it takes nothing, or pause, resume, step, advance DURATION, speed X");
+  throw new UsageError("expected pause, resume, step, advance DURATION, speed X, or no argument");
 }
 
 function speedOf(text: string): number {

@@ -76,7 +76,7 @@ const flags = {
   }),
   admin: flag({
     placeholder: "ADDR",
-    help: "Serves /leader, /ready, /live, /metrics and grpc.health.v1, without TLS. ADDR is HOST:PORT, only PORT for 127.0.0.1, or off. Port 0 takes a free one.",
+    help: "Serves /leader, /ready, /live, /metrics and grpc.health.v1, without TLS. ADDR is HOST:PORT, only PORT for 127.0.0.1, or off. Port 0 picks a free one.",
     initial: "127.0.0.1:9110",
     read: listenAddress,
   }),
@@ -106,13 +106,17 @@ const flags = {
     help: "The user to log in with.",
     read: anyText,
   }),
-  "etcd-ca": flag({ placeholder: "FILE", help: "The authority of an https etcd.", read: readPem }),
+  "etcd-ca": flag({
+    placeholder: "FILE",
+    help: "The CA certificate of an https etcd.",
+    read: readPem,
+  }),
   "etcd-cert": flag({ placeholder: "FILE", help: "The client certificate.", read: readPem }),
   "etcd-key": flag({ placeholder: "FILE", help: "Its key.", read: readPem }),
   "etcd-insecure-skip-verify": toggle("Accept any certificate of an https etcd."),
   "check-interval": flag({
     placeholder: "MS",
-    help: "How often a node must answer. A node that hangs is noticed within this and the next flag's time.",
+    help: "How often a node must answer. A hanging node is detected within this interval plus the timeout.",
     initial: "1000",
     read: checkMs,
   }),
@@ -170,7 +174,7 @@ type Values = FlagValues<typeof flags>;
 function backendsOf(texts: readonly string[]): readonly Backend[] {
   if (texts.length === 0) {
     throw new UsageError(
-      "name the nodes, such as --backend lnd-1=127.0.0.1:10009,127.0.0.1:8080 --backend lnd-2=…",
+      "at least one node is required, such as --backend lnd-1=127.0.0.1:10009,127.0.0.1:8080 --backend lnd-2=…",
     );
   }
   if (texts.length > maxBackends) {
@@ -180,7 +184,7 @@ function backendsOf(texts: readonly string[]): readonly Backend[] {
   for (const [index, { name, grpcAddress }] of backends.entries()) {
     const before = backends.slice(0, index);
     if (before.some((other) => other.name === name)) {
-      throw new UsageError(`two backends are called "${name}"; give each a name of its own`);
+      throw new UsageError(`two backends are called "${name}"; names must be unique`);
     }
     if (before.some((other) => other.grpcAddress === grpcAddress)) {
       throw new UsageError(`two backends are at ${grpcAddress}; name each node once`);
@@ -208,7 +212,7 @@ function restListen(given: string | undefined, backends: readonly Backend[]): st
   const without = backends.find(({ restAddress }) => restAddress === undefined);
   if (given !== undefined && given !== "off" && without !== undefined) {
     throw new UsageError(
-      `--rest needs the REST address of every backend; ${without.name} has none: add it behind a comma`,
+      `--rest needs the REST address of every backend; ${without.name} has none: add it after a comma`,
     );
   }
   return given ?? (without === undefined ? "127.0.0.1:8090" : "off");
@@ -227,7 +231,7 @@ function etcdOf(values: Values): ProxyEtcd | undefined {
   );
   if (values.etcd.length === 0) {
     const [stray] = named;
-    if (stray !== undefined) throw new UsageError(`--${stray[0]} goes with --etcd`);
+    if (stray !== undefined) throw new UsageError(`--${stray[0]} requires --etcd`);
     return undefined;
   }
   if (values.backend.some((text) => !text.includes("="))) {
@@ -251,7 +255,7 @@ function etcdOf(values: Values): ProxyEtcd | undefined {
 function etcdTls(values: Values): NonNullable<ProxyEtcd["tls"]> {
   const { "etcd-ca": ca, "etcd-cert": cert, "etcd-key": key } = values;
   if ((cert === undefined) !== (key === undefined)) {
-    throw new UsageError("--etcd-cert and --etcd-key go together");
+    throw new UsageError("--etcd-cert and --etcd-key must be given together");
   }
   return {
     insecureSkipVerify: values["etcd-insecure-skip-verify"],

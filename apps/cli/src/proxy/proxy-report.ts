@@ -32,7 +32,7 @@ export function createProxyReport(options: ProxyOptions, terminal: Terminal): Pr
       });
       followStates(proxy.tracker, ({ backend, state, was }) => {
         const json = { kind: "backend", backend, state: state ?? null, was: was ?? null };
-        report(json, `  ${time()}  ${backend}: ${state ?? "out of reach"}`);
+        report(json, `  ${time()}  ${backend}: ${state ?? "unreachable"}`);
       });
     },
     end() {

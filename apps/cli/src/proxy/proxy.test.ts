@@ -8,13 +8,13 @@ import { createFakeTerminal } from "../testing/fake-terminal.ts";
 import { parseProxyOptions } from "./proxy-options.ts";
 
 const refused: readonly (readonly [argv: readonly string[], words: RegExp])[] = [
-  [[], /name the nodes, such as --backend lnd-1=/],
+  [[], /at least one node is required, such as --backend lnd-1=/],
   [["--backend", "nope"], /--backend takes \[NAME=\]HOST:PORT/],
   [["--backend", "a=h:1", "--backend", "a=h:2"], /two backends are called "a"/],
   [["--backend", "a=h:1", "--backend", "b=h:1"], /two backends are at h:1/],
   [["--backend", "a=h:1", "--rest", "0"], /--rest needs the REST address of every backend; a has/],
   [["--backend", "h:1", "--etcd", "http://h:2379"], /every backend needs a name/],
-  [["--backend", "h:1", "--etcd-prefix", "x"], /--etcd-prefix goes with --etcd/],
+  [["--backend", "h:1", "--etcd-prefix", "x"], /--etcd-prefix requires --etcd/],
   [["--backend", "h:1", "--contract", "x"], /--contract takes serving or leader, not "x"/],
   [["--backend", "h:1", "--grpc", "off"], /no client could connect/],
   [["--backend", "h:1", "--grpc", "x"], /--grpc takes HOST:PORT, PORT or off, not "x"/],
@@ -49,7 +49,7 @@ test("it prints its addresses and the leader, and exits with 0 on a signal", asy
   const argv = ["--backend", "lnd-1=127.0.0.1:1", "--grpc", "0", "--admin", "0"];
   const ended = runProxy(argv, terminal);
   await terminal.shows("Ctrl-C stops it.");
-  await terminal.shows("lnd-1: out of reach");
+  await terminal.shows("lnd-1: unreachable");
   terminal.signal("SIGINT");
   assert.deepEqual(await ended, { code: 0 });
   assert.match(terminal.stdout, /gRPC {4}127\.0\.0\.1:\d+ {2}to the node that leads/);

@@ -24,7 +24,7 @@ export async function serveProxy(options: ProxyOptions, terminal: Terminal): Pro
     };
     if (code === undefined || port === undefined) throw error;
     const place = `${address}:${port}`;
-    const what = code === "EADDRINUSE" ? "is in use" : `cannot be listened on (${code})`;
+    const what = code === "EADDRINUSE" ? "is in use" : `is not available (${code})`;
     terminal.err(
       `leaderlab proxy: ${place} ${what}; choose another one with ${flagOf(port, options)}\n`,
     );

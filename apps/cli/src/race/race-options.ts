@@ -44,17 +44,17 @@ const flags = {
   }),
   for: flag({
     placeholder: "D",
-    help: "How long, once a copy works: 1m. Default: one round of all faults, 20 to 30 s with leases of 3 s.",
+    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, 20 to 30 s with leases of 3 s.",
     read: duration,
   }),
   begins: flag({
     placeholder: "TEXT",
-    help: "A copy works from a line on its standard output with this text on; /…/ is an expression. Default: working=true.",
+    help: "A copy starts working when it prints a line with this text; /…/ is a regular expression. Default: working=true.",
     read: readPattern,
   }),
   ends: flag({
     placeholder: "TEXT",
-    help: "… until a line with this text. Default: working=false; with --begins alone, until the process ends.",
+    help: "It stops working when it prints a line with this text. Default: working=false; with --begins alone, until the process ends.",
     read: readPattern,
   }),
   http: flag({
@@ -69,7 +69,7 @@ const flags = {
   }),
   env: repeatedFlag({
     placeholder: "NAME=TEXT",
-    help: "A further variable for the program: ETCD_URL=http://{etcd}.",
+    help: "An extra environment variable for the program: ETCD_URL=http://{etcd}.",
     read: readVariable,
   }),
   "real-lnd": flag({
@@ -79,7 +79,7 @@ const flags = {
   }),
   faults: flag({
     placeholder: "KINDS",
-    help: `Only these, with commas between them: ${raceFaultKinds.join(", ")}.`,
+    help: `The faults to use, separated by commas: ${raceFaultKinds.join(", ")}.`,
     read: (text, name) => text.split(",").map((kind) => oneOf(raceFaultKinds)(kind, name)),
   }),
   seed: flag({
@@ -95,7 +95,7 @@ const flags = {
   }),
   gap: flag({
     placeholder: "D",
-    help: "How long all copies may be idle while one could work. Default: the time of the program's leases, and 5 s.",
+    help: "How long all copies may be idle while one could work. Default: the TTL of the program's leases plus 5 s.",
     read: duration,
   }),
   shrink: flag({
@@ -124,12 +124,12 @@ export const raceLine: CommandLine<typeof flags, RaceCommandOptions> = {
     "--begins 'became leader' --ends 'lost leadership' -- python3 worker.py",
   ],
   notes:
-    "Exit code 0: there was no such moment, which is no proof; 1: there was one; 2: bad input, or the program never worked.",
+    "Exit code 0: there was no such moment, which does not prove that there is none; 1: there was one; 2: bad input, or the program never worked.",
   hasWords: true,
   read(values, words) {
     const lnd = values["real-lnd"];
     if (words.length === 0 && lnd === undefined) {
-      throw new UsageError("name a program after --, such as -- ./worker");
+      throw new UsageError("expected a program after --, such as -- ./worker");
     }
     const command = lnd === undefined ? words : lndCommand(lnd, words);
     const { for: durationMs, shrink: shrinkMs, gap: longestGapMs } = values;
@@ -171,7 +171,7 @@ function linesOf({ begins, ends, http, key }: SignFlags, usual: LineSign): LineS
 
 function readPattern(text: string, name: string): string | RegExp {
   const [, source] = /^\/(.+)\/$/.exec(text) ?? [];
-  if (text === "") throw new UsageError(`--${name} takes a part of a line, not an empty text`);
+  if (text === "") throw new UsageError(`--${name} takes a part of a line, not an empty string`);
   if (source === undefined) return text;
   try {
     return new RegExp(source);

@@ -60,7 +60,7 @@ test("a program that always fails is shown with its last lines", async () => {
 
 test("bad input is answered with what is valid", async () => {
   const refused = [
-    [[], "name a program after --, such as -- ./worker"],
+    [[], "expected a program after --, such as -- ./worker"],
     [["--copies=1", "--", "w"], "--copies takes a whole number from 2 to 20"],
     [["--key=leader", "--", "w"], "--key takes a key with the copy's name, such as working/{name}"],
     [["--http=8080", "--", "w"], "--http takes a path such as /leader"],

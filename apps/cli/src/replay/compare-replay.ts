@@ -20,7 +20,7 @@ export async function compareReplay(path: string, terminal: Terminal): Promise<E
   if (difference !== undefined) {
     if (!isSameRevision) {
       terminal.out(
-        `The recording is whole: ${recordedEvents} events, from a release that simulated differently.\n`,
+        `The recording is intact: ${recordedEvents} events, from a release that simulated differently.\n`,
       );
     }
     terminal.out(

@@ -24,7 +24,7 @@ export async function showRecording(
   } catch (error) {
     if (!isFileProblem(error)) throw error;
     const isTaken = error.syscall === "listen";
-    const advice = isTaken ? "; name another port with --port" : "";
+    const advice = isTaken ? "; choose another port with --port" : "";
     terminal.err(`leaderlab replay: ${error.message}${advice}\n`);
     return { code: isTaken ? 1 : 2 };
   }

@@ -73,14 +73,14 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
   read(values, [verb, name, ...more]) {
     if ((verb === "list" || verb === "schema") && name === undefined) return { verb };
     if (verb !== "run" || name === undefined || more.length > 0) {
-      throw new UsageError("it takes list, schema, or run with one name or file");
+      throw new UsageError("expected list, schema, or run with one name or file");
     }
     const etcd = values.etcd
       .flatMap((text) => text.split(","))
       .map((url) => ({ ...endpointOf(url), insecureSkipVerify: false }));
     const runtime = values.runtime ?? values.fabric ?? (etcd.length > 0 ? "sockets" : "memory");
     if (runtime === "memory" && etcd.length > 0)
-      throw new UsageError("--etcd goes with --runtime sockets");
+      throw new UsageError("--etcd requires --runtime sockets");
     if (runtime !== "memory" && values.phases !== undefined) {
       throw new UsageError(
         "--phases runs in virtual time: it cannot be used on sockets or with --etcd",

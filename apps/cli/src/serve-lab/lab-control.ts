@@ -55,7 +55,7 @@ export async function startLabControl(options: LabControlOptions): Promise<LabCo
 async function answer(request: IncomingMessage, options: LabControlOptions): Promise<Reply> {
   try {
     if (isFromForeignSite(request.headers)) {
-      return refusal(403, "this takes no calls from web pages");
+      return refusal(403, "requests from web pages are refused");
     }
     return await act(request, options);
   } catch (error) {
@@ -73,11 +73,11 @@ async function act(
 ): Promise<Reply> {
   const { method = "", url = "" } = request;
   const [path, name] = /^\/places(?:\/([\w.-]+))?\/?$/.exec(url) ?? [];
-  if (path === undefined) return refusal(404, `there is no ${url}; there is /places/NAME`);
+  if (path === undefined) return refusal(404, `there is no ${url}; use /places/NAME`);
   if (name === undefined) {
     return method === "GET"
       ? { status: 200, body: places.map(describePlace) }
-      : refusal(405, "/places is only listed, by GET; a state is changed by POST at /places/NAME");
+      : refusal(405, "/places supports only GET; to change a state, POST to /places/NAME");
   }
   const named = places.find((place) => place.name === name);
   if (named === undefined) {
@@ -89,7 +89,7 @@ async function act(
   if (method === "POST") {
     await changeState(named.place, await bodyOf(request));
     onChange(named);
-  } else if (method !== "GET") return refusal(405, `${method} does nothing here; GET or POST`);
+  } else if (method !== "GET") return refusal(405, `${method} is not supported; use GET or POST`);
   return { status: 200, body: describePlace(named) };
 }
 
@@ -97,7 +97,7 @@ async function changeState(place: HeldNodeSlot, body: string): Promise<void> {
   const asked: unknown = JSON.parse(body);
   const state =
     typeof asked === "object" && asked !== null && "state" in asked ? asked.state : undefined;
-  if (typeof state !== "string") throw new UsageError('the body is as {"state":"LOCKED"}');
+  if (typeof state !== "string") throw new UsageError('expected a body such as {"state":"LOCKED"}');
   await place.moveTo(stateOf(state));
 }
 

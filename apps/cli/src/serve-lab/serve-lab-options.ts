@@ -72,7 +72,7 @@ export const serveLabLine: CommandLine<typeof flags, ServeLabOptions> = {
     const { ports, states } = values;
     const isCounted = ["rest-port", "rpc-port"] as const;
     if (ports.length > 0 && (states !== undefined || isCounted.some((name) => values[name]))) {
-      throw new UsageError("--ports does not go with --states, --rest-port and --rpc-port");
+      throw new UsageError("--ports cannot be combined with --states, --rest-port and --rpc-port");
     }
     const places =
       ports.length === 0

@@ -73,14 +73,14 @@ test("nodes are held in the given states at the given ports, and can be changed 
   const refusals = [
     [["/places/third"], 404, /there is no third; there are first, second/],
     [["/nowhere"], 404, /there is no \/nowhere/],
-    [["/places", "POST"], 405, /only listed/],
+    [["/places", "POST"], 405, /supports only GET/],
     [["/places/first", "PUT"], 405, /GET or POST/],
     [
       ["/places/first", "POST", '{"state":"SLEEPING"}'],
       400,
       /no state "SLEEPING"; states: WAITING/,
     ],
-    [["/places/first", "POST", "{}"], 400, /the body is as/],
+    [["/places/first", "POST", "{}"], 400, /expected a body such as/],
     [["/places/first", "POST", "x".repeat(5000)], 400, /too large/],
   ] as const;
   for (const [[path, ...rest], status, message] of refusals) {
@@ -115,7 +115,7 @@ test("a taken port is named, with exit code 1", async () => {
       clock: createRealClock(),
     });
     assert.deepEqual(outcome.ending, { code: 1 });
-    assert.match(outcome.stderr, new RegExp(`port ${port}\\b.*cannot be listened on`));
+    assert.match(outcome.stderr, new RegExp(`cannot listen on port ${port}\\b`));
   }
   taken.close();
 });
@@ -127,7 +127,7 @@ test("bad input gives exit code 2 and a message with the valid values", async ()
     [["--ports", "LOCKED=70000"], /whole number from 0 to 65535/],
     [["--ports", "LOCKED=8080/8080"], /port 8080 is given twice/],
     [["--ports", "a:LOCKED,a:LOCKED"], /two nodes are named a/],
-    [["--ports", "LOCKED", "--states", "LOCKED"], /--ports does not go with --states/],
+    [["--ports", "LOCKED", "--states", "LOCKED"], /--ports cannot be combined with --states/],
     [["--states", "LOCKED,"], /no state ""/],
     [["--rest-port", "65530"], /--rest-port takes a whole number/],
     [["--slow", "0"], /--slow takes a whole number/],

@@ -15,7 +15,7 @@ export async function servePlaces(options: ServeLabOptions, terminal: Terminal):
   } catch (error) {
     const taken = takenPort(error);
     if (taken === undefined) throw error;
-    terminal.err(`leaderlab serve-lab: port ${taken} cannot be listened on; name another one\n`);
+    terminal.err(`leaderlab serve-lab: cannot listen on port ${taken}; choose another one\n`);
     return { code: 1 };
   }
 }

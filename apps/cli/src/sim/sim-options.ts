@@ -37,7 +37,7 @@ const flags = {
   }),
   runs: flag({
     placeholder: "N",
-    help: "Try N seeds from that one on, on all cores, and stop at the first that fails.",
+    help: "Try N consecutive seeds, on all cores, and stop at the first that fails.",
     initial: "1",
     read: numberFrom(1, 1_000_000),
   }),
@@ -66,7 +66,7 @@ const flags = {
     initial: "chaos",
   }),
   proxy: toggle(
-    "Also a leader-aware proxy in front of the nodes, a client that writes through it, and with chaos faults on the proxy's own links.",
+    "Adds a leader-aware proxy in front of the nodes, a client that writes through it, and with chaos faults on the proxy's own links.",
   ),
   "etcd-members": flag({
     placeholder: "N",
@@ -105,7 +105,7 @@ export const simLine: CommandLine<typeof flags, SimOptions> = {
     "Exit code 0: no invariant was violated; 1: one was; 2: bad input, or a file that cannot be written.",
   read({ seed, runs, timeline, ...values }) {
     if (runs > 1 && timeline !== undefined) {
-      throw new UsageError("--timeline goes with a single run: leave --runs out");
+      throw new UsageError("--timeline cannot be combined with --runs");
     }
     if (seed > Number.MAX_SAFE_INTEGER - runs)
       throw new UsageError("--seed is too large for --runs");

@@ -37,7 +37,7 @@ test("a simulation prints what happened, and its timeline is replayed event by e
   assert.deepEqual(older.ending, { code: 0 });
   assert.match(
     older.out,
-    /^The recording is whole: \d+ events.*\nThe timelines differ at event 5:/,
+    /^The recording is intact: \d+ events.*\nThe timelines differ at event 5:/,
   );
 });
 
@@ -62,8 +62,8 @@ test("what cannot be simulated or replayed is refused with exit code 2", async (
     [["sim", "--hours=0"], /--hours takes a number over 0/],
     [["sim", "--faults=some"], /--faults takes none, failovers or chaos, not "some"/],
     [["sim", "--nodes=0"], /--nodes takes a whole number from 1 to 10000/],
-    [["sim", "--runs=2", "--timeline=x"], /--timeline goes with a single run/],
-    [["replay"], /name one file/],
+    [["sim", "--runs=2", "--timeline=x"], /--timeline cannot be combined with --runs/],
+    [["replay"], /expected exactly one file/],
     [["replay", join(folder, "absent")], /ENOENT/],
     [["replay", noHeader], /none\.jsonl:1:1: expected a header/],
     [["replay", live], /live\.jsonl:1:1: this timeline was not simulated/],

@@ -18,7 +18,7 @@ function render(outcome: SimOutcome, options: SimOptions): string {
   const lines = [
     `${seeds}: ${options.nodes} nodes, TTL ${options.ttlSeconds} s, faults: ${options.profile}; ${(tookMs / 1000).toFixed(1)} s`,
     ...(runs === 1 ? summary(result) : []),
-    ...(result.isCutShort ? ["The time was over: the last run was cut short."] : []),
+    ...(result.isCutShort ? ["The time limit was reached: the last run was cut short."] : []),
   ];
   if (failure === undefined) return `${[...lines, "No invariant was broken."].join("\n")}\n`;
   const { run, path } = failure;

@@ -32,7 +32,7 @@ test("output that waits for a reader has a limit, and dropped texts are counted 
   stream.read();
   output.write("heard again");
   assert.equal(stream.written.at(-1), "heard again");
-  assert.deepEqual(problems, ["2 texts were left out because the output was not read"]);
+  assert.deepEqual(problems, ["2 messages were dropped because the output was not read"]);
 });
 
 test("a full disk is reported once, a reader that has gone is not", () => {

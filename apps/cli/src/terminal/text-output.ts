@@ -49,7 +49,7 @@ export function createTextOutput(
     leftOut += 1;
     if (leftOut > 1) return;
     stream.once("drain", () => {
-      onProblem(`${leftOut} texts were left out because the output was not read`);
+      onProblem(`${leftOut} messages were dropped because the output was not read`);
       leftOut = 0;
     });
   };

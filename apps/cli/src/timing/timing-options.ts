@@ -86,19 +86,19 @@ const flags = {
   }),
   "probe.timeout": flag({
     placeholder: "D",
-    help: "How long one may take.",
+    help: "The timeout of that probe.",
     initial: seconds(defaultProbe.timeoutMs),
     read: duration,
   }),
   "probe.failure-threshold": flag({
     placeholder: "N",
-    help: "How many must fail.",
+    help: "How many probes must fail before a node is not ready.",
     initial: `${defaultProbe.failureThreshold}`,
     read: numberFrom(1, maxCount),
   }),
   "probe.success-threshold": flag({
     placeholder: "N",
-    help: "How many must succeed.",
+    help: "How many probes must pass before a node is ready.",
     initial: `${defaultProbe.successThreshold}`,
     read: numberFrom(1, maxCount),
   }),
@@ -123,7 +123,7 @@ const flags = {
     help: `Simulate clusters with N seeds; 0 for none but a suggestion. Default: ${defaultSeeds.most} seeds, or as many as run in ${defaultSeeds.ms / 1000} s.`,
     read: numberFrom(0, maxSeeds),
   }),
-  json: toggle("Print the same as JSON; what may last forever is null."),
+  json: toggle("Print JSON; an unbounded time is null."),
 };
 
 type Values = FlagValues<typeof flags>;
@@ -133,7 +133,7 @@ export const timingLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf ...]"],
   about:
-    "How long a failover takes and how long two nodes may lead at worst, by formula, and the distribution of these times over many simulations; for one node's settings or for those of several lnd.conf. Suggests settings when these do not fit together, or for --max-outage and --max-overlap; each suggestion has held in a simulation, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
+    "Calculates how long a failover can take and how long two nodes can both lead, and measures both in simulations. Takes settings from flags or from lnd.conf files. Suggests others if they conflict, or for --max-outage and --max-overlap; each suggestion has held in a simulation, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
   flags,
   examples: ["--ttl 30 --max-outage 40s", "--ttl 90 --simulate 200 --json"],
   notes: "Durations are written as in Go: 500ms, 5s, 1m30s.",
@@ -195,10 +195,10 @@ function readConf(path: string): string {
   }
 }
 
-/** What to name instead of a file that is no lnd.conf. */
+/** What to name instead of a file that is not an lnd.conf. */
 function confAdvice(path: string): string {
   const isManifest = /\.ya?ml$/i.test(path);
-  const advice = "name an lnd.conf, or give its settings as flags, such as --ttl 30";
+  const advice = "pass an lnd.conf, or its settings as flags, such as --ttl 30";
   return isManifest ? `${advice}; manifests are for \`leaderlab check\`` : advice;
 }
 

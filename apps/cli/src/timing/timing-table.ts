@@ -55,11 +55,11 @@ export function renderSuggestion(
     ? changes.length === 0
       ? style.good("The target holds with these settings.")
       : style.good("Set this instead:")
-    : style.bad("No settings keep the whole target.");
+    : style.bad("No settings meet both limits.");
   const lines = [
     ...(noticesInTime(settings)
       ? []
-      : wrapped(`These settings do not fit together: ${explainLateNotice(settings)}.`).map((line) =>
+      : wrapped(`These settings conflict: ${explainLateNotice(settings)}.`).map((line) =>
           style.bad(line),
         )),
     heading,

@@ -85,7 +85,7 @@ function timeWords(facts: BannerFacts, style: Style): string {
   const { speed } = snapshot.time;
   const hint = isOwnEtcd
     ? `${labCommand("time pause", facts)}, or step, advance 60s, speed 10`
-    : "it cannot be steered: the leases of this etcd run by themselves";
+    : "fixed: an external etcd runs in real time";
   const words = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
   return `${words}  ${style.dim(hint)}`;
 }
@@ -117,7 +117,7 @@ function proxyLines({ proxy }: ClusterSnapshot, style: Style): string[] {
 }
 
 function nodeTable({ snapshot: { nodes }, peers }: BannerFacts, style: Style): string[] {
-  if (nodes.length === 0) return ["  No nodes: this etcd is for programs of your own."];
+  if (nodes.length === 0) return ["  No nodes: this etcd is for your own programs."];
   const rows = [...nodes, ...peers].map((node) => [
     node.name,
     `https://${node.restAddress}`,

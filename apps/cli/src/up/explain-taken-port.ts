@@ -13,9 +13,9 @@ export function explainTakenPort(error: unknown, options: UpOptions): string | u
   const { webPort = defaultWebPort } = options;
   const flag = port === webPort ? "--port" : isOfProxy ? "--proxy-ports" : "--etcd-port";
   if (code === "EADDRINUSE") return taken(String(port), flag);
-  return `port ${port} cannot be listened on (${code}); choose another one with ${flag}`;
+  return `cannot listen on port ${port} (${code}); choose another one with ${flag}`;
 }
 
 function taken(port: string, flag: string): string {
-  return `port ${port} is in use; choose another one with ${flag} (0 takes a free one)`;
+  return `port ${port} is in use; choose another one with ${flag} (0 picks a free one)`;
 }

@@ -76,7 +76,7 @@ export const defaultWebPort = 5170;
 const flags = {
   nodes: flag({
     placeholder: "N",
-    help: `The number of nodes, up to ${maxNodes}; with 0 there is only etcd, for programs of your own.`,
+    help: `The number of nodes, up to ${maxNodes}; with 0 there is only etcd, for your own programs.`,
     initial: "3",
     read: numberFrom(0, maxNodes),
   }),
@@ -124,7 +124,7 @@ const flags = {
   }),
   port: flag({
     placeholder: "P",
-    help: `The port of the page and the API. For this and the next three, 0 takes a free one. Default: ${defaultWebPort}.`,
+    help: `The port of the page and the API. For this and the next three, 0 picks a free one. Default: ${defaultWebPort}.`,
     read: port,
   }),
   "etcd-port": flag({
@@ -152,7 +152,7 @@ const flags = {
     read: port,
   }),
   proxy: toggle(
-    "Also a proxy in front of the nodes that connects clients to the leader: gRPC on 11009, REST on 8090, and /leader, /ready, /metrics and grpc.health.v1 on 9110.",
+    "Adds a proxy in front of the nodes that connects clients to the leader: gRPC on 11009, REST on 8090, and /leader, /ready, /metrics and grpc.health.v1 on 9110.",
   ),
   "proxy-ports": flag({
     placeholder: "GRPC,REST,ADMIN",
@@ -160,7 +160,7 @@ const flags = {
     read: readProxyPorts,
   }),
   peer: toggle(
-    "Also a node outside of the cluster, alice, with her own wallet and the ports after the nodes': it pays the nodes and is paid by them.",
+    "Adds a node outside the cluster, alice, with her own wallet and the ports after the nodes': it pays the nodes and is paid by them.",
   ),
   peers: flag({
     placeholder: "NAME,…",
@@ -175,7 +175,7 @@ const flags = {
   }),
   "mine-every": flag({
     placeholder: "DURATION",
-    help: "Finds a block this often. Default: only with leaderlab mine.",
+    help: "Mines a block this often. Default: only with leaderlab mine.",
     read: duration,
   }),
   network: flag({
@@ -193,12 +193,12 @@ const flags = {
   }),
   "lightning-network": flag({
     placeholder: "FOLDER",
-    help: "Payments also to and from nodes of other processes that were started with --sim.lightning-network=FOLDER.",
+    help: "Allows payments to and from nodes of other processes that were started with --sim.lightning-network=FOLDER.",
     initial: "",
     read: readFolder,
   }),
   "no-web": toggle("No page, only the API, which leaderlab time, fault, mine and others need."),
-  json: toggle("Print the same as one JSON object per line."),
+  json: toggle("Print the output as one JSON object per line."),
   timeline: flag({
     placeholder: "FILE",
     help: "Write the timeline to a file as it grows: JSON lines, a header first. An old file is replaced.",
@@ -239,7 +239,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
     };
     if (values.speed !== 1 && values.etcd.length > 0) {
       throw new UsageError(
-        "--speed does not go with --etcd: the leases of that etcd run in real time",
+        "--speed cannot be combined with --etcd: the leases of that etcd run in real time",
       );
     }
     if (values["etcd-members"] > 1 && values.etcd.length > 0) {
@@ -283,7 +283,7 @@ function checkWithoutNodes(values: Values): void {
   ] as const;
   const wrong = given.find(([, isGiven]) => isGiven);
   if (wrong === undefined) return;
-  throw new UsageError(`${wrong[0]} needs nodes: leave it out, or take --nodes 1 or more`);
+  throw new UsageError(`${wrong[0]} needs nodes: leave it out, or use --nodes 1 or more`);
 }
 
 function lndFlagsOf(values: Values): readonly string[] {
@@ -328,7 +328,7 @@ function networkOptionsOf(values: Values): PeersOptions {
   const hasNetwork = peers.length > 0 || file !== undefined;
   if (hasNetwork && channels.length > 0 && values["lightning-network"] !== "") {
     throw new UsageError(
-      "--channel does not go with --lightning-network: its nodes share no chain",
+      "--channel cannot be combined with --lightning-network: its nodes share no chain",
     );
   }
   return { peers, channels, file, mineEveryMs: values["mine-every"] };
@@ -362,7 +362,7 @@ function postgresOf(values: Values): PostgresOptions | undefined {
   const { db = values.postgres === undefined ? "etcd" : "postgres", postgres: dsn } = values;
   const hasElection = !values["no-election"];
   if (db === "postgres") return { hasElection, ...(dsn !== undefined && { dsn }) };
-  if (dsn !== undefined) throw new UsageError("--postgres goes with --db postgres");
-  if (!hasElection) throw new UsageError("--no-election goes with --db postgres");
+  if (dsn !== undefined) throw new UsageError("--postgres requires --db postgres");
+  if (!hasElection) throw new UsageError("--no-election requires --db postgres");
   return undefined;
 }

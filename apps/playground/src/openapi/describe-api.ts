@@ -25,9 +25,9 @@ interface Call {
 }
 
 const refused = {
-  400: "The request is wrong; the message says how.",
-  404: "There is none of that name.",
-  409: "That is not possible now.",
+  400: "Invalid request; see the message.",
+  404: "Not found.",
+  409: "Not possible in the current state.",
 };
 
 function call(
@@ -66,7 +66,7 @@ const paths: Paths = {
       responses: { 200: { description: "Done.", content: { "text/plain": {} } } },
     },
   },
-  "/openapi.json": { get: call("This description.", { reply: { type: "object" } }) },
+  "/openapi.json": { get: call("The OpenAPI document.", { reply: { type: "object" } }) },
   "/api/snapshot": { get: call("The current state of everything.", { reply: snapshot }) },
   "/api/timeline": {
     get: {
@@ -94,7 +94,7 @@ const paths: Paths = {
   },
   "/api/events": {
     get: {
-      summary: "The same live: events named timeline (an Event) and snapshot (a Snapshot).",
+      summary: "Server-sent events named timeline (an Event) and snapshot (a Snapshot).",
       responses: {
         200: { description: "Until the client leaves.", content: { "text/event-stream": {} } },
         503: { description: "Too many clients are connected.", content: json(ref("Error")) },
@@ -102,7 +102,7 @@ const paths: Paths = {
     },
   },
   "/api/nodes/{name}/{action}": {
-    post: call("Does something to a node, or to a member of etcd.", {
+    post: call("Controls a node or an etcd member.", {
       reply: snapshot,
       names: {
         ...node,
@@ -161,13 +161,13 @@ const paths: Paths = {
   },
   "/api/etcd/keys": {
     get: {
-      ...call("What etcd stores, ascending by key.", {
+      ...call("etcd's keys, in ascending order.", {
         reply: listOf(ref("Key")),
         refusals: [400],
       }),
       parameters: [
         query("prefix", "Only keys that begin with it."),
-        query("limit", "At most so many keys; default and most: 1000."),
+        query("limit", "The maximum number of keys, up to 1000 (the default)."),
       ],
     },
     put: call("Writes a key.", {
@@ -188,7 +188,7 @@ const paths: Paths = {
     },
   },
   "/api/etcd/leases": {
-    get: call("etcd's leases, the one that expires first at the front.", {
+    get: call("etcd's leases, in order of expiry.", {
       reply: listOf(ref("Lease")),
       refusals: [400],
     }),
@@ -209,7 +209,7 @@ const paths: Paths = {
       },
     },
     put: {
-      ...call("Starts etcd again with such a state. Its clients connect again.", {
+      ...call("Restarts etcd from a dump; clients have to reconnect.", {
         reply: listOf(ref("Lease")),
         refusals: [400],
       }),
@@ -220,14 +220,14 @@ const paths: Paths = {
     get: call("The newest block of the lab's chain.", { reply: ref("Block"), refusals: [409] }),
   },
   "/api/chain/mine": {
-    post: call("Finds blocks; the reply is the last one.", {
+    post: call("Mines blocks; the reply is the last one.", {
       reply: ref("Block"),
       body: { type: "object", properties: { blocks: { type: "integer", default: 1 } } },
       refusals: [400, 409],
     }),
   },
   "/api/chain/fund": {
-    post: call("Pays satoshis to a node or an address, and finds a block.", {
+    post: call("Pays satoshis to a node or an address, and mines a block.", {
       reply: { type: "object", properties: { txid: { type: "string" } }, required: ["txid"] },
       body: {
         type: "object",
@@ -250,10 +250,10 @@ const paths: Paths = {
     }),
   },
   "/api/programs": {
-    get: call("The programs that have addresses of etcd for themselves.", {
+    get: call("The programs that have their own etcd addresses.", {
       reply: listOf(ref("Program")),
     }),
-    post: call("Opens addresses of etcd for a program, over the link NAME:etcd.", {
+    post: call("Opens etcd addresses for a program, over the link NAME:etcd.", {
       reply: ref("Program"),
       status: 201,
       body: { type: "object", properties: { name: { type: "string" } }, required: ["name"] },
@@ -261,15 +261,15 @@ const paths: Paths = {
     }),
   },
   "/api/programs/{name}": {
-    delete: call("Closes these addresses.", {
+    delete: call("Closes a program's etcd addresses.", {
       reply: listOf(ref("Program")),
-      names: { name: "As it was opened." },
+      names: { name: "The program's name." },
       refusals: [404],
     }),
   },
   "/api/time": {
     get: call("How the cluster's time runs.", { reply: ref("Time") }),
-    post: call("Changes it.", {
+    post: call("Pauses, resumes, advances or speeds up time.", {
       reply: ref("Time"),
       body: ref("TimeAction"),
       refusals: [400, 409],

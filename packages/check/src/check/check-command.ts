@@ -1,8 +1,7 @@
 import { checkOptions } from "@leaderlab/options";
 import type { CheckReport } from "../report/check-report.ts";
 import { checkSource } from "./check-file.ts";
-import type { CheckSettings } from "./check-settings.ts";
-import { checkSettingTable } from "./check-settings.ts";
+import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 
 /** The file name in a command's positions. */
 export const commandFile = "command";

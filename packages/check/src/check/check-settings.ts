@@ -44,7 +44,7 @@ export interface CheckSettings extends RunSettings {
   readonly isLintOnly?: boolean;
   /** Also runs scripts in the given shells, and proxies whose configurations run programs. */
   readonly runsAnything?: boolean;
-  /** Leaves out the scenarios over time. */
+  /** Skips the scenarios. */
   readonly hasNoScenarios?: boolean;
   /** Leaves out the edits that fix findings. */
   readonly hasNoFixes?: boolean;

@@ -2,8 +2,7 @@ import { checkOptions } from "@leaderlab/options";
 import type { ProbeRole } from "../deployment/probe.ts";
 import type { CheckReport } from "../report/check-report.ts";
 import { checkSource } from "./check-file.ts";
-import type { CheckSettings } from "./check-settings.ts";
-import { checkSettingTable } from "./check-settings.ts";
+import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 import { nothing } from "./run-part.ts";
 
 /** The probe's name in reports. */

@@ -27,7 +27,7 @@ export function withUnjudged(
 }
 
 /**
- * A file in which no rule applies to anything. If it has nothing of lnd, it is no matter of the check; else it is said
+ * A file in which no rule applies to anything. If it has nothing to do with lnd, it is no matter of the check; else it is said
  * what it would need, by its kind.
  */
 function withNothing(report: CheckReport, kind: string, isAboutLnd: boolean): CheckReport {
@@ -43,12 +43,11 @@ function withNothing(report: CheckReport, kind: string, isAboutLnd: boolean): Ch
 }
 
 const wantedBy: { readonly [kind: string]: string } = {
-  kubernetes: "no probe of an lnd, no lnd with leader election, no configuration that leads to one",
-  compose:
-    "no healthcheck of an lnd, no lnd with leader election, no configuration that leads to one",
+  kubernetes: "no lnd probe, no lnd with leader election and no proxy for lnd",
+  compose: "no lnd healthcheck, no lnd with leader election and no proxy for lnd",
   kustomization: "no patch that changes a probe of an lnd",
   workflow: "no step that waits for an lnd",
   systemd: "no lnd, and no command that waits for one",
   dockerfile: "no HEALTHCHECK of an lnd",
-  script: "no command that asks an lnd and is called",
+  script: "no reachable command that queries lnd",
 };

@@ -1,7 +1,6 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { OptionTable } from "@leaderlab/options";
-import { checkOptions } from "@leaderlab/options";
+import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
 import type { ProbeRole } from "../deployment/probe.ts";
 import { timeScenarios } from "../play/over-time/index.ts";

@@ -1,7 +1,6 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import type { OptionTable } from "@leaderlab/options";
-import { checkOptions } from "@leaderlab/options";
+import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { fileKindOf } from "../files/file-kinds.ts";
 import type { SourceText } from "../files/source-text.ts";
 import { checkProxy, type ProxyUnderTest } from "../play/proxies/check-proxy.ts";

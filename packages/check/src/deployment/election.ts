@@ -1,5 +1,4 @@
-import type { ConfEntry } from "./lnd-settings.ts";
-import { isElected } from "./lnd-settings.ts";
+import { type ConfEntry, isElected } from "./lnd-settings.ts";
 import type { KubernetesObjects, Service, Workload } from "./workload.ts";
 
 /** Whether nodes elect a leader; `unknown` when their settings are not in the files. */

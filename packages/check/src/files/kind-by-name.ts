@@ -56,7 +56,7 @@ export function kindsByName(file: string): NamedKinds | undefined {
 export function refusalOf({ file, text }: SourceText): string | undefined {
   const program = /^#!\s*(?:\S*\/env\s+(?:-\S+\s+)*)?(\S+)/.exec(text)?.[1];
   if (program !== undefined) {
-    return `a script for ${program.slice(program.lastIndexOf("/") + 1)}; of scripts only those for a shell are read`;
+    return `a script for ${program.slice(program.lastIndexOf("/") + 1)}; only shell scripts can be checked`;
   }
   if (/\.(md|markdown|mdx|rst|adoc|txt|html?)$/i.test(file) || /^(```|~~~)/m.test(text)) {
     return "a text document; pass a command from it with --command";
@@ -65,12 +65,12 @@ export function refusalOf({ file, text }: SourceText): string | undefined {
     return "a systemd unit that starts another one; check that service";
   }
   if (/\{\{/.test(text)) {
-    return "a template; render a Helm chart first (helm template) and check what comes out";
+    return "a template; render a Helm chart first (helm template) and check the output";
   }
   if (/\.ya?ml$/i.test(file)) {
     return (
       "YAML without apiVersion and kind, services, or a proxy's fields; " +
-      "of a Helm chart, render it (helm template) and check what comes out"
+      "if it belongs to a Helm chart, render it (helm template) and check the output"
     );
   }
   return undefined;

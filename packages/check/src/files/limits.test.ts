@@ -85,6 +85,6 @@ test("UTF-16 is read as YAML and refused by name as anything else; old Macs' lin
     async () => await judgeFile(sourceOf("lnd.conf", utf16("alias=a\n")), settings),
     /lnd\.conf is UTF-16, .* save it as UTF-8/,
   );
-  assert.throws(() => sourceOf("a.yaml", Buffer.from("a: 1\rb: 2\r")), /line ends of old Macs/);
-  assert.throws(() => sourceOf("lnd", Buffer.from("\x7fELF\0\0")), /is no text/);
+  assert.throws(() => sourceOf("a.yaml", Buffer.from("a: 1\rb: 2\r")), /CR line endings/);
+  assert.throws(() => sourceOf("lnd", Buffer.from("\x7fELF\0\0")), /is not text/);
 });

@@ -9,11 +9,11 @@ export function sourceOf(file: string, bytes: Buffer): SourceText {
   const encoding = encodingOf(bytes);
   const text = new TextDecoder(encoding).decode(bytes);
   if (text.includes("\0")) {
-    throw new SourceError(`${file} is no text: it has zero bytes; save it as UTF-8`);
+    throw new SourceError(`${file} is not text: it contains NUL bytes; save it as UTF-8`);
   }
   if (text.includes("\r") && !text.includes("\n")) {
     throw new SourceError(
-      `${file} has the line ends of old Macs (only CR); save it with LF: tr '\\r' '\\n' < OLD > NEW`,
+      `${file} has CR line endings; save it with LF: tr '\\r' '\\n' < OLD > NEW`,
     );
   }
   return { file, text, ...(encoding !== "utf-8" && { isUtf16: true }) };

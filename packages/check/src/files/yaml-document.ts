@@ -58,10 +58,10 @@ export function readYaml(source: SourceText): readonly YamlDocument[] {
   }
 }
 
-/** The braces of a template are what makes it no YAML. */
+/** The braces of a template are what makes it invalid YAML. */
 function withTemplateHint(error: SourceError, { text }: SourceText): SourceError {
   if (!/\{\{/.test(text)) return error;
-  const hint = "it has {{ … }}: render a Helm chart first (helm template) and check what comes out";
+  const hint = "it has {{ … }}: render a Helm chart first (helm template) and check the output";
   return new SourceError(`${error.message}; ${hint}`, error.position);
 }
 
@@ -103,7 +103,7 @@ function parse({ text }: SourceText, positions: SourcePositions): readonly Parse
   for (const { errors } of documents) {
     const first = errors[0];
     if (first === undefined) continue;
-    throw new SourceError(`no YAML: ${first.message}`, positions.between(...first.pos));
+    throw new SourceError(`invalid YAML: ${first.message}`, positions.between(...first.pos));
   }
   return documents;
 }
@@ -178,7 +178,7 @@ class Conversion {
   #scalar(node: ParsedNode): YamlNode {
     const [start, end] = node.range;
     const position = this.#positions.between(start, end);
-    if (!isScalar(node)) throw new SourceError("no YAML: this is no value", position);
+    if (!isScalar(node)) throw new SourceError("invalid YAML: expected a value", position);
     const style = styleOf(node.type);
     const { value, source } = node;
     const known =
@@ -195,7 +195,7 @@ class Conversion {
     const seen = new Set<string>();
     for (const pair of map.items as readonly { key: ParsedNode; value: ParsedNode | null }[]) {
       const key = this.#convert(pair.key, map.range[0]);
-      if (key.kind !== "scalar") throw new SourceError("a key must be a text", key.position);
+      if (key.kind !== "scalar") throw new SourceError("keys must be strings", key.position);
       const value = this.#convert(pair.value, key.range[1]);
       if (key.text === "<<" && key.style === "plain") {
         merged.push(...mergedEntries(value));

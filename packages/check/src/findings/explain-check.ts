@@ -33,7 +33,7 @@ const refusals: readonly Refusal[] = [
       if (isToGrpc) return "the check sends HTTP requests to lnd's gRPC port";
       return transport === "plain"
         ? `the check uses plain HTTP, and lnd returns ${reply}`
-        : "the check trusts only public authorities, and lnd signs its certificate itself";
+        : "the check trusts only public CAs, and lnd's certificate is self-signed";
     },
   },
   {
@@ -115,6 +115,6 @@ export async function explainStates(
   }
   const early = passed.filter((state) => state !== "SERVER_ACTIVE");
   if (contract === "leader" || early.length === 0) return [];
-  const message = `${what} also matches in ${early.join(", ")}, when lnd does not serve yet`;
+  const message = `${what} also matches in ${early.join(", ")}, before lnd serves`;
   return [{ rule: "PROBE012", position, message }];
 }

@@ -96,7 +96,7 @@ async function judgeConnecting(
     tcp: "the check only opens a connection, and a standby's ports are open too",
   };
   if (kind === "grpc") {
-    const message = "the check asks grpc.health.v1, which lnd does not have: every server is down";
+    const message = "the check calls grpc.health.v1, which lnd does not have: every server is down";
     return [{ rule: "PROBE011", position, message }];
   }
   const message = messages[kind];

@@ -63,7 +63,7 @@ export async function judgeTransport(
   const message =
     transport === "plain"
       ? `requests are sent without TLS, and ${reason}`
-      : "lnd signs its certificate itself, and the proxy trusts only public authorities: no request reaches lnd";
+      : "lnd's certificate is self-signed, and the proxy trusts only public CAs: no request reaches lnd";
   const position = pool.transportPosition ?? first?.position ?? pool.position;
   const severity = tlsSeverity(pool, first?.port, transport);
   return [{ rule: "PROXY007", message, position, severity }];

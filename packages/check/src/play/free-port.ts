@@ -27,9 +27,7 @@ function isFree(host: string, port: number): Promise<boolean> {
     server.once("error", (error: NodeJS.ErrnoException) => {
       if (error.code !== "EADDRNOTAVAIL") return resolve(false);
       const hint = `on macOS \`sudo ifconfig lo0 alias ${host}\` adds it`;
-      reject(
-        new ProxyProblem(`this system has no address ${host}, which a node is to have; ${hint}`),
-      );
+      reject(new ProxyProblem(`this system has no address ${host}, which a node needs; ${hint}`));
     });
     server.listen(port, host, () => server.close(() => resolve(true)));
   });

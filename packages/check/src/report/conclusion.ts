@@ -19,7 +19,7 @@ export function overallOutcome(reports: readonly CheckReport[]): CheckOutcome {
 export function conclusionOf(report: CheckReport): string {
   const outcome = outcomeOf(report);
   const { contract, problems, findings } = report;
-  if (report.isUnrelated === true) return "Nothing of lnd.";
+  if (report.isUnrelated === true) return "Unrelated to lnd.";
   if (report.isEmpty === true && outcome === "holds") return "Nothing to judge.";
   if (outcome === "could-not-run") {
     const head = report.isUnjudged === true ? "Not judged" : "Could not run";

@@ -35,7 +35,7 @@ export type ReportFormatName = keyof typeof formats;
 /** The names, as in `--format`. */
 export const reportFormats = Object.keys(formats) as readonly ReportFormatName[];
 
-/** The formats that say how many files have nothing of lnd; the others leave them out. */
+/** The formats that say how many files have nothing to do with lnd; the others leave them out. */
 const countsOthers: ReadonlySet<ReportFormatName> = new Set(["table", "json", "sarif"]);
 
 /** Writes reports as text. */

@@ -14,7 +14,7 @@ export const asJson: ReportFormat = (reports, { version }) => {
     tool: { name: "leaderlab", version },
     outcome,
     exitCode: exitCodes[outcome],
-    /** Files that have nothing of lnd. */
+    /** Files that have nothing to do with lnd. */
     unrelated: reports.filter(isUnrelated).map(({ target }) => target),
     reports: reports
       .filter((report) => !isUnrelated(report))

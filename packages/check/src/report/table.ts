@@ -23,7 +23,7 @@ export const asTable: ReportFormat = (reports, context) => {
     // Why, when it is the only file: a backend that may lead to lnd, included files that were not read.
     if (reports.length === 1) parts.push(...reports.flatMap((one) => noticeLines(one, paint)));
     parts.push(
-      paint.dim(`${count(others, "file")} ${others === 1 ? "has" : "have"} nothing of lnd`),
+      paint.dim(`${count(others, "file")} ${others === 1 ? "has" : "have"} nothing to do with lnd`),
     );
   }
   return `${parts.join("\n\n")}\n`;

@@ -27,9 +27,9 @@ export function verdictOf(runs: readonly ProbeRun[]): StateVerdict["verdict"] {
   return passed === runs.length ? "yes" : passed === 0 ? "no" : "mixed";
 }
 
-/** `ready`, `not ready`, `ready or not, by run`. */
+/** `ready`, `not ready`, `ready in some runs only`. */
 export function verdictWord(role: ProbeRole, verdict: StateVerdict["verdict"]): string {
-  return verdict === "mixed" ? `${words[role].yes} or not, by run` : words[role][verdict];
+  return verdict === "mixed" ? `${words[role].yes} in some runs only` : words[role][verdict];
 }
 
 /** `ready`, `not ready`, `either`. */

@@ -27,7 +27,7 @@ const known = new WeakMap<PlayedNodes, Map<string, Answer>>();
 
 /**
  * A node that notes what it is asked. A held node always gives the same answer, so each is only asked for once, until
- * somebody changes the node.
+ * a call changes the node.
  */
 export class AskedNode implements PlayedNode {
   readonly #exchanges = new Map<string, Exchange>();

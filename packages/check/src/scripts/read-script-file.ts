@@ -33,7 +33,7 @@ export function readScriptFile(
     fields: new Map(),
     hasNoLimit: role === undefined,
   };
-  const message = "its line ends, which are those of Windows: no shell of Linux runs it with them";
+  const message = "its Windows line endings, which Linux shells do not accept";
   const notices = source.text.includes("\r\n") ? [{ message }] : [];
   return { containers: [{ name: source.file, probes: [read] }], notices };
 }

@@ -132,7 +132,7 @@ export class ShellSession {
     return parsed;
   }
 
-  /** Makes programs that nobody knows callable. A name that a variable holds may be any word of the script. */
+  /** Makes unknown programs callable. A name that a variable holds may be any word of the script. */
   #register(script: ScriptNode): void {
     const names = new Set<string>();
     const others = new Set<string>();

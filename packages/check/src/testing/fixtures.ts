@@ -29,7 +29,7 @@ export interface Fixture {
 const read = (path: string) =>
   readFileSync(new URL(`../../../../test/data/${path}`, import.meta.url), "utf8");
 
-/** Checks found in public repositories, written anew. Missing numbers are findings that are not about a check. */
+/** Checks found in public repositories, rewritten. Missing numbers are findings that are not about a check. */
 export const fixtures: readonly Fixture[] = read("fixtures.jsonl")
   .trimEnd()
   .split("\n")

@@ -160,7 +160,7 @@ export const configTexts = {
   members: (most: number, given: number) =>
     `--members must be a whole number from 1 to ${most} (set to ${given})`,
   notWithMembers: (flag: string, reason: string) =>
-    `--${flag} does not go with --members: ${reason}`,
+    `--${flag} cannot be combined with --members: ${reason}`,
   memberUrls: (flag: string, members: number) =>
     `--${flag} takes one http URL for all ${members} members, whose port is that of the first, or one for each on the same host`,
   control: (given: string) => `--control takes a port from 0 to 65535, not "${given}"`,

@@ -22,7 +22,7 @@ export const flagPurposes: { readonly [flag: string]: string } = {
   "initial-cluster-token": "Part of what the ids of member and cluster are made of.",
   "advertise-client-urls": "What member list says of the client URLs.",
   "auto-compaction-mode":
-    "`periodic`: keep the history of a time, `revision`: keep so many revisions.",
+    "`periodic`: keep history for a period, `revision`: keep a number of revisions.",
   "auto-compaction-retention":
     "How much history is kept: hours, a duration such as 5m, or revisions; 0 keeps all.",
   "cert-file": "The certificate of https and unixs; read again when it has changed.",
@@ -48,7 +48,7 @@ export const flagPurposes: { readonly [flag: string]: string } = {
   members:
     "How many members the cluster has, up to 7, all in this process. The first listens on the port of --listen-client-urls and the others on the next ones; by default on 2379, 22379, 32379 …",
   control:
-    "The port of 127.0.0.1 on which time, faults, links, keys and leases are controlled, as in the playground; 0 takes a free one, which the ready file names. `leaderlab time`, `fault` and others take it as --api.",
+    "The port of 127.0.0.1 on which time, faults, links, keys and leases are controlled, as in the playground; 0 picks a free one, which the ready file names. `leaderlab time`, `fault` and others take it as --api.",
   "ready-file":
     "Write this file when clients can connect: JSON with `endpoint`, `endpoints` with one for each member, and the `control` of --control.",
   "snapshot-on-exit":

@@ -37,7 +37,7 @@ export interface Fault {
 export function faultProblem(fault: Fault): string | undefined {
   const { delayMs, code, text, hang = false, drop = false, rate = 1, count = 1 } = fault;
   const endings = [code !== undefined, hang, drop].filter(Boolean).length;
-  if (endings === 0 && delayMs === undefined) return "name one of code, delayMs, hang and drop";
+  if (endings === 0 && delayMs === undefined) return "expected one of code, delayMs, hang and drop";
   if (endings > 1) return "code, hang and drop exclude each other";
   if (delayMs !== undefined && !(delayMs >= 0)) return `delayMs is ${delayMs}`;
   if (code !== undefined && (code === "OK" || !Object.hasOwn(statusCodes, code))) {
@@ -45,7 +45,7 @@ export function faultProblem(fault: Fault): string | undefined {
   }
   if (text !== undefined && code === undefined) return "text needs a code";
   if (!(rate > 0 && rate <= 1)) return `rate ${rate} is not in (0, 1]`;
-  if (!Number.isInteger(count) || count < 1) return `count ${count} is no whole number from 1 on`;
+  if (!Number.isInteger(count) || count < 1) return `count ${count} must be a positive integer`;
   return undefined;
 }
 

@@ -140,7 +140,7 @@ test("an invalid fault is refused with the reason", async () => {
   await using lab = await embeddedEtcd();
   const inject = (fault: object) => () => lab.etcd.injectFault(fault);
   assert.throws(inject({ method: "Putt", hang: true }), /no method is called Putt/);
-  assert.throws(inject({}), /name one of code, delayMs, hang and drop/);
+  assert.throws(inject({}), /expected one of code, delayMs, hang and drop/);
   assert.throws(inject({ hang: true, drop: true }), /exclude each other/);
   assert.throws(inject({ code: "OK" }), /code OK is not one/);
   assert.throws(inject({ hang: true, text: "x" }), /text needs a code/);

@@ -21,7 +21,7 @@ export function idleFamilies(): readonly MetricFamily[] {
 
 const noDisk = "There is no disk.";
 const noStoreV2 = "There is no store of version 2.";
-const noProxy = "This is no proxy.";
+const noProxy = "Always 0: not a proxy.";
 const onlyMember = "There is one member.";
 
 const idleNumbers: readonly (readonly ["counter" | "gauge", string, string])[] = [

@@ -92,15 +92,15 @@ test("one member is the plain etcd", async () => {
   assert.match(said, /"name":"default"/);
 });
 
-test("what does not go with several members is refused with what there is instead", async () => {
+test("what cannot be combined with several members is refused with what there is instead", async () => {
   const refused: readonly (readonly [string, RegExp])[] = [
     ["--members=0", /--members must be a whole number from 1 to 7 \(set to 0\)/],
     ["--members=8", /--members must be a whole number from 1 to 7 \(set to 8\)/],
-    ["--name=a", /--name does not go with --members: they are called etcd-1, etcd-2/],
-    ["--data-dir=a", /--data-dir does not go with --members: .* etcdctl snapshot save/],
-    ["--initial-cluster=a=http://a:1", /--initial-cluster does not go with --members/],
-    ["--auto-tls", /--auto-tls does not go with --members: .* leave out --members for TLS/],
-    ["--election-timeout=2000", /--election-timeout does not go with --members/],
+    ["--name=a", /--name cannot be combined with --members: they are called etcd-1, etcd-2/],
+    ["--data-dir=a", /--data-dir cannot be combined with --members: .* etcdctl snapshot save/],
+    ["--initial-cluster=a=http://a:1", /--initial-cluster cannot be combined with --members/],
+    ["--auto-tls", /--auto-tls cannot be combined with --members: .* leave out --members for TLS/],
+    ["--election-timeout=2000", /--election-timeout cannot be combined with --members/],
     ["--listen-client-urls=https://127.0.0.1:0", /--listen-client-urls takes one http URL/],
     ["--listen-client-urls=http://127.0.0.1:1,http://127.0.0.1:2", /or one for each/],
     ["--listen-client-urls=http://127.0.0.1:65534", /address 65536: invalid port/],

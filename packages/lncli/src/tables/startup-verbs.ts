@@ -8,7 +8,7 @@ export const startupVerbs: readonly Verb[] = [
   {
     name: "create",
     category: "Startup",
-    usage: "Makes a node's wallet when it has none yet.",
+    usage: "Creates the node's wallet.",
     description: [
       "Asks for a password, which protects the wallet from then on and must be typed again",
       "whenever the node has been started, and for what the wallet is made from:",
@@ -75,7 +75,7 @@ export const startupVerbs: readonly Verb[] = [
       {
         names: ["new_mac_root_key"],
         kind: "boolean",
-        usage: "bake macaroons with another root key, so that all there are become void",
+        usage: "use a new root key, which invalidates existing macaroons",
       },
     ],
     needsMacaroon: false,

@@ -124,7 +124,7 @@ function unknownResult(played: PlayedProbe): Unjudged {
   const [program, command] = [...(played.script?.unknown ?? [])][0] ?? [];
   const reason =
     program === undefined
-      ? "what it says of lnd's states is not known"
+      ? "its result in lnd's states is unknown"
       : `its result depends on ${pathOf(program, command)}, which is not known here`;
   const place = command && played.read.script?.text.position(command.range);
   return {

@@ -115,7 +115,7 @@ export class PlayedProbe {
   }
 
   /**
-   * Whether it is no check: a script that nothing runs as a probe, and that changes something at lnd, or succeeds
+   * Whether it is a task rather than a check: a script that nothing runs as a probe, and that changes something at lnd, or succeeds
    * whatever lnd answers.
    */
   get isTask(): boolean {

@@ -205,7 +205,7 @@ test("PROBE013 and PROBE014 name what they found", async () => {
     (await lint("nc -z localhost 10009")).findings[0]?.message ?? "",
     /^the port is open/,
   );
-  assert.match((await lint("pgrep -x lnd")).findings[0]?.message ?? "", /^the process is there/);
+  assert.match((await lint("pgrep -x lnd")).findings[0]?.message ?? "", /^the process is running/);
   assert.deepEqual(await rules("lncli state | grep -q RPC_ACTIVE"), ["PROBE014"]);
 });
 

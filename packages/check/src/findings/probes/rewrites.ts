@@ -56,7 +56,7 @@ function obstacleOf(probe: PlayedProbe): string | undefined {
       name === "lncli" &&
       /^(unlock|create|init|stop)/.test(String(args.find((arg) => !arg?.startsWith("-"))))
     ) {
-      return "it also unlocks, makes or stops a wallet";
+      return "it also unlocks or creates a wallet, or stops lnd";
     }
     if (/^(echo|printf)$/.test(name) && isAlone(command)) return "it also prints something";
     if (name === "exit" && !/^[01]$/.test(args[0] ?? "0")) return `it also exits with ${args[0]}`;

@@ -83,9 +83,9 @@ function problemOf(
   { start, failover }: PlayedCluster,
   faults: readonly ExplainedFault[],
 ): string | undefined {
-  if (start.ready === 0) return "no pod ever turned ready";
+  if (start.ready === 0) return "no pod ever became ready";
   if (key === "failover") {
-    return failover?.isOver === false ? "no other pod turned ready" : undefined;
+    return failover?.isOver === false ? "no other pod became ready" : undefined;
   }
   return messageOf(key, "error", faults);
 }

@@ -10,7 +10,7 @@ const otherRules = {
     severity: "error",
     title: "a Service in front of nodes without a readiness probe",
     reason:
-      "A Service of Kubernetes sends traffic to every pod that is ready, and a pod without a readiness probe is ready as soon as it runs. Standbys run and answer, but refuse almost every call.",
+      "A Kubernetes Service sends traffic to every pod that is ready, and a pod without a readiness probe is ready as soon as it runs. Standbys run and answer, but refuse almost every call.",
     advice: "Add a readiness probe that asks for the state: lncli state | grep -q SERVER_ACTIVE.",
     example: {
       wrong: "containers: [{name: lnd, image: lightninglabs/lnd}]",
@@ -97,7 +97,7 @@ const otherRules = {
     severity: "error",
     title: "a proxy that does not speak TLS with lnd, or rejects its certificate",
     reason:
-      'lnd\'s ports speak TLS, and lnd signs its certificate itself. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public authorities never connects.',
+      'lnd\'s ports speak TLS, with a self-signed certificate. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public authorities never connects.',
     advice:
       "Use TLS for requests and for health checks, and either skip verification or trust lnd's tls.cert.",
     example: {

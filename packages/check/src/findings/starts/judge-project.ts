@@ -89,7 +89,7 @@ async function judgeRestarts(services: readonly ComposeService[]): Promise<reado
     if (election !== "yes") continue;
     const { givenUp } = await playSupervisor({ ...dockerPlan, restart: restartOf(restart) });
     if (givenUp === 0) continue;
-    const message = `Docker does not start it again when it has lost its election (restart: ${restart})`;
+    const message = `Docker does not restart it after it loses leadership (restart: ${restart})`;
     found.push(findingOf("START005", { subject: `service ${name}`, position, message }));
   }
   return found.slice(0, 1);

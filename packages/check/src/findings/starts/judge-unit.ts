@@ -69,7 +69,7 @@ function findingsOf(unit: ServiceUnit, { ends, givenUp }: PlayedSupervisor): rea
     found.push(findingOf("START004", { subject, message, severity, ...place }));
   }
   if (givenUp > 0 && election === "yes") {
-    const message = `systemd does not start a leader again that has lost its election (Restart=${supervision.restart})`;
+    const message = `systemd does not restart a node that has lost leadership (Restart=${supervision.restart})`;
     found.push(findingOf("START005", { subject, message, ...at("Restart", "ExecStart") }));
   }
   return found;

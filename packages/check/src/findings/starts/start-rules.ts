@@ -33,7 +33,7 @@ export const startRules = {
   START004: {
     family: "start",
     severity: "error",
-    title: "systemd ends nodes that work",
+    title: "systemd kills healthy nodes",
     reason:
       "With Type=notify a service has started when it says so, and lnd does that after its election. A standby says nothing for as long as another node leads, and systemd ends it after TimeoutStartSec. The same happens to an ExecStartPost that waits for a leader. With Type=forking systemd waits for lnd to fork, which it never does; and lnd never reports to the watchdog of WatchdogSec.",
     advice: "Use Type=simple, or TimeoutStartSec=infinity with Type=notify.",
@@ -45,7 +45,7 @@ export const startRules = {
   START005: {
     family: "start",
     severity: "warning",
-    title: "a leader that loses its election is not started again",
+    title: "a node that loses leadership is not restarted",
     reason:
       "A leader that cannot confirm that it still leads stops, with exit code 0. Neither Restart=on-failure nor Docker's on-failure starts it again. After an outage of etcd no node may be left.",
     advice: "Use Restart=always for systemd, and restart: unless-stopped for compose.",

@@ -71,7 +71,7 @@ function testOf(
 ): ContainerCommand | undefined {
   const inShell = (scalar: YamlNode | undefined) => {
     if (scalar?.kind !== "scalar")
-      throw new SourceError("test takes a text or a list of texts", test.position);
+      throw new SourceError("test must be a string or a list of strings", test.position);
     const { text, lost } = texts.script(scalar, given);
     const script = { text, shell: "sh" } as const;
     return { argv: ["/bin/sh", "-c", text.text], script, lost, position: scalar.position };
@@ -79,11 +79,11 @@ function testOf(
   if (test.kind !== "list") return inShell(test);
   const [kind, ...words] = test.items;
   if (textAt(kind) === "CMD-SHELL") {
-    if (words.length !== 1) throw new SourceError("CMD-SHELL takes one text", test.position);
+    if (words.length !== 1) throw new SourceError("CMD-SHELL takes one string", test.position);
     return inShell(words[0]);
   }
   if (textAt(kind) !== "CMD" || words.length === 0) {
-    const message = "test is a text, or a list that begins with CMD, CMD-SHELL or NONE";
+    const message = "test must be a string, or a list that begins with CMD, CMD-SHELL or NONE";
     throw new SourceError(message, test.position);
   }
   return commandOf(texts, [{ ...test, items: words }], given);

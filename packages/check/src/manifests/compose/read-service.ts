@@ -64,7 +64,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   const asked = read?.probe.action.kind === "exec" ? read.probe.action.command.join(" ") : "";
   const isAsked = read !== undefined && (isLnd || isAboutLnd(asked));
   if (read !== undefined && !isAsked) {
-    const message = `${subject} looks like no lnd; its healthcheck is not checked`;
+    const message = `${subject} does not look like lnd; its healthcheck is not checked`;
     notices.push({ message, position: read.probe.position ?? node.position });
   }
   const role = context.hasAutoheal ? "liveness" : "readiness";

@@ -89,7 +89,7 @@ export function readDockerfile(
   );
   const name = `image from ${image}`;
   if (!isAboutLnd(`${image.split("/").at(-1)} ${argv.join(" ")}`)) {
-    const message = `${name} looks like no lnd; its healthcheck is not checked`;
+    const message = `${name} does not look like lnd; its healthcheck is not checked`;
     return { containers: [], notices: [{ message, position }] };
   }
   const action = { kind: "exec", command: argv } as const;

@@ -25,7 +25,7 @@ export function checkFields(
     return;
   }
   if (kind === "texts") {
-    if (node.kind !== "list") fail(node, path, "a list of texts");
+    if (node.kind !== "list") fail(node, path, "a list of strings");
     for (const [index, item] of node.items.entries()) {
       if (isNull(item)) fail(item, `${path}[${index}]`, "a text");
       checkFields(item, "text", `${path}[${index}]`, notices);
@@ -34,7 +34,7 @@ export function checkFields(
   }
   if (kind === "text") {
     if (node.kind !== "scalar" || typeof node.value !== "string") {
-      fail(node, path, node.kind === "scalar" ? "a text: put it in quotes" : "a text");
+      fail(node, path, node.kind === "scalar" ? "a string: put it in quotes" : "a text");
     }
     return;
   }

@@ -240,7 +240,7 @@ export class ContainerReader {
       const at = nodeAt(node, field);
       if (at === undefined) continue;
       this.notices.push({
-        message: `Kubernetes takes no ${field} here: only containers, and init containers with restartPolicy Always, have probes`,
+        message: `Kubernetes does not allow ${field} here: only containers, and init containers with restartPolicy Always, have probes`,
         position: at.position,
       });
     }

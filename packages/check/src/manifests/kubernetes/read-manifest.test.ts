@@ -105,10 +105,10 @@ test("a container that does not run lnd is left out, with a notice", () => {
 
 test("what Kubernetes would refuse is an error with its place", () => {
   for (const [probe, message, line] of [
-    ["readinessProbe: {exec: {command: lncli state}}", /command must be a list of texts/, 8],
+    ["readinessProbe: {exec: {command: lncli state}}", /command must be a list of strings/, 8],
     [
       "readinessProbe: {exec: {command: [sleep, 5]}}",
-      /command\[1\] must be a text: put it in quotes, not 5/,
+      /command\[1\] must be a string: put it in quotes, not 5/,
       8,
     ],
     ['livenessProbe:\n  periodSeconds: "5"', /periodSeconds must be a whole number, not "5"/, 9],

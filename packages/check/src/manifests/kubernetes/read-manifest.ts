@@ -59,7 +59,7 @@ export function readManifest(source: SourceText): Deployment {
     .map((pod) => ({ pod, read: reader.podOf(pod) }));
   if (/\{\{[^}]*(\.Values|\.Release|\.Chart|include|template)\b/.test(source.text)) {
     const message =
-      "this is a template of a Helm chart: render it (helm template) and check what comes out";
+      "this is a template of a Helm chart: render it (helm template) and check the output";
     unjudged.push({ message });
   }
   const workloads = pods.flatMap(({ pod, read }) => readWorkload(pod, read, source, writer) ?? []);

@@ -31,7 +31,8 @@ export function podsIn(
 ): readonly PodSource[] {
   if (!isKubernetesObject(root)) {
     notices.push({
-      message: "this document is no Kubernetes object (no apiVersion and kind); it is not checked",
+      message:
+        "this document is not a Kubernetes object (no apiVersion and kind); it is not checked",
       position: root.position,
     });
     return [];

@@ -61,7 +61,7 @@ export function actionOf(
   }
   if (handler === undefined) {
     notices.push({
-      message: `this probe asks nothing: it has none of ${handlers.join(", ")}`,
+      message: `this probe has no handler: expected one of ${handlers.join(", ")}`,
       position: field.position,
     });
     return undefined;

@@ -1,5 +1,4 @@
-import type { ConfEntry } from "../../deployment/lnd-settings.ts";
-import { type LndSettings, lastOf } from "../../deployment/lnd-settings.ts";
+import { type ConfEntry, type LndSettings, lastOf } from "../../deployment/lnd-settings.ts";
 import { shellOf } from "../../deployment/read-probe.ts";
 import type { Workload } from "../../deployment/workload.ts";
 import { SourcePositions } from "../../files/source-positions.ts";

@@ -10,8 +10,12 @@ import {
   suggestSettings,
   worstCaseOf,
 } from "@leaderlab/lnd-timing";
-import type { ConfEntry } from "../../deployment/lnd-settings.ts";
-import { isElected, type LndSettings, lastOf } from "../../deployment/lnd-settings.ts";
+import {
+  type ConfEntry,
+  isElected,
+  type LndSettings,
+  lastOf,
+} from "../../deployment/lnd-settings.ts";
 import type { Edit, Finding } from "../../findings/finding.ts";
 import { findingOf } from "../../findings/rules/finding-of.ts";
 
@@ -111,7 +115,7 @@ function idFindings({
   if (id === undefined) {
     if (hasOwnHostname) return [];
     const message =
-      "cluster.id is not set: it is the hostname then, and two nodes of one hostname both lead";
+      "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead";
     return [settingFinding(subject, "TIME002", message, enabled, { severity: "warning" })];
   }
   if (nodes < 2 || id.isOwn === true) return [];

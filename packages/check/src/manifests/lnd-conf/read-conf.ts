@@ -43,7 +43,7 @@ function reasonOf(problem: ConfProblem): string {
     case "emptySection":
       return "this heading is empty";
     case "noEquals":
-      return "this line has no = and is no [Section]";
+      return "expected NAME=VALUE or [Section]";
     case "value":
       return `lnd cannot read this value: ${problem.message}`;
   }

@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import type { ProbeAnswer } from "@leaderlab/cluster";
-import { CrashLoop } from "@leaderlab/cluster";
+import { CrashLoop, type ProbeAnswer } from "@leaderlab/cluster";
 import { kubernetesTimings } from "../../deployment/probe.ts";
 import type { TimedProbe } from "./cluster-plan.ts";
 import { Kubelet } from "./kubelet.ts";

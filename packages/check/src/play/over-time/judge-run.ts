@@ -125,9 +125,9 @@ function nextReady({ lab: { record }, firstLeader, fromMs, toMs }: FinishedRun) 
 
 function nextDemand(next: ReturnType<typeof nextReady>): Demand {
   const name = "the new leader turns ready";
-  if (next === undefined) return { name, holds: false, detail: "no other node came to lead" };
+  if (next === undefined) return { name, holds: false, detail: "no other node became leader" };
   const { node, isReady } = next;
-  return { name, holds: isReady, detail: isReady ? node : `${node} led and never was ready` };
+  return { name, holds: isReady, detail: isReady ? node : `${node} led but was never ready` };
 }
 
 /** How often a node began to be wanted, and how often one stopped being wanted while its process kept running. */

@@ -39,7 +39,7 @@ export const timeScenarios: readonly TimeScenario[] = [
   {
     name: "partition",
     about:
-      "The leader is cut off from etcd for five minutes, and serves on until its check notices.",
+      "The leader is cut off from etcd for five minutes, and keeps serving until its check notices.",
     hasFailover: true,
     async run(lab, leader) {
       const link = `${leader.name}:etcd` as const;
@@ -63,7 +63,7 @@ export const timeScenarios: readonly TimeScenario[] = [
   },
   {
     name: "etcd outage",
-    about: "etcd is away for two minutes, which is longer than a session lasts.",
+    about: "etcd is down for two minutes, which is longer than a session lasts.",
     hasFailover: false,
     async run(lab) {
       await lab.cluster.etcd.stop();

@@ -92,7 +92,7 @@ function steadyDemands({ seen, scenario }: Judged): readonly Demand[] {
     ...(scenario.idleScale === undefined ? [answerDemand(seen)] : []),
     demand(
       "streams deliver their first message at once",
-      silent.map((stream) => `nothing came on ${withEnding(stream)}`),
+      silent.map((stream) => `nothing arrived on ${withEnding(stream)}`),
       all,
     ),
     demand("idle streams stay open", broken.map(withEnding), all),
@@ -125,9 +125,7 @@ function failoverDemands(judged: Judged): readonly Demand[] {
   const { seen, scenario, terms } = judged;
   const [first, next] = terms;
   if (first === undefined || next === undefined) {
-    return [
-      demand("the lab's cluster fails over", ["no other node came to serve within 30 s"], ""),
-    ];
+    return [demand("the lab's cluster fails over", ["no other node served within 30 s"], "")];
   }
   const waitMs = longestOf(unansweredIn(seen));
   const counts = seen.protocols.map((protocol) => switchesOf(inOrder(seen.answers, protocol)));

@@ -36,7 +36,7 @@ export interface PlayedProject {
 /** Nodes that are started together campaign in the order in which Docker happens to start them. */
 const apartMs = 1000;
 
-/** A container that is still starting after so many checks is taken as one that never turns healthy. */
+/** A container that is still starting after this many checks is assumed never to become healthy. */
 const maxRounds = 1000;
 
 /**

@@ -62,7 +62,7 @@ function poolOf(site: CaddySite, segment: CaddySegment, file: Caddyfile): CaddyP
     idleLimits: idle.flatMap((one) => idleLimitOf(one, file)),
     fixes: {
       PROXY001: {
-        advice: "Ask by `health_uri /v1/state` and match by `health_body`.",
+        advice: "Set `health_uri /v1/state`, and match the response with `health_body`.",
         edits: bodyEdits(segment, file),
       },
       PROXY002: {

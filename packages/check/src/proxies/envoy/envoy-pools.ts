@@ -59,7 +59,7 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
     fixes: {
       PROXY001: {
         advice:
-          'Match the body by `receive` (`"state":"SERVER_ACTIVE"` in hexadecimal: 227374617465223a225345525645525f41435449564522) ' +
+          'Match the body with `receive` (`"state":"SERVER_ACTIVE"` in hexadecimal: 227374617465223a225345525645525f41435449564522) ' +
           "and set `common_lb_config.healthy_panic_threshold` to 0.",
         edits:
           check !== undefined &&

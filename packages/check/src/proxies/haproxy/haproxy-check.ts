@@ -125,7 +125,7 @@ export function checkOf(
       ? { method: method?.text ?? "OPTIONS", path: path?.text.replace(/\?.*$/, "") ?? "/" }
       : requestIn(text);
   if (sent !== undefined && expects.length > 0 && request === undefined) {
-    const reason = "sends a text of its own (tcp-check send)";
+    const reason = "sends custom data (tcp-check send)";
     return { kind: "unknown", position: placeOf(sent), reason };
   }
   const port = portOf(connects, servers[0]);

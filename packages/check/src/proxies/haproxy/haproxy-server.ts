@@ -1,6 +1,10 @@
 import { addressIn } from "../text/address.ts";
-import type { HaproxyLine, HaproxySection, HaproxyWord } from "./read-haproxy.ts";
-import { linesWithDefaults } from "./read-haproxy.ts";
+import {
+  type HaproxyLine,
+  type HaproxySection,
+  type HaproxyWord,
+  linesWithDefaults,
+} from "./read-haproxy.ts";
 
 /** A server's options, each with the word after it, which is its value if it takes one. */
 export type ServerOptions = ReadonlyMap<

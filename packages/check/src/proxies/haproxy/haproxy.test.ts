@@ -75,7 +75,7 @@ test("conditions are not evaluated, and a missing closing quote is reported with
   );
   assert.match(notices.map(({ message }) => message).join("; "), /\.if is not evaluated/);
   const broken = { file: "h.cfg", text: 'backend lnd\n  acl a "b\n' };
-  assert.throws(() => haproxy.read(broken), /no end on its line/);
+  assert.throws(() => haproxy.read(broken), /not closed on its line/);
 });
 
 test("a server that follows another one has its check, but ends its connections by itself", async () => {

@@ -123,7 +123,7 @@ function readWord({ text, at }: ConfigText, from: number): HaproxyWord {
     const char = text[offset];
     if (char === undefined || char === "\n") {
       if (quote === "") break;
-      throw new SourceError(`a ${quote} has no end on its line`, at(from, offset));
+      throw new SourceError(`a ${quote} is not closed on its line`, at(from, offset));
     }
     if (quote === "" && /[ \t\r#]/.test(char)) break;
     if (char === quote) quote = "";

@@ -29,7 +29,7 @@ function poolOf({ words, block = [], from, to }: Directive, file: ConfigText): P
     position: file.at(start, all.at(-1)?.to ?? start),
   }));
   const advice =
-    "Ask by SSL_GET for /v1/state with `regex SERVER_ACTIVE`, or let it lead to `leaderlab proxy`.";
+    "Use SSL_GET on /v1/state with `regex SERVER_ACTIVE`, or forward to `leaderlab proxy`.";
   return {
     subject,
     position,

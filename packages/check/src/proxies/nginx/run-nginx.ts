@@ -18,7 +18,7 @@ export const nginxEngine: ProxyEngine = {
   runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
   onlyRead: {
     pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
-    reason: "is a template, so it is only read: check what envsubst makes of it",
+    reason: "is a template, so it is only read: check the output of envsubst",
   },
   forLab(source, targets) {
     const file = readNginx(source);

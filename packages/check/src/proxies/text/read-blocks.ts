@@ -136,7 +136,7 @@ class BlockReader {
     let text = "";
     for (let at = from + 1; ; at += 1) {
       const char = this.#text[at];
-      if (char === undefined) this.#fail(`this ${quote} has no end`, from);
+      if (char === undefined) this.#fail(`this ${quote} is not closed`, from);
       if (char === quote) {
         this.#offset = at + 1;
         return { text, from, to: at + 1 };

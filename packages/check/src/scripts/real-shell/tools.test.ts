@@ -30,7 +30,7 @@ test("a program that probes use and that is not there is named, with where it co
   }
   assert.throws(
     () => checkPrograms(["/bin/grpc_health_probe", "-addr=:1"], folder),
-    /no Debian package/,
+    /not packaged for Debian/,
   );
 });
 

@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { ProbeProblem } from "../../play/run/run-settings.ts";
 
-const elsewhere = "it is no Debian package: put it on the PATH from its project's releases";
+const elsewhere = "it is not packaged for Debian: put it on the PATH from its project's releases";
 
 /** Where programs that probes use come from: most are Debian packages of the same name. */
 const sources: { readonly [tool: string]: string } = {

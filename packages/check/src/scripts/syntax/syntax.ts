@@ -73,7 +73,7 @@ export interface Pipeline {
 export interface CaseClause {
   readonly patterns: readonly Word[];
   readonly body: Block;
-  /** After its body: `;;` ends, bash's `;&` goes on with the next body, `;;&` with the next pattern. */
+  /** After its body: `;;` ends, bash's `;&` continues with the next body, `;;&` with the next pattern. */
   readonly end: ";;" | ";&" | ";;&";
 }
 

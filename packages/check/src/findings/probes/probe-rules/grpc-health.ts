@@ -18,7 +18,7 @@ export const grpcHealth: ProbeRule<"PROBE011"> = {
     if (probe.read.probe.action.kind === "grpc") {
       yield {
         message:
-          "a grpc probe asks grpc.health.v1.Health, which lnd does not serve: it fails in every state",
+          "a grpc probe calls grpc.health.v1.Health, which lnd does not serve: it fails in every state",
         position: probe.read.fields.get("grpc.port") ?? probe.position,
         ...(!probe.isRelied && { advice: onlyAnswers }),
       };
@@ -31,7 +31,7 @@ export const grpcHealth: ProbeRule<"PROBE011"> = {
     );
     if (command === undefined) return;
     yield {
-      message: `${command.name} asks grpc.health.v1.Health, which lnd does not serve: it fails in every state`,
+      message: `${command.name} calls grpc.health.v1.Health, which lnd does not serve: it fails in every state`,
       position: probe.positionOf(command),
     };
   },

@@ -10,7 +10,7 @@ export const keyCase: ProbeRule<"PROBE001"> = {
   severity: "error",
   title: "the state's JSON key is capitalised",
   reason:
-    'lnd returns {"state":"SERVER_ACTIVE"}, and JSON keys are case-sensitive: jq returns null for .State, and grep finds no "State". lnd\'s own guide to leader election has a probe with this mistake; it is never ready in any state.',
+    'lnd returns {"state":"SERVER_ACTIVE"}, and JSON keys are case-sensitive: jq returns null for .State, and grep finds no "State".',
   advice: "Write the key in lower case: .state.",
   example: {
     wrong: `curl -s -k ${stateUrl} | jq -r .State | grep -qx SERVER_ACTIVE`,

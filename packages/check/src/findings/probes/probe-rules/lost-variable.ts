@@ -5,7 +5,7 @@ export const lostVariable: ProbeRule<"START001"> = {
   id: "START001",
   family: "start",
   severity: "error",
-  title: "a variable that compose replaces by nothing",
+  title: "a variable that compose replaces with an empty string",
   reason:
     "Compose replaces $NAME by the value that it has in compose's own environment. A variable that only exists inside the container is empty there.",
   advice: "Write $$NAME: compose makes $NAME of it.",
@@ -22,7 +22,7 @@ export const lostVariable: ProbeRule<"START001"> = {
       (probe.isRelied && probe.verdict("WAITING_TO_START") === "yes");
     if (!isWrong) return;
     yield {
-      message: `compose replaces $${first.name} by nothing before a shell runs this`,
+      message: `compose replaces $${first.name} with an empty string before a shell runs this`,
       position: first.position,
       edits: lost.map(({ edit }) => edit),
     };

@@ -8,8 +8,8 @@ export const noOwnLimit: ProbeRule<"PROBE017"> = {
   severity: "note",
   title: "a command that has no time limit of its own",
   reason:
-    "When a probe's time is over, the container runtime kills the shell that it started, not what that shell calls. An lnd that hangs, for example because its disk does, then gets one more lncli every few seconds, until the pod's memory is full.",
-  advice: "Put a limit before the command that asks: timeout 4 lncli state.",
+    "When a probe times out, the container runtime kills the shell that it started, not what that shell calls. An lnd that hangs, for example because its disk does, then gets one more lncli every few seconds, until the pod's memory is full.",
+  advice: "Give the command a timeout: timeout 4 lncli state.",
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",
     right: "timeout 4 lncli state | grep -q SERVER_ACTIVE",
@@ -23,7 +23,7 @@ export const noOwnLimit: ProbeRule<"PROBE017"> = {
     );
     if (found?.text === undefined) return;
     yield {
-      message: `${found.name} stays when it hangs: only its shell is killed, and the next probe starts another one`,
+      message: `${found.name} keeps running if it hangs: only its shell is killed, and the next probe starts another one`,
       position: probe.positionOf(found),
     };
   },

@@ -18,13 +18,14 @@ export const otherAddress: ProbeRule<"PROBE018"> = {
     const { action } = probe.read.probe;
     const missed = missedBy(probe.read);
     if (missed === "machine") {
-      const message = "it asks 127.0.0.1, which is the machine and not the pod: it always fails";
+      const message =
+        "it connects to 127.0.0.1, which is the host and not the pod: it always fails";
       yield { message, position: probe.position };
       return;
     }
     if (missed === undefined || action.kind === "exec") return;
     yield {
-      message: `it asks port ${action.port} of the pod's address, but lnd listens on localhost there: it always fails`,
+      message: `it connects to port ${action.port} of the pod's address, but lnd listens on localhost there: it always fails`,
       position: probe.position,
     };
   },

@@ -53,6 +53,6 @@ function what({ read, commands }: PlayedProbe): string {
     return "the port is open";
   }
   return commands.some(({ name }) => asksProcess.test(name))
-    ? "the process is there"
-    : "it says yes";
+    ? "the process is running"
+    : "it succeeds";
 }

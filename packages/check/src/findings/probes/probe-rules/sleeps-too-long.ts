@@ -22,7 +22,7 @@ export const sleepsTooLong: ProbeRule<"PROBE009"> = {
       const sleepMs = command.name === "sleep" ? msOf(command.args[0]) : undefined;
       if (sleepMs === undefined || sleepMs < limitMs) continue;
       yield {
-        message: `it sleeps for ${sleepMs / 1000} s, but is ended, as failed, after ${limitMs / 1000} s`,
+        message: `it sleeps for ${sleepMs / 1000} s, but times out after ${limitMs / 1000} s`,
         position: probe.positionOf(command),
       };
       return;

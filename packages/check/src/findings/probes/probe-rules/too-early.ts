@@ -26,7 +26,7 @@ export const tooEarly: ProbeRule<"PROBE012"> = {
     const onlyInfo = !probe.commands.some((command) => asksFor(command, "state"));
     if (states.length === 0 || onlyInfo) return;
     yield {
-      message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")} already, when lnd does not serve yet`,
+      message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,
       position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
     };
   },
