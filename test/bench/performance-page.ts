@@ -49,8 +49,8 @@ export function renderPage({
 The load comes from ${load}, ${seconds} s per case; figures are medians of ${repetitions} rounds.
 Machine: ${cpus().length} cores and ${gib} GiB, shared by server and load; Node ${process.versions.node}${missing}.
 
-**With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them. A lab makes a few hundred
-calls a second, far below either limit.
+**With more cores the ratios fall**: our etcd uses one core, and the real one uses all of them.
+A lab makes a few hundred calls a second, far below either limit.
 
 <details><summary>All measurements</summary>
 

@@ -71,8 +71,8 @@ function renderPage(
 ): string {
   return `## Simulations
 
-Measured by \`npm run bench -- --simulation\` on ${cpus().length} cores with Node ${process.versions.node}, one process per row. The TTL is 90 s;
-every ten virtual minutes the leader is killed and restarts as a follower.
+Measured by \`npm run bench -- --simulation\` on ${cpus().length} cores with Node ${process.versions.node},
+one process per row. The TTL is 90 s; every ten virtual minutes the leader is killed and restarts as a follower.
 
 | nodes | virtual hours | failovers | start, s | run, s | CPU, s | peak memory, MiB | a failover, ms |
 |---|---|---|---|---|---|---|---|

@@ -14,10 +14,13 @@ export function renderReliability({ soak, connections, fuzz, faults, growth }: M
 
 Measured by \`npm run reliability\` on ${cpus().length} cores with Node ${process.versions.node}.
 
-- **Failovers.** A client added invoices through the lab's proxy for ${soak.minutes} minutes, while the leader was killed ${soak.failovers} times.
-  Of ${count(soak.acknowledged)} acknowledged invoices, ${soak.lost} were lost; ${count(soak.refused)} requests were refused while no node led.
+- **Failovers.** A client added invoices through the lab's proxy for ${soak.minutes} minutes,
+  while the leader was killed ${soak.failovers} times.
+  Of ${count(soak.acknowledged)} acknowledged invoices, ${soak.lost} were lost;
+  ${count(soak.refused)} requests were refused while no node led.
   The process used ${sizeText(soak.before)} a quarter of the way in, and ${sizeText(soak.after)} at the end.
-- **Connections.** One \`leaderlab etcd\` held ${count(connections.connections)} connections and responded on ${count(connections.answered)},
+- **Connections.** One \`leaderlab etcd\` held ${count(connections.connections)} connections
+  and responded on ${count(connections.answered)},
   using ${perConnection.toFixed(0)} KiB for each.
 - **Bad input.** ${count(fuzz.inputs)} random inputs of each kind: ${fuzz.kinds.join("; ")}.
   A valid request must succeed after every twenty: ${fuzz.isSurvived ? "all did" : "NOT ALL DID"}.

@@ -27,8 +27,8 @@ export function withUnjudged(
 }
 
 /**
- * A file in which no rule applies to anything. If it has nothing to do with lnd, it is no matter of the check; else it is said
- * what it would need, by its kind.
+ * A file to which no rule applies. It is ignored if it has nothing to do with lnd, and otherwise reported as a
+ * problem, so that it does not seem to have passed.
  */
 function withNothing(report: CheckReport, kind: string, isAboutLnd: boolean): CheckReport {
   if (outcomeOf(report) !== "holds") return report;

@@ -115,8 +115,8 @@ export class PlayedProbe {
   }
 
   /**
-   * Whether it is a task rather than a check: a script that nothing runs as a probe, and that changes something at lnd, or succeeds
-   * whatever lnd answers.
+   * Whether it is a task rather than a check: a script that nothing runs as a probe, and that changes something
+   * in lnd, or succeeds whatever lnd answers.
    */
   get isTask(): boolean {
     if (this.read.hasNoLimit !== true || this.role === "waiter") return false;
