@@ -134,6 +134,10 @@ export const lndDifferences: readonly Difference[] = [
     topic: "TLS to Postgres",
     here: "`require`, `verify-ca` and `verify-full` work, with `sslrootcert`, `sslcert` and `sslkey` from the DSN only. `prefer` and `allow` connect without TLS. Errors about certificates are shorter than lnd's.",
   },
+  {
+    topic: "Signer",
+    here: "Schnorr signatures are valid, but not byte for byte lnd's. Without `key_loc`, SignOutputRaw finds the wallet's addresses and about the last 250 keys that the process derived; DeriveSharedKey searches 200 keys of a family. Malformed transactions and signatures are refused in other words.",
+  },
   { topic: "ports", here: "No port for Lightning peers (--listen)." },
   {
     topic: "end of SubscribeState over REST",
@@ -152,10 +156,6 @@ export const lndDifferences: readonly Difference[] = [
 
 /** Why lnd's calls are refused that are refused: each by the first row that names it. */
 export const lndRefusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
-  {
-    calls: /^Signer\.(MuSig2|SignOutputRaw|ComputeInputScript)/,
-    reason: "nothing in a lab needs signatures for other wallets",
-  },
   {
     calls: /Interceptor|HtlcModifier|ChannelAcceptor|RegisterRPCMiddleware/,
     reason:

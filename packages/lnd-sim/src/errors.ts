@@ -1,9 +1,11 @@
 import type { LndErrorCode } from "./errors/error-row.ts";
 import { lightningErrors } from "./errors/lightning-errors.ts";
 import { macaroonErrors } from "./errors/macaroon-errors.ts";
+import { middlewareErrors } from "./errors/middleware-errors.ts";
 import { paymentRequestErrors } from "./errors/payment-request-errors.ts";
 import { rpcErrors } from "./errors/rpc-errors.ts";
 import { seedErrors } from "./errors/seed-errors.ts";
+import { signerErrors } from "./errors/signer-errors.ts";
 import { versionErrors } from "./errors/version-errors.ts";
 
 export { configTexts } from "./errors/config-texts.ts";
@@ -20,6 +22,8 @@ export const lndErrors = {
   ...rpcErrors,
   ...macaroonErrors,
   ...versionErrors,
+  ...signerErrors,
+  ...middlewareErrors,
   ...seedErrors,
   ...paymentRequestErrors,
   ...lightningErrors,

@@ -1,6 +1,7 @@
 import { goDirOfPath, goJoinPath, toMs } from "@leaderlab/golang";
 import { sessionTtlSeconds } from "@leaderlab/lnd-timing";
 import { configTexts } from "../errors/config-texts.ts";
+import { type MiddlewareConfig, readMiddlewareConfig } from "../middleware/middleware-config.ts";
 import type { OverrideSettings } from "../overrides/override-settings.ts";
 import { readOverrides } from "../overrides/override-settings.ts";
 import { maxFolderBytes } from "../payments/folder-limits.ts";
@@ -66,6 +67,7 @@ export interface LndConfig {
   readonly strict: boolean;
   /** `--sim.version`; without it, master. */
   readonly release?: LndRelease;
+  readonly middleware?: MiddlewareConfig;
   /** The `--sim.…` flags that can be changed while the node runs. */
   readonly knobs: OverrideSettings;
   /** A folder in which other processes' nodes are found for payments; empty: none. */
@@ -171,6 +173,7 @@ export function buildLndConfig(
   const ttlSeconds = values.get("cluster.leader-session-ttl");
   const config: LndConfig = {
     strict: values.get("sim.strict"),
+    middleware: readMiddlewareConfig(values),
     release: readRelease(values, environment),
     knobs: readOverrides(values),
     lightningNetworkDir: readNetworkDir(values, environment),

@@ -36,6 +36,12 @@ const secrets: ReadonlySet<string> = new Set([
   "macaroon_root_key",
   "new_password",
   "seed_entropy",
+  // Middleware sees macaroons, in the metadata and in encoded messages too.
+  "raw_macaroon",
+  "metadata_pairs",
+  "request",
+  "response",
+  "feedback",
   "wallet_password",
 ]);
 

@@ -7,6 +7,7 @@ export type LndErrorCode =
   | "NOT_FOUND"
   | "INVALID_ARGUMENT"
   | "ALREADY_EXISTS"
+  | "DEADLINE_EXCEEDED"
   | "UNAVAILABLE"
   | "UNIMPLEMENTED";
 

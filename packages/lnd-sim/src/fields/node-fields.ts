@@ -6,4 +6,8 @@ export const nodeFields = [
   ...fieldRules(lnd.walletUnlocker, {
     InitWallet: { refused: ["watch_only.accounts"] },
   }),
+  ...fieldRules(lnd.signer, {
+    MuSig2CombineKeys: { refused: ["version=MUSIG2_VERSION_V040"] },
+    MuSig2CreateSession: { refused: ["version=MUSIG2_VERSION_V040"] },
+  }),
 ];

@@ -9,6 +9,8 @@ export interface CaveatFacts {
   readonly nowUnixMs: number;
   /** The caller's IP address, without a port. */
   readonly peerIp: string;
+  /** Whether an RPC middleware handles a custom caveat. Default: none does. */
+  readonly hasMiddleware?: (caveat: string) => boolean;
 }
 
 /** Why a condition does not hold, or undefined when it does. */
@@ -56,9 +58,10 @@ function checkIpRange(argument: string, { peerIp }: CaveatFacts): string | undef
   return ip !== undefined && isInRange(ip, range) ? undefined : macaroonReasons.otherIpRange;
 }
 
-/** A custom caveat needs an RPC middleware that knows it, and none can be registered here. */
-function checkCustom(argument: string): string {
+/** A custom caveat needs an RPC middleware that knows it. */
+function checkCustom(argument: string, { hasMiddleware }: CaveatFacts): string | undefined {
   if (argument !== goTrimSpace(argument)) return macaroonReasons.spacedCustomCaveat;
   if (argument === "") return macaroonReasons.emptyCustomCaveat;
-  return macaroonReasons.noMiddleware(argument.split(" ")[0] ?? "");
+  const [name = ""] = argument.split(" ");
+  return hasMiddleware?.(name) ? undefined : macaroonReasons.noMiddleware(name);
 }

@@ -5,6 +5,7 @@ import type { HostEnvironment, OpenPorts } from "../host/host-environment.ts";
 import type { Candidacy } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
 import { LogLevels } from "../log/log-levels.ts";
+import { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import type { LightningNetwork } from "../payments/lightning-network.ts";
 import { createLndServices } from "../services/lnd-services.ts";
@@ -64,7 +65,8 @@ export interface LndNode extends AsyncDisposable {
 export async function startHostedNode(config: LndConfig, given: HostedNodeParts): Promise<LndNode> {
   const logLevels = new LogLevels(config.debugLevels);
   const log = logLevels.filter(given.log);
-  const parts = { ...given, log };
+  const middleware = new MiddlewareChain(given.clock, config.middleware);
+  const parts = { ...given, log, middleware };
   const { clock, random, machine, counters = [], interceptors = [] } = parts;
   const { release = masterRelease } = config;
   const lifecycle = new NodeLifecycle(config, parts);
@@ -82,6 +84,7 @@ export async function startHostedNode(config: LndConfig, given: HostedNodeParts)
         served: () => lifecycle.served(),
         requestShutdown: () => lifecycle.requestShutdown("Received shutdown request."),
         release,
+        middleware,
         logLevels,
         hasMacaroons: config.macaroons.isEnabled,
         describeFlags: () => describeFlags(config),

@@ -11,6 +11,7 @@ import { bakeMacaroon, defaultRootKeyId } from "../macaroon/bake.ts";
 import { type MacaroonFileName, macaroonFiles } from "../macaroon/macaroon-files.ts";
 import type { Permission } from "../macaroon/permission.ts";
 import { openRootKeys, type RootKeys } from "../macaroon/root-keys.ts";
+import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import type { Opened } from "../wallet/wallet-loader.ts";
 
 /** Bakes and checks the node's macaroons. Mirrors: lnd macaroons.Service. */
@@ -40,6 +41,7 @@ export interface MacaroonServiceParts {
   readonly config: LndConfig["macaroons"];
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
+  readonly middleware: Pick<MiddlewareChain, "handlerOf">;
   readonly files: Pick<Files, "exists" | "makeFolder" | "write">;
 }
 
@@ -57,6 +59,7 @@ export async function openMacaroonService(
   const bake = (name: MacaroonFileName) =>
     bakeMacaroon({ rootKey, permissions: macaroonFiles[name].permissions, random });
   if (config.isEnabled && !opened.statelessInit) writeFiles(parts, bake);
+  const hasMiddleware = (caveat: string) => parts.middleware.handlerOf(caveat) !== undefined;
   let isLocked = false;
   const findRootKey = async (id: string) => {
     if (isLocked) throw new LndError("noRootKey", macaroonReasons.storeLocked);
@@ -79,6 +82,7 @@ export async function openMacaroonService(
           macaroons: call.metadata("macaroon"),
           nowUnixMs: clock.unixNow(),
           peerIp: ipOf(call),
+          hasMiddleware,
         },
         findRootKey,
       ),
@@ -89,7 +93,7 @@ export async function openMacaroonService(
     checkPermissions: (macaroon, wanted, call) =>
       authorizeMacaroon(
         macaroon,
-        { ...wanted, nowUnixMs: clock.unixNow(), peerIp: ipOf(call) },
+        { ...wanted, nowUnixMs: clock.unixNow(), peerIp: ipOf(call), hasMiddleware },
         findRootKey,
       ),
   };

@@ -12,6 +12,7 @@ import { watchLeadership } from "../leader/health-check.ts";
 import type { Candidacy, LeaderElector } from "../leader/leader-elector.ts";
 import { startElector } from "../leader/start-elector.ts";
 import type { Log } from "../log/log.ts";
+import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import { createLightningNetwork, type LightningNetwork } from "../payments/lightning-network.ts";
 import { awaitWallet } from "../wallet/await-wallet.ts";
@@ -42,6 +43,7 @@ export interface NodeLifecycleParts {
   readonly random: Random;
   readonly log: Log;
   readonly machine: HostEnvironment;
+  readonly middleware: MiddlewareChain;
   readonly lightning?: LightningNetwork;
   readonly onEvent?: (event: NodeEvent) => void;
 }

@@ -24,7 +24,7 @@ test("messages are signed with the node's own keys, in each form, and verified",
   const key = await client.unary(walletKit.methods.DeriveKey, key_loc, options);
   const pubkey = key.raw_key_bytes;
   const { signature } = await client.unary(signer.methods.SignMessage, { msg, key_loc }, options);
-  assert.equal(signature.length, 64);
+  assert.deepEqual([...signature.subarray(0, 2)], [0x30, signature.length - 2], "DER");
   const verify = (request: object) =>
     client.unary(signer.methods.VerifyMessage, { msg, signature, pubkey, ...request }, options);
   assert.equal((await verify({})).valid, true);
@@ -34,7 +34,10 @@ test("messages are signed with the node's own keys, in each form, and verified",
     { msg, key_loc, schnorr_sig: true },
     options,
   );
-  assert.equal((await verify({ signature: schnorr, is_schnorr_sig: true })).valid, true);
+  assert.equal(
+    (await verify({ signature: schnorr, pubkey: pubkey.subarray(1), is_schnorr_sig: true })).valid,
+    true,
+  );
   await assert.rejects(
     client.unary(signer.methods.SignMessage, { msg }, options),
     /a key locator MUST be passed in/,

@@ -52,7 +52,7 @@ export function createLndServices(parts: LndServicesParts): readonly Implementat
   const { api } = parts.release;
   const endpoints = createLndEndpoints(parts)
     .filter(({ method }) => hasMethod(api, method.path))
-    .map((endpoint) => asVersion(api, endpoint));
+    .map((endpoint) => parts.middleware.intercept(asVersion(api, endpoint)));
   return [...new Set(endpoints.map(({ service }) => service))].map((service) => ({
     service,
     endpoints: endpoints.filter((endpoint) => endpoint.service === service),

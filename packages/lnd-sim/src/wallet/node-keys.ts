@@ -22,6 +22,8 @@ export interface NodeKeys {
   secretOfFamily(family: number, index: number): Uint8Array;
   /** A public key of one of lnd's own families: `m/1017'/coinType'/family'/0/index`. */
   ofFamily(family: number, index: number): Buffer;
+  /** The private key of the identity or of a recently derived key. */
+  secretOfDerived(publicKey: Buffer): Uint8Array | undefined;
 }
 
 /** lnd's own purpose in key paths. */
@@ -75,6 +77,9 @@ function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
     account: (path) => accountKey(path).toPublic(),
     addressKey: (path, branch, index) => keyOf(path, branch, index).publicKey,
     spendKey: (path, branch, index) => keyOf(path, branch, index).privateKey,
+    secretOfDerived: (wanted) =>
+      [{ publicKey, privateKey }, ...kept.values()].find((key) => wanted.equals(key.publicKey))
+        ?.privateKey,
     secretOfFamily: (account, index) => keyOf(family(account), 0, index).privateKey,
     ofFamily: (account, index) => Buffer.from(keyOf(family(account), 0, index).publicKey),
   };

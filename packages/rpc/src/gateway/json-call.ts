@@ -42,6 +42,10 @@ export class JsonCall implements Call {
     this.#over.abort(deadlineExceeded());
   }
 
+  metadataKeys(): readonly string[] {
+    return [...this.#metadata.keys()];
+  }
+
   metadata(key: string): readonly string[] {
     return this.#metadata.get(key) ?? [];
   }

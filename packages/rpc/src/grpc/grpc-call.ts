@@ -54,6 +54,14 @@ export class GrpcCall implements Call {
     this.#controller?.abort();
   }
 
+  metadataKeys(): readonly string[] {
+    const names = this.#rawHeaders.filter((_, at) => at % 2 === 0);
+    // grpc-go keeps these from handlers.
+    return names.filter(
+      (name) => !/^(:method|:path|:scheme|te|grpc-timeout|grpc-encoding)$/.test(name),
+    );
+  }
+
   metadata(key: string): readonly string[] {
     const values: string[] = [];
     for (let at = 0; at + 1 < this.#rawHeaders.length; at += 2) {

@@ -15,5 +15,6 @@ export function withoutSecrets(message: object, secrets: ReadonlySet<string>): o
 function replacementOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(replacementOf);
   if (value instanceof Uint8Array) return Buffer.from(value.length === 0 ? "" : notKept);
+  if (typeof value === "object" && value !== null) return {};
   return typeof value === "string" && value !== "" ? notKept : value;
 }

@@ -22,6 +22,8 @@ export interface Call {
   readonly signal: AbortSignal;
   /** Every value of a metadata key (a lower-case name); empty without one. */
   metadata(key: string): readonly string[];
+  /** The keys that have values; missing for calls in memory. */
+  metadataKeys?(): readonly string[];
 }
 
 /** Answers one request with one response. */

@@ -1,10 +1,12 @@
-import { after } from "./after.ts";
 import type { Call, Endpoint } from "./handler.ts";
+import { isExpected } from "./status.ts";
 
 /** Replaces the messages of one call. Each function returns a message or a promise of one, or throws to end the call. */
 export interface MessageMapper {
   readonly request?: (message: unknown) => unknown;
   readonly response?: (message: unknown) => unknown;
+  /** Replaces an error that the handler meant for the client. */
+  readonly error?: (error: Error) => Promise<Error>;
 }
 
 type AnyHandler = (input: unknown, call: Call) => unknown;
@@ -14,25 +16,46 @@ type Messages = AsyncIterable<unknown>;
  * The endpoint with a mapper around its handler. Unlike an interceptor, a mapper runs after the guards and can change
  * messages. `open` is called at the start of each call.
  */
-export function mapMessages(endpoint: Endpoint, open: (call: Call) => MessageMapper): Endpoint {
+export function mapMessages(
+  endpoint: Endpoint,
+  open: (call: Call) => MessageMapper | Promise<MessageMapper>,
+): Endpoint {
   const inner = endpoint.handler as AnyHandler | undefined;
   if (inner === undefined) return endpoint;
   const { kind } = endpoint.method;
   const hasManyRequests = kind === "bidi" || kind === "clientStream";
   const hasManyResponses = kind === "bidi" || kind === "serverStream";
-  const handler: AnyHandler = (input, call) => {
-    const { request = unchanged, response = unchanged } = open(call);
-    const mapped = hasManyRequests ? mapEach(input, request) : request(input);
-    const output = after(mapped, (ready) => inner(ready, call));
-    return hasManyResponses ? mapEach(output, response) : after(output, response);
+  /** Maps the request, and returns the rest of the work. */
+  const prepare = async (input: unknown, call: Call) => {
+    const { request = unchanged, response = unchanged, error = unchanged } = await open(call);
+    const mapped = hasManyRequests ? mapEach(input as Messages, request) : await request(input);
+    const fail = async (thrown: unknown): Promise<never> => {
+      throw isExpected(thrown) ? await error(thrown as Error) : thrown;
+    };
+    return { run: async () => inner(mapped, call), response, fail };
   };
-  return { ...endpoint, handler: handler as Endpoint["handler"] };
+  async function answerOnce(input: unknown, call: Call): Promise<unknown> {
+    const { run, response, fail } = await prepare(input, call);
+    return run().then(response, fail);
+  }
+  async function* answerMany(input: unknown, call: Call): Messages {
+    const { run, response, fail } = await prepare(input, call);
+    try {
+      yield* mapEach((await run()) as Messages, response);
+    } catch (thrown) {
+      await fail(thrown);
+    }
+  }
+  return {
+    ...endpoint,
+    handler: (hasManyResponses ? answerMany : answerOnce) as Endpoint["handler"],
+  };
 }
 
 function unchanged(message: unknown): unknown {
   return message;
 }
 
-async function* mapEach(messages: unknown, map: (message: unknown) => unknown): Messages {
-  for await (const message of (await messages) as Messages) yield map(message);
+async function* mapEach(messages: Messages, map: (message: unknown) => unknown): Messages {
+  for await (const message of messages) yield map(message);
 }

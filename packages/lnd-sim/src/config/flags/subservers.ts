@@ -32,9 +32,18 @@ export const subserverRows = {
     accepted("routerrpc.bimodal.decaytime", "time.Duration", "168h0m0s"),
   ],
   rpcMiddleware: [
-    accepted("rpcmiddleware.enable", "bool"),
-    accepted("rpcmiddleware.intercepttimeout", "time.Duration", "2s"),
-    accepted("rpcmiddleware.addmandatory", "[]string"),
+    used("rpcmiddleware.enable", "bool", "Allow RegisterRPCMiddleware"),
+    used(
+      "rpcmiddleware.intercepttimeout",
+      "time.Duration",
+      "How long a middleware may take to answer",
+      { default: "2s" },
+    ),
+    used(
+      "rpcmiddleware.addmandatory",
+      "[]string",
+      "Refuse calls until the middleware of this name is registered",
+    ),
   ],
   remoteSigner: [
     accepted("remotesigner.enable", "bool"),

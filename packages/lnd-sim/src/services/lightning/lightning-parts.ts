@@ -1,6 +1,7 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import type { LogLevels } from "../../log/log-levels.ts";
+import type { MiddlewareChain } from "../../middleware/middleware-chain.ts";
 import type { NodeFacts } from "../../node/describe-node.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import type { LndRelease } from "../../versions/lnd-release.ts";
@@ -13,6 +14,7 @@ export interface LightningParts {
   served(): NodeServices;
   /** Begins a graceful stop; the call is answered first. */
   requestShutdown(): void;
+  readonly middleware: MiddlewareChain;
   readonly release: LndRelease;
   readonly logLevels: LogLevels;
   /** The node's flags, without passwords. */

@@ -17,6 +17,7 @@ export function nodeHandlers(parts: LightningParts): LightningHandlers {
     // The simulated lnd writes no log file.
     GetDebugInfo: () => ({ config: parts.describeFlags(), log: [] }),
     GetRecoveryInfo: () => ({}),
+    RegisterRPCMiddleware: (messages, call) => parts.middleware.register(messages, call.signal),
     StopDaemon() {
       parts.requestShutdown();
       return { status: "shutdown initiated, check logs for progress" };
