@@ -96,11 +96,11 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "channels",
-    here: "Both sides agree at once, without delays for each hop. Commitments have anchors. The fee of a commitment is 500 sat per 1000 weight units. What is locked when a channel is closed goes back to its payer first; there are no transactions for it on the chain. Who is paid on a forced close gets an ordinary output. --bitcoin.basefee and the like have no effect; openchannel and updatechanpolicy set fees. Of two leaders with one wallet, the last one to start or to pay has the connections to the peers; the real ones take them from each other all the time.",
+    here: "Both sides agree at once, without delays for each hop. The fee of a commitment is 500 sat per 1000 weight units. What is locked when a channel is closed goes back to its payer first; there are no transactions for it on the chain. Who is paid on a forced close gets an ordinary output. Pending channels are limited only when --maxpendingchannels is given. Both sides of a zero-conf channel use one alias, and routes keep using it. Every node of the lab is in every graph, even without a channel. More in [channels.md](channels.md). Of two leaders with one wallet, the last one to start or to pay has the connections to the peers; the real ones take them from each other all the time.",
   },
   {
     topic: "chain",
-    here: "regtest with real blocks and signed transactions, in the memory of the lab. Mined coins can be spent at once, nothing is ever reorganized, and every fee is enough.",
+    here: "regtest with real blocks and signed transactions, in the memory of the lab. Mined coins can be spent at once, nothing is ever reorganized, and every fee is enough: the estimate for any target is 1 sat/vbyte. Signatures must be present, but are not verified. Only BumpFee replaces a transaction, and only its own.",
   },
   {
     topic: "large gRPC requests",
@@ -112,7 +112,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "on-chain wallet",
-    here: "Only the default account. Addresses are those of lnd for the same seed. Leases of coins are forgotten with the lab.",
+    here: "The default account, and `imported` for ImportTapscript (in balances, coins and transactions). Addresses are those of lnd for the same seed. Leases of coins, labels, imported scripts and changes of the announcement are kept by the lab, not in the database.",
   },
   {
     topic: "databases",
@@ -128,7 +128,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "files",
-    here: "tls.cert, tls.key, the eight macaroons, and channel.backup, which can be verified, and from which nothing can be restored. No logs.",
+    here: "tls.cert, tls.key, the eight macaroons, and channel.backup, which names the channels but has none of their keys. No logs.",
   },
   {
     topic: "TLS to Postgres",
@@ -157,20 +157,18 @@ export const lndDifferences: readonly Difference[] = [
 /** Why lnd's calls are refused that are refused: each by the first row that names it. */
 export const lndRefusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
   {
-    calls: /Interceptor|HtlcModifier|ChannelAcceptor|RegisterRPCMiddleware/,
+    calls: /Interceptor|HtlcModifier|RegisterRPCMiddleware/,
     reason:
       "the lab decides about payments and calls itself: `startLnd` has `decidePayments` and a history",
   },
   { calls: /OnionMessage/, reason: "there are no onions" },
   {
-    calls: /FundingStateStep|AbandonChannel|BumpFee|BumpForceCloseFee|RemoveTransaction/,
+    calls: /BumpForceCloseFee|RemoveTransaction/,
     reason: "every transaction is confirmed in the next block, so none gets stuck",
   },
-  { calls: /LocalChanAlias/, reason: "channels have no aliases" },
-  { calls: /RestoreChannelBackups/, reason: "backups are sealed like lnd's, but empty" },
+  { calls: /LocalChanAlias/, reason: "each side has one fixed alias for a channel" },
   { calls: /WalletKit\.Import/, reason: "the wallet has one account, from its own seed" },
   { calls: /MissionControl/, reason: "mission control is a view of the node's own payments" },
   { calls: /^Autopilot\./, reason: "no channel opens by itself" },
-  { calls: /^Peers\./, reason: "a node's announcement follows from its flags" },
   { calls: /Delete/, reason: "a lab's history is short; it goes with the lab" },
 ];

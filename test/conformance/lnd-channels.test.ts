@@ -177,10 +177,15 @@ const steps: Record<string, (lab: RecordedLab) => void | Promise<void>> = {
   "mine 6 6 more: channels announced": ({ network }) => network.mine(6),
   async "peer goes and comes"(lab) {
     await lab.ask("bob", `DELETE /v1/peers/${lab.keys.carol}`);
+    assert.deepEqual((await lab.ask("carol", "GET /v1/peers")).replies, [{ peers: [] }]);
+    assert.deepEqual((await lab.ask("carol", "GET /v1/channels?active_only=true")).replies, [
+      { channels: [] },
+    ]);
   },
   async "cooperative close alice→bob"(lab) {
     const addr = { pubkey: lab.keys.carol, host: "127.0.0.1:9735" };
-    await lab.ask("bob", "POST /v1/peers", { addr });
+    assert.equal((await lab.ask("bob", "POST /v1/peers", { addr })).status, 200);
+    await until(lab, "carol", "GET /v1/channels", /"active":true/);
     lab.open.push(lab.ask("alice", `DELETE /v1/channels/${await channelOf(lab, "alice")}`));
     await until(lab, "alice", "GET /v1/channels/pending", /waiting_close_channels":\[\{/);
   },
@@ -236,7 +241,11 @@ for (const run of [1, 2] as const) {
     });
     const lab = new RecordedLab(network);
     await lab.learnKeys();
-    if (run === 1) await network.fund("alice", 20_000_000);
+    if (run === 1) {
+      // Fees depend on the kind of coin, and the recorded node's were P2WPKH.
+      const { replies } = await lab.ask("alice", "GET /v1/newaddress?type=WITNESS_PUBKEY_HASH");
+      await network.fund(String(replies[0]?.["address"]), 20_000_000);
+    }
     let step = "";
     for (const exchange of readChannelExchanges().filter((one) => one.run === run)) {
       if (exchange.step !== step) await steps[exchange.step]?.(lab);

@@ -6,15 +6,22 @@ export type { ChainBlock } from "./chain/block.ts";
 export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export { type Sighasher, sighasherOf } from "./chain/sighash.ts";
-export type { CoinLock, OwnCoin, SpendOrder } from "./chain/spend.ts";
+export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
 export {
   type Outpoint,
   pointText,
   type Transaction,
   type TxOutput,
 } from "./chain/transaction.ts";
-export { Channel, type ChannelView, feePerKw, type Htlc } from "./channels/channel.ts";
-export { channelPoint, finalAfter } from "./channels/closings.ts";
+export { Channel, type ChannelView, feePerKw, finalAfter, type Htlc } from "./channels/channel.ts";
+export type {
+  ChannelAcceptance,
+  ChannelLimits,
+  ChannelProposal,
+  CommitmentType,
+  SideTerms,
+} from "./channels/channel-terms.ts";
+export { channelPoint } from "./channels/closings.ts";
 export type { OpenOrder } from "./channels/openings.ts";
 export type {
   ChannelChange,

@@ -1,3 +1,4 @@
+import type { ChannelAcceptance, ChannelProposal } from "./channels/channel-terms.ts";
 import type { LedgerEvent } from "./events.ts";
 
 /** A node as the others know it. */
@@ -12,8 +13,10 @@ export interface LedgerNode {
   readonly address: string;
   /** Where it gets its part of closed channels, in hexadecimal. */
   readonly payoutScript: string;
-  /** How many blocks it waits for before it uses a channel that another node has opened. */
-  confirmationsFor(capacity: bigint, pushed: bigint): number;
+  /** The addresses that it announces. */
+  readonly addresses?: readonly string[];
+  /** Answers a node that wants to open a channel to it; rejects with the reason for a refusal. */
+  negotiate?(proposal: ChannelProposal): Promise<ChannelAcceptance>;
   /** How many updates of each channel, by its point, were in the node's database when its process started. */
   readonly stored?: ReadonlyMap<string, number>;
   /** Called at once with each event; what it throws is lost. */

@@ -1,8 +1,9 @@
 import { type ChainBlock, encodeBlock } from "./chain/block.ts";
 import { Chain, type ChainTransaction } from "./chain/chain.ts";
-import { finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
-import { type SpendOrder, spend, spendInSteps } from "./chain/spend.ts";
+import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
+import { type SpendOrder, selectCoins, spend, spendInSteps } from "./chain/spend.ts";
 import {
+  findUnsignedInput,
   pointText,
   readTransaction,
   type Transaction,
@@ -10,6 +11,7 @@ import {
 } from "./chain/transaction.ts";
 import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
+import { type CommitmentType, commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
 import { channelKeys } from "./channels/channel-transactions.ts";
 import { type CloseOrder, Closings } from "./channels/closings.ts";
 import { Openings, type OpenOrder } from "./channels/openings.ts";
@@ -46,6 +48,7 @@ export class Ledger {
   readonly #online = new Map<string, LedgerNode>();
   readonly #known = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
+  readonly #watched = new Map<string, Set<string>>();
   readonly #labels = new Map<string, string>();
   /** The updates of its channels that a process knew when another one with its key took its place. */
   readonly #copies = new WeakMap<LedgerNode, ReadonlyMap<Channel, number>>();
@@ -75,8 +78,9 @@ export class Ledger {
       emit,
       payments: this.payments,
       broadcast: (transaction) => this.broadcast(transaction),
+      setLabel: (identity, txid, label) => this.setLabel(identity, txid, label),
       payoutOf: (identity) => this.#known.get(identity)?.payoutScript ?? this.#faucet.script,
-      tell: (event) => this.#emitAll(event),
+      emitAll: (event) => this.#emitAll(event),
     });
     this.chain.mine(firstBlocks, this.#faucet.script, blockSeconds);
   }
@@ -123,13 +127,25 @@ export class Ledger {
   /** The same in steps, for a caller that does something else between two. */
   readonly spendInSteps = spendInSteps;
 
+  // For nodes, which import only types from this package: it is loaded when a lab has a chain.
+  readonly selectCoins = selectCoins;
+  readonly findUnsignedInput = findUnsignedInput;
+  readonly defaultLimits = defaultLimits;
+  readonly commitmentFormats = commitmentFormats;
+
   /** Reads a transaction's bytes. Throws an Error when they are none. */
   read(raw: Uint8Array): Transaction {
     return readTransaction(raw);
   }
 
   /** Partially signed transactions. */
-  readonly psbt = { fund: fundPsbt, read: readPsbt, sign: signPsbt, finalize: finalizePsbt };
+  readonly psbt = {
+    create: createPsbt,
+    fund: fundPsbt,
+    read: readPsbt,
+    sign: signPsbt,
+    finalize: finalizePsbt,
+  };
 
   /** A block's bytes. */
   encode(block: ChainBlock): Uint8Array {
@@ -143,6 +159,18 @@ export class Ledger {
 
   setLabel(identity: string, txid: string, label: string): void {
     this.#labels.set(`${identity} ${txid}`, label);
+  }
+
+  /** The scripts that a node has imported into its wallet. */
+  watchedBy(identity: string): Set<string> {
+    const scripts = this.#watched.get(identity) ?? new Set<string>();
+    this.#watched.set(identity, scripts);
+    return scripts;
+  }
+
+  /** Sends a node's announcement to all nodes. */
+  announce(identity: string): void {
+    this.#emitAll({ kind: "graph", change: { kind: "node", identity } });
   }
 
   /** Whether this process has the connections to its peers, and not another one with the same key. */
@@ -166,7 +194,7 @@ export class Ledger {
     const isNew = !this.#known.has(identity);
     this.#online.set(identity, node);
     this.#known.set(identity, node);
-    if (isNew) this.#emitAll({ kind: "graph", change: { kind: "node", identity } });
+    if (isNew) this.announce(identity);
     for (const peer of this.peers.comeBack(identity, (one) => this.#online.has(one))) {
       this.#meet(identity, peer);
     }
@@ -226,8 +254,8 @@ export class Ledger {
   }
 
   /** The output that funds a channel. */
-  fundingOf(pendingId: string, capacity: bigint): TxOutput {
-    return { amount: capacity, script: channelKeys(pendingId).fundingScript };
+  fundingOf(pendingId: string, capacity: bigint, commitment: CommitmentType = "ANCHORS"): TxOutput {
+    return { amount: capacity, script: channelKeys({ pendingId, commitment }).fundingScript };
   }
 
   /** Opens a channel: it can be used when its funding is confirmed. Throws a LedgerError. */
@@ -237,10 +265,32 @@ export class Ledger {
 
   /** Closes a channel, together with its other side or alone; returns the closing transaction. */
   closeChannel(order: CloseOrder): Transaction {
+    const { point } = order.channel.terms;
+    if (!this.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
     const transaction = this.#closings.close(order);
     this.#channels.noteClosing(order.channel, transaction.txid);
     this.onClosing(order.channel);
     return transaction;
+  }
+
+  /** One side forgets a channel without closing it; the other side keeps it, inactive. */
+  abandonChannel(channel: Channel, by: string): void {
+    this.#deactivate(channel, by);
+    channel.lostBy.add(by);
+    channel.abandonedAt.set(by, this.chain.tip.height);
+    this.#channels.hide(channel, by);
+    this.#online.get(by)?.onEvent({ kind: "channel", change: "CLOSED_CHANNEL", channel });
+    this.#emit(by, { kind: "backup" });
+  }
+
+  /** Makes the peer force close a channel that a side has lost; returns false when it has not lost it. */
+  restoreChannel(channel: Channel, side: string): boolean {
+    if (!channel.lostBy.delete(side)) return false;
+    if (channel.abandonedAt.delete(side)) this.#channels.show(channel, side);
+    if (channel.closing === undefined && this.chain.transaction(channel.terms.point.txid)) {
+      this.closeChannel({ channel, by: channel.peerOf(side), isForced: true, satPerVbyte: 1n });
+    }
+    return true;
   }
 
   /** Brings a message from one peer to another; returns false when they are not connected. */
@@ -269,11 +319,15 @@ export class Ledger {
     const copies = this.#copies.get(node);
     this.#copies.delete(node);
     for (const channel of this.channelsOf(identity)) {
+      const isMissing =
+        copies === undefined && stored?.has(pointText(channel.terms.point)) === false;
+      if (isMissing && channel.saved.has(identity)) channel.lostBy.add(identity);
       const isCurrent =
         copies === undefined
           ? (stored?.get(pointText(channel.terms.point)) ?? 0) >= (channel.saved.get(identity) ?? 0)
           : (copies.get(channel) ?? channel.updates) === channel.updates;
-      if (isCurrent || channel.status !== "open") continue;
+      if (isCurrent || channel.status !== "open" || !this.chain.outputOf(channel.terms.point))
+        continue;
       const by = channel.peerOf(identity);
       this.closeChannel({ channel, by, isForced: true, satPerVbyte: 1n });
     }
@@ -296,15 +350,20 @@ export class Ledger {
   #part(gone: string, peer: string): void {
     this.#emit(peer, { kind: "peer", identity: gone, isOnline: false });
     for (const channel of this.channelsOf(gone)) {
-      if (!channel.has(peer) || !channel.isActive) continue;
-      channel.isActive = false;
-      for (const side of [gone, peer]) {
-        this.#emit(side, { kind: "channel", change: "INACTIVE_CHANNEL", channel });
-      }
+      if (channel.has(peer)) this.#deactivate(channel, gone);
+    }
+  }
+
+  #deactivate(channel: Channel, by: string): void {
+    if (!channel.isActive) return;
+    channel.isActive = false;
+    for (const side of [by, channel.peerOf(by)]) {
+      this.#emit(side, { kind: "channel", change: "INACTIVE_CHANNEL", channel });
     }
   }
 
   #activate(channel: Channel): void {
+    if (channel.abandonedAt.size > 0) return;
     channel.isActive = true;
     for (const side of [channel.terms.fundee, channel.terms.funder]) {
       this.#emit(side, { kind: "channel", change: "ACTIVE_CHANNEL", channel });
@@ -326,6 +385,7 @@ export class Ledger {
   }
 
   #emit(to: string, event: LedgerEvent): void {
+    if (event.kind === "channel" && event.channel.abandonedAt.has(to)) return;
     this.#online.get(to)?.onEvent(event);
   }
 

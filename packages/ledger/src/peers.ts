@@ -2,19 +2,30 @@
 export class Peers {
   readonly #wanted = new Map<string, Set<string>>();
   readonly #present = new Map<string, Set<string>>();
+  /** Who made the first connection to whom. */
+  readonly #dialed = new Map<string, Set<string>>();
 
   /** Returns false when they are connected already. */
   connect(one: string, other: string): boolean {
     if (this.has(one, other)) return false;
-    for (const [from, to] of pairs(one, other)) {
-      add(this.#wanted, from, to);
-      add(this.#present, from, to);
-    }
+    this.want(one, other);
+    for (const [from, to] of pairs(one, other)) add(this.#present, from, to);
     return true;
+  }
+
+  /** Two nodes connect as soon as the missing one is back. */
+  want(one: string, other: string): void {
+    if (!this.hasDialed(other, one)) add(this.#dialed, one, other);
+    for (const [from, to] of pairs(one, other)) add(this.#wanted, from, to);
+  }
+
+  hasDialed(from: string, to: string): boolean {
+    return this.#dialed.get(from)?.has(to) === true;
   }
 
   disconnect(one: string, other: string): void {
     for (const [from, to] of pairs(one, other)) {
+      this.#dialed.get(from)?.delete(to);
       this.#wanted.get(from)?.delete(to);
       this.#present.get(from)?.delete(to);
     }

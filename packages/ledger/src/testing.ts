@@ -36,7 +36,6 @@ export class TestNode {
       features: [],
       address: "127.0.0.1:9735",
       payoutScript: this.script,
-      confirmationsFor: () => 1,
       ...(stored && { stored }),
       onEvent: (event) => this.events.push(event),
     };

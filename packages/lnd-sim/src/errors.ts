@@ -1,3 +1,5 @@
+import { channelErrors } from "./errors/channel-errors.ts";
+import { coinErrors } from "./errors/coin-errors.ts";
 import type { LndErrorCode } from "./errors/error-row.ts";
 import { lightningErrors } from "./errors/lightning-errors.ts";
 import { macaroonErrors } from "./errors/macaroon-errors.ts";
@@ -25,6 +27,8 @@ export const lndErrors = {
   ...signerErrors,
   ...middlewareErrors,
   ...seedErrors,
+  ...channelErrors,
+  ...coinErrors,
   ...paymentRequestErrors,
   ...lightningErrors,
 } as const;

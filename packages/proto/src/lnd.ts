@@ -17,6 +17,7 @@ import { createSchemaServices } from "./schema-service.ts";
 export type * from "./gen/lnd.ts";
 export type * as chainrpc from "./gen/lnd-chain.ts";
 export type * as invoicesrpc from "./gen/lnd-invoices.ts";
+export type * as peersrpc from "./gen/lnd-peers.ts";
 export type * as routerrpc from "./gen/lnd-router.ts";
 export type * as signrpc from "./gen/lnd-signer.ts";
 export type * as walletrpc from "./gen/lnd-walletkit.ts";

@@ -151,7 +151,7 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     namespace: options.namespace,
     ...(options.postgres !== undefined && { postgres: options.postgres }),
     electionPrefix,
-    lndFlags: () => options.lndFlags,
+    lndFlags: () => (ledger ? withAddress(options.lndFlags, 0) : options.lndFlags),
     ...(options.proxy && { proxy: options.proxy }),
     lightning,
   });
@@ -159,7 +159,7 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
   const startingPeers = plan.peers.map(async (name, index) => {
     const behind = (first: number) => (first === 0 ? 0 : first + nodes + index);
     const ports = { rpcPort: behind(rpcPort), restPort: behind(restPort) };
-    const flags = options.lndFlags;
+    const flags = withAddress(options.lndFlags, index + 1);
     peers[index] = await startPeer({ name, clock, random, folder, lightning, flags, ...ports });
   });
   const outcomes = await Promise.allSettled([starting, ...startingPeers]);
@@ -250,4 +250,10 @@ function checkLndFlags(flags: readonly string[], folder: string): void {
   const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
   if (parsed.outcome === "config") return;
   throw new InputError(`--lnd-flag: ${parsed.stderr.at(-1) ?? "lnd exits at once with it"}`);
+}
+
+/** Apps want a node's URI, so each node of a network announces an address unless the user has named one. */
+function withAddress(flags: readonly string[], place: number): readonly string[] {
+  if (flags.some((flag) => flag.startsWith("--external"))) return flags;
+  return [...flags, `--externalip=127.0.0.1:${9735 + place}`];
 }

@@ -98,17 +98,46 @@ export class Chain {
   broadcast(transaction: Transaction): ChainTransaction {
     const known = this.#transactions.get(transaction.txid);
     if (known !== undefined) return known;
-    const spent = transaction.inputs.map((input) => {
-      const coin = this.#coins.get(pointText(input));
-      if (coin === undefined) throw new LedgerError("missingInput", pointText(input));
-      return coin;
-    });
-    const fee = sum(spent) - sum(transaction.outputs);
-    if (transaction.inputs.length === 0 || fee < 0n) throw new LedgerError("overspent");
+    this.checkSpend(transaction);
     const timestamp = Math.floor(this.#unixNow() / 1000);
     this.#waiting.push(transaction.txid);
-    for (const coin of spent) this.#spend(coin, transaction.txid);
+    for (const input of transaction.inputs) {
+      this.#spend(this.#coins.get(pointText(input)) as Coin, transaction.txid);
+    }
     return this.#add({ ...transaction, height: undefined, timestamp });
+  }
+
+  /** Throws the LedgerError that `broadcast` would throw. */
+  checkSpend(transaction: Transaction): void {
+    if (this.#transactions.has(transaction.txid)) return;
+    const seen = new Set<string>();
+    for (const point of transaction.inputs.map(pointText)) {
+      if (!this.#coins.has(point) || seen.has(point)) throw new LedgerError("missingInput", point);
+      seen.add(point);
+    }
+    if (seen.size === 0 || this.#feeOf(transaction) < 0n) throw new LedgerError("overspent");
+  }
+
+  /** Drops a waiting transaction so that it can be replaced; returns false when it is confirmed or has a child. */
+  evict(txid: string): boolean {
+    const at = this.#waiting.indexOf(txid);
+    if (at < 0) return false;
+    const { inputs, outputs } = this.#transactions.get(txid) as ChainTransaction;
+    if (outputs.some((_output, index) => this.spenderOf({ txid, index }))) return false;
+    this.#waiting.splice(at, 1);
+    this.#transactions.delete(txid);
+    for (const [index, { script }] of outputs.entries()) {
+      this.#coins.delete(pointText({ txid, index }));
+      this.#coinsOf.get(script)?.delete(pointText({ txid, index }));
+    }
+    for (const input of inputs) {
+      const output = this.outputOf(input) as TxOutput;
+      const height = this.#transactions.get(input.txid)?.height;
+      this.#spentBy.delete(pointText(input));
+      this.#coins.set(pointText(input), { ...input, ...output, height });
+      this.#coinsOf.get(output.script)?.add(pointText(input));
+    }
+    return true;
   }
 
   /**

@@ -11,6 +11,8 @@ export type CoinLock = "witness" | "nested" | "taproot";
 export interface OwnCoin extends Coin {
   readonly lock: CoinLock;
   readonly publicKey: Uint8Array;
+  /** The BIP 32 path of its key. */
+  readonly path?: readonly number[];
   privateKey(): Uint8Array;
 }
 
@@ -23,13 +25,30 @@ export interface SpendOrder {
   readonly change: string;
   /** Spends all coins to `change`, and nothing is left over. */
   readonly isAll?: boolean;
+  /** A finer fee rate, in place of `satPerVbyte`: satoshis per thousand weight units. */
+  readonly satPerKw?: bigint;
+  /** Takes the coins in the given order, not the largest first. */
+  readonly isOrdered?: boolean;
+  /** What the inputs that the transaction already has are spending. */
+  readonly given?: readonly TxOutput[];
+  /** The output that gets what is left over, in place of a new one. */
+  readonly changeIndex?: number | undefined;
+}
+
+/** The coins and outputs of a transaction. */
+export interface Selection {
+  readonly coins: readonly OwnCoin[];
+  readonly outputs: readonly TxOutput[];
+  /** The output with what is left over; -1: none. */
+  readonly changeIndex: number;
+  readonly fee: bigint;
 }
 
 /** An output that is worth less is not relayed. */
 export const dustLimit = 354n;
 
-/** Weight units of what every transaction has, and of each input and output. */
-const weights = { base: 42n, witness: 272n, nested: 364n, taproot: 230n, output: 172n } as const;
+/** Weight units of what every transaction has, and of each input. */
+const weights = { base: 42n, witness: 272n, nested: 364n, taproot: 230n } as const;
 
 /** Builds and signs a transaction. Throws a LedgerError when the coins do not suffice. */
 export function spend(order: SpendOrder): Signed {
@@ -66,32 +85,52 @@ export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
  * Chooses coins, the largest first as lnd does, and adds an output for what is left over; it is the last one. Throws a
  * LedgerError when the coins do not suffice.
  */
-export function selectCoins(order: SpendOrder): {
-  readonly coins: readonly OwnCoin[];
-  readonly outputs: readonly TxOutput[];
-} {
-  const { outputs, satPerVbyte, change, isAll = false } = order;
-  const wanted = outputs.reduce((total, { amount }) => total + amount, 0n);
-  const sorted = order.coins.toSorted((one, other) => Number(other.amount - one.amount));
-  const taken: OwnCoin[] = [];
-  let total = 0n;
-  let weight = weights.base + BigInt(outputs.length + 1) * weights.output;
-  const fee = () => ((weight + 3n) / 4n) * satPerVbyte;
+export function selectCoins(order: SpendOrder): Selection {
+  const { outputs, change, given = [], isAll = false, changeIndex = outputs.length } = order;
+  const { satPerKw = order.satPerVbyte * 250n } = order;
+  const wanted = worthOf(outputs);
+  const sorted = order.isOrdered
+    ? order.coins
+    : order.coins.toSorted((one, other) => Number(other.amount - one.amount));
+  const coins: OwnCoin[] = [];
+  let total = worthOf(given);
+  let weight: bigint = weights.base;
+  for (const { script } of given) weight += inputWeight(script);
+  for (const { script } of outputs) weight += outputWeight(script);
+  const existing = outputs[changeIndex];
+  const changeWeight = existing === undefined ? outputWeight(change) : 0n;
+  const feeWith = (more: bigint) => (((weight + more + 3n) / 4n) * satPerKw) / 250n;
   for (const coin of sorted) {
-    if (!isAll && total >= wanted + fee()) break;
-    taken.push(coin);
+    if (!isAll && total >= wanted + feeWith(changeWeight)) break;
+    coins.push(coin);
     total += coin.amount;
     weight += weights[coin.lock];
   }
-  const left = total - wanted - fee();
-  if (taken.length === 0 || left < 0n) {
-    throw new LedgerError("insufficientFunds", total, wanted + fee());
+  const fee = feeWith(changeWeight);
+  const left = total - wanted - fee;
+  if (left > (existing === undefined ? dustLimit : 0n)) {
+    const rest = { amount: left + (existing?.amount ?? 0n), script: existing?.script ?? change };
+    return { coins, outputs: outputs.toSpliced(changeIndex, 1, rest), changeIndex, fee };
   }
-  const rest = left > dustLimit ? [{ amount: left, script: change }] : [];
-  if (isAll && outputs.length === 0 && rest.length === 0) {
-    throw new LedgerError("insufficientFunds", total, fee());
+  if (outputs.length === 0 || total === 0n || total < wanted + feeWith(0n)) {
+    throw new LedgerError("insufficientFunds", total, wanted + fee);
   }
-  return { coins: taken, outputs: [...outputs, ...rest] };
+  return { coins, outputs, changeIndex: order.changeIndex ?? -1, fee: total - wanted };
+}
+
+function worthOf(outputs: readonly TxOutput[]): bigint {
+  return outputs.reduce((total, { amount }) => total + amount, 0n);
+}
+
+/** Eight bytes for the amount, one for the length, and the script. */
+function outputWeight(script: string): bigint {
+  return BigInt(4 * (9 + script.length / 2));
+}
+
+/** For an input that is spent with one key. */
+function inputWeight(script: string): bigint {
+  if (script.startsWith("5120")) return weights.taproot;
+  return script.startsWith("a914") ? weights.nested : weights.witness;
 }
 
 /** An input as the builder of transactions wants it. */

@@ -46,3 +46,11 @@ export function readTransaction(raw: Uint8Array): Transaction {
 export function pointText({ txid, index }: Outpoint): string {
   return `${txid}:${index}`;
 }
+
+/** The index of the first input with neither a witness nor a signature script; -1: none. */
+export function findUnsignedInput({ raw }: Transaction): number {
+  const { inputs, witnesses } = RawTx.decode(raw);
+  return inputs.findIndex(
+    ({ finalScriptSig }, at) => finalScriptSig.length === 0 && !witnesses?.[at]?.length,
+  );
+}

@@ -1,7 +1,14 @@
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
-import { p2ms, p2wsh, RawTx, Script, Transaction as TransactionBuilder } from "@scure/btc-signer";
+import {
+  p2ms,
+  p2tr,
+  p2wsh,
+  RawTx,
+  Script,
+  Transaction as TransactionBuilder,
+} from "@scure/btc-signer";
 import { bytesToHex, hexToBytes } from "../bytes.ts";
 import {
   type Outpoint,
@@ -9,8 +16,8 @@ import {
   type Transaction,
   type TxOutput,
 } from "../chain/transaction.ts";
+import { type ChannelTerms, commitmentFormats } from "./channel-terms.ts";
 
-const anchorAmount = 330n;
 const sighashAll = 1;
 
 /** A channel's keys. The ledger has both sides', and so can sign for them. */
@@ -18,41 +25,59 @@ export interface ChannelKeys {
   /** The output that funds it, in hexadecimal. */
   readonly fundingScript: string;
   readonly secrets: readonly [Uint8Array, Uint8Array];
+  readonly isTaproot: boolean;
 }
 
 /** Keys from a channel's temporary id, which both sides know. */
-export function channelKeys(pendingId: string): ChannelKeys {
+export function channelKeys({
+  pendingId,
+  commitment = "ANCHORS",
+}: Pick<ChannelTerms, "pendingId" | "commitment">): ChannelKeys {
   const secret = (side: string) => sha256(utf8ToBytes(`channel ${pendingId} ${side}`));
   const secrets = [secret("funder"), secret("fundee")] as const;
-  return { secrets, fundingScript: bytesToHex(fundingPayment(secrets).script) };
+  const { isTaproot } = commitmentFormats[commitment];
+  return {
+    secrets,
+    isTaproot,
+    fundingScript: bytesToHex(fundingPayment(secrets, isTaproot).script),
+  };
 }
 
-function fundingPayment(secrets: ChannelKeys["secrets"]) {
+/** On the chain, one taproot key looks the same as the MuSig2 key of both sides. */
+function fundingPayment(secrets: ChannelKeys["secrets"], isTaproot: boolean) {
+  if (isTaproot) {
+    const { script, tapInternalKey } = p2tr(secp256k1.getPublicKey(secrets[0], true).subarray(1));
+    return { script, details: { tapInternalKey } };
+  }
   const keys = secrets
     .map((secret) => secp256k1.getPublicKey(secret, true))
     .sort((one, other) => (bytesToHex(one) < bytesToHex(other) ? -1 : 1));
-  return p2wsh(p2ms(2, keys));
+  const multisig = p2ms(2, keys);
+  return { script: p2wsh(multisig).script, details: { witnessScript: multisig.script } };
 }
 
 /** Spends a channel's funding, signed by both. */
 export function spendFunding(
-  { secrets }: ChannelKeys,
+  { secrets, isTaproot }: ChannelKeys,
   { txid, index }: Outpoint,
   capacity: bigint,
   outputs: readonly TxOutput[],
 ): Transaction {
-  const { script, witnessScript } = fundingPayment(secrets);
-  const transaction = new TransactionBuilder({ allowUnknownOutputs: true });
+  const { script, details } = fundingPayment(secrets, isTaproot);
+  const transaction = new TransactionBuilder({
+    allowUnknownOutputs: true,
+    disableScriptCheck: true,
+  });
   transaction.addInput({
     txid: hexToBytes(txid),
     index,
     witnessUtxo: { script, amount: capacity },
-    ...(witnessScript !== undefined && { witnessScript }),
+    ...details,
   });
   for (const output of outputs) {
     transaction.addOutput({ amount: output.amount, script: hexToBytes(output.script) });
   }
-  for (const secret of secrets) transaction.sign(secret);
+  for (const secret of isTaproot ? [secrets[0]] : secrets) transaction.sign(secret);
   transaction.finalize();
   return readTransaction(transaction.extract());
 }
@@ -79,7 +104,8 @@ export function lockScript(witnessScript: Uint8Array): string {
 }
 
 /** The outputs with which a side can raise the fee of a commitment. Mirrors: BOLT 3, to_local_anchor. */
-export function anchorOutputs({ secrets }: ChannelKeys): readonly TxOutput[] {
+export function anchorOutputs({ secrets }: ChannelKeys, amount: bigint): readonly TxOutput[] {
+  if (amount === 0n) return [];
   return secrets.map((secret) => {
     const key = secp256k1.getPublicKey(secret, true);
     const script = Script.encode([
@@ -91,7 +117,7 @@ export function anchorOutputs({ secrets }: ChannelKeys): readonly TxOutput[] {
       "CHECKSEQUENCEVERIFY",
       "ENDIF",
     ]);
-    return { amount: anchorAmount, script: lockScript(script) };
+    return { amount, script: lockScript(script) };
   });
 }
 

@@ -1,5 +1,13 @@
-import type { Outpoint } from "../chain/transaction.ts";
 import type { ChannelPolicy } from "../routes/policy.ts";
+import {
+  type ChannelLimits,
+  type ChannelTerms,
+  type CommitmentType,
+  commitmentFormats,
+  defaultLimits,
+  dustLimit,
+  scaleWithAmount,
+} from "./channel-terms.ts";
 
 /** A payment that is locked in a channel until its result is known. */
 export interface Htlc {
@@ -34,32 +42,12 @@ export interface Closing {
 /** `pending` until its funding is confirmed, `closing` until that is final. */
 export type ChannelStatus = "pending" | "open" | "closing" | "closed";
 
-/** What the ledger needs to know of a channel at first. */
-export interface ChannelTerms {
-  readonly point: Outpoint;
-  /** In satoshis, as all amounts without a unit. */
-  readonly capacity: bigint;
-  readonly funder: string;
-  readonly fundee: string;
-  readonly pushed: bigint;
-  readonly isPrivate: boolean;
-  readonly memo: string;
-  /** The id that both sides use before the funding exists, in hexadecimal. */
-  readonly pendingId: string;
-  /** The blocks that the fundee waits for. */
-  readonly confirmations: number;
-}
-
 /** The fee of commitments: satoshis per thousand weight units. */
 export const feePerKw = 500n;
-/** Mirrors: lnd input.AnchorCommitWeight, HTLCWeight. */
-const weights = { commitment: 1124n, htlc: 172n, empty: 428n, output: 172n } as const;
-const anchor = 330n;
-/** An output that is worth less is left out of a commitment. */
-export const dustLimit = 354n;
-const largestChannel = 16_777_215n;
-const leastDelay = 144n;
-const mostDelay = 2016n;
+/** Mirrors: lnd input.HTLCWeight. */
+const weights = { htlc: 172n, empty: 428n, output: 172n } as const;
+/** No close is final after fewer blocks. */
+export const finalAfter = 3;
 
 /** One side's view of a channel. */
 export interface ChannelView {
@@ -75,6 +63,8 @@ export class Channel {
   readonly terms: ChannelTerms;
   status: ChannelStatus = "pending";
   /** Height, place in the block and output, as one number; `0` before the funding is confirmed. */
+  confirmedId = "0";
+  /** Its number in routes: the confirmed id, or the alias of a zero-conf channel. */
   id = "0";
   /** The block with the funding. */
   fundingHeight: number | undefined;
@@ -84,8 +74,14 @@ export class Channel {
   isActive = false;
   readonly htlcs: Htlc[] = [];
   readonly policies: Map<string, ChannelPolicy> = new Map();
-  /** What the funder has asked for when it opened the channel. */
-  fees: Partial<Pick<ChannelPolicy, "baseFeeMsat" | "feeRate">> = {};
+  /** The number that each side has given to it beside its id. */
+  readonly aliases: Map<string, string> = new Map();
+  /** The sides whose database does not have it any more, until they restore it from a backup. */
+  readonly lostBy: Set<string> = new Set();
+  /** The height at which a side has abandoned it. */
+  readonly abandonedAt: Map<string, number> = new Map();
+  /** Whether it takes no new HTLCs, because it closes when the last one ends. */
+  isDraining = false;
   closing: Closing | undefined;
   updates = 0;
   /** The newest state, by `updates`, that each side has told to be in its database. */
@@ -102,16 +98,34 @@ export class Channel {
     this.#fundeeMsat = terms.pushed * 1000n;
   }
 
-  /** The blocks for which the one who breaks a channel waits for its coins. Mirrors: lnd's RequiredRemoteDelay. */
+  /** The funder's; see `limitsOf`. */
   get delay(): number {
-    const scaled = (mostDelay * this.terms.capacity) / largestChannel;
-    return Number(scaled < leastDelay ? leastDelay : scaled > mostDelay ? mostDelay : scaled);
+    return this.limitsOf(this.terms.funder).delay;
   }
 
-  /** What each side must keep. */
+  /** The funder's; see `limitsOf`. */
   get reserve(): bigint {
-    const share = this.terms.capacity / 100n;
-    return share > dustLimit ? share : dustLimit;
+    return this.limitsOf(this.terms.funder).reserve;
+  }
+
+  get commitment(): CommitmentType {
+    return this.terms.commitment ?? "ANCHORS";
+  }
+
+  /** The satoshis in each anchor; 0 when it has none. */
+  get anchor(): bigint {
+    return commitmentFormats[this.commitment].anchor;
+  }
+
+  /** The confirmations that make its close final. Mirrors: lnd lnwallet.CloseConfsForCapacity. */
+  get closeConfirmations(): number {
+    return scaleWithAmount(this.terms.capacity, finalAfter, 6);
+  }
+
+  /** What a side has to keep to. */
+  limitsOf(identity: string): ChannelLimits {
+    const { sides, capacity } = this.terms;
+    return sides?.get(this.peerOf(identity))?.demands ?? defaultLimits(capacity);
   }
 
   has(identity: string): boolean {
@@ -128,7 +142,8 @@ export class Channel {
   }
 
   #feeWith(count: number): bigint {
-    return (feePerKw * (weights.commitment + weights.htlc * BigInt(count))) / 1000n;
+    const { weight } = commitmentFormats[this.commitment];
+    return (feePerKw * (weight + weights.htlc * BigInt(count))) / 1000n;
   }
 
   #visibleHtlcs(): readonly Htlc[] {
@@ -143,7 +158,7 @@ export class Channel {
   /** What a side has, in thousandths of a satoshi; the funder pays the commitment's fee. */
   balanceOf(identity: string): bigint {
     if (identity === this.terms.fundee) return this.#fundeeMsat;
-    const fee = this.commitmentFee + 2n * anchor;
+    const fee = this.commitmentFee + 2n * this.anchor;
     const left = (this.terms.capacity - fee) * 1000n - this.#fundeeMsat - this.#lockedMsat();
     return left > 0n ? left : 0n;
   }
@@ -151,7 +166,12 @@ export class Channel {
   /** What a side can send at once. */
   spendableOf(identity: string): bigint {
     const fee = identity === this.terms.funder ? (feePerKw * weights.htlc) / 1000n : 0n;
-    const left = this.balanceOf(identity) - (this.reserve + fee) * 1000n;
+    const { reserve, maxHtlcs, maxInFlightMsat } = this.limitsOf(identity);
+    const offered = this.htlcs.filter(({ from }) => from === identity);
+    if (this.isDraining || offered.length >= maxHtlcs) return 0n;
+    const allowed = offered.reduce((rest, { amountMsat }) => rest - amountMsat, maxInFlightMsat);
+    const owned = this.balanceOf(identity) - (reserve + fee) * 1000n;
+    const left = owned < allowed ? owned : allowed;
     return left > 0n ? left : 0n;
   }
 
@@ -165,12 +185,12 @@ export class Channel {
     const anchors = visible.length > 0 ? 2n : BigInt(outputs.length);
     const parts = outputs.reduce((total, sat) => total + sat, 0n);
     const locked = visible.reduce((total, { amountMsat }) => total + amountMsat / 1000n, 0n);
-    const count = BigInt(outputs.length + visible.length) + anchors;
+    const count = BigInt(outputs.length + visible.length) + (this.anchor > 0n ? anchors : 0n);
     return {
       localMsat,
       remoteMsat,
       unsettledMsat: this.#lockedMsat(),
-      commitFee: this.terms.capacity - parts - locked - anchors * anchor,
+      commitFee: this.terms.capacity - parts - locked - anchors * this.anchor,
       commitWeight: weights.empty + weights.output * count,
     };
   }

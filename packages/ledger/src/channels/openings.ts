@@ -4,15 +4,17 @@ import type { Transaction, TxOutput } from "../chain/transaction.ts";
 import type { LedgerEvent } from "../events.ts";
 import { LedgerError } from "../ledger-error.ts";
 import type { Peers } from "../peers.ts";
-import { defaultPolicy } from "../routes/policy.ts";
-import { Channel, type ChannelTerms } from "./channel.ts";
+import { type ChannelPolicy, defaultPolicy } from "../routes/policy.ts";
+import { Channel } from "./channel.ts";
 import type { ChannelIndex } from "./channel-index.ts";
+import type { ChannelTerms } from "./channel-terms.ts";
 import { channelKeys } from "./channel-transactions.ts";
 import { shortChannelId } from "./short-channel-id.ts";
 
 /** What a new channel needs. */
-export interface OpenOrder extends Omit<ChannelTerms, "point" | "pendingId"> {
-  readonly pendingId: string;
+export interface OpenOrder extends Omit<ChannelTerms, "point"> {
+  /** The caller broadcasts the funding transaction later, or never. */
+  readonly isWithheld?: boolean;
   /** Builds and signs the transaction with this output. */
   readonly fund: (output: TxOutput) => Transaction;
 }
@@ -41,44 +43,54 @@ export class Openings {
     this.#parts = parts;
   }
 
-  open({ fund, ...terms }: OpenOrder): Channel {
+  open({ fund, isWithheld = false, ...terms }: OpenOrder): Channel {
     if (this.#parts.channels.all.length >= maxChannels)
       throw new LedgerError("tooManyChannels", maxChannels);
-    const { fundingScript: script } = channelKeys(terms.pendingId);
+    const { fundingScript: script } = channelKeys(terms);
     const transaction = fund({ amount: terms.capacity, script });
-    const index = transaction.outputs.findIndex((output) => output.script === script);
+    if (!isWithheld) this.#parts.chain.checkSpend(transaction);
+    const index = transaction.outputs.findIndex(
+      (output) => output.script === script && output.amount === terms.capacity,
+    );
     const channel = new Channel({ ...terms, point: { txid: transaction.txid, index } });
     this.#parts.channels.add(channel);
     const { funder, fundee } = terms;
     const pending = { kind: "channel", change: "PENDING_OPEN_CHANNEL", channel } as const;
     this.#parts.emit(fundee, pending);
-    this.#parts.broadcast(transaction);
+    if (!isWithheld) this.#parts.broadcast(transaction);
     this.#parts.emit(fundee, { kind: "backup" });
     this.#parts.emit(funder, pending);
     this.#parts.emit(funder, { kind: "backup" });
+    if (terms.confirmations === 0) this.#start(channel, channel.aliases.get(funder) ?? "0");
     return channel;
   }
 
   /** Applies a new block to a channel. */
   confirm(channel: Channel, block: ChainBlock): void {
-    if (channel.status === "pending") this.#confirmFunding(channel, block);
-    else if (!channel.isAnnounced && channel.status === "open") this.#announce(channel, block);
+    if (channel.closing !== undefined) return;
+    if (channel.confirmedId === "0") this.#confirmFunding(channel, block);
+    if (channel.status === "open" && !channel.isAnnounced) this.#announce(channel, block);
   }
 
   #confirmFunding(channel: Channel, { height }: ChainBlock): void {
-    const { point, confirmations, funder, fundee, capacity } = channel.terms;
+    const { point, confirmations } = channel.terms;
     const funding = this.#parts.chain.transaction(point.txid);
     if (funding?.height === undefined) return;
     channel.fundingHeight = funding.height;
     if (height - funding.height + 1 < confirmations) return;
-    channel.id = shortChannelId(this.#parts.chain, point, funding.height);
-    this.#parts.channels.noteId(channel);
+    channel.confirmedId = shortChannelId(this.#parts.chain, point, funding.height);
+    this.#parts.channels.noteId(channel, channel.confirmedId);
+    if (channel.status === "pending") this.#start(channel, channel.confirmedId);
+  }
+
+  /** Makes a channel usable. */
+  #start(channel: Channel, id: string): void {
+    const { funder, fundee } = channel.terms;
+    channel.id = id;
+    this.#parts.channels.noteId(channel, id);
     channel.status = "open";
     channel.openedAt = this.#parts.unixNow();
-    for (const side of [funder, fundee]) {
-      const usual = defaultPolicy(capacity, Math.floor(this.#parts.unixNow() / 1000));
-      channel.policies.set(side, side === funder ? { ...usual, ...channel.fees } : usual);
-    }
+    for (const side of [funder, fundee]) channel.policies.set(side, firstPolicy(channel, side));
     for (const side of [fundee, funder]) {
       this.#parts.emit(side, { kind: "channel", change: "OPEN_CHANNEL", channel });
       this.#parts.emit(side, { kind: "backup" });
@@ -87,7 +99,6 @@ export class Openings {
     for (const side of [funder, fundee]) {
       this.#parts.emit(side, { kind: "graph", change: { kind: "policy", channel, from: side } });
     }
-    this.#announce(channel, { height });
   }
 
   #announce(channel: Channel, { height }: Pick<ChainBlock, "height">): void {
@@ -98,4 +109,19 @@ export class Openings {
       this.#parts.emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
     }
   }
+}
+
+/** A side's policy, within what its peer accepts. */
+function firstPolicy(channel: Channel, side: string): ChannelPolicy {
+  const { capacity, sides } = channel.terms;
+  const policy = {
+    ...defaultPolicy(capacity, Math.floor(channel.openedAt / 1000)),
+    ...sides?.get(side)?.policy,
+  };
+  const { minHtlcMsat, maxInFlightMsat } = channel.limitsOf(side);
+  return {
+    ...policy,
+    minHtlcMsat: minHtlcMsat > policy.minHtlcMsat ? minHtlcMsat : policy.minHtlcMsat,
+    maxHtlcMsat: maxInFlightMsat < capacity * 1000n ? maxInFlightMsat : capacity * 1000n,
+  };
 }

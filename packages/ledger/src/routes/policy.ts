@@ -3,6 +3,9 @@ export interface ChannelPolicy {
   readonly baseFeeMsat: bigint;
   /** Millionths of the amount. */
   readonly feeRate: bigint;
+  /** Added for payments that come in over the channel; usually a discount. */
+  readonly inboundBaseFeeMsat: bigint;
+  readonly inboundFeeRate: bigint;
   readonly timeLockDelta: number;
   readonly minHtlcMsat: bigint;
   readonly maxHtlcMsat: bigint;
@@ -16,6 +19,8 @@ export function defaultPolicy(capacity: bigint, updatedAt: number): ChannelPolic
   return {
     baseFeeMsat: 1000n,
     feeRate: 1n,
+    inboundBaseFeeMsat: 0n,
+    inboundFeeRate: 0n,
     timeLockDelta: 80,
     minHtlcMsat: 1000n,
     maxHtlcMsat: capacity * 990n,

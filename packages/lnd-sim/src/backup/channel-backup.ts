@@ -1,23 +1,27 @@
 import type { Random } from "@leaderlab/clock";
+import type { Channel, Ledger } from "@leaderlab/ledger";
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { sha256 } from "#crypto";
 import { viewBuckets } from "../db/buckets.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
-import { startupTexts } from "../errors.ts";
+import { LndError, startupTexts } from "../errors.ts";
 import type { Files } from "../host/files.ts";
 import type { Log } from "../log/log.ts";
 import type { NodeKeys } from "../wallet/node-keys.ts";
+import { readPoints, writeMulti, writeSingle } from "./backup-format.ts";
 
 const nonceBytes = 24;
 /** The family of the key that backups are encrypted with. */
 const backupFamily = 7;
-/** A version byte and the number of channels, which is 0. */
-const emptyBackup = Buffer.alloc(5);
 
-/** The node's static channel backup: a file and a response without channels, encrypted like lnd's. */
+/** The node's static channel backups, encrypted like lnd's. */
 export interface ChannelBackup {
-  /** The backup of all channels, encrypted again. */
-  seal(): Buffer;
+  /** The channels that are backed up. */
+  channels(): readonly Channel[];
+  /** The backup of one channel, or of all. */
+  seal(channel?: Channel): Buffer;
+  /** The channel points in a backup. Throws LndError for bytes that are not a backup of this wallet. */
+  open(sealed: Buffer, kind: "single" | "multi"): readonly string[];
   /** Whether bytes are a backup of this wallet. */
   isOwn(sealed: Buffer): boolean;
 }
@@ -26,23 +30,50 @@ export interface ChannelBackup {
 export function createChannelBackup(
   keys: NodeKeys,
   random: Pick<Random, "nextBytes">,
+  ledger?: Ledger,
 ): ChannelBackup {
   const key = sha256(keys.ofFamily(backupFamily, 0));
-  return {
-    seal() {
-      const nonce = random.nextBytes(nonceBytes);
-      return Buffer.concat([nonce, xchacha20poly1305(key, nonce, nonce).encrypt(emptyBackup)]);
-    },
-    isOwn(sealed) {
-      const nonce = sealed.subarray(0, nonceBytes);
-      try {
-        xchacha20poly1305(key, nonce, nonce).decrypt(sealed.subarray(nonceBytes));
-        return true;
-      } catch {
-        return false;
-      }
-    },
+  const identity = keys.identity.toString("hex");
+  const channels = () =>
+    ledger?.channelsOf(identity).filter(({ status }) => status !== "closed") ?? [];
+  const write = (some: readonly Channel[]) =>
+    ledger ? some.map((one) => writeSingle(one, identity, ledger)) : [];
+  const decrypt = (sealed: Buffer) => {
+    const nonce = sealed.subarray(0, nonceBytes);
+    try {
+      return Buffer.from(xchacha20poly1305(key, nonce, nonce).decrypt(sealed.subarray(nonceBytes)));
+    } catch {
+      return undefined;
+    }
   };
+  return {
+    channels,
+    seal(channel) {
+      const plain = channel ? Buffer.concat(write([channel])) : writeMulti(write(channels()));
+      const nonce = random.nextBytes(nonceBytes);
+      return Buffer.concat([nonce, xchacha20poly1305(key, nonce, nonce).encrypt(plain)]);
+    },
+    open(sealed, kind) {
+      if (sealed.length < nonceBytes) throw new LndError("backupTooShort", nonceBytes);
+      const plain = decrypt(sealed);
+      if (plain === undefined) throw new LndError("foreignBackup");
+      return readPoints(plain, kind);
+    },
+    isOwn: (sealed) => decrypt(sealed) !== undefined,
+  };
+}
+
+/** Writes the file after each change of the channels, until the node stops. Never rejects. */
+export async function keepBackupFile(
+  changes: AsyncIterable<unknown>,
+  refresh: () => void,
+  log: Log,
+): Promise<void> {
+  try {
+    for await (const _change of changes) refresh();
+  } catch (error) {
+    log("ERR", "CHBU", `unable to update backup file: ${error}`);
+  }
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Channel, Ledger } from "@leaderlab/ledger";
+import type { Channel, Ledger, Outpoint } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { LndError } from "../errors.ts";
 
@@ -10,13 +10,31 @@ export function readTxid(txid: string): Buffer {
 /** The text of a channel's point in a request. */
 export function pointTextOf(point: lnd.ChannelPoint): string {
   const { funding_txid_bytes: bytes, funding_txid_str: text, output_index } = point;
-  const txid = bytes === undefined ? (text ?? "") : Buffer.from(bytes).reverse().toString("hex");
+  const txid =
+    bytes === undefined ? (text ?? "").toLowerCase() : Buffer.from(bytes).reverse().toString("hex");
   return `${txid}:${output_index}`;
 }
 
-/** A node's channel at a point. Throws LndError when it has none there. */
-export function ownChannel(ledger: Ledger, identity: string, point: string): Channel {
-  const channel = ledger.channelAt(point);
-  if (channel?.has(identity) !== true) throw new LndError("channelNotFound");
+/** A node's channel at a point, unless it is closed or abandoned. */
+export function findChannel(
+  ledger: Ledger | undefined,
+  identity: string,
+  point: string,
+): Channel | undefined {
+  const channel = ledger?.channelAt(point);
+  const isOwn =
+    channel?.has(identity) && channel.status !== "closed" && !channel.abandonedAt.has(identity);
+  return isOwn ? channel : undefined;
+}
+
+/** The same; throws LndError when there is none. */
+export function ownChannel(ledger: Ledger | undefined, identity: string, point: string): Channel {
+  const channel = findChannel(ledger, identity, point);
+  if (channel === undefined) throw new LndError("channelNotFound");
   return channel;
+}
+
+/** A transaction that waits for a block, as streams report it. */
+export function pendingUpdate({ txid, index }: Outpoint): lnd.PendingUpdateInput {
+  return { txid: readTxid(txid), output_index: index };
 }

@@ -49,7 +49,7 @@ export function createChannelStore(store: KeyValueStore, identity: string): Chan
       await updateBuckets(store, async (tx) => {
         for (const [channel, record] of records) {
           const name = nameOf(channel);
-          if (channel.status === "closed") {
+          if (channel.status === "closed" || channel.abandonedAt.has(identity)) {
             tx.delete(openChannels, name);
             continue;
           }

@@ -1,20 +1,19 @@
-import type { Channel, Ledger } from "@leaderlab/ledger";
+import type { Channel, ChannelLimits, Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
+import type { NetworkParams } from "../chain/network-params.ts";
+import { describeScript } from "../chain/script.ts";
+import { commitFeePerKw, dustLimit } from "../opening/limits.ts";
 import { readTxid } from "./channel-point.ts";
 
 /** A node's place in the ledger. */
 export interface ChannelViewParts {
   readonly ledger: Ledger;
   readonly identity: string;
+  readonly network: NetworkParams;
   /** Unix milliseconds. */
   readonly nowMs: number;
 }
 
-const firstAlias = 17_592_186_044_416_000_000n;
-const dustLimit = "354";
-/** A channel's reserve counts for its other side, too. */
-const mostHtlcs = 483;
-/** The commitments that have never been changed begin with the same height on both sides. */
 const sats = (msat: bigint) => String(msat / 1000n);
 
 /** The text of a channel's point: `TXID:INDEX`. */
@@ -27,28 +26,36 @@ export function pointBytes({ terms }: Channel): lnd.ChannelPointInput {
   return { funding_txid_bytes: readTxid(terms.point.txid), output_index: terms.point.index };
 }
 
-/** The number that a node gives to a channel beside its real one: one after the other. */
-export function aliasOf(ledger: Ledger, channel: Channel, identity: string): string {
-  return String(firstAlias + BigInt(ledger.channelsOf(identity).indexOf(channel)));
+/** The number that a node gives to a channel beside its real one. */
+export function aliasOf(channel: Channel, identity: string): string {
+  return channel.aliases.get(identity) ?? "0";
+}
+
+function describeLimits(limits: ChannelLimits): lnd.ChannelConstraintsInput {
+  return {
+    csv_delay: limits.delay,
+    chan_reserve_sat: String(limits.reserve),
+    dust_limit_sat: String(dustLimit),
+    max_pending_amt_msat: String(limits.maxInFlightMsat),
+    min_htlc_msat: String(limits.minHtlcMsat),
+    max_accepted_htlcs: limits.maxHtlcs,
+  };
+}
+
+function zeroConfId({ terms, confirmedId }: Channel): string {
+  return terms.confirmations === 0 ? confirmedId : "0";
 }
 
 /** An open channel, from one side. Mirrors: lnd rpcserver createRPCOpenChannel. */
 export function describeChannel(
   channel: Channel,
-  { ledger, identity, nowMs }: ChannelViewParts,
+  { identity, network, nowMs }: ChannelViewParts,
 ): lnd.ChannelInput {
-  const { capacity, funder, pushed, isPrivate, memo } = channel.terms;
+  const { capacity, funder, pushed, isPrivate, memo, sides, confirmations } = channel.terms;
   const view = channel.viewOf(identity);
   const peer = channel.peerOf(identity);
   const seconds = Math.max(0, Math.floor((nowMs - channel.openedAt) / 1000));
-  const constraints = {
-    csv_delay: channel.delay,
-    chan_reserve_sat: String(channel.reserve),
-    dust_limit_sat: dustLimit,
-    max_pending_amt_msat: String((capacity - channel.reserve) * 1000n),
-    min_htlc_msat: "1",
-    max_accepted_htlcs: mostHtlcs,
-  };
+  const [own, theirs] = [channel.limitsOf(identity), channel.limitsOf(peer)];
   return {
     active: channel.isActive,
     remote_pubkey: peer,
@@ -59,7 +66,7 @@ export function describeChannel(
     remote_balance: sats(view.remoteMsat),
     commit_fee: String(view.commitFee),
     commit_weight: String(view.commitWeight),
-    fee_per_kw: 500,
+    fee_per_kw: String(commitFeePerKw),
     unsettled_balance: sats(view.unsettledMsat),
     total_satoshis_sent: sats(channel.sentMsat.get(identity) ?? 0n),
     total_satoshis_received: sats(channel.sentMsat.get(peer) ?? 0n),
@@ -74,20 +81,24 @@ export function describeChannel(
       forwarding_htlc_index: htlc.from === identity ? (htlc.origin?.index ?? 0) : 0,
       locked_in: htlc.from === identity,
     })),
-    csv_delay: channel.delay,
+    csv_delay: own.delay,
     private: isPrivate,
     initiator: identity === funder,
     chan_status_flags: "ChanStatusDefault",
-    local_chan_reserve_sat: String(channel.reserve),
-    remote_chan_reserve_sat: String(channel.reserve),
-    commitment_type: "ANCHORS",
+    local_chan_reserve_sat: String(own.reserve),
+    remote_chan_reserve_sat: String(theirs.reserve),
+    commitment_type: channel.commitment,
+    static_remote_key: channel.commitment === "STATIC_REMOTE_KEY",
+    close_address: describeScript(sides?.get(identity)?.closeScript ?? "", network).address,
+    zero_conf: confirmations === 0,
+    zero_conf_confirmed_scid: zeroConfId(channel),
     lifetime: seconds,
     uptime: channel.isActive ? seconds : 0,
     push_amount_sat: String(pushed),
-    local_constraints: constraints,
-    remote_constraints: constraints,
-    alias_scids: [aliasOf(ledger, channel, identity)],
-    peer_scid_alias: aliasOf(ledger, channel, peer),
+    local_constraints: describeLimits(own),
+    remote_constraints: describeLimits(theirs),
+    alias_scids: [aliasOf(channel, identity)],
+    peer_scid_alias: aliasOf(channel, peer),
     memo: identity === funder ? memo : "",
   };
 }
@@ -106,21 +117,23 @@ export function describeClosed(
     channel_point: pointOf(channel),
     chan_id: channel.id,
     chain_hash: ledger.chain.blockAt(0)?.hash ?? "",
-    closing_tx_hash: closing?.txid ?? "",
+    closing_tx_hash: closing?.txid ?? "00".repeat(32),
     remote_pubkey: channel.peerOf(identity),
     capacity: String(terms.capacity),
-    close_height: closing?.height ?? 0,
+    zero_conf_confirmed_scid: zeroConfId(channel),
+    close_height: channel.abandonedAt.get(identity) ?? closing?.height ?? 0,
     settled_balance: String(settled),
     time_locked_balance: isOwnForce ? String(settled) : 0,
     close_type: closeTypeOf(channel, identity),
     open_initiator: by(terms.funder),
-    close_initiator: by(closing?.by),
-    alias_scids: [aliasOf(ledger, channel, identity)],
+    close_initiator: by(closing?.by ?? identity),
+    alias_scids: [aliasOf(channel, identity)],
   };
 }
 
 /** How a channel has ended, from one side. */
-export function closeTypeOf({ closing }: Channel, identity: string) {
+export function closeTypeOf({ closing, abandonedAt }: Channel, identity: string) {
+  if (abandonedAt.has(identity)) return "ABANDONED";
   if (closing?.isForced !== true) return "COOPERATIVE_CLOSE";
   return closing.by === identity ? "LOCAL_FORCE_CLOSE" : "REMOTE_FORCE_CLOSE";
 }

@@ -1,5 +1,6 @@
 import type { Channel, ChannelPolicy, GraphChange, Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { describeAddresses } from "../node/announcement.ts";
 import { describeFeatures } from "../node/features.ts";
 import { pointBytes, pointOf } from "./describe-channel.ts";
 
@@ -20,6 +21,7 @@ export function describeLedgerNode(
     pub_key: identity,
     alias: node.alias,
     color: node.color,
+    addresses: describeAddresses(node.addresses),
     features: describeFeatures(node.features),
   };
 }
@@ -30,7 +32,7 @@ export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
   const policies = [node1, node2].map((side) => channel.policies.get(side));
   const [first, second] = policies;
   return {
-    channel_id: channel.id,
+    channel_id: graphId(channel),
     chan_point: pointOf(channel),
     last_update: Math.max(...policies.map((policy) => policy?.updatedAt ?? 0)),
     node1_pub: node1,
@@ -41,12 +43,19 @@ export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
   };
 }
 
+/** A zero-conf channel has its alias in the graph until it is announced. */
+function graphId({ isAnnounced, confirmedId, id }: Channel): string {
+  return isAnnounced ? confirmedId : id;
+}
+
 function describePolicy(policy: ChannelPolicy): lnd.RoutingPolicyInput {
   return {
     time_lock_delta: policy.timeLockDelta,
     min_htlc: String(policy.minHtlcMsat),
     fee_base_msat: String(policy.baseFeeMsat),
     fee_rate_milli_msat: String(policy.feeRate),
+    inbound_fee_base_msat: Number(policy.inboundBaseFeeMsat),
+    inbound_fee_rate_milli_msat: Number(policy.inboundFeeRate),
     disabled: policy.isDisabled,
     max_htlc_msat: String(policy.maxHtlcMsat),
     last_update: policy.updatedAt,
@@ -66,6 +75,8 @@ export function describeGraphChange(
           identity_key: change.identity,
           alias: node?.alias ?? "",
           color: node?.color ?? "",
+          addresses: node?.addresses ?? [],
+          node_addresses: describeAddresses(node?.addresses),
           features: describeFeatures(node?.features ?? []),
         },
       ],
@@ -73,7 +84,7 @@ export function describeGraphChange(
   }
   const { channel } = change;
   const known = {
-    chan_id: channel.id,
+    chan_id: graphId(channel),
     capacity: String(channel.terms.capacity),
     chan_point: pointBytes(channel),
   };

@@ -4,15 +4,12 @@ import { sha256 } from "#crypto";
 import { pointOf } from "./describe-channel.ts";
 
 const fundingExpiryBlocks = 2016;
-/** As in the ledger, which is only loaded by labs that have one: so nothing but types is imported from it. */
-const finalAfter = 3;
-/** What an anchor of a commitment holds, in satoshis. */
-const anchor = 330n;
 
 /** The channels that are being opened or closed. Mirrors: lnd rpcserver PendingChannels. */
 export function describePending(
   ledger: Ledger,
   identity: string,
+  hasRawTx: boolean,
 ): lnd.PendingChannelsResponseInput {
   const all = ledger.channelsOf(identity);
   const { height } = ledger.chain.tip;
@@ -53,7 +50,8 @@ export function describePending(
         channel: describe(channel, identity),
         limbo_balance: String(balanceOf(channel, identity)),
         closing_txid: closing?.txid ?? "",
-        blocks_til_close_confirmed: finalAfter - done,
+        blocks_til_close_confirmed: channel.closeConfirmations - done,
+        closing_tx_hex: hasRawTx ? closingHex(ledger, channel) : "",
         close_height: closing?.height ?? 0,
         commitments: describeCommitments(channel, identity),
       };
@@ -74,6 +72,10 @@ export function describePending(
       };
     }),
   };
+}
+
+function closingHex({ chain }: Ledger, { closing }: Channel): string {
+  return Buffer.from(chain.transaction(closing?.txid ?? "")?.raw ?? []).toString("hex");
 }
 
 function sum(amounts: readonly bigint[]): bigint {
@@ -105,7 +107,7 @@ function commitmentOf(channel: Channel, side: string): string {
 }
 
 /** What a node has not back yet: its balance, and its anchor. */
-function limboOf({ closing }: Channel, identity: string): bigint {
+function limboOf({ closing, anchor }: Channel, identity: string): bigint {
   return (closing?.payouts.get(identity) ?? 0n) + anchor;
 }
 
@@ -122,10 +124,10 @@ function describe(
     capacity: String(capacity),
     local_balance: String(localMsat / 1000n),
     remote_balance: String(remoteMsat / 1000n),
-    local_chan_reserve_sat: String(channel.reserve),
-    remote_chan_reserve_sat: String(channel.reserve),
+    local_chan_reserve_sat: String(channel.limitsOf(identity).reserve),
+    remote_chan_reserve_sat: String(channel.limitsOf(channel.peerOf(identity)).reserve),
     initiator: funder === identity ? "INITIATOR_LOCAL" : "INITIATOR_REMOTE",
-    commitment_type: "ANCHORS",
+    commitment_type: channel.commitment,
     chan_status_flags: isClosing ? statusFlags(channel, identity) : "",
     private: isPrivate,
     memo: funder === identity ? memo : "",

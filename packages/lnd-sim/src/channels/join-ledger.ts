@@ -5,27 +5,23 @@ import type { NetworkParams } from "../chain/network-params.ts";
 import { scriptOfAddress } from "../chain/script.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import type { NodeStreams } from "../node/node-streams.ts";
-import type { Coins } from "../onchain/coins.ts";
 import { describeTransaction, isOwn } from "../onchain/describe-transaction.ts";
+import { acceptChannel } from "../opening/accept-channel.ts";
 import type { AddressBook } from "../wallet/addresses.ts";
 import { ChannelKeeper } from "./channel-keeper.ts";
-import { readTxid } from "./channel-point.ts";
+import { pendingUpdate } from "./channel-point.ts";
+import type { ChannelServices } from "./channel-services.ts";
 import { createChannelStore } from "./channel-store.ts";
 import { describeChannel, describeClosed, pointBytes } from "./describe-channel.ts";
 import { describeGraphChange, isKnown } from "./describe-graph.ts";
 
 /** What a node needs to take part in its lab's chain and channels. */
-export interface JoinLedgerParts {
+export interface JoinLedgerParts extends ChannelServices {
   readonly ledger: Ledger;
   readonly identity: string;
-  readonly alias: string;
-  readonly color: string;
   readonly features: readonly number[];
-  /** `--bitcoin.defaultchanconfs` */
-  readonly channelConfirmations: number;
   readonly network: NetworkParams;
   readonly addresses: AddressBook;
-  readonly coins: Coins;
   readonly streams: NodeStreams;
   readonly clock: Pick<Clock, "unixNow">;
   readonly store: KeyValueStore;
@@ -47,7 +43,7 @@ export interface LedgerPlace {
 
 /** Brings a node into the ledger, which fills its streams. */
 export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
-  const { ledger, identity, alias, color, network, addresses, coins } = parts;
+  const { ledger, identity, announcement, network, addresses, coins } = parts;
   const payout = await addresses.unused("taproot");
   await coins.refresh();
   const store = createChannelStore(parts.store, identity);
@@ -58,18 +54,26 @@ export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
   });
   const node: LedgerNode = {
     identity,
-    alias,
-    color,
+    get alias() {
+      return announcement.alias;
+    },
+    get color() {
+      return announcement.color;
+    },
+    get addresses() {
+      return announcement.addresses;
+    },
     features: parts.features,
-    address: peerAddress,
+    address: announcement.addresses[0] ?? peerAddress,
     payoutScript: scriptOfAddress(payout, network) ?? "",
-    confirmationsFor: (capacity, pushed) =>
-      parts.channelConfirmations || usualConfirmations(capacity + pushed),
+    negotiate: (proposal) => acceptChannel(proposal, parts),
     stored: await store.read(),
     onEvent(event) {
       if (event.kind === "channel") keeper.note(event.channel);
       if (event.kind === "block") parts.onBlock(event.block.height);
       publish(event, parts);
+      if (event.kind === "block") parts.sweeper?.onBlock();
+      if (event.kind === "peer" && !event.isOnline) parts.psbtFundings?.dropPeer(event.identity);
     },
   };
   const leave = ledger.join(node);
@@ -79,11 +83,6 @@ export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
       if (!ledger.isConnected(node)) ledger.join(node);
     },
   };
-}
-
-/** More for a larger channel. Mirrors: lnd's NumRequiredConfs. */
-function usualConfirmations(stake: bigint): number {
-  return Math.min(6, Math.max(3, Number((6n * stake) / 16_777_215n)));
 }
 
 /** Describes an event at once: what it is about may change with the next one. */
@@ -117,14 +116,13 @@ function isSeen(channel: Channel, identity: string): boolean {
 function describeChange(
   change: ChannelChange,
   channel: Channel,
-  { ledger, identity, clock }: JoinLedgerParts,
+  { ledger, identity, clock, network }: JoinLedgerParts,
 ): lnd.ChannelEventUpdateInput {
-  const view = () => describeChannel(channel, { ledger, identity, nowMs: clock.unixNow() });
+  const view = () =>
+    describeChannel(channel, { ledger, identity, network, nowMs: clock.unixNow() });
   switch (change) {
-    case "PENDING_OPEN_CHANNEL": {
-      const { txid, index } = channel.terms.point;
-      return { type: change, pending_open_channel: { txid: readTxid(txid), output_index: index } };
-    }
+    case "PENDING_OPEN_CHANNEL":
+      return { type: change, pending_open_channel: pendingUpdate(channel.terms.point) };
     case "OPEN_CHANNEL":
       return { type: change, open_channel: { ...view(), active: true } };
     case "ACTIVE_CHANNEL":

@@ -2,6 +2,9 @@ import { goTexts } from "@leaderlab/golang";
 import { configTexts } from "../errors/config-texts.ts";
 import { isLoopback, isPrivate, isV4, parseIp } from "./ip-address.ts";
 
+/** lnd's port for Lightning peers. */
+export const defaultPeerPort = 9735;
+
 /** A TCP address to listen on. */
 export interface TcpAddress {
   /** An IP address, a host name, or empty for every interface. */

@@ -9,6 +9,11 @@ import type { LndRelease } from "../versions/lnd-release.ts";
 import { readRelease } from "../versions/read-release.ts";
 import { announcedFeatures } from "./announced-features.ts";
 import type { ChainBackend } from "./chain-backend.ts";
+import {
+  type ChannelSettings,
+  readChannelSettings,
+  readExternalAddresses,
+} from "./channel-settings.ts";
 import { cleanAndExpandPath } from "./clean-path.ts";
 import { ConfigError } from "./config-error.ts";
 import type { DebugLevels } from "./debug-level.ts";
@@ -83,6 +88,9 @@ export interface LndConfig {
   readonly acceptsKeysend: boolean;
   /** `--bitcoin.defaultchanconfs`; 0: as many as lnd wants for a channel's size. */
   readonly channelConfirmations: number;
+  readonly channelSettings: ChannelSettings;
+  /** `--externalip`, as `HOST:PORT`. */
+  readonly externalAddresses: readonly string[];
   /** `--invoices.holdexpirydelta` */
   readonly holdExpiryDelta: number;
   readonly alias: string;
@@ -185,6 +193,8 @@ export function buildLndConfig(
     features: announcedFeatures(values),
     acceptsKeysend: values.get("accept-keysend"),
     channelConfirmations: values.get("bitcoin.defaultchanconfs"),
+    channelSettings: readChannelSettings(values),
+    externalAddresses: readExternalAddresses(values),
     holdExpiryDelta: values.get("invoices.holdexpirydelta"),
     alias: values.get("alias"),
     color: values.get("color"),

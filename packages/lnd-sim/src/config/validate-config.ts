@@ -14,6 +14,7 @@ import { DebugLevelError, type DebugLevels, parseDebugLevels } from "./debug-lev
 import type { FlagValues } from "./flag-values.ts";
 import {
   AddressError,
+  defaultPeerPort,
   formatAddress,
   isPublic,
   type ListenAddress,
@@ -42,7 +43,6 @@ export interface ConfigOutput {
 
 const defaultRpcPort = 10009;
 const defaultRestPort = 8080;
-const defaultPeerPort = 9735;
 
 /**
  * Checks a configuration like lnd and in its order, except for checks of unsimulated parts that need more than a

@@ -31,3 +31,8 @@ export function codedError<const A extends readonly unknown[] = []>(
 ): ErrorRow<A> {
   return { ...goError<A>(text), code };
 }
+
+/** A plain Go error that puts its own words before those of another one. */
+export function wrappingError(prefix: string): ErrorRow<[reason: string]> {
+  return goError((reason: string) => `${prefix}: ${reason}`);
+}

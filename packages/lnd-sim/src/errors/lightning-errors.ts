@@ -222,15 +222,10 @@ export const lightningErrors = {
   peerOfflineClose: goError(
     "unable to gracefully close channel while peer is offline (try force closing it instead): channel link not found",
   ),
-  closeWithHtlcs: goError("cannot co-op close channel with active htlcs"),
   noChannelPoint: goError("must specify channel point in close channel"),
   timeLockDeltaTooSmall: goError(
     (delta: number, least: number) =>
       `time lock delta of ${delta} is too small, minimum supported is ${least}`,
-  ),
-  foreignBackup: codedError(
-    "INVALID_ARGUMENT",
-    "invalid single channel backup: chacha20poly1305: message authentication failed",
   ),
   blockNotFound: goError("block not found"),
   blockOutOfRange: goError("-1: Block number out of range"),
@@ -271,12 +266,9 @@ export const lightningErrors = {
   peerUnknown: goError("peer is not connected"),
   outputLocked: goError("output already locked"),
   outputNotFound: goError("unknown output"),
-  lockId: goError("id of 32 random bytes must be set"),
+  lockId: goError("id must be 32 random bytes"),
 
   // Partially signed transactions. Read in the source.
-  psbtFunds: goError(
-    "wallet couldn't fund PSBT: insufficient funds available to construct transaction",
-  ),
   psbtInput: goError((index: number) => `input ${index} not found in list of non-locked UTXO`),
   psbtTemplate: goError((reason: string) => `could not parse PSBT: ${reason}`),
   psbtUnreadable: goError((reason: string) => `error parsing PSBT: ${reason}`),

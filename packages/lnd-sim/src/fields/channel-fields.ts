@@ -1,5 +1,31 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
+const otherTypes = [
+  "commitment_type=SCRIPT_ENFORCED_LEASE",
+  "commitment_type=SIMPLE_TAPROOT_OVERLAY",
+] as const;
+
 /** Fields of channels, peers, the graph and the on-chain wallet that no handler reads. */
-export const channelFields = [...fieldRules(lnd.lightning, {})];
+export const channelFields = [
+  ...fieldRules(lnd.lightning, {
+    OpenChannel: { refused: ["funding_shim.chan_point_shim", ...otherTypes] },
+    OpenChannelSync: { refused: ["funding_shim", ...otherTypes] },
+    BatchOpenChannel: { refused: otherTypes.map((type) => `channels.${type}` as const) },
+    FundingStateStep: { refused: ["shim_register.chan_point_shim"] },
+    UpdateChannelPolicy: {
+      noEffect: { create_missing_edge: "no open channel is missing from the graph" },
+    },
+    ConnectPeer: { noEffect: { timeout: "a connection succeeds or fails at once" } },
+    ListPeers: { noEffect: { latest_error: "errors of peers are not kept" } },
+    DescribeGraph: { refused: ["include_auth_proof"] },
+    GetChanInfo: { refused: ["include_auth_proof"] },
+  }),
+  ...fieldRules(lnd.walletKit, {
+    DeriveNextKey: { noEffect: { key_finger_print: "lnd ignores it too" } },
+    ListAddresses: {
+      noEffect: { show_custom_accounts: "only the default account's addresses are listed" },
+    },
+  }),
+  ...fieldRules(lnd.peers, { UpdateNodeAnnouncement: { refused: ["feature_updates"] } }),
+];

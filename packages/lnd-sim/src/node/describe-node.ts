@@ -1,4 +1,5 @@
 import type * as lnd from "@leaderlab/proto/lnd";
+import { describeAddresses } from "./announcement.ts";
 import type { ChainTip } from "./chain-tip.ts";
 import { ampInvoiceFeatures, describeFeatures } from "./features.ts";
 
@@ -10,6 +11,8 @@ export interface NodeFacts {
   readonly alias: string;
   /** `--color` */
   readonly color: string;
+  /** `--externalip` */
+  readonly addresses?: readonly string[];
   /** The feature bits of its announcement. */
   readonly features: readonly number[];
   readonly network: string;
@@ -27,6 +30,7 @@ export function describeNode(facts: NodeFacts): lnd.GetInfoResponseInput {
     identity_pubkey: facts.identityPubkey,
     alias: aliasOf(facts),
     color: facts.color.toLowerCase(),
+    uris: (facts.addresses ?? []).map((address) => `${facts.identityPubkey}@${address}`),
     block_height: facts.tip.height,
     block_hash: facts.tip.hash,
     best_header_timestamp: facts.tip.timestamp,
@@ -45,6 +49,7 @@ export function describeNode(facts: NodeFacts): lnd.GetInfoResponseInput {
 export function describeGraphNode(facts: NodeFacts): lnd.LightningNodeInput {
   return {
     last_update: facts.startedAt,
+    addresses: describeAddresses(facts.addresses),
     pub_key: facts.identityPubkey,
     alias: aliasOf(facts),
     color: facts.color.toLowerCase(),

@@ -2,7 +2,11 @@ import type { Clock, Random } from "@leaderlab/clock";
 import { withDeadline } from "@leaderlab/election";
 import { goJoinPath } from "@leaderlab/golang";
 import type { Call } from "@leaderlab/rpc";
-import { backUpChannelsAtStop, refreshBackupFile } from "../backup/channel-backup.ts";
+import {
+  backUpChannelsAtStop,
+  keepBackupFile,
+  refreshBackupFile,
+} from "../backup/channel-backup.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
 import { NodeDatabase } from "../db/node-database.ts";
 import { LndError, mainErrorText, startupTexts } from "../errors.ts";
@@ -100,6 +104,7 @@ export class NodeLifecycle {
       identityPubkey: this.#served?.identity ?? "",
       alias: this.#config.alias,
       color: this.#config.color,
+      ...this.#served?.announcement,
       features: this.#config.features,
       network: this.#config.network,
       startedAt: this.#startedAt,
@@ -252,13 +257,23 @@ export class NodeLifecycle {
       this.#isStarting = true;
       await clock.sleep(stepMs.startServer, signal);
       this.#serverStarted.resolve();
-      this.#refreshBackup(this.#served);
+      this.#keepBackup(this.#served);
       this.hub.move("SERVER_ACTIVE");
       this.#resumePayments(this.#served);
       await Promise.race([this.#watchLeadership(), aborted(signal)]);
     } catch (error) {
       if (!signal.aborted) throw error;
     }
+  }
+
+  #keepBackup(served: NodeServices): void {
+    const refresh = () => this.#refreshBackup(served);
+    refresh();
+    void keepBackupFile(
+      served.streams.backups.subscribe(served.stopping),
+      refresh,
+      this.#parts.log,
+    );
   }
 
   #refreshBackup({ backup }: NodeServices): void {

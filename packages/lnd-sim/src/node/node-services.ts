@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
-import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
+import { type ChannelServices, createChannelServices } from "../channels/channel-services.ts";
 import { joinLedger } from "../channels/join-ledger.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
@@ -9,7 +9,6 @@ import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import type { Log } from "../log/log.ts";
-import { Coins } from "../onchain/coins.ts";
 import type { LightningNetwork } from "../payments/lightning-network.ts";
 import { Paths } from "../payments/paths.ts";
 import { PaymentRegistry } from "../payments/payment-registry.ts";
@@ -21,7 +20,7 @@ import type { MacaroonService } from "./macaroon-service.ts";
 import { createNodeStreams, type NodeStreams } from "./node-streams.ts";
 
 /** What a node needs once its wallet is open: keys, and the content of its database. */
-export interface NodeServices {
+export interface NodeServices extends ChannelServices {
   readonly keys: NodeKeys;
   /** The identity in hexadecimal. */
   readonly identity: string;
@@ -32,12 +31,10 @@ export interface NodeServices {
   readonly addresses: AddressBook;
   /** The lab's chain and channels; undefined when the node has none. */
   readonly ledger: Ledger | undefined;
-  readonly coins: Coins;
   readonly paths: Paths;
   readonly streams: NodeStreams;
   /** Aborts when the node must stop. */
   readonly stopping: AbortSignal;
-  readonly backup: ChannelBackup;
   readonly macaroons: MacaroonService;
 }
 
@@ -51,7 +48,8 @@ export interface NodeServicesParts {
     | "color"
     | "features"
     | "acceptsKeysend"
-    | "channelConfirmations"
+    | "channelSettings"
+    | "externalAddresses"
     | "holdExpiryDelta"
   >;
   readonly store: KeyValueStore;
@@ -98,7 +96,7 @@ export async function createNodeServices(parts: NodeServicesParts): Promise<Node
     onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
   });
   const addresses = createAddressBook(store, keys, network);
-  const coins = new Coins({ ledger, addresses, keys, network, identity });
+  const channels = createChannelServices({ ...parts, ledger, addresses, keys, network, identity });
   const reportInvoice = (error: unknown) => log("ERR", "INVC", String(error));
   const invoiceMaker = { keys, network, clock, random };
   const receive = receiveUntil(signal, {
@@ -110,20 +108,15 @@ export async function createNodeServices(parts: NodeServicesParts): Promise<Node
     onFault: reportInvoice,
   });
   const leave = await lightning.join(identity, receive);
-  const { alias, color, channelConfirmations } = config;
-  const shownAlias = alias === "" ? identity.slice(0, 20) : alias;
   const view = {
+    ...channels,
     identity,
-    alias: shownAlias,
-    color: color.toLowerCase(),
     features: config.features,
-    channelConfirmations,
     ...{ store, signal, clock },
     onBlock: (height: number) =>
       void invoices.cancelHeld(height + config.holdExpiryDelta).catch(reportInvoice),
   };
-  const place =
-    ledger && (await joinLedger({ ...view, ledger, network, addresses, coins, streams }));
+  const place = ledger && (await joinLedger({ ...view, ledger, network, addresses, streams }));
   const leaveAll = () => {
     leave();
     place?.leave();
@@ -131,10 +124,10 @@ export async function createNodeServices(parts: NodeServicesParts): Promise<Node
   if (signal.aborted) leaveAll();
   else signal.addEventListener("abort", leaveAll, { once: true });
   return {
-    ...{ keys, identity, network, addresses, ledger, coins, streams },
+    ...{ keys, identity, network, addresses, ledger, streams },
     ...{ invoices, invoiceMaker, payments, paths },
     stopping: signal,
-    backup: createChannelBackup(keys, random),
+    ...channels,
     macaroons: parts.macaroons,
   };
 }

@@ -44,8 +44,7 @@ export function createNotices<T>(): Notices<T> {
         try {
           while (!isStopped) {
             if (waiting.length > maxWaiting) throw new RpcError("RESOURCE_EXHAUSTED", "too slow");
-            const next = waiting.shift();
-            if (next !== undefined) yield next;
+            if (waiting.length > 0) yield waiting.shift() as T;
             else {
               await new Promise<void>((resolve) => {
                 wake = resolve;
@@ -59,4 +58,15 @@ export function createNotices<T>(): Notices<T> {
       return { stop, [Symbol.asyncIterator]: read };
     },
   };
+}
+
+/** Waits for a condition, which is checked now and after each item; false when the signal aborts first. */
+export async function until<T>(
+  notices: Notices<T>,
+  isMet: () => boolean,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (isMet()) return true;
+  for await (const _notice of notices.subscribe(signal)) if (isMet()) return true;
+  return false;
 }

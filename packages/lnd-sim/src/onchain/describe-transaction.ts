@@ -18,7 +18,7 @@ export function isOwn(
   { ledger, coins }: TransactionViewParts,
 ): boolean {
   return (
-    outputs.some(({ script }) => coins.ownerOf(script) !== undefined) ||
+    outputs.some(({ script }) => coins.watches(script)) ||
     inputs.some((input) => isOwnOutput(input, ledger, coins))
   );
 }
@@ -33,7 +33,7 @@ export function describeTransaction(
   const spent = inputs.filter((input) => isOwnOutput(input, ledger, coins));
   const worth = (amounts: readonly bigint[]) => amounts.reduce((total, one) => total + one, 0n);
   const spentSat = worth(spent.map((input) => ledger.chain.outputOf(input)?.amount ?? 0n));
-  const received = outputs.filter(({ script }) => coins.ownerOf(script) !== undefined);
+  const received = outputs.filter(({ script }) => coins.watches(script));
   const sentSat = worth(outputs.map(({ amount }) => amount));
   const isAllOwn = inputs.length > 0 && spent.length === inputs.length;
   const scripts = outputs.map(({ script }) => describeScript(script, network));
@@ -52,7 +52,7 @@ export function describeTransaction(
       pk_script: script,
       output_index: index,
       amount: String(amount),
-      is_our_address: coins.ownerOf(script) !== undefined,
+      is_our_address: coins.watches(script),
     })),
     raw_tx_hex: Buffer.from(raw).toString("hex"),
     label: labelOf(transaction, parts),
@@ -69,15 +69,18 @@ function isOwnOutput(
   coins: Coins,
 ): boolean {
   const output = ledger.chain.outputOf(outpoint);
-  return output !== undefined && coins.ownerOf(output.script) !== undefined;
+  return output !== undefined && coins.watches(output.script);
 }
 
-/** lnd labels the transactions of channels when they are confirmed. */
+/** The label of a funding transaction that the node has published. */
+export const fundingLabel = "0:openchannel";
+
+/** lnd adds a channel's id to the labels of its transactions when they are confirmed. */
 function labelOf({ txid, height }: ChainTransaction, { ledger, identity }: TransactionViewParts) {
   const given = ledger.labelOf(identity, txid);
-  if (given !== "" || height === undefined) return given;
   const channel = ledger.channelsIn(txid).find((one) => one.has(identity));
-  if (channel === undefined) return "";
-  const isOpening = channel.terms.point.txid === txid;
-  return isOpening ? "0:openchannel" : `0:closechannel:shortchanid-${channel.id}`;
+  if (height === undefined || channel === undefined || channel.confirmedId === "0") return given;
+  const id = `shortchanid-${channel.confirmedId}`;
+  if (given === fundingLabel) return `${given}:${id}`;
+  return given === "" && channel.closing?.txid === txid ? `0:closechannel:${id}` : given;
 }

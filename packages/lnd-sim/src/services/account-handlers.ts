@@ -3,6 +3,7 @@ import type { Handlers } from "@leaderlab/rpc";
 import { HDKey } from "@scure/bip32";
 import { sha256 } from "#crypto";
 import { type AddressKind, addressOf } from "../chain/address.ts";
+import { compactSize } from "../chain/compact-size.ts";
 import { LndError } from "../errors.ts";
 import { recoverPublicKey, signDigest } from "../payment-request/public-key.ts";
 import { type IssuedAddress, purposes } from "../wallet/addresses.ts";
@@ -127,15 +128,5 @@ export function accountHandlers({
 /** Mirrors: Bitcoin Core's signmessage. */
 function messageDigest(message: Buffer): Buffer {
   const title = Buffer.from("Bitcoin Signed Message:\n");
-  return sha256(sha256(Buffer.concat([lengthOf(title), title, lengthOf(message), message])));
-}
-
-/** A length as Bitcoin's messages have it. */
-function lengthOf({ length }: Buffer): Buffer {
-  if (length < 0xfd) return Buffer.from([length]);
-  const bytes = Buffer.alloc(length < 0x10000 ? 3 : 5);
-  bytes[0] = length < 0x10000 ? 0xfd : 0xfe;
-  if (length < 0x10000) bytes.writeUInt16LE(length, 1);
-  else bytes.writeUInt32LE(length, 1);
-  return bytes;
+  return sha256(sha256(Buffer.concat([compactSize(title), title, compactSize(message), message])));
 }

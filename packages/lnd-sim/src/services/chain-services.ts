@@ -9,6 +9,7 @@ import { nothingUntil } from "./lightning/nothing-until.ts";
 
 /** An empty block: a header of zeros with the time of the node's start, and no transactions. */
 const headerBytes = { all: 80, time: 68 } as const;
+const maxConfirmations = 144;
 const lastWords = "chain notifier shutting down";
 
 /** Hashes are shown with their last byte first. */
@@ -73,7 +74,12 @@ export function createChainNotifier({ facts, served }: LightningParts): Implemen
       } else if (isSyncedToChain) yield { hash: hashBytes(tip.hash), height: tip.height };
       for await (const block of later) yield { hash: hashBytes(block.hash), height: block.height };
     },
-    async *RegisterConfirmationsNtfn({ txid, script, num_confs, include_block }, call) {
+    async *RegisterConfirmationsNtfn(
+      { txid, script, height_hint, num_confs, include_block },
+      call,
+    ) {
+      if (num_confs < 1 || num_confs > maxConfirmations)
+        throw new LndError("confirmationCount", maxConfirmations);
       const { ledger } = served();
       if (ledger === undefined) return yield* nothingUntil(call.signal);
       const later = blocks(call.signal);
@@ -81,25 +87,39 @@ export function createChainNotifier({ facts, served }: LightningParts): Implemen
       const find = () =>
         isNamed
           ? ledger.chain.transaction(hashText(txid))
-          : ledger.chain.historyOf(script.toString("hex")).at(-1);
+          : findPayment(ledger, script.toString("hex"), height_hint);
       const isDone = (found: ChainTransaction | undefined) =>
         found?.height !== undefined && ledger.chain.tip.height - found.height + 1 >= num_confs;
       if (!isDone(find())) for await (const _block of later) if (isDone(find())) break;
       const found = find();
-      if (found !== undefined) yield { conf: describeConfirmed(found, ledger, include_block) };
+      if (found !== undefined && isDone(found))
+        yield { conf: describeConfirmed(found, ledger, include_block) };
       yield* nothingUntil(call.signal);
     },
-    async *RegisterSpendNtfn({ outpoint, script }, call) {
+    async *RegisterSpendNtfn({ outpoint, script, height_hint }, call) {
       const { ledger } = served();
       if (ledger === undefined) return yield* nothingUntil(call.signal);
       const later = blocks(call.signal);
-      const find = () => findSpend(ledger, outpoint, script.toString("hex"));
+      const find = () => findSpend(ledger, outpoint, script.toString("hex"), height_hint);
       if (find() === undefined) for await (const _block of later) if (find() !== undefined) break;
       const found = find();
       if (found !== undefined) yield { spend: found };
       yield* nothingUntil(call.signal);
     },
   });
+}
+
+/** The latest confirmed transaction that pays a script, from a height on. */
+function findPayment(
+  { chain }: Ledger,
+  script: string,
+  since: number,
+): ChainTransaction | undefined {
+  return chain
+    .historyOf(script)
+    .findLast(
+      ({ height = -1, outputs }) => height >= since && outputs.some((one) => one.script === script),
+    );
 }
 
 function describeConfirmed(
@@ -122,12 +142,13 @@ function findSpend(
   ledger: Ledger,
   outpoint: lnd.chainrpc.Outpoint | null,
   script: string,
+  since: number,
 ): lnd.chainrpc.SpendDetailsInput | undefined {
   const { chain } = ledger;
   const isNamed = outpoint?.hash.some((byte) => byte !== 0) === true;
   const spenders = isNamed
     ? [chain.spenderOf({ txid: hashText(outpoint.hash), index: outpoint.index })]
-    : chain.historyOf(script);
+    : chain.historyOf(script).filter(({ height = -1 }) => height >= since);
   for (const spender of spenders) {
     if (spender?.height === undefined) continue;
     const at = spender.inputs.findIndex((input) =>

@@ -2,38 +2,48 @@ import type { Outpoint, OwnCoin } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { LndError } from "../errors.ts";
-import type { NodeServices } from "../node/node-services.ts";
+import { type OnChain, onChain } from "../node/on-chain.ts";
+import { outpointText } from "../onchain/coins.ts";
+import { readOutpoint } from "../onchain/read-spending.ts";
 import { describeOutpoint } from "./lightning/chain-handlers.ts";
 import type { LightningParts } from "./lightning/lightning-parts.ts";
-
-/** The services of a node that has a chain. */
-export type OnChain = NodeServices & { readonly ledger: NonNullable<NodeServices["ledger"]> };
 
 const defaultLeaseSeconds = 600;
 /** The length of the id that a coin is set aside with. */
 export const lockIdBytes = 32;
+/** lnd's own id for coins that it sets aside for a transaction. Mirrors: lnd chanfunding.LndInternalLockID. */
+export const ownLockId = "ede19a92ed321a4705f8a1cccc1d4f6182545d4bb4fae08bd5937831b7e38f98";
 
 /** Calls about coins that are set aside. */
 export function leaseHandlers({
   served,
 }: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
   return {
-    async LeaseOutput({ id, outpoint, expiration_seconds }) {
+    LeaseOutput({ id, outpoint, expiration_seconds }) {
       const services = onChain(served(), "LeaseOutput");
       const { ledger, coins } = services;
       if (id.length !== lockIdBytes || id.every((byte) => byte === 0)) throw new LndError("lockId");
+      const owner = id.toString("hex");
+      if (owner === ownLockId) throw new LndError("reservedLockId");
       const place = readOutpoint(outpoint);
-      const coin = (await coins.list()).find((one) => isSame(one, place));
-      if (coin === undefined) throw new LndError("outputNotFound");
-      const owner = ledger.leases.of(place)?.id;
-      if (owner !== undefined && owner !== id.toString("hex")) throw new LndError("outputLocked");
-      const lease = lock(services, place, id.toString("hex"), Number(expiration_seconds));
-      return { expiration: Math.floor(lease.untilMs / 1000) };
+      return coins.exclusively(async () => {
+        if (!(await coins.list()).some((one) => isSame(one, place)))
+          throw new LndError("outputNotFound");
+        if ((ledger.leases.of(place)?.id ?? owner) !== owner) throw new LndError("outputLocked");
+        const lease = lock(services, place, owner, Number(expiration_seconds));
+        return { expiration: Math.floor(lease.untilMs / 1000) };
+      });
     },
-    ReleaseOutput({ outpoint }) {
-      const { ledger } = onChain(served(), "ReleaseOutput");
-      ledger.leases.release(readOutpoint(outpoint));
-      return { status: "output released" };
+    ReleaseOutput({ id, outpoint }) {
+      const { ledger, coins } = onChain(served(), "ReleaseOutput");
+      if (id.length !== lockIdBytes) throw new LndError("lockId");
+      const place = readOutpoint(outpoint);
+      if (!coins.watches(ledger.chain.outputOf(place)?.script ?? ""))
+        throw new LndError("outputNotFound");
+      const owner = id.toString("hex");
+      if ((ledger.leases.of(place)?.id ?? owner) !== owner) throw new LndError("unlockNotAllowed");
+      ledger.leases.release(place);
+      return { status: `output ${outpointText(place)} released` };
     },
     async ListLeases() {
       const { ledger, coins } = served();
@@ -46,12 +56,6 @@ export function leaseHandlers({
       };
     },
   };
-}
-
-/** Throws an LndError for a node without a chain; `name` is the call's. */
-export function onChain(services: NodeServices, name: string): OnChain {
-  if (services.ledger === undefined) throw new LndError("notSimulated", name);
-  return services as OnChain;
 }
 
 /** Sets a coin aside; 0 seconds: as long as lnd does by default. */
@@ -80,13 +84,6 @@ export function describeLease(
     pk_script: Buffer.from(coin.script, "hex"),
     value: String(coin.amount),
   };
-}
-
-/** Throws an LndError when there is none. */
-export function readOutpoint(outpoint: lnd.OutPoint | null): Outpoint {
-  if (outpoint === null) throw new LndError("outputNotFound");
-  const { txid_bytes: bytes, txid_str: text, output_index: index } = outpoint;
-  return { txid: text === "" ? Buffer.from(bytes).reverse().toString("hex") : text, index };
 }
 
 /** Whether two are the same output. */

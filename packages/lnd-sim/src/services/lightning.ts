@@ -3,6 +3,7 @@ import { type Implementation, implement } from "@leaderlab/rpc";
 import { backupHandlers } from "./lightning/backup-handlers.ts";
 import { chainHandlers } from "./lightning/chain-handlers.ts";
 import { channelHandlers } from "./lightning/channel-handlers.ts";
+import { closingHandlers } from "./lightning/closing-handlers.ts";
 import { feeHandlers } from "./lightning/fee-handlers.ts";
 import { graphHandlers } from "./lightning/graph-handlers.ts";
 import { invoiceHandlers } from "./lightning/invoice-handlers.ts";
@@ -13,6 +14,7 @@ import { nodeHandlers } from "./lightning/node-handlers.ts";
 import { openingHandlers } from "./lightning/opening-handlers.ts";
 import { paymentHandlers } from "./lightning/payment-handlers.ts";
 import { peerHandlers } from "./lightning/peer-handlers.ts";
+import { policyHandlers } from "./lightning/policy-handlers.ts";
 import { sendingHandlers } from "./lightning/sending-handlers.ts";
 
 /** The simulated part of lnd's Lightning service. */
@@ -22,6 +24,8 @@ export function createLightningService(parts: LightningParts): Implementation {
     ...chainHandlers(parts),
     ...channelHandlers(parts),
     ...openingHandlers(parts),
+    ...closingHandlers(parts),
+    ...policyHandlers(parts),
     ...feeHandlers(parts),
     ...sendingHandlers(parts),
     ...peerHandlers(parts),

@@ -1,124 +1,152 @@
-import type { FundedPsbt, PsbtParts, SpendOrder } from "@leaderlab/ledger";
+import type { FundedPsbt } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
-import { scriptOfAddress } from "../chain/script.ts";
+import { rethrowAs, wrapError } from "../errors/wrap-error.ts";
 import { LndError } from "../errors.ts";
-import { isLedgerError } from "../onchain/coins.ts";
-import {
-  describeLease,
-  isSame,
-  lock,
-  lockIdBytes,
-  type OnChain,
-  onChain,
-  readOutpoint,
-} from "./lease-handlers.ts";
+import { type OnChain, onChain } from "../node/on-chain.ts";
+import { type CoinChoice, hardened, outpointText, type Sending } from "../onchain/coins.ts";
+import { planFunding } from "../onchain/plan-funding.ts";
+import { readCoinChoice, readOutpoint, readOutputs, readPsbt } from "../onchain/read-spending.ts";
+import type { NodeKeys } from "../wallet/node-keys.ts";
+import { describeLease, isSame, lock, lockIdBytes, ownLockId } from "./lease-handlers.ts";
+import { checkAccount } from "./lightning/chain-handlers.ts";
 import type { LightningParts } from "./lightning/lightning-parts.ts";
-import { confirmationsOf } from "./lightning/sending-handlers.ts";
 
-/** lnd's own id for coins that it sets aside for a transaction. Mirrors: lnd chanfunding.LndInternalLockID. */
-const ownLockId = "ede19a92ed321a4705f8a1cccc1d4f6182545d4bb4fae08bd5937831b7e38f98";
+type Choice = CoinChoice & Pick<Sending, "changeKind">;
 
 /** Calls about partially signed transactions. */
 export function psbtHandlers({ served }: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
   return {
-    async FundPsbt(request) {
+    FundPsbt(request) {
       const services = onChain(served(), "FundPsbt");
-      const { coins } = services;
+      const { coin_select, custom_lock_id, change_type, max_fee_ratio } = request;
       if (request.fees === undefined) throw new LndError("noPsbtFee");
-      const { length } = request.custom_lock_id;
-      if (length > 0 && length !== lockIdBytes) throw new LndError("customLockId");
-      const template = readTemplate(request, services);
-      const order = await coins.order({
-        outputs: template.outputs,
-        satPerVbyte: feeOf(request),
-        minConfirmations: confirmationsOf(request.min_confs, request.spend_unconfirmed),
-        from: template.inputs.map(({ txid, index }) => `${txid}:${index}`),
-      });
-      const missing = template.inputs.findIndex(
-        (input) =>
-          services.ledger.leases.of(input) !== undefined ||
-          !order.coins.some((coin) => isSame(coin, input)),
-      );
-      if (missing >= 0) throw new LndError("psbtInput", missing);
-      const { psbt, coins: chosen, changeIndex } = fund(services, order);
-      const id = request.custom_lock_id.toString("hex") || ownLockId;
-      const seconds = Number(request.lock_expiration_seconds);
-      return {
-        funded_psbt: psbt,
-        change_output_index: changeIndex,
-        locked_utxos: chosen.map((coin) => describeLease(coin, lock(services, coin, id, seconds))),
+      if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
+      checkAccount(request.account);
+      const choice: Choice = {
+        ...readCoinChoice(request, services.channelSettings),
+        changeKind: change_type === "CHANGE_ADDRESS_TYPE_P2TR" ? "taproot" : "witness",
       };
+      const id = custom_lock_id.toString("hex") || ownLockId;
+      const seconds = Number(request.lock_expiration_seconds);
+      return services.coins.exclusively(async () => {
+        const { psbt, coins, changeIndex } =
+          coin_select === undefined
+            ? await fundFromWallet(services, readTemplate(request, services), choice)
+            : await addCoins(services, coin_select, choice, max_fee_ratio);
+        return {
+          funded_psbt: psbt,
+          change_output_index: changeIndex,
+          locked_utxos: coins.map((coin) => describeLease(coin, lock(services, coin, id, seconds))),
+        };
+      });
     },
     async SignPsbt({ funded_psbt }) {
-      const services = onChain(served(), "SignPsbt");
-      const { ledger, coins } = services;
-      parse(funded_psbt, services, "psbtUnreadable");
-      const { psbt, signed } = ledger.psbt.sign(funded_psbt, await coins.owned());
+      const { ledger, coins, keys } = onChain(served(), "SignPsbt");
+      const { spent } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
+      if (spent.includes(undefined))
+        throw new LndError("inputWithoutUtxo", spent.indexOf(undefined));
+      const coinOf = await coins.owned();
+      const { psbt, signed } = wrapError("psbtUnsigned", () =>
+        ledger.psbt.sign(funded_psbt, coinOf, (path, key) => secretAt(keys, path, key)),
+      );
       return { signed_psbt: psbt, signed_inputs: signed };
     },
-    async FinalizePsbt({ funded_psbt }) {
-      const services = onChain(served(), "FinalizePsbt");
-      const { ledger, coins } = services;
-      parse(funded_psbt, services, "psbtUnreadable");
-      const { psbt } = ledger.psbt.sign(funded_psbt, await coins.owned());
-      try {
-        const done = ledger.psbt.finalize(psbt);
-        return { signed_psbt: done.psbt, raw_final_tx: done.transaction.raw };
-      } catch (error) {
-        // An input of someone else that is not signed yet.
-        throw new LndError("psbtUnfinished", error instanceof Error ? error.message : "");
-      }
+    async FinalizePsbt({ funded_psbt, account }) {
+      const { ledger, coins } = onChain(served(), "FinalizePsbt");
+      const { isFinal } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
+      if (isFinal) throw new LndError("psbtComplete");
+      checkAccount(account);
+      const coinOf = await coins.owned();
+      const { psbt, transaction } = wrapError("psbtUnfinished", () =>
+        ledger.psbt.finalize(ledger.psbt.sign(funded_psbt, coinOf).psbt),
+      );
+      return { signed_psbt: psbt, raw_final_tx: transaction.raw };
     },
   };
 }
 
-function feeOf({ sat_per_vbyte = "0", sat_per_kw = "0" }: lnd.walletrpc.FundPsbtRequest): bigint {
-  const fee = BigInt(sat_per_vbyte) || (BigInt(sat_per_kw) * 4n) / 1000n;
-  return fee > 0n ? fee : 1n;
-}
-
-/** Throws an LndError when the coins do not suffice. */
-function fund({ ledger }: OnChain, order: SpendOrder): FundedPsbt {
-  try {
-    return ledger.psbt.fund(order);
-  } catch (error) {
-    throw isLedgerError(error, "insufficientFunds") ? new LndError("psbtFunds") : error;
-  }
-}
-
-/** Throws an LndError for bytes that are no partially signed transaction. */
-function parse(
-  bytes: Uint8Array,
-  { ledger }: Pick<OnChain, "ledger">,
-  refusal: "psbtTemplate" | "psbtUnreadable",
-): PsbtParts {
-  try {
-    return ledger.psbt.read(bytes);
-  } catch {
-    throw new LndError(refusal, "Invalid PSBT serialization format");
-  }
-}
-
-/** The inputs and outputs that a transaction must have. */
-function readTemplate(request: lnd.walletrpc.FundPsbtRequest, { ledger, network }: OnChain) {
-  const { psbt, raw, coin_select: selected } = request;
-  if (psbt !== undefined) return parse(psbt, { ledger }, "psbtTemplate");
-  if (selected !== undefined) {
-    const template = parse(selected.psbt, { ledger }, "psbtTemplate");
-    if (template.inputs.length === 0 && selected.existing_output_index === undefined) {
-      return template;
-    }
-    throw new LndError("notSimulated", "coin_select with inputs or an output for the change");
-  }
+function readTemplate(
+  { psbt, raw }: lnd.walletrpc.FundPsbtRequest,
+  { ledger, network }: OnChain,
+): Uint8Array {
+  if (psbt !== undefined) return psbt;
   if (raw === undefined) throw new LndError("noPsbtTemplate");
-  const { inputs, outputs } = raw;
-  return {
-    inputs: inputs.map(readOutpoint),
-    outputs: Object.entries(outputs).map(([address, amount]) => {
-      const script = scriptOfAddress(address, network);
-      if (script === undefined) throw new LndError("addressOtherNetwork", address, network.name);
-      return { amount: BigInt(amount), script };
-    }),
+  const parts = {
+    inputs: raw.inputs.map(readOutpoint),
+    outputs: readOutputs(raw.outputs, network),
   };
+  return wrapError("psbtTemplate", () => ledger.psbt.create(parts));
+}
+
+/** Spends exactly the template's inputs, or chooses coins when it has none. */
+async function fundFromWallet(
+  services: OnChain,
+  psbt: Uint8Array,
+  choice: Choice,
+): Promise<FundedPsbt> {
+  const { inputs, outputs } = wrapError("psbtTemplate", () => readPsbt(psbt, services.ledger));
+  if (inputs.length + outputs.length === 0) rethrowAs("psbtFunds")(new LndError("psbtEmpty"));
+  const available = await services.coins.available(choice.minConfirmations);
+  const missing = inputs.findIndex((input) => !available.some((coin) => isSame(coin, input)));
+  if (missing >= 0) throw new LndError("psbtInput", missing);
+  const sending = { ...choice, outputs, from: inputs, isAll: inputs.length > 0 };
+  return fund(services, sending, { psbt, isSorted: true }).catch(rethrowAs("psbtFunds"));
+}
+
+/** Keeps the template's inputs, which may be another wallet's, and adds coins for what they do not cover. */
+async function addCoins(
+  services: OnChain,
+  template: lnd.walletrpc.PsbtCoinSelect,
+  choice: Choice,
+  maxFeeRatio: number,
+): Promise<FundedPsbt> {
+  const { ledger, coins } = services;
+  const { psbt, existing_output_index: changeIndex, add } = template;
+  const { inputs, outputs, spent } = wrapError("psbtTemplate", () => readPsbt(psbt, ledger));
+  if (outputs.length === 0) throw new LndError("noTemplateOutputs");
+  if (changeIndex === undefined && add === undefined) throw new LndError("noChangeOutput");
+  if (changeIndex !== undefined && outputs[changeIndex] === undefined)
+    throw new LndError("changeIndexRange", changeIndex);
+  const available = await coins.available(choice.minConfirmations);
+  const coinOf = await coins.owned();
+  const given = inputs.map((input, at) => {
+    if (available.some((coin) => isSame(coin, input)))
+      throw new LndError("inputNotLocked", outpointText(input));
+    const output = coinOf(input) ?? spent[at];
+    if (output === undefined) throw new LndError("inputWeightUnknown");
+    return output;
+  });
+  const sending = { ...choice, outputs, given, changeIndex };
+  await planFunding(coins, sending, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
+  return fund(services, sending, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
+}
+
+async function fund(
+  { ledger, coins }: OnChain,
+  sending: Sending,
+  template: { readonly psbt: Uint8Array; readonly isSorted: boolean },
+): Promise<FundedPsbt> {
+  const rawOf = (txid: string) => ledger.chain.transaction(txid)?.raw;
+  return ledger.psbt.fund(await coins.order(sending), {
+    ...template,
+    rawOf,
+    coinOf: await coins.owned(),
+  });
+}
+
+/** The private key at a BIP 32 path, if it belongs to the public one. */
+function secretAt(
+  keys: NodeKeys,
+  path: readonly number[],
+  publicKey: Uint8Array,
+): Uint8Array | undefined {
+  const [purpose = -1, coinType = -1, account = -1] = path.map((step) => step - hardened);
+  const [branch, index = hardened] = path.slice(3);
+  if (Math.min(purpose, coinType, account) < 0 || index >= hardened) return undefined;
+  if (branch !== 0 && branch !== 1) return undefined;
+  const place = [{ purpose, coinType, account }, branch, index] as const;
+  return Buffer.from(publicKey).equals(keys.addressKey(...place))
+    ? keys.spendKey(...place)
+    : undefined;
 }

@@ -3,6 +3,7 @@ import { type Implementation, implement } from "@leaderlab/rpc";
 import { LndError } from "../errors.ts";
 import { createChainKit, createChainNotifier } from "./chain-services.ts";
 import type { LightningParts } from "./lightning/lightning-parts.ts";
+import { createPeersService } from "./peers.ts";
 import { createSigner } from "./signer.ts";
 import { createWalletKit } from "./wallet-kit.ts";
 
@@ -34,7 +35,7 @@ export function createSmallerServices(parts: LightningParts): readonly Implement
     implement(lnd.autopilot, { Status: () => ({}) }),
     ...inactiveServices,
     createSigner(parts),
-    implement(lnd.peers, {}),
+    createPeersService(parts),
   ];
 }
 

@@ -1,11 +1,11 @@
-import type { Transaction } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { LndError } from "../errors.ts";
-import type { NodeServices } from "../node/node-services.ts";
+import { onChain } from "../node/on-chain.ts";
+import { worthOf } from "../onchain/coins.ts";
 import { describeTransaction } from "../onchain/describe-transaction.ts";
+import { readCoinChoice, readLabel, readTransaction } from "../onchain/read-spending.ts";
 import type { LightningParts } from "./lightning/lightning-parts.ts";
-import { confirmationsOf } from "./lightning/sending-handlers.ts";
 
 /** WalletKit's calls about transactions: reading, sending and labelling them. */
 export function transactionHandlers({
@@ -18,31 +18,27 @@ export function transactionHandlers({
       if (ledger === undefined || found === undefined) throw new LndError("unknownTransaction");
       return describeTransaction(found, { ...served(), ledger });
     },
-    PublishTransaction({ tx_hex, label }) {
-      const { ledger, identity } = served();
-      if (ledger === undefined) throw new LndError("notSimulated", "PublishTransaction");
-      const transaction = readTransaction(tx_hex, served());
-      if (label !== "") ledger.setLabel(identity, transaction.txid, label);
-      try {
-        ledger.broadcast(transaction);
-        return {};
-      } catch (error) {
-        return { publish_error: error instanceof Error ? error.message : String(error) };
-      }
+    async PublishTransaction({ tx_hex, label }) {
+      const { ledger, coins } = onChain(served(), "PublishTransaction");
+      if (tx_hex.length === 0) throw new LndError("nothingToPublish");
+      const transaction = readTransaction(tx_hex, ledger);
+      const unsigned = ledger.findUnsignedInput(transaction);
+      if (unsigned >= 0) throw new LndError("fundingUnsigned", unsigned);
+      await coins.exclusively(async () => coins.publish(transaction, readLabel(label)));
+      return {};
     },
-    async SendOutputs({ outputs, sat_per_kw, label, min_confs, spend_unconfirmed }) {
-      if (outputs.length === 0) throw new LndError("noOutputs");
-      const perVbyte = (BigInt(sat_per_kw) * 4n) / 1000n;
-      const sent = await served().coins.send({
-        outputs: outputs.map(({ value, pk_script }) => ({
-          amount: BigInt(value),
-          script: pk_script.toString("hex"),
-        })),
-        satPerVbyte: perVbyte > 0n ? perVbyte : 1n,
-        minConfirmations: confirmationsOf(min_confs, spend_unconfirmed),
-        label,
-      });
-      return { raw_tx: sent.raw };
+    async SendOutputs(request) {
+      const { coins, channelSettings } = served();
+      if (request.outputs.length === 0) throw new LndError("noOutputs");
+      const choice = readCoinChoice(request, channelSettings);
+      const outputs = request.outputs.map(({ value, pk_script }) => ({
+        amount: BigInt(value),
+        script: pk_script.toString("hex"),
+      }));
+      const left = worthOf(await coins.available(0)) - worthOf(outputs);
+      if (left < coins.reserve) throw new LndError("outputsOverReserve");
+      const { raw } = await coins.send({ ...choice, outputs }, readLabel(request.label));
+      return { raw_tx: raw };
     },
     async LabelTransaction({ txid, label, overwrite }) {
       if (label === "") throw new LndError("noLabel");
@@ -53,17 +49,8 @@ export function transactionHandlers({
       if (ledger.labelOf(identity, id) !== "" && !overwrite) {
         throw new LndError("transactionLabelled");
       }
-      ledger.setLabel(identity, id, label);
+      ledger.setLabel(identity, id, readLabel(label));
       return { status: `transaction label '${label}' added` };
     },
   };
-}
-
-function readTransaction(bytes: Buffer, { ledger }: NodeServices): Transaction {
-  try {
-    if (ledger !== undefined) return ledger.read(bytes);
-  } catch {
-    // Refused below.
-  }
-  throw new LndError("refusedValue", "unexpected EOF");
 }

@@ -18,13 +18,31 @@ export const chainRows = {
     accepted("bitcoin.signetchallenge", "string"),
     accepted("bitcoin.signetseednode", "[]string"),
     used("bitcoin.defaultchanconfs", "int", "The confirmations that a channel needs"),
-    accepted("bitcoin.defaultremotedelay", "int"),
-    accepted("bitcoin.maxlocaldelay", "uint16", "2016"),
-    accepted("bitcoin.minhtlc", "lnwire.MilliSatoshi", "1"),
-    accepted("bitcoin.minhtlcout", "lnwire.MilliSatoshi", "1000"),
-    accepted("bitcoin.basefee", "lnwire.MilliSatoshi", "1000"),
-    accepted("bitcoin.feerate", "lnwire.MilliSatoshi", "1"),
-    accepted("bitcoin.timelockdelta", "uint32", "80"),
+    used("bitcoin.defaultremotedelay", "int", "The blocks that a peer waits after it force closes"),
+    used("bitcoin.maxlocaldelay", "uint16", "The longest such wait that this node accepts", {
+      default: "2016",
+    }),
+    used("bitcoin.minhtlc", "lnwire.MilliSatoshi", "The smallest incoming HTLC, in millisatoshis", {
+      default: "1",
+    }),
+    used(
+      "bitcoin.minhtlcout",
+      "lnwire.MilliSatoshi",
+      "The smallest outgoing HTLC, in millisatoshis",
+      { default: "1000" },
+    ),
+    used(
+      "bitcoin.basefee",
+      "lnwire.MilliSatoshi",
+      "The base fee of new channels, in millisatoshis",
+      { default: "1000" },
+    ),
+    used("bitcoin.feerate", "lnwire.MilliSatoshi", "The fee rate of new channels, in millionths", {
+      default: "1",
+    }),
+    used("bitcoin.timelockdelta", "uint32", "The time lock delta of new channels", {
+      default: "80",
+    }),
     accepted("bitcoin.dnsseed", "[]string"),
   ],
   btcd: [

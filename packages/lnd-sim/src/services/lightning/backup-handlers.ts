@@ -2,28 +2,65 @@ import { mapInTurns } from "@leaderlab/clock";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pointTextOf } from "../../channels/channel-point.ts";
 import { pointBytes, pointOf } from "../../channels/describe-channel.ts";
+import { wrapError } from "../../errors/wrap-error.ts";
 import { LndError } from "../../errors.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import { type LightningHandlers, type LightningParts, started } from "./lightning-parts.ts";
 
 /** Calls about channel backups, encrypted as lnd's. */
-export function backupHandlers({ served }: LightningParts): LightningHandlers {
+export function backupHandlers(parts: LightningParts): LightningHandlers {
+  const { served } = parts;
   return {
     ExportAllChannelBackups: () => describeBackup(served()),
     ExportChannelBackup({ chan_point }) {
       const wanted = chan_point === null ? "" : pointTextOf(chan_point);
-      const found = backedUp(served()).find((channel) => pointOf(channel) === wanted);
+      const found = served()
+        .backup.channels()
+        .find((channel) => pointOf(channel) === wanted);
       if (found === undefined) throw new LndError("targetChannelNotFound");
-      return { chan_point: pointBytes(found), chan_backup: served().backup.seal() };
+      return { chan_point: pointBytes(found), chan_backup: served().backup.seal(found) };
     },
-    VerifyChanBackup({ single_chan_backups, multi_chan_backup }) {
+    VerifyChanBackup({ single_chan_backups: singles, multi_chan_backup: multi }) {
       const { backup } = served();
-      const sealed = [
-        ...(single_chan_backups?.chan_backups ?? []).map(({ chan_backup }) => chan_backup),
-        ...(multi_chan_backup === null ? [] : [multi_chan_backup.multi_chan_backup]),
-      ].filter(({ length }) => length > 0);
-      if (!sealed.every((one) => backup.isOwn(one))) throw new LndError("foreignBackup");
-      return { chan_points: backedUp(served()).map(pointOf) };
+      if (singles && multi) throw new LndError("twoBackups");
+      if (multi)
+        return {
+          chan_points: wrapError("invalidMultiBackup", () =>
+            backup.open(multi.multi_chan_backup, "multi"),
+          ),
+        };
+      if (singles === null) throw new LndError("noBackup");
+      const [single, other] = singles.chan_backups;
+      if (single === undefined || other !== undefined) throw new LndError("severalSingles");
+      return {
+        chan_points: wrapError("invalidSingleBackup", () =>
+          backup.open(single.chan_backup, "single"),
+        ),
+      };
+    },
+    async RestoreChannelBackups({ chan_backups: singles, multi_chan_backup: multi }) {
+      const { backup, ledger, identity } = started(parts);
+      const points =
+        multi === undefined
+          ? wrapError("unpackSingles", () =>
+              (singles?.chan_backups ?? []).flatMap(({ chan_backup }) =>
+                backup.open(chan_backup, "single"),
+              ),
+            )
+          : wrapError("unpackMulti", () => backup.open(multi, "multi"));
+      const channels = points.map((point) => {
+        const channel = ledger?.channelAt(point);
+        if (channel === undefined)
+          throw new LndError(
+            "notSimulated",
+            `restoring ${point}, a channel from outside this lab,`,
+          );
+        return channel;
+      });
+      const restored = await mapInTurns(channels, (channel) =>
+        ledger?.restoreChannel(channel, identity),
+      );
+      return { num_restored: restored.filter(Boolean).length };
     },
     async *SubscribeChannelBackups(_request, call) {
       for await (const _change of served().streams.backups.subscribe(call.signal)) {
@@ -33,16 +70,12 @@ export function backupHandlers({ served }: LightningParts): LightningHandlers {
   };
 }
 
-function backedUp({ ledger, identity }: NodeServices) {
-  return ledger?.channelsOf(identity).filter(({ status }) => status !== "closed") ?? [];
-}
-
 async function describeBackup(services: NodeServices): Promise<lnd.ChanBackupSnapshotInput> {
   const { backup } = services;
-  const channels = backedUp(services);
+  const channels = backup.channels();
   const singles = await mapInTurns(channels, (channel) => ({
     chan_point: pointBytes(channel),
-    chan_backup: backup.seal(),
+    chan_backup: backup.seal(channel),
   }));
   return {
     single_chan_backups: { chan_backups: singles },

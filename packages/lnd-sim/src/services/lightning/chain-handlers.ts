@@ -2,10 +2,11 @@ import { mapInTurns } from "@leaderlab/clock";
 import type { Outpoint } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { AddressKind } from "../../chain/address.ts";
+import { describeScript } from "../../chain/script.ts";
 import { readTxid } from "../../channels/channel-point.ts";
 import { LndError } from "../../errors.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import { addressTypes, type WalletCoin } from "../../onchain/coins.ts";
+import { addressTypes, worthOf } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
@@ -24,24 +25,7 @@ const requestedTypes: {
 /** Calls about the on-chain wallet. Without a ledger it is empty. */
 export function chainHandlers({ served }: LightningParts): LightningHandlers {
   return {
-    async WalletBalance({ account, min_confs }) {
-      checkAccount(account);
-      const { coins } = served();
-      const all = await coins.list();
-      const worth = (wanted: (coin: WalletCoin) => boolean) =>
-        String(all.filter(wanted).reduce((total, { amount }) => total + amount, 0n));
-      const least = Math.max(1, min_confs);
-      const balances = {
-        confirmed_balance: worth(({ confirmations }) => confirmations >= least),
-        unconfirmed_balance: worth(({ confirmations }) => confirmations < least),
-      };
-      return {
-        total_balance: worth(() => true),
-        ...balances,
-        reserved_balance_anchor_chan: String(coins.reserve),
-        account_balance: { default: balances },
-      };
-    },
+    WalletBalance: (request) => describeBalance(served(), request),
     async NewAddress({ type, account }) {
       checkAccount(account);
       const [kind, isUnused] = requestedTypes[type];
@@ -50,14 +34,14 @@ export function chainHandlers({ served }: LightningParts): LightningHandlers {
       await coins.refresh();
       return { address };
     },
-    async GetTransactions({ start_height, end_height, index_offset, max_transactions }) {
+    async GetTransactions({ start_height, end_height, index_offset, max_transactions, account }) {
       const { coins, ledger } = served();
       if (ledger === undefined) return {};
       const isWanted = ({ height }: { readonly height: number | undefined }) =>
         height === undefined
           ? end_height <= 0
           : height >= start_height && (end_height <= 0 || height <= end_height);
-      const all = (await coins.history()).filter(isWanted);
+      const all = (await coins.history(account)).filter(isWanted);
       const last = max_transactions === 0 ? undefined : index_offset + max_transactions;
       const shown = all.slice(index_offset, last);
       return {
@@ -69,26 +53,63 @@ export function chainHandlers({ served }: LightningParts): LightningHandlers {
         last_index: Math.max(0, index_offset + shown.length - 1),
       };
     },
-    async ListUnspent({ min_confs, max_confs }) {
-      return { utxos: await listUnspent(served(), min_confs, max_confs) };
+    async ListUnspent({ min_confs, max_confs, account }) {
+      return { utxos: await listUnspent(served(), min_confs, max_confs, account) };
     },
     SubscribeTransactions: (_request, call) => served().streams.transactions.subscribe(call.signal),
   };
 }
 
+/** The coins that are not leased, of one account or of all. */
+async function coinsByAccount({ coins }: NodeServices, name: string) {
+  const imported = [...coins.imported].flatMap((script) => coins.at(script));
+  const accounts = new Map<string, Readonly<typeof imported>>([
+    ["default", await coins.available(0)],
+  ]);
+  if (coins.imported.size > 0) accounts.set("imported", imported);
+  return new Map([...accounts].filter(([account]) => name === "" || name === account));
+}
+
+/** Mirrors: lnd rpcserver WalletBalance. */
+async function describeBalance(
+  services: NodeServices,
+  { account, min_confs }: lnd.WalletBalanceRequest,
+): Promise<lnd.WalletBalanceResponseInput> {
+  if (account !== "imported") checkAccount(account);
+  const { coins, ledger } = services;
+  const accounts = await coinsByAccount(services, account);
+  const all = [...accounts.values()].flat();
+  const split = (some: Readonly<typeof all>) => {
+    const confirmed = worthOf(some.filter((coin) => coin.confirmations >= Math.max(1, min_confs)));
+    return {
+      confirmed_balance: String(confirmed),
+      unconfirmed_balance: String(worthOf(some) - confirmed),
+    };
+  };
+  return {
+    total_balance: String(worthOf(all)),
+    ...split(all),
+    locked_balance: String(worthOf((await coins.list()).filter((coin) => ledger?.leases.of(coin)))),
+    reserved_balance_anchor_chan: String(coins.reserve),
+    account_balance: Object.fromEntries([...accounts].map(([name, some]) => [name, split(some)])),
+  };
+}
+
 /** The coins with so many confirmations. Throws LndError for impossible numbers. */
 export async function listUnspent(
-  { coins }: NodeServices,
+  services: NodeServices,
   least: number,
   most: number,
+  account: string,
 ): Promise<readonly lnd.UtxoInput[]> {
   checkConfirmations(least, most);
-  const found = (await coins.list()).filter(
-    ({ confirmations }) => confirmations >= least && confirmations <= most,
-  );
+  const { coins, network } = services;
+  const found = [...(await coinsByAccount(services, account)).values()]
+    .flat()
+    .filter(({ confirmations }) => confirmations >= least && confirmations <= most);
   return mapInTurns(found, (coin) => ({
-    address_type: addressTypes[coin.issued.kind],
-    address: coin.issued.address,
+    address_type: addressTypes[coins.ownerOf(coin.script)?.kind ?? "taproot"],
+    address: describeScript(coin.script, network).address,
     amount_sat: String(coin.amount),
     pk_script: coin.script,
     outpoint: describeOutpoint(coin),
@@ -107,7 +128,7 @@ export function checkAccount(name: string): void {
 }
 
 /** Throws LndError. Mirrors: lnd lnrpc.ParseConfs. */
-export function checkConfirmations(least: number, most: number): void {
+function checkConfirmations(least: number, most: number): void {
   if (least < 0) throw new LndError("minConfirmations");
   if (least > most) throw new LndError("maxConfirmations");
 }

@@ -23,7 +23,7 @@ export function channelHandlers({ served }: LightningParts): LightningHandlers {
       if (length !== 0 && length !== 33) {
         throw new LndError("invalidPeerKey", new LndError("vertexLength", length).message);
       }
-      const { ledger, identity, invoiceMaker } = served();
+      const { ledger, identity, invoiceMaker, network } = served();
       if (ledger === undefined) return {};
       const peer = request.peer.toString("hex");
       const nowMs = invoiceMaker.clock.unixNow();
@@ -37,16 +37,16 @@ export function channelHandlers({ served }: LightningParts): LightningHandlers {
       );
       return {
         channels: await mapInTurns(found, (channel) => ({
-          ...describeChannel(channel, { ledger, identity, nowMs }),
+          ...describeChannel(channel, { ledger, identity, network, nowMs }),
           ...(request.peer_alias_lookup && {
             peer_alias: ledger.nodeOf(channel.peerOf(identity))?.alias ?? "",
           }),
         })),
       };
     },
-    PendingChannels() {
+    PendingChannels({ include_raw_tx }) {
       const { ledger, identity } = served();
-      return ledger === undefined ? {} : describePending(ledger, identity);
+      return ledger === undefined ? {} : describePending(ledger, identity, include_raw_tx);
     },
     ClosedChannels: async (request) => ({ channels: await listClosed(served(), request) }),
     ListAliases() {
@@ -55,7 +55,7 @@ export function channelHandlers({ served }: LightningParts): LightningHandlers {
       return {
         alias_maps: openChannels(served()).map((channel) => ({
           base_scid: channel.id,
-          aliases: [aliasOf(ledger, channel, identity)],
+          aliases: [aliasOf(channel, identity)],
         })),
       };
     },
@@ -107,15 +107,23 @@ async function listClosed(
   request: lnd.ClosedChannelsRequest,
 ): Promise<readonly lnd.ChannelCloseSummaryInput[]> {
   if (ledger === undefined) return [];
-  const isAny = !Object.values(request).includes(true);
   const wanted = {
     COOPERATIVE_CLOSE: request.cooperative,
     LOCAL_FORCE_CLOSE: request.local_force,
     REMOTE_FORCE_CLOSE: request.remote_force,
+    ABANDONED: request.abandoned,
   } as const;
+  // No channel ends by a breach or by canceled funding here.
+  const isAny = ![...Object.values(wanted), request.breach, request.funding_canceled].includes(
+    true,
+  );
   const found = ledger
     .channelsOf(identity)
-    .filter(({ status, closing }) => status === "closed" && closing?.isSwept === true)
+    .filter(
+      ({ status, closing }) =>
+        status === "closed" && (closing?.isSwept || closing?.by !== identity),
+    )
+    .concat(ledger.channels.filter(({ abandonedAt }) => abandonedAt.has(identity)))
     .filter((channel) => isAny || wanted[closeTypeOf(channel, identity)]);
   return mapInTurns(found, (channel) => describeClosed(channel, { ledger, identity }));
 }

@@ -1,46 +1,15 @@
 import { mapInTurns } from "@leaderlab/clock";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../../channels/channel-point.ts";
 import { pointOf } from "../../channels/describe-channel.ts";
-import { LndError } from "../../errors.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { openChannels } from "./channel-handlers.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
-/** `--bitcoin.timelockdelta` is at least this. */
-const leastTimeLockDelta = 18;
-/** A rate is a uint32. */
-const largestFeeRate = 2 ** 32 - 1;
 const dayMs = 86_400_000;
 
 /** Calls about what the node asks for payments that it forwards, and what it got. */
 export function feeHandlers({ served }: LightningParts): LightningHandlers {
   return {
-    async UpdateChannelPolicy(request) {
-      const { ledger, identity } = served();
-      const { time_lock_delta: delta, chan_point, scope } = request;
-      if (delta < leastTimeLockDelta) {
-        throw new LndError("timeLockDeltaTooSmall", delta, leastTimeLockDelta);
-      }
-      const wanted = scope === "chan_point" && chan_point ? pointTextOf(chan_point) : undefined;
-      const all = openChannels(served());
-      const changed = all.filter((one) => wanted === undefined || pointOf(one) === wanted);
-      await mapInTurns(changed, (channel) => {
-        const before = channel.policies.get(identity);
-        if (before === undefined) return;
-        const asked = Math.round(request.fee_rate * 1_000_000);
-        const rate = request.fee_rate_ppm || Math.max(0, Math.min(asked, largestFeeRate)) || 0;
-        ledger?.setPolicy(channel, identity, {
-          ...before,
-          baseFeeMsat: BigInt(request.base_fee_msat),
-          feeRate: BigInt(rate),
-          timeLockDelta: delta,
-          ...(request.max_htlc_msat !== "0" && { maxHtlcMsat: BigInt(request.max_htlc_msat) }),
-          ...(request.min_htlc_msat_specified && { minHtlcMsat: BigInt(request.min_htlc_msat) }),
-        });
-      });
-      return {};
-    },
     FeeReport: () => reportFees(served()),
     ForwardingHistory: (request) => listForwardings(served(), request),
   };
@@ -64,6 +33,8 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
         chan_id: channel.id,
         channel_point: pointOf(channel),
         base_fee_msat: String(policy?.baseFeeMsat ?? 0n),
+        inbound_base_fee_msat: Number(policy?.inboundBaseFeeMsat ?? 0n),
+        inbound_fee_per_mil: Number(policy?.inboundFeeRate ?? 0n),
         fee_per_mil: String(rate),
         fee_rate: Number(rate) / 1_000_000,
       };

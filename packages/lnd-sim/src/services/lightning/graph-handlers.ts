@@ -2,6 +2,7 @@ import { mapInTurns } from "@leaderlab/clock";
 import type { Channel } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { describeEdge, describeLedgerNode, isKnown } from "../../channels/describe-graph.ts";
+import { betweennessOf, diameterOf } from "../../channels/graph-metrics.ts";
 import { LndError } from "../../errors.ts";
 import { amountOf } from "../../invoices/invoice-terms.ts";
 import { readHex } from "../../invoices/read-hex.ts";
@@ -29,9 +30,16 @@ export function graphHandlers({ facts, served }: LightningParts): LightningHandl
       return { nodes: nodes(), edges: await mapInTurns(shown, describeEdge) };
     },
     GetNetworkInfo: () => describeNetwork(nodes().length, knownOf(served().ledger?.channels)),
-    GetNodeMetrics: () => ({}),
+    GetNodeMetrics({ types }) {
+      if (!types.includes("BETWEENNESS_CENTRALITY")) return {};
+      return {
+        betweenness_centrality: describeCentrality(knownOf(served().ledger?.channels)),
+      };
+    },
     async GetNodeInfo({ pub_key, include_channels, include_auth_proof }) {
       if (include_auth_proof && !include_channels) throw new LndError("authProofAlone");
+      if (include_auth_proof)
+        throw new LndError("notSimulated", "GetNodeInfo with include_auth_proof");
       if (pub_key.length !== 66) throw new LndError("vertexTextLength", pub_key.length);
       const key = readHex(pub_key).toString("hex");
       const node = nodes().find((one) => one.pub_key === key);
@@ -66,7 +74,8 @@ export function graphHandlers({ facts, served }: LightningParts): LightningHandl
       if (chan_id === "0" && chan_point === "") throw new LndError("channelUnspecified");
       const { ledger } = served();
       const channel = chan_id === "0" ? ledger?.channelAt(chan_point) : ledger?.channelOf(chan_id);
-      if (channel === undefined || channel.status !== "open") throw new LndError("edgeNotFound");
+      if (channel === undefined || !isKnown(channel, served().identity))
+        throw new LndError("edgeNotFound");
       return describeEdge(channel);
     },
     SubscribeChannelGraph: (_request, call) => served().streams.graph.subscribe(call.signal),
@@ -110,21 +119,11 @@ function describeNetwork(nodeCount: number, channels: readonly Channel[]): lnd.N
   };
 }
 
-/** The most channels between two nodes that can reach each other. */
-function diameterOf(channels: readonly Channel[]): number {
-  const next = new Map<string, Set<string>>();
-  for (const { terms } of channels) {
-    const { funder, fundee } = terms;
-    next.set(funder, (next.get(funder) ?? new Set()).add(fundee));
-    next.set(fundee, (next.get(fundee) ?? new Set()).add(funder));
-  }
-  let longest = 0;
-  for (const start of next.keys()) {
-    const steps = new Map([[start, 0]]);
-    for (const [node, count] of steps) {
-      longest = Math.max(longest, count);
-      for (const one of next.get(node) ?? []) if (!steps.has(one)) steps.set(one, count + 1);
-    }
-  }
-  return longest;
+/** Each node's betweenness, also as a share of the highest. */
+function describeCentrality(channels: readonly Channel[]) {
+  const centrality = betweennessOf(channels);
+  const highest = Math.max(0, ...centrality.values()) || 1;
+  return Object.fromEntries(
+    [...centrality].map(([key, value]) => [key, { value, normalized_value: value / highest }]),
+  );
 }

@@ -1,5 +1,6 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import { LndError } from "../../errors.ts";
 import type { LogLevels } from "../../log/log-levels.ts";
 import type { MiddlewareChain } from "../../middleware/middleware-chain.ts";
 import type { NodeFacts } from "../../node/describe-node.ts";
@@ -25,3 +26,9 @@ export interface LightningParts {
 
 /** Some of the calls of lnd's Lightning service. */
 export type LightningHandlers = Handlers<lnd.LightningService>;
+
+/** The node's services, for a call that needs SERVER_ACTIVE. Throws LndError before that. */
+export function started({ facts, served }: LightningParts): NodeServices {
+  if (!facts().isServing) throw new LndError("serverStarting");
+  return served();
+}

@@ -12,8 +12,9 @@ export function messageHandlers({ served }: LightningParts): LightningHandlers {
     VerifyMessage({ msg, signature }) {
       if (msg.length === 0) throw new LndError("nothingToVerify");
       const signer = signerOf(msg, signature)?.toString("hex");
-      // A signature is valid if its key is in the graph, which contains only the node itself.
-      return { valid: signer === served().identity, pubkey: signer ?? "" };
+      const { identity, ledger } = served();
+      const isInGraph = signer === identity || ledger?.nodeOf(signer ?? "") !== undefined;
+      return { valid: isInGraph, pubkey: signer ?? "" };
     },
   };
 }

@@ -1,41 +1,42 @@
 import type { Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { wrapError } from "../../errors/wrap-error.ts";
 import { LndError } from "../../errors.ts";
 import { readHex } from "../../invoices/read-hex.ts";
 import { describeFeatures, peerFeatures } from "../../node/features.ts";
 import { parsePublicKey } from "../../payment-request/parse-public-key.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import { type LightningHandlers, type LightningParts, started } from "./lightning-parts.ts";
 
 /** Messages with lower types belong to the protocol. */
 const leastCustomType = 32_768;
 
 /** Calls about peers. Without a ledger there are none. */
-export function peerHandlers({ facts, served }: LightningParts): LightningHandlers {
-  const checkServing = () => {
-    if (!facts().isServing) throw new LndError("serverStarting");
-  };
+export function peerHandlers(parts: LightningParts): LightningHandlers {
+  const { served } = parts;
   return {
     ListPeers() {
       const { ledger, identity } = served();
       const peers = ledger?.peers.of(identity) ?? [];
-      return { peers: peers.map((peer) => describePeer(ledger as Ledger, peer)) };
+      return { peers: peers.map((peer) => describePeer(ledger as Ledger, peer, identity)) };
     },
-    ConnectPeer({ addr }) {
-      checkServing();
+    ConnectPeer({ addr, perm }) {
+      started(parts);
       if (addr === null) throw new LndError("noPeerAddress");
       const peer = parsePublicKey(readHex(addr.pubkey)).toString("hex");
       const { ledger, identity } = served();
       if (ledger === undefined) throw new LndError("notSimulated", "ConnectPeer");
       if (peer === identity) throw new LndError("selfConnection");
-      if (!ledger.isOnline(peer)) throw new LndError("connectionRefused", withPort(addr.host));
       const place = `${peer}@${withPort(addr.host)}`;
-      if (!ledger.connect(identity, peer)) throw new LndError("peerAlreadyConnected", place);
+      if (ledger.peers.has(identity, peer)) throw new LndError("peerAlreadyConnected", place);
+      if (ledger.isOnline(peer)) ledger.connect(identity, peer);
+      else if (!perm) throw new LndError("connectionRefused", withPort(addr.host));
+      else if (ledger.nodeOf(peer) !== undefined) ledger.peers.want(identity, peer);
       return { status: `connection to ${place} initiated` };
     },
     DisconnectPeer({ pub_key }) {
-      checkServing();
-      const bytes = restated("undecodablePeer", () => readHex(pub_key));
-      restated("unparsablePeer", () => parsePublicKey(bytes));
+      started(parts);
+      const bytes = wrapError("undecodablePeer", () => readHex(pub_key));
+      wrapError("unparsablePeer", () => parsePublicKey(bytes));
       const { ledger, identity } = served();
       if (ledger?.peers.has(identity, pub_key) !== true) {
         throw new LndError("peerNotConnected", pub_key);
@@ -55,10 +56,16 @@ export function peerHandlers({ facts, served }: LightningParts): LightningHandle
   };
 }
 
-function describePeer(ledger: Ledger, identity: string): lnd.PeerInput {
+function describePeer(ledger: Ledger, identity: string, own: string): lnd.PeerInput {
+  const shared = ledger.channelsOf(own).filter((one) => one.status === "open" && one.has(identity));
+  const sentBy = (side: string) =>
+    String(shared.reduce((total, { sentMsat }) => total + (sentMsat.get(side) ?? 0n) / 1000n, 0n));
   return {
     pub_key: identity,
     address: ledger.nodeOf(identity)?.address ?? "",
+    inbound: ledger.peers.hasDialed(identity, own),
+    sat_sent: sentBy(own),
+    sat_recv: sentBy(identity),
     sync_type: "ACTIVE_SYNC",
     ping_time: -1,
     features: describeFeatures(peerFeatures(ledger.nodeOf(identity)?.features ?? [])),
@@ -68,13 +75,4 @@ function describePeer(ledger: Ledger, identity: string): lnd.PeerInput {
 /** lnd's port for peers is the usual one. */
 function withPort(host: string): string {
   return /:\d+$/.test(host) ? host : `${host}:9735`;
-}
-
-/** Runs `work` and replaces its error by another one. */
-function restated<T>(reason: "undecodablePeer" | "unparsablePeer", work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    throw error instanceof LndError ? new LndError(reason, error.message) : error;
-  }
 }

@@ -1,0 +1,102 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { secp256k1 } from "@noble/curves/secp256k1.js";
+import { Transaction as Builder, CompactSize, p2wpkh, RawTx, Script } from "@scure/btc-signer";
+import { bytesToHex, hexToBytes } from "../bytes.ts";
+import { channelKeys, sweepDelayed } from "../channels/channel-transactions.ts";
+import { Ledger } from "../ledger.ts";
+import { coinbaseOf, encodeBlock, genesis } from "./block.ts";
+import { createPsbt, finalizePsbt, readPsbt, signPsbt } from "./psbt.ts";
+import { type OwnCoin, selectCoins, spend } from "./spend.ts";
+import { type Outpoint, readTransaction } from "./transaction.ts";
+
+const secret = new Uint8Array(32).fill(1);
+const publicKey = secp256k1.getPublicKey(secret);
+const script = bytesToHex(p2wpkh(publicKey).script);
+
+function withCoin() {
+  const ledger = new Ledger(() => 1_766_000_000_000);
+  ledger.fund(script, 10_000n);
+  const found = ledger.chain.coinsOf(script)[0] ?? assert.fail();
+  const coin: OwnCoin = { ...found, lock: "witness", publicKey, privateKey: () => secret };
+  return { ledger, coin, order: { coins: [coin], outputs: [], satPerVbyte: 1n, change: script } };
+}
+
+test("a block's number of transactions is a compact size", () => {
+  const transaction = coinbaseOf(1, { amount: 1n, script });
+  for (const count of [1, 252, 253, 300]) {
+    const bytes = encodeBlock({ ...genesis, transactions: Array(count).fill(transaction) });
+    assert.deepEqual(
+      bytes.slice(80, -count * transaction.raw.length),
+      CompactSize.encode(BigInt(count)),
+    );
+  }
+});
+
+test("the faucet pays from 1000 satoshis to 1000 bitcoins", () => {
+  const { ledger } = withCoin();
+  assert.equal(ledger.fund(script, 1000n).outputs[0]?.amount, 1000n);
+  for (const amount of [999n, 100_000_000_001n]) {
+    assert.throws(
+      () => ledger.fund(script, amount),
+      /the faucet pays from 1000 satoshis to 1000 bitcoins/,
+    );
+  }
+});
+
+test("a transaction cannot create coins, not even by naming an input twice", () => {
+  const { ledger, coin } = withCoin();
+  const send = (inputs: readonly Outpoint[], amount: bigint) =>
+    ledger.broadcast({ ...coinbaseOf(0, { amount, script }), inputs });
+  assert.throws(() => send([coin], 10_001n), /the outputs are worth more than the inputs/);
+  assert.throws(() => send([coin, coin], 15_000n), /does not exist, or was spent/);
+  assert.equal(send([coin], 10_000n).height, undefined);
+});
+
+test("an evicted transaction gives its coins back; a confirmed one stays", () => {
+  const { ledger, order } = withCoin();
+  const before = ledger.chain.coinsOf(script);
+  const transaction = ledger.broadcast(spend(order));
+  assert.ok(ledger.chain.evict(transaction.txid));
+  assert.deepEqual(ledger.chain.coinsOf(script), before);
+  ledger.broadcast(transaction);
+  ledger.mine(1);
+  assert.ok(!ledger.chain.evict(transaction.txid));
+});
+
+test("change gets a new output, joins an existing one, or is left to the miner", () => {
+  const { order } = withCoin();
+  const amounts = (amount: bigint, changeIndex?: number) =>
+    selectCoins({ ...order, outputs: [{ amount, script }], changeIndex }).outputs.map(
+      (one) => one.amount,
+    );
+  assert.deepEqual(amounts(5000n), [5000n, 4859n]);
+  assert.deepEqual(amounts(5000n, 0), [9890n]);
+  assert.deepEqual(amounts(9890n), [9890n]);
+  assert.throws(() => amounts(9891n), /are needed/);
+});
+
+test("a PSBT with a bare input and a data output is completed and signed", () => {
+  const { coin } = withCoin();
+  const outputs = [{ amount: 0n, script: "6a026869" }];
+  const bare = createPsbt({ inputs: [coin], outputs });
+  const { transaction } = finalizePsbt(signPsbt(bare, () => coin).psbt);
+  assert.deepEqual(transaction.outputs, outputs);
+  assert.equal(transaction.txid, readTransaction(readPsbt(bare).unsigned).txid);
+  assert.deepEqual(RawTx.decode(transaction.raw).witnesses?.[0]?.[1], publicKey);
+});
+
+test("the signature of a sweep covers the transaction that is published", () => {
+  const coin = { txid: "ab".repeat(32), index: 0, amount: 5000n };
+  const { raw } = sweepDelayed(channelKeys({ pendingId: "01" }), 144, coin, {
+    amount: 4000n,
+    script,
+  });
+  const [signature = hexToBytes(""), , lock = hexToBytes("")] =
+    RawTx.decode(raw).witnesses?.[0] ?? [];
+  const digest = Builder.fromRaw(raw).preimageWitnessV0(0, lock, 1, coin.amount);
+  const key = Script.decode(lock).at(-3) as Uint8Array;
+  assert.ok(
+    secp256k1.verify(signature.slice(0, -1), digest, key, { prehash: false, format: "der" }),
+  );
+});

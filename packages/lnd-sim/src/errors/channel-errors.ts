@@ -1,0 +1,224 @@
+import { codedError, goError, wrappingError } from "./error-row.ts";
+
+/** An amount as btcutil writes it: `0.01000000 BTC`, `2 BTC`. */
+export function bitcoins(amount: bigint): string {
+  const digits = String(amount).padStart(9, "0");
+  return `${digits.slice(0, -8)}.${digits.slice(-8)} BTC`.replace(".00000000", "");
+}
+
+/** lnd's errors about channels, their backups and the node's announcement. Read in the source of v0.21. */
+export const channelErrors = {
+  // Requests to open a channel.
+  noNodeKey: goError("NodePubkey is not set"),
+  channelToSelf: goError("cannot open channel to self"),
+  shimAndFundMax: goError(
+    "cannot provide a psbt funding shim while committing the maximum wallet balance towards the channel opening",
+  ),
+  amountAndFundMax: goError("cannot use a local funding amount and fundmax parameters"),
+  fundsBelowMinimum: goError(
+    (funds: bigint, least: bigint) =>
+      `available funds(${bitcoins(funds)}) below the minimum amount(${bitcoins(least)})`,
+  ),
+  fundingCoinUnavailable: wrappingError("outpoint already spent or locked by another subsystem"),
+  remoteReserveTooLarge: goError(
+    "remote channel reserve must be less than the %20 of the channel capacity",
+  ),
+  remoteMaxHtlcs: goError(
+    (count: number, most: number) => `remote-max-htlcs (${count}) cannot be greater than ${most}`,
+  ),
+  invalidCloseAddress: wrappingError("error parsing upfront shutdown: invalid address"),
+  zeroConfWithoutType: goError("use anchors for zero-conf"),
+  legacyChannel: goError(
+    "the legacy commitment type is deprecated, new channels must use the static remote key commitment type or later",
+  ),
+  publicTaproot: goError("taproot channels must be private"),
+  publicAlias: goError("option-scid-alias chantype for public channel"),
+  unsupportedChannelType: goError("requested channel type not supported"),
+  channelMemoTooLong: goError(
+    (memo: string, bytes: number, most: number) =>
+      `provided memo (${memo}) is of length ${bytes}, exceeds ${most}`,
+  ),
+  funderBalanceDust: goError(
+    (balance: bigint, fee: bigint, least: bigint) =>
+      `funder balance too small (${balance}) with fee=${fee} sat, minimum=${least} sat required`,
+  ),
+
+  // Batches.
+  emptyBatch: goError("specify at least one channel"),
+  batchFailed: wrappingError("batch funding failed"),
+  batchChannel: goError(
+    (index: number, reason: string) => `error parsing channel ${index}: ${reason}`,
+  ),
+  batchPendingId: goError((id: string) => `invalid temp chan ID ${id}`),
+  batchNegotiation: wrappingError("error batch opening channel, initial negotiation failed"),
+  batchFunding: wrappingError("error funding PSBT for batch channel open"),
+
+  // Negotiation.
+  peerRefused: goError(
+    (peer: string, id: string, reason: string) =>
+      `received funding error from ${peer}: chan_id=${id}, err=${reason}`,
+  ),
+  peerCanceled: wrappingError("remote canceled funding, possibly timed out"),
+  peerInternalError: goError("funding failed due to internal error"),
+  channelRejected: goError("channel rejected"),
+  tooManyPending: goError("Number of pending channels exceed maximum"),
+  belowMinChanSize: goError(
+    (size: bigint, least: bigint) =>
+      `chan size of ${bitcoins(size)} is below min chan size of ${bitcoins(least)}`,
+  ),
+  aboveMaxChanSize: goError(
+    (size: bigint, most: bigint) =>
+      `chan size of ${bitcoins(size)} exceeds maximum chan size of ${bitcoins(most)}`,
+  ),
+  pushRejected: goError("non-zero push amounts are disabled"),
+  delayTooLarge: goError(
+    (delay: number, most: number) => `CSV delay too large: ${delay}, max is ${most}`,
+  ),
+  reserveTooSmall: goError(
+    (reserve: bigint, least: bigint) =>
+      `channel reserve of ${reserve} sat is too small, min is ${least} sat`,
+  ),
+  reserveTooLarge: goError(
+    (reserve: bigint, most: bigint) =>
+      `channel reserve is too large: ${reserve} sat, max is ${most} sat`,
+  ),
+  minHtlcTooLarge: goError(
+    (msat: bigint, most: bigint) =>
+      `minimum HTLC value is too large: ${msat} mSAT, max is ${most} mSAT`,
+  ),
+  maxHtlcsTooSmall: goError(
+    (count: number, least: number) => `maxHtlcs is too small: ${count}, min is ${least}`,
+  ),
+  inFlightTooSmall: goError(
+    (msat: bigint, least: bigint) =>
+      `maxValueInFlight too small: ${msat} mSAT, min is ${least} mSAT`,
+  ),
+  depthTooLarge: goError(
+    (depth: number, most: number) => `minimum depth of ${depth} is too large, max is ${most}`,
+  ),
+
+  // Funding from a PSBT.
+  noPendingId: goError("pending chan ID not set"),
+  pendingIdTaken: goError((id: string) => `pendingChannelID(${id}) already present`),
+  feeWithPsbt: goError("specifying fee estimation parameters is not supported for PSBT funding"),
+  basePsbt: wrappingError("error parsing base PSBT"),
+  psbtShimRegistered: goError("PSBT shim must only be sent when opening a channel"),
+  noReservation: goError(
+    (id: string) => `no channel reservation found for pendingChannelID(${id})`,
+  ),
+  noFundingIntent: goError((id: string) => `no funding intent found for pendingChannelID(${id})`),
+  fundingCanceled: goError("user canceled funding"),
+  fundingState: goError(
+    (state: string, expected: string) => `invalid state. got ${state} expected ${expected}`,
+  ),
+  fundingPsbtUnreadable: wrappingError("error parsing psbt"),
+  fundingTxUnreadable: wrappingError("error parsing final raw TX"),
+  skipFinalizeAlone: goError("cannot set skip_finalize for channel that did not set no_publish"),
+  psbtUnverified: wrappingError("error verifying PSBT"),
+  noFundingOutput: goError("funding output not found in PSBT"),
+  noFundingInputs: goError("PSBT has no inputs"),
+  fundingInputUnknown: goError(
+    (index: number) => `error determining input sum: input ${index} has no UTXO information`,
+  ),
+  fundingWithoutFee: goError("input amount sum must be larger than output amount sum"),
+  psbtAndRawTx: goError("cannot set both signed PSBT and final raw TX at the same time"),
+  nothingToFinalize: goError("PSBT or raw transaction to finalize missing"),
+  rawTxUnfinished: wrappingError("error finalizing raw TX"),
+  fundingCountDiffers: goError(
+    (part: string) => `${part} differ from verified PSBT: number of ${part} are different`,
+  ),
+  fundingOutputDiffers: goError(
+    (index: number) => `outputs differ from verified PSBT: output ${index} is different`,
+  ),
+  fundingInputDiffers: goError(
+    (index: number) =>
+      `inputs differ from verified PSBT: previous outpoint of input ${index} is different`,
+  ),
+  fundingUnsigned: goError(
+    (index: number) => `inputs not signed: input ${index} has no signature data attached`,
+  ),
+
+  // Closing.
+  forceCloseFee: goError("force closing a channel uses a pre-defined fee"),
+  alreadyClosing: goError("channel shutdown already initiated"),
+  alreadyForceClosed: goError("channel is already in the process of being force closed"),
+  closeWithHtlcs: goError(
+    (count: number) =>
+      `cannot coop close channel with active htlcs (number of active htlcs: ${count}), bypass this check and initiate the coop close by setting no_wait=true`,
+  ),
+  invalidDeliveryAddress: wrappingError("invalid delivery address"),
+  closeAddressMismatch: goError("shutdown script does not match upfront shutdown script"),
+  maxCloseFee: goError(
+    (most: bigint, rate: bigint) =>
+      `max_fee_per_vbyte (${most} sat/kw) is less than the required fee rate (${rate} sat/kw)`,
+  ),
+  abandonUnconfirmed: goError("AbandonChannel RPC call only available in dev builds"),
+  notShimFunded: goError(
+    (point: string) => `channel ${point} is not externally funded or not pending`,
+  ),
+
+  // Policies.
+  unknownScope: goError("unknown scope: <nil>"),
+  twoFeeRates: codedError(
+    "INVALID_ARGUMENT",
+    "cannot set both FeeRate and FeeRatePpm at the same time",
+  ),
+  feeRateTooSmall: goError(
+    (rate: string) => `fee rate of ${rate} is too small, min fee rate is 1e-06`,
+  ),
+  timeLockDeltaTooBig: goError(
+    (delta: number, most: number) =>
+      `time lock delta of ${delta} is too big, maximum supported is ${most}`,
+  ),
+  timeLockDeltaOverExpiry: goError(
+    (delta: number, most: number) =>
+      `time lock delta of ${delta} exceeds max-cltv-expiry of ${most}`,
+  ),
+  positiveInboundBase: goError(
+    (msat: number) => `positive values for inbound base fee msat are not supported: ${msat}`,
+  ),
+  positiveInboundRate: goError(
+    (ppm: number) => `positive values for inbound fee rate ppm are not supported: ${ppm}`,
+  ),
+  policyMinHtlc: goError(
+    (msat: bigint, least: bigint) =>
+      `min htlc amount of ${msat} mSAT is below min htlc parameter of ${least} mSAT`,
+  ),
+  policyMaxHtlc: goError(
+    (msat: bigint, most: bigint) =>
+      `max htlc size of ${msat} mSAT is above max pending amount of ${most} mSAT`,
+  ),
+  policyHtlcRange: goError(
+    (least: bigint, most: bigint) => `min_htlc ${least} mSAT greater than max_htlc ${most} mSAT`,
+  ),
+
+  // Backups.
+  noBackup: goError("either a Single or Multi channel backup must be specified"),
+  twoBackups: goError("either a Single or Multi channel backup must be specified, but not both"),
+  severalSingles: goError("only one Single is accepted at a time"),
+  invalidSingleBackup: wrappingError("invalid single channel backup"),
+  invalidMultiBackup: wrappingError("invalid multi channel backup"),
+  unpackSingles: wrappingError("unable to unpack single backups"),
+  unpackMulti: wrappingError("unable to unpack chan backup"),
+  backupTooShort: goError(
+    (least: number) => `payload size too small, must be at least ${least} bytes`,
+  ),
+  foreignBackup: goError("chacha20poly1305: message authentication failed"),
+
+  // The node's announcement.
+  announcementUnchanged: goError("unable to detect any new values to update the node announcement"),
+  announcedColor: goError(
+    "unable to parse color: color must be specified using a hexadecimal value in the form #RRGGBB",
+  ),
+  announcedAlias: goError(
+    (bytes: number, most: number) =>
+      `invalid alias value: alias too large: max is ${most}, got ${bytes}`,
+  ),
+  announcedAddresses: wrappingError("error trying to update node addresses"),
+  unresolvedAddress: goError(
+    (address: string, reason: string) => `unable to resolve address ${address}: ${reason}`,
+  ),
+  addressAddedAndRemoved: goError(
+    (address: string) => `invalid updates for removing AND adding ${address}`,
+  ),
+} as const;
