@@ -33,6 +33,7 @@ export async function buildSite() {
       { in: "web/style.css", out: "style" },
     ],
   });
+  const buildingBoot = build({ ...inBrowser, entryPoints: ["web/boot.ts"], format: "iife" });
   // The shell for probes and the ledger are separate files, which the simulation loads when it needs them.
   const buildingSimulation = build({
     ...inBrowser,
@@ -47,7 +48,7 @@ export async function buildSite() {
     platform: "node",
     external: ["yaml", "zod"],
   });
-  await Promise.all([buildingPage, buildingSimulation, buildingReader]);
+  await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
   // `npm start` continues in this process, without the compiler.
   await stop();
   for (const file of ["index.html", "icon.svg"]) {

@@ -1,12 +1,10 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { after, before, describe, test } from "node:test";
-import { parseSpan } from "@leaderlab/cluster/scenarios";
-import type { Page } from "playwright-core";
-import { type Question, readLesson } from "../../apps/player/src/lessons/lesson.ts";
-import { type BrowserPage, openPage } from "../harness/browser.ts";
+import { describe, test } from "node:test";
+import { readLesson } from "../../apps/player/src/lessons/lesson.ts";
+import { promptOf } from "../../apps/player/src/lessons/prompt.ts";
+import { announced, button, useLessonPage } from "../harness/lesson-page.ts";
 import { needs, parts } from "../harness/required-part.ts";
-import { type StaticServer, serveFolder } from "../harness/static-server.ts";
 import { root } from "../tidy/source-files.ts";
 
 const folder = `${root}/apps/player/lessons`;
@@ -14,66 +12,55 @@ const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));
 
-/** Guesses of which one is right: seconds, choices, or nodes. */
-function guessesFor(question: Question): readonly string[] {
-  if ("choose" in question) return question.choose.map(({ says }) => says);
-  if ("click" in question) return ["lnd-1", "lnd-2", "lnd-3"];
-  const [least = 0, most = 0] = question.answer.map((span) => parseSpan(span) ?? 0);
-  return ["3600", String((least + most) / 2000)];
-}
-
-/** Answers the question; returns what the page says to that. */
-async function guess(page: Page, question: Question, answer: string): Promise<string> {
-  if ("choose" in question) {
-    const number = question.choose.findIndex(({ says }) => says === answer) + 1;
-    await page.locator(`[data-choice="${number}"]`).click();
-  } else if ("click" in question) await page.locator(`[data-node="${answer}"]`).click();
-  else {
-    await page.getByLabel("Your guess in seconds").fill(answer);
-    await page.getByRole("button", { name: /Run it and see/ }).click();
-  }
-  return (await page.locator("[data-part=result]").textContent()) ?? "";
-}
-
 describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_000 }, () => {
-  let site: StaticServer;
-  let opened: BrowserPage;
-  before(async () => {
-    site = await serveFolder(`${root}/dist/site`);
-    opened = await openPage(`${site.url}#lessons`);
-    await opened.page.emulateMedia({ reducedMotion: "reduce" });
-  });
-  after(async () => {
-    await opened[Symbol.asyncDispose]();
-    await site[Symbol.asyncDispose]();
-  });
+  const site = useLessonPage();
 
-  for (const { lesson, question } of lessons) {
-    test(`${lesson} is guessed wrongly and rightly, watched and solved`, async () => {
-      const { page, errors } = opened;
-      const heard = new Set<boolean>();
-      for (const answer of guessesFor(question)) {
-        if (heard.size === 2) break;
-        await page.goto(`${site.url}#lesson=${lesson}`);
-        heard.add((await guess(page, question, answer)).includes("That was right."));
-        await page.getByRole("button", { name: "All lessons" }).click();
+  for (const lesson of lessons) {
+    test(`${lesson.lesson}: of all guesses exactly one is right, and the idea comes only with the repair`, async () => {
+      const page = await site.visit(`#lesson=${lesson.lesson}`);
+      const { ask, choices } = promptOf(lesson);
+      const assertNoSpoiler = async () => {
+        const text = await page.locator("body").innerText();
+        assert.ok(!text.includes(lesson.idea) && !text.includes("In a terminal"), text);
+      };
+      let rightGuesses = 0;
+      for (const [index, choice] of choices.entries()) {
+        if (index > 0) await page.keyboard.press("r");
+        await announced(page, ask);
+        await assertNoSpoiler();
+        const isTime = typeof choice === "number";
+        if (isTime) await page.getByLabel("Your guess in seconds").fill(String(choice / 1000));
+        if (isTime) await button(page, "See what happens").click();
+        else await page.keyboard.press(String(index + 1));
+        const verdict = await announced(page, /Right|It took|The answer/);
+        assert.ok(
+          verdict.startsWith(`You said ${isTime ? `${choice / 1000} s` : `“${choice}”`}.`),
+          verdict,
+        );
+        if (verdict.includes("Right")) rightGuesses += 1;
       }
-      assert.equal(heard.size, 2, "one guess is right, and one is wrong");
-      await page.locator(`[data-lesson="${lesson}"]`).click();
-      await page.locator("[data-part=no-guess]:enabled").click();
-      await page.locator("[data-part=solution]").click();
-      await page.locator("[data-part=run-again]:enabled").click();
-      await page.locator("[data-part=solved]").waitFor();
-      await page.getByRole("button", { name: "All lessons" }).click();
-      await page.locator(`[data-lesson="${lesson}"] .tick`).waitFor();
-      assert.deepEqual(errors, []);
+      assert.equal(rightGuesses, 1);
+      await assertNoSpoiler();
+      await page.keyboard.press("n");
+      await button(page, "Show a solution").click();
+      await assertNoSpoiler();
+      await page.keyboard.press("n");
+      await announced(page, "Solved.");
+      assert.equal(await page.locator(".idea").textContent(), lesson.idea);
+      assert.deepEqual(site.errors, []);
     });
   }
 
-  test("the ticks of solved lessons are kept", async () => {
-    const { page } = opened;
-    await page.reload();
+  test("after a reload, the list has the idea of each solved lesson, in two chapters", async () => {
+    const page = await site.visit("");
     await page.locator(".tick").first().waitFor();
-    assert.equal(await page.locator(".tick").count(), lessons.length);
+    assert.deepEqual(
+      await page.locator("[data-lesson] strong").allTextContents(),
+      lessons.map(({ idea }) => idea),
+    );
+    assert.deepEqual(await page.locator(".course h2").allTextContents(), [
+      "Clusters",
+      "Probes and proxies",
+    ]);
   });
 });

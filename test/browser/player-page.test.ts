@@ -89,8 +89,6 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     for (const place of [
       "#seed=1&do=66s.cut.lnd-1:etcd&at=140s",
       "#members=3&seed=1&ttl=6s&do=20s.cut.*:etcd-1&at=40s",
-      "#lessons",
-      "#lesson=two-leaders",
     ]) {
       await using opened = await openPage(`${site.url}${place}`);
       const { page } = opened;
@@ -152,23 +150,6 @@ describe("the player, from a plain web server in a subfolder", options, () => {
     assert.ok(span(near) < span(wide) / 8, `${near} is nearer than ${wide}`);
     await press("0");
     assert.ok(span(await times()) >= 100, "all of the 140 s");
-    assert.deepEqual(errors, []);
-  });
-
-  test("a lesson runs with the reader's own settings, and says what is wrong with them", async () => {
-    await using opened = await openPage(`${site.url}#lesson=two-leaders`);
-    const { page, errors } = opened;
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.locator("[data-part=no-guess]:enabled").click();
-    await page.getByText("With your own settings").click();
-    await page.locator("[data-own=conf]").fill("alias=bob");
-    await page.locator("[data-part=run-again]:enabled").click();
-    await page.getByText(/Your lnd\.conf has no times of the election/).waitFor();
-    await page
-      .locator("[data-own=conf]")
-      .fill("[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n");
-    await page.locator("[data-part=run-again]:enabled").click();
-    await page.locator("[data-part=solved]").waitFor();
     assert.deepEqual(errors, []);
   });
 

@@ -11,7 +11,7 @@ import { needs, parts } from "../harness/required-part.ts";
 
 /** The lesson's proxy: an HAProxy that looks at the status alone. */
 const config = readFileSync(new URL("configurations/status-only.cfg", import.meta.url), "utf8");
-const lessonFile = new URL("../../apps/player/lessons/11-proxy-lies.md", import.meta.url);
+const lessonFile = new URL("../../apps/player/lessons/25-proxy-lies.md", import.meta.url);
 
 /** The share of requests that a real HAProxy sends to followers, while nothing happens. */
 async function shareOfHaproxy(text: string): Promise<number> {
@@ -28,7 +28,7 @@ async function shareOfHaproxy(text: string): Promise<number> {
 
 /** The same share of the lesson's model, from its first leader until that is stopped. */
 async function shareOfModel(chosen: Readonly<Record<string, string | number>>): Promise<number> {
-  const lesson = readLesson(readFileSync(lessonFile, "utf8"), "11-proxy-lies.md");
+  const lesson = readLesson(readFileSync(lessonFile, "utf8"), "25-proxy-lies.md");
   const run = await startRun({ scenario: changeScenario(lesson, chosen), seed: 1, steps: [] });
   await run.runToEnd(3_600_000);
   const { events } = run;
@@ -49,7 +49,7 @@ test(
   "the lesson's model of a proxy sends as many requests to followers as a real HAProxy",
   needs(parts.haproxy),
   async () => {
-    const lesson = readLesson(readFileSync(lessonFile, "utf8"), "11-proxy-lies.md");
+    const lesson = readLesson(readFileSync(lessonFile, "utf8"), "25-proxy-lies.md");
     const [real, model] = [await shareOfHaproxy(config), await shareOfModel({})];
     assert.ok(Math.abs(real - model) < 0.1, `HAProxy ${real}, model ${model}`);
     assert.ok(real > 0.5);

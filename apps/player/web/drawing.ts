@@ -18,6 +18,7 @@ import { pressed } from "./press.ts";
 /** What the drawing needs beyond the state. */
 export interface DrawingOptions extends LeaseView {
   readonly selected: string | undefined;
+  readonly isFlat: boolean;
   readonly canAct: boolean;
   onSelect(node: string): void;
   /** A click on a link cuts or heals it. */
@@ -46,6 +47,7 @@ export function drawCluster(svg: SVGSVGElement, state: ShownState, options: Draw
     members: state.members.length,
     hasProxy: state.proxyTarget !== undefined,
     isNarrow,
+    isFlat: options.isFlat,
   });
   const { rowHeight, members } = layout;
   const hasPayer = state.payments.length > 0 && !isNarrow;

@@ -15,6 +15,7 @@ export interface KeyPlace {
 export interface LeaseView {
   /** When leases end that are no longer renewed, by their ids; the others are kept alive. */
   readonly leaseEnds: ReadonlyMap<string, number>;
+  readonly hidesCountdown?: boolean;
   readonly atMs: number;
   readonly ttlMs: number;
   readonly isNarrow: boolean;
@@ -79,8 +80,9 @@ interface LeaseLeft {
 function viewLease(
   { lease }: KeyState,
   state: ClusterState,
-  { leaseEnds, atMs, ttlMs }: LeaseView,
+  { leaseEnds, atMs, ttlMs, hidesCountdown }: LeaseView,
 ): LeaseLeft {
+  if (hidesCountdown) return { words: `${ttlMs / 1000} s lease`, share: 0.9, look: "kept" };
   const endMs = leaseEnds.get(lease);
   const leftMs = endMs === undefined ? ttlMs : Math.max(0, endMs - atMs);
   // Without a majority of its members, etcd neither renews a lease nor ends one.

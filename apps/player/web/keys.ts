@@ -42,13 +42,14 @@ export function listenToKeys(actions: PageActions): void {
     const { key, target } = event;
     if (event.ctrlKey || event.metaKey || event.altKey || isDialogOpen()) return;
     const element = target as HTMLElement;
-    if (element.matches("input, textarea, select")) return;
+    const isNextStep = key === "n" && element.matches(".guess-field input");
+    if (element.matches("input, textarea, select") && key !== "Escape" && !isNextStep) return;
     if (key === " " && element.matches("button, a, summary")) return;
     const act = Object.hasOwn(named, key) ? named[key] : undefined;
     if (act !== undefined) {
       event.preventDefault();
       act(event);
-    } else if (letters.checked && !event.repeat && /^[a-z1-4]$/i.test(key)) {
+    } else if (letters.checked && !event.repeat && /^[a-z1-9]$/i.test(key)) {
       if (key.toUpperCase() === "P") actions.present();
       else if (key.toUpperCase() === "R") actions.reset();
       else actions.press(key.toUpperCase());
@@ -90,6 +91,7 @@ export function listenToButtons(actions: PageActions): void {
     "zoom-out": () => actions.zoom(2),
     "show-all": actions.showAll,
     present: actions.present,
+    leave: actions.present,
     keys: () => part<HTMLDialogElement>("help").showModal(),
     lessons: () => {
       location.hash = "lessons";

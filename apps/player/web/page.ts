@@ -1,15 +1,22 @@
+import { readQuestionLink } from "../src/lessons/own-question.ts";
 import { readLink } from "../src/run-link.ts";
-import { confirmOn, copyLink } from "./copy-link.ts";
 import { part } from "./elements.ts";
 import { takeFiles } from "./file-run.ts";
 import { FreeRun } from "./free-run.ts";
 import { listenToButtons, listenToKeys, type PageActions } from "./keys.ts";
-import { lessonScreen } from "./lesson-screen.ts";
+import { Course } from "./lessons/course.ts";
+import { IntroScreen } from "./lessons/intro-screen.ts";
+import { LessonScreen } from "./lessons/lesson-screen.ts";
+import { listScreen } from "./lessons/list-screen.ts";
+import { linkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.ts";
 import { opensLive } from "./live-lab.ts";
+import { beginLoading, drawLoading, endLoading, problemScreen } from "./loading-view.ts";
 import { NightScreen } from "./night/night-screen.ts";
+import { showKeysOnInput, togglePresenting } from "./present.ts";
 import { fileScreen, liveScreen, simulationScreen } from "./run-screen.ts";
-import { offerSaving, savedTimeline } from "./save.ts";
+import { isSavedPage, offerSaving, savedQuestion, savedTimeline } from "./save.ts";
 import type { Screen } from "./screen.ts";
+import { makeQuestion, shareScreen } from "./share.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { drawSource } from "./source-view.ts";
 import { Stage } from "./stage.ts";
@@ -25,6 +32,7 @@ class Page {
   readonly #stage = new Stage();
   readonly #simulation = new SimulationClient();
   readonly #freeRun = new FreeRun(this.#stage.player, this.#simulation, readLink("").spec);
+  readonly #course = new Course(this.#simulation);
   #screen: Screen | undefined;
   #visit = new AbortController();
   #isStale = true;
@@ -36,8 +44,8 @@ class Page {
     });
     this.#listen();
     requestAnimationFrame((nowMs) => this.#frame(nowMs));
-    if (savedTimeline() !== undefined) {
-      for (const name of ["lessons", "copy-link", "save"]) part(name).remove();
+    if (isSavedPage) {
+      for (const name of ["lessons", "copy-link", "save", "make-question"]) part(name).remove();
     }
     if (opensLive) part("brand").setAttribute("href", "#live");
     addEventListener("hashchange", () => this.#follow(location.hash));
@@ -49,15 +57,27 @@ class Page {
     const stage = this.#stage;
     const saved = savedTimeline();
     if (saved !== undefined) return fileScreen(stage, new File([saved], "Recording"), undefined);
-    const lesson = /^#lesson=([a-z0-9-]+)$/.exec(hash)?.[1];
-    if (lesson !== undefined || hash === "#lessons") {
-      return lessonScreen(stage, this.#simulation, lesson);
-    }
     if (/^#cluster(&|$)/.test(hash)) return new NightScreen(this.#simulation, hash);
+    const posed = savedQuestion();
+    if (posed !== undefined) return new QuestionScreen(stage, async () => posed);
+    const course = this.#course;
+    const name = /^#lesson=(.{0,100})/.exec(hash)?.[1];
+    if (name !== undefined) return new LessonScreen(stage, course, { name });
+    if (hash === "#lessons") return listScreen(course);
     const file = /^#file=([\w.-]+)$/.exec(hash)?.[1];
     if (file !== undefined) return fileScreen(stage, file, this.#simulation);
     if (hash === "#live" || (hash === "" && opensLive)) return liveScreen(stage);
+    if (hash === "") return course.progress.isNewReader ? this.#introScreen() : listScreen(course);
+    const question = readQuestionLink(hash);
+    if (question !== undefined) return linkedQuestionScreen(stage, this.#simulation, question);
     return simulationScreen(stage, this.#freeRun, readLink(hash));
+  }
+
+  #introScreen(): Screen {
+    return new IntroScreen(this.#course, (lesson) => {
+      history.pushState(null, "", `#lesson=${lesson.name}`);
+      return this.#open(new LessonScreen(this.#stage, this.#course, lesson));
+    });
   }
 
   #follow(hash: string): void {
@@ -71,16 +91,28 @@ class Page {
     this.#simulation.dropAnswers();
     this.#screen = screen;
     this.#stage.zoom.reset();
+    this.#stage.player.load([], 0, 0);
     this.#stage.player.setPlaying(false);
     part("panel").scrollTop = 0;
-    await screen.open(this.#visit.signal);
-    this.#isStale = true;
+    part("solo").replaceChildren();
+    scrollTo(0, 0);
+    beginLoading();
+    const { signal } = this.#visit;
+    await screen.open(signal).catch(({ message }: Error) => {
+      if (!signal.aborted) this.#screen = problemScreen(message);
+    });
+    if (signal.aborted) return;
+    this.#draw(this.#screen);
+    endLoading();
+    // With the lessons here, the page needs no more network. If they fail, the screen that needs them says so.
+    if (this.#simulation.status === "ready") this.#course.load(signal).catch(() => {});
   }
 
   #frame(nowMs: number): void {
     // A tab in the background gets no frames; it continues where it was.
     this.#stage.player.pass(Math.min(250, nowMs - this.#lastMs));
     this.#lastMs = nowMs;
+    drawLoading(this.#simulation.status);
     this.#screen?.tick?.();
     if (this.#isStale && this.#screen !== undefined) this.#draw(this.#screen);
     requestAnimationFrame((next) => this.#frame(next));
@@ -102,12 +134,13 @@ class Page {
       ...stage.actions,
       toggle: () => (this.#screen?.toggle ? this.#screen.toggle() : stage.actions.toggle()),
       present: () => {
-        document.body.classList.toggle("presenting");
+        togglePresenting();
         player.touch();
       },
       reset: () => this.#follow(this.#screen?.name === "Simulation" ? "#seed=1" : location.hash),
       press: (key) => this.#screen?.press?.(key),
     };
+    showKeysOnInput();
     listenToKeys(actions);
     listenToButtons(actions);
     offerSaving(() => ({ events: player.events, ttlMs: stage.ttlMs }));
@@ -115,10 +148,15 @@ class Page {
       part<HTMLDialogElement>("sheet").showModal();
       player.touch();
     });
-    part("copy-link").addEventListener("click", async () => {
-      confirmOn(part("copy-link"), await copyLink(this.#screen?.link ?? ""));
-    });
-    const reader = savedTimeline() === undefined ? this.#simulation : undefined;
+    const sharing = {
+      "copy-link": shareScreen,
+      "make-question": makeQuestion,
+      "save-question": makeQuestion,
+    };
+    for (const [name, share] of Object.entries(sharing)) {
+      part(name).addEventListener("click", () => this.#screen && share(this.#screen, stage));
+    }
+    const reader = isSavedPage ? undefined : this.#simulation;
     takeFiles((file) => void this.#open(fileScreen(stage, file, reader)));
     addEventListener("resize", () => player.touch());
   }

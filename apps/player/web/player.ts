@@ -37,6 +37,7 @@ export class Player {
   #presentMs = 0;
   #cursorMs = 0;
   #knownMs = 0;
+  #origin: StoryLine | undefined;
   #isAwaited = false;
   isPlaying = false;
   /** Whether a live lab has stopped answering, so that the present is unknown. */
@@ -104,6 +105,11 @@ export class Player {
     return this.#history.events;
   }
 
+  /** The events that have been computed, including those after the present. */
+  get knownEvents(): readonly TimelineEvent[] {
+    return this.#events;
+  }
+
   /** An event by its number. */
   eventOf(seq: number): TimelineEvent | undefined {
     const { events } = this.#history;
@@ -126,7 +132,14 @@ export class Player {
   /** The moment from which times are counted: the last action of the user before the cursor, else the first one. */
   get anchor(): StoryLine | undefined {
     const before = this.#actions.findLast(({ event }) => event.atMs <= this.#cursorMs);
-    return before ?? this.#actions[0];
+    return this.#origin ?? before ?? this.#actions[0];
+  }
+
+  /** Makes the present the anchor for the rest of this run: a question is asked here. */
+  countFromPresent(): void {
+    const last = this.events.at(-1);
+    const line = { words: "the question", isAction: false, isBad: false };
+    this.#origin = last && { ...line, event: { ...last, atMs: this.#presentMs } };
   }
 
   /** Plays another run, from a moment on. `before` is the cluster before the first event. */
@@ -137,6 +150,7 @@ export class Player {
     before?: ClusterState,
   ): void {
     this.#isAwaited = false;
+    this.#origin = undefined;
     this.#events = [...events];
     this.#leaseEnds.clear();
     this.isOffline = false;

@@ -3,6 +3,7 @@ import {
   timelineEventLine,
   timelineHeaderLine,
 } from "@leaderlab/cluster/state";
+import type { PosedQuestion } from "../src/lessons/prompt.ts";
 import { part } from "./elements.ts";
 
 /** What can be saved of a run. */
@@ -47,24 +48,29 @@ async function savePicture(svg: SVGSVGElement): Promise<void> {
   download("lanes.svg", "image/svg+xml", new XMLSerializer().serializeToString(picture));
 }
 
-/** One page that plays the run without a server and without a network. */
-async function savePage(run: SavedRun): Promise<void> {
+/** One page that plays a run, or asks a question, without a server and without a network. */
+export async function savePage(content: SavedRun | PosedQuestion): Promise<void> {
   const [html, style, script] = await Promise.all(
     ["index.html", "style.css", "page.js"].map(async (file) => (await fetch(file)).text()),
   );
-  const data = JSON.stringify(timelineText(run)).replaceAll("<", "\\u003c");
+  const isQuestion = "prompt" in content;
+  const data = JSON.stringify(isQuestion ? content : timelineText(content)).replaceAll(
+    "<",
+    "\\u003c",
+  );
   const inline = (text = "") => text.replaceAll("</script", "<\\/script");
   const page = (html ?? "")
     .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${style}</style>`)
     .replace(/<link rel="icon"[^>]*>/, "")
-    .replace(/<script type="module"[^>]*><\/script>/, "")
+    .replace(/<script [^>]*><\/script>/g, "")
+    .replace('data-screen="intro"', 'data-screen="loading"')
     .replace("</body>", () =>
       [
-        `<script type="application/json" id="recording">${data}</script>`,
+        `<script type="application/json" id="${isQuestion ? "question" : "recording"}">${data}</script>`,
         `<script type="module">${inline(script)}</script></body>`,
       ].join("\n"),
     );
-  download("run.html", "text/html", page);
+  download(isQuestion ? "question.html" : "run.html", "text/html", page);
 }
 
 /** The timeline that is part of a saved page; undefined on any other page. */
@@ -72,6 +78,15 @@ export function savedTimeline(): string | undefined {
   const text = document.querySelector("#recording")?.textContent;
   return text === undefined || text === null ? undefined : (JSON.parse(text) as string);
 }
+
+/** The question that is part of a saved page; undefined on any other page. */
+export function savedQuestion(): PosedQuestion | undefined {
+  const text = document.querySelector("#question")?.textContent;
+  return text ? (JSON.parse(text) as PosedQuestion) : undefined;
+}
+
+/** Whether this page was saved as one file, which has neither lessons nor a simulation. */
+export const isSavedPage = document.querySelector("#recording, #question") !== null;
 
 /** Offers to save what is played, in three ways. */
 export function offerSaving(run: () => SavedRun): void {

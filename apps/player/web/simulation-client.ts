@@ -17,22 +17,32 @@ export class SimulationClient {
     { readonly resolve: (answer: never) => void; readonly reject: (error: Error) => void }
   >();
   #id = 0;
+  #isReady = false;
+
+  /** Whether the other thread has been started, and has loaded its code. */
+  get status(): "unused" | "loading" | "ready" {
+    if (this.#worker === undefined) return "unused";
+    return this.#isReady ? "ready" : "loading";
+  }
 
   /** Starts the other thread when it is needed: a saved page has none. */
   #start(): Worker {
     const worker = new Worker(new URL("simulation.js", document.baseURI), { type: "module" });
     worker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
+      this.#isReady = true;
       const asked = this.#waiting.get(data.id);
       this.#waiting.delete(data.id);
       if ("error" in data) asked?.reject(new Error(data.error));
       else asked?.resolve(data.answer as never);
     });
     worker.addEventListener("error", () => {
+      this.#worker = undefined;
       for (const { reject } of this.#waiting.values()) {
         reject(new Error("The simulation did not load. Reload the page."));
       }
       this.#waiting.clear();
     });
+    worker.postMessage({ ask: "ping", id: 0 });
     return worker;
   }
 

@@ -1,10 +1,10 @@
 import { fill, make } from "./elements.ts";
 import { apiAddress } from "./live-lab.ts";
-import { savedTimeline } from "./save.ts";
+import { isSavedPage } from "./save.ts";
 
 /** Where the shown run comes from, with links to the other sources. */
 export function drawSource(element: HTMLElement, name: string): void {
-  if (savedTimeline() !== undefined) {
+  if (isSavedPage) {
     fill(element, name);
     return;
   }

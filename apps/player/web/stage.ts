@@ -8,7 +8,7 @@ import type { PageActions } from "./keys.ts";
 import { Player } from "./player.ts";
 import { followPointer } from "./pointer.ts";
 import { laneHeight, type VisibleTime } from "./timeline-scale.ts";
-import { type Guess, TimelineView } from "./timeline-view.ts";
+import { TimelineView } from "./timeline-view.ts";
 import { Zoom } from "./zoom.ts";
 
 /** How a screen wants its run to be shown. */
@@ -16,9 +16,11 @@ export interface StageOptions {
   readonly ttlMs: number;
   /** A live run has no speed to choose. */
   readonly isLive?: boolean;
-  /** The moment of a question. */
-  readonly stopMs?: number;
-  readonly guess?: Guess | undefined;
+  /** What the timeline shows until the viewer zooms; default: the time around the last action. */
+  readonly time?: VisibleTime;
+  /** Hides the countdown of leases, which would answer the question. */
+  readonly isGuessing?: boolean;
+  readonly guessMs?: number | undefined;
   /** Undefined when nothing can be broken. */
   readonly onDeed?: ((deed: Deed) => void) | undefined;
   /** A node or a member was clicked. */
@@ -95,10 +97,12 @@ export class Stage {
     part("break").hidden = onDeed === undefined;
     setText("play", isPlaying ? "❚❚ Pause" : "▶ Play");
     setText("moment", formatMoment(cursorMs, anchor?.event.atMs));
-    setText("since", anchor === undefined ? "" : `after “${anchor.words}”`);
+    setText("since", anchor?.isAction ? `after “${anchor.words}”` : "");
     drawCluster(part<SVGSVGElement>("cluster"), state, {
       selected: this.#selected,
       leaseEnds,
+      hidesCountdown: options.isGuessing ?? false,
+      isFlat: options.time !== undefined && document.body.classList.contains("presenting"),
       atMs: cursorMs,
       ttlMs,
       isNarrow: innerWidth <= 640,
@@ -114,7 +118,7 @@ export class Stage {
 
   #drawTimeline(): void {
     const { player, jump: onJump } = this;
-    const { guess } = this.#options;
+    const { guessMs } = this.#options;
     const nodes = new Set(
       shownNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
     );
@@ -122,8 +126,9 @@ export class Stage {
     // The members of etcd need the room; a page that is less wide scrolls.
     const leastHeight = 860 + (nodes.size - 3) * laneHeight;
     const isShort =
-      player.presentState.members.length > 0 && innerHeight < leastHeight && innerWidth >= 1100;
-    this.#timeline.draw(player, time, { onJump, guess, nodes, isShort, causes: player.causes });
+      document.body.classList.contains("presenting") ||
+      (player.presentState.members.length > 0 && innerHeight < leastHeight && innerWidth >= 1100);
+    this.#timeline.draw(player, time, { onJump, guessMs, nodes, isShort, causes: player.causes });
     this.#timeline.placeCursor(part("cursor"), player, time);
     const slider = part("lanes");
     slider.setAttribute("aria-valuemax", String(Math.round(player.presentMs / 1000)));
@@ -133,7 +138,7 @@ export class Stage {
   }
 
   get #time(): VisibleTime {
-    return this.zoom.visible(this.ttlMs, this.#options.stopMs);
+    return this.zoom.visible(this.ttlMs, this.#options.time);
   }
 
   get #names(): readonly string[] {

@@ -15,21 +15,15 @@ import {
   type VisibleTime,
 } from "./timeline-scale.ts";
 
-/** A flag that marks a guess on a lane. */
-export interface Guess {
-  readonly atMs: number;
-  readonly node: string;
-}
-
 /** What the timeline needs beyond the run. */
 export interface TimelineOptions {
   readonly onJump: (atMs: number) => void;
-  readonly guess: Guess | undefined;
+  readonly guessMs: number | undefined;
   /** The event at the cursor and its causes, the latest first. */
   readonly causes: readonly TimelineEvent[];
   /** The nodes that have a lane. */
   readonly nodes: ReadonlySet<string>;
-  /** Only nodes and invoices have lanes, so that the drawing has enough room on a low screen. */
+  /** Only nodes and their customers have lanes, so that the drawing has enough room on a low screen. */
   readonly isShort: boolean;
 }
 
@@ -67,21 +61,25 @@ export class TimelineView {
 
   /** The time at a place on the screen. */
   timeAt(clientX: number, time: VisibleTime): number {
-    return timeAt(this.#width, clientX - this.#svg.getBoundingClientRect().left, time);
+    // On a projector the timeline is enlarged.
+    const { left, width } = this.#svg.getBoundingClientRect();
+    return timeAt(this.#width, ((clientX - left) / width) * this.#width, time);
   }
 
   /** Draws what has changed. */
   draw(
     player: Player,
     time: VisibleTime,
-    { onJump, guess, nodes, causes, isShort }: TimelineOptions,
+    { onJump, guessMs, nodes, causes, isShort }: TimelineOptions,
   ): void {
     const { presentMs, anchor, version } = player;
     const lanesNow = JSON.stringify([version, presentMs, this.#width, time, [...nodes], isShort]);
-    const marksNow = JSON.stringify([lanesNow, guess, anchor?.event.seq, causes[0]?.seq]);
+    const marksNow = JSON.stringify([lanesNow, guessMs, anchor?.event.seq, causes[0]?.seq]);
     if (marksNow === this.#drawnMarks) return;
     const lanes = player.lanes.all.filter(({ name, kind }) =>
-      kind === "node" ? nodes.has(name) : !isShort || kind === "invoices",
+      kind === "node"
+        ? nodes.has(name)
+        : !isShort || ["invoices", "client", "payments"].includes(kind),
     );
     const height = laneTop(lanes, lanes.length) + 6;
     const scale = scaleOf(this.#width, time, { presentMs, bottom: height - 4 });
@@ -92,7 +90,11 @@ export class TimelineView {
       fill(this.#outages, ...listOutages(player.outages, onJump));
     }
     fill(this.#ruler, ...drawRuler(scale, anchor?.event.atMs));
-    fill(this.#marks, ...drawCauses(causes, lanes, scale), guess && drawGuess(guess, lanes, scale));
+    fill(
+      this.#marks,
+      ...drawCauses(causes, lanes, scale),
+      guessMs !== undefined && drawGuess(guessMs, scale),
+    );
     this.#drawnLanes = lanesNow;
     this.#drawnMarks = marksNow;
   }
@@ -138,24 +140,18 @@ function drawCauses(
   });
 }
 
-function drawGuess(
-  { atMs, node }: Guess,
-  lanes: readonly TimelineLane[],
-  { x }: TimelineScale,
-): Element {
-  const y = laneTop(
-    lanes,
-    lanes.findIndex(({ name }) => name === node),
-  );
-  const at = x(atMs);
+/** The flag stands on the ruler. Its line runs through the lanes only while they are empty there, and cuts no words. */
+function drawGuess(atMs: number, { x, presentMs, toMs, bottom }: TimelineScale): Element {
+  const y = laneTop([], 0);
+  const middle = Math.min(x(atMs), x(toMs) - 32);
   return make(
     "g",
     { class: "guess" },
-    make("path", { d: `M${at} ${y - 6}v32` }),
-    make("rect", { x: at - 42, y: y - 28, width: 84, height: 22, rx: 4 }),
+    make("path", { d: `M${x(atMs)} ${y - 6}V${atMs > presentMs ? bottom : y + 4}` }),
+    make("rect", { x: middle - 42, y: y - 28, width: 84, height: 22, rx: 4 }),
     make(
       "text",
-      { x: at, y: y - 13, "text-anchor": "middle", class: "strong small" },
+      { x: middle, y: y - 13, "text-anchor": "middle", class: "strong small" },
       "your guess",
     ),
   );

@@ -14,9 +14,9 @@ export class Zoom {
     this.#player = player;
   }
 
-  /** `stopMs` is the moment of a lesson's question. */
-  visible(ttlMs: number, stopMs: number | undefined): VisibleTime {
-    return this.#chosen ?? timeAround(this.#player, ttlMs, stopMs);
+  /** `preferred` is what a question wants to show. */
+  visible(ttlMs: number, preferred: VisibleTime | undefined): VisibleTime {
+    return this.#chosen ?? preferred ?? timeAround(this.#player, ttlMs);
   }
 
   /** The page chooses again. */

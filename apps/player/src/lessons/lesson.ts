@@ -54,6 +54,12 @@ const lessonScenarioSchema = scenarioSchema
     liveness: z.string().exactOptional().describe("the liveness probe; default: none"),
   });
 
+/** A statement about a run, and the expectations that make it true. */
+const claimSchema = z.strictObject({
+  says: z.string().min(1),
+  when: z.array(lessonExpectationSchema).min(1),
+});
+
 const question = { stopAt: eventPatternSchema, ask: z.string().min(1) };
 
 /** The question that the reader answers before the run continues. */
@@ -63,13 +69,17 @@ const questionSchema = z.union([
     mark: eventPatternSchema.describe("the event whose time is guessed"),
     answer: z.tuple([spanSchema, spanSchema]).describe("a test: the run must give this"),
     close: spanSchema.describe("how near a guess counts as right"),
+    guesses: z
+      .array(spanSchema)
+      .min(2)
+      .max(4)
+      .exactOptional()
+      .describe("what an audience chooses from"),
   }),
   z.strictObject({
     ...question,
     choose: z
-      .array(
-        z.strictObject({ says: z.string().min(1), when: z.array(lessonExpectationSchema).min(1) }),
-      )
+      .array(claimSchema)
       .min(2)
       .max(4)
       .describe("the answer is the one whose expectations hold"),
@@ -83,14 +93,16 @@ const questionSchema = z.union([
 const taskSchema = z.strictObject({
   ask: z.string().min(1),
   change: z.record(z.string(), changeSchema).describe("by its path in the scenario"),
-  pass: z.array(lessonExpectationSchema).min(1),
+  pass: z.array(z.union([claimSchema, lessonExpectationSchema])).min(1),
   solution: z.record(z.string(), z.union([z.string(), z.int()])).describe("a test: it must pass"),
 });
 
 const lessonSchema = z.strictObject({
   lesson: z.string().regex(/^[a-z0-9-]+$/, { error: "is made of a to z, 0 to 9 and -" }),
-  title: z.string().min(1),
-  idea: z.string().min(1),
+  chapter: z.enum(["clusters", "probes"]).default("clusters"),
+  title: z.string().min(1).describe("names the situation, and does not give the answer away"),
+  idea: z.string().min(1).describe("shown once the lesson is solved"),
+  lanes: z.array(z.string()).max(5).exactOptional().describe("the lanes that a phone shows"),
   scenario: lessonScenarioSchema,
   question: questionSchema,
   task: taskSchema,

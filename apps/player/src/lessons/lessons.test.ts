@@ -6,9 +6,11 @@ import { judgeFile } from "@leaderlab/check/lint";
 import { parseSpan } from "@leaderlab/cluster/scenarios";
 import { judgeRun, startLessonRun } from "../simulation/start-run.ts";
 import { findAnswer, isStop, timeOf } from "./find-answer.ts";
+import { judgeTask } from "./judge-task.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
 import { presentChoice } from "./lesson-choices.ts";
 import { momentOf, readText, targetsOf } from "./lesson-text.ts";
+import { isRightGuess, promptOf } from "./prompt.ts";
 
 const folder = fileURLToPath(new URL("../../lessons/", import.meta.url));
 /** More virtual time than any lesson takes. */
@@ -43,8 +45,10 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
     const lesson = readLesson(text, file);
     const { scenario, question, task } = lesson;
     const played = await run(scenario);
-    const failures = async (expectations: typeof task.pass, of = played, by = scenario) =>
-      (await judgeRun(expectations, of, by)).filter(({ problem }) => problem !== undefined);
+    const failures = async (expectations: typeof scenario.expect) =>
+      (await judgeRun(expectations, played, scenario)).filter(
+        ({ problem }) => problem !== undefined,
+      );
     assert.deepEqual(await failures(scenario.expect), []);
 
     const stop = played.events.find((event) => isStop(question, event));
@@ -53,6 +57,8 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       const ms = timeOf(question.mark, stop, played.events);
       const [least = 0, most = 0] = question.answer.map((text) => parseSpan(text) ?? 0);
       assert.ok(ms !== undefined && ms >= least && ms <= most, `it took ${ms} ms`);
+      const prompt = promptOf(lesson);
+      assert.equal(prompt.choices.filter((guess) => isRightGuess(prompt, guess, ms)).length, 1);
     } else if ("choose" in question) {
       const right: string[] = [];
       for (const { says, when } of question.choose) {
@@ -67,20 +73,22 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
     for (const path of Object.keys(task.change)) {
       assert.notEqual(presentChoice(lesson, path), "", `${path} has one of its choices`);
     }
-    assert.notDeepEqual(await failures(task.pass), [], "the task is not solved yet");
+    const missed = async (of: typeof played, by: LessonScenario) =>
+      (await judgeTask(task, of, by)).filter(({ problem }) => problem !== undefined);
+    assert.notDeepEqual(await missed(played, scenario), [], "the task is not solved yet");
     const changed = changeScenario(lesson, task.solution);
-    assert.deepEqual(await failures(task.pass, await run(changed), changed), []);
+    assert.deepEqual(await missed(await run(changed), changed), []);
     const isAboutTimes = Object.keys(task.solution).some((path) => /^(ttl|healthCheck)/.test(path));
     if (isAboutTimes) assert.deepEqual(await rulesAgainst(changed), []);
   });
 }
 
 test("a lesson with a mistake names its place", () => {
-  const text = readFileSync(`${folder}05-two-leaders.md`, "utf8");
+  const text = readFileSync(`${folder}02-two-leaders.md`, "utf8");
   const wrong = text.replace("ttl: 60s", "ttl: soon");
   assert.throws(
     () => readLesson(wrong, "mine.md"),
-    /^ScenarioError: mine\.md:7:8: scenario\.ttl: /,
+    /^ScenarioError: mine\.md:9:8: scenario\.ttl: /,
   );
   assert.throws(() => readLesson("# Only text", "mine.md"), /mine\.md:1:1/);
   assert.deepEqual(readLesson(text.replaceAll("\n", "\r\n"), "x"), readLesson(text, "x"));

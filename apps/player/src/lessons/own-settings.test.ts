@@ -23,6 +23,6 @@ test("the times of an own lnd.conf and an own probe go into any lesson", () => {
 
 test("an lnd.conf without such times, or with a line that is none, is refused", () => {
   const use = (conf: string) => withOwnSettings(playgroundScenario(), { conf, probe: "" });
-  assert.throws(() => use("alias=shop"), /has no times of the election/);
+  assert.throws(() => use("alias=shop"), /has no election timings/);
   assert.throws(() => use("alias=shop\nalias"), /Line 2 of your lnd\.conf/);
 });

@@ -25,7 +25,7 @@ export function withOwnSettings(
     .map(({ name, value }) => `--${name}=${value}`);
   if (flags.length === 0) {
     throw new Error(
-      "Your lnd.conf has no times of the election: cluster.leader-session-ttl or healthcheck.leader.*",
+      "Your lnd.conf has no election timings: add cluster.leader-session-ttl or healthcheck.leader.*",
     );
   }
   const { lnd = {} } = changed;
@@ -37,8 +37,6 @@ function readSettings(conf: string) {
     return readConfLines(conf.replaceAll(/\r\n?/g, "\n")).lines;
   } catch (error) {
     const { line } = error as { readonly line?: number };
-    throw new Error(
-      `Line ${line ?? 1} of your lnd.conf is none that lnd reads: it wants name=value.`,
-    );
+    throw new Error(`Line ${line ?? 1} of your lnd.conf is not valid: expected name=value.`);
   }
 }

@@ -1,11 +1,11 @@
 import type { ScenarioRun } from "@leaderlab/cluster/memory";
 import { findAnswer, isStop } from "../lessons/find-answer.ts";
-import { changeScenario, type LessonExpectation } from "../lessons/lesson.ts";
+import { judgeTask } from "../lessons/judge-task.ts";
+import { changeScenario } from "../lessons/lesson.ts";
 import { withOwnSettings } from "../lessons/own-settings.ts";
-import { describePass } from "../lessons/pass-words.ts";
 import { studyNight } from "../night/study-night.ts";
 import type { PlayedRun } from "./played-run.ts";
-import { isUnknown, judgeRun, startLessonRun, startRun, statesOf } from "./start-run.ts";
+import { isUnknown, startLessonRun, startRun, statesOf } from "./start-run.ts";
 import { TimelineParts } from "./timeline-parts.ts";
 import type { PlayedPart, SimulationAnswers, SimulationRequest } from "./worker-messages.ts";
 
@@ -26,6 +26,8 @@ export class Simulation {
 
   async answer(request: SimulationRequest): Promise<SimulationAnswers[keyof SimulationAnswers]> {
     switch (request.ask) {
+      case "ping":
+        return undefined;
       case "timeline":
         return this.#timeline.read(await request.file.text(), request.name);
       case "night":
@@ -51,15 +53,11 @@ export class Simulation {
         }
         const run = await startLessonRun({ scenario, seed, steps: [] }, this.#recordings);
         await run.runToEnd(lessonLimitMs);
-        const results = await judgeRun(lesson.task.pass, run, scenario);
         return {
           ...this.#partOf(run, 0),
           stop: run.events.find((event) => isStop(lesson.question, event)),
           answer: await findAnswer(lesson.question, run, scenario),
-          pass: results.map(({ problem }, index) => ({
-            expectation: describePass(lesson.task.pass[index] as LessonExpectation),
-            ...(problem !== undefined && { problem: problem.replace(/, as event \d+$/, "") }),
-          })),
+          pass: await judgeTask(lesson.task, run, scenario),
           probe:
             scenario.readiness === undefined
               ? undefined

@@ -92,7 +92,9 @@ async function judgeProbe(
   const isSame = accepted.toSorted().join() === wanted.toSorted().join();
   return {
     expectation: `the probe is ready in ${wanted.join(" and ") || "no state"}`,
-    ...(!isSame && { problem: `it is ready in ${accepted.join(", ") || "none"}` }),
+    ...(!isSame && {
+      problem: `passes in ${accepted.length > 2 ? `${accepted.length} states` : accepted.join(" and ") || "no state"}`,
+    }),
   };
 }
 

@@ -9,6 +9,8 @@ import type { ReadTimeline } from "./timeline-parts.ts";
 
 /** What the page asks of the simulation. Every question has a number, which its answer repeats. */
 export type SimulationRequest =
+  /** Is answered once the simulation has loaded. */
+  | { readonly ask: "ping" }
   /** Begins a run and plays it up to a time. */
   | { readonly ask: "run"; readonly spec: RunSpec; readonly untilMs: number }
   /** Goes on with the present run. */
@@ -50,6 +52,7 @@ export interface PlayedLesson extends PlayedPart {
 
 /** The answer to each question. */
 export interface SimulationAnswers {
+  readonly ping: undefined;
   readonly run: PlayedPart;
   readonly night: NightProgress;
   readonly extend: PlayedPart;

@@ -45,8 +45,11 @@ export interface LayoutOptions {
   readonly members: number;
   readonly hasProxy: boolean;
   readonly isNarrow: boolean;
+  /** Low rows, so that the words stay large below a question on a projector. */
+  readonly isFlat?: boolean;
 }
 
+const flatRow = { height: 56, gap: 10 };
 const apps = { appsWidth: 110, proxyX: 200, proxyWidth: 126 };
 const wide = { ...apps, width: 1060, nodeX: 406, nodeWidth: 290, keyX: 838, keyWidth: 210 };
 const narrow = { ...apps, width: 440, nodeX: 2, nodeWidth: 250, keyX: 322, keyWidth: 116 };
@@ -63,11 +66,11 @@ const withBoth = {
 
 /** Finds a place for everything. */
 export function layOut(options: LayoutOptions): ClusterLayout {
-  const { hasMore, members, hasProxy, isNarrow } = options;
+  const { hasMore, members, hasProxy, isNarrow, isFlat } = options;
   const { length: nodes } = options.memberOfNodes;
   if (members > 0 && !isNarrow) return layOutColumns(options, hasProxy ? withBoth : withMembers);
-  const rowHeight = nodes <= 3 ? 94 : nodes === 4 ? 76 : 60;
-  const gap = isNarrow ? 14 : 18;
+  const rowHeight = isFlat ? flatRow.height : nodes <= 3 ? 94 : nodes === 4 ? 76 : 60;
+  const gap = isFlat ? flatRow.gap : isNarrow ? 14 : 18;
   const top = 34;
   const bottom = top + nodes * (rowHeight + gap) + (hasMore ? 26 : 4);
   const rows = Array.from({ length: nodes }, (_, index) => top + index * (rowHeight + gap));
@@ -84,12 +87,20 @@ const memberWidth = 148;
  * two lines cross.
  */
 function layOutColumns(
-  { memberOfNodes, members }: LayoutOptions,
+  { memberOfNodes, members, isFlat }: LayoutOptions,
   columns: typeof withMembers,
 ): ClusterLayout {
   const places = placeNodes(memberOfNodes, members);
   const { count } = places;
-  const rowHeight = count <= 3 ? 92 : count === 4 ? 76 : count === 5 ? 60 : 48;
+  const rowHeight = isFlat
+    ? flatRow.height
+    : count <= 3
+      ? 92
+      : count === 4
+        ? 76
+        : count === 5
+          ? 60
+          : 48;
   const pitch = rowHeight + (count <= 5 ? 20 : 14);
   const top = 48;
   const height = Math.min(58, rowHeight - 8);

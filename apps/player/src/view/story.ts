@@ -58,6 +58,10 @@ function describe(event: TimelineEvent, state: ClusterState): Described | undefi
       return event.code === "OK"
         ? [`${event.client} ${requestSpan(event)?.words}`]
         : [`${event.client} gets an error: ${event.message}`, "problem"];
+    case "clientPaused":
+      return [`${event.client} is frozen`, "action"];
+    case "clientResumed":
+      return [`${event.client} wakes up`, "action"];
     case "clientKilled":
       return [`${event.client} is killed`, "action"];
     case "leaseExpired":
@@ -117,6 +121,9 @@ export function describeFault(spec: FaultSpec): string {
   if (spec.kind === "etcdDown") return "etcd stops";
   if (spec.kind === "rpcDelay") return `etcd answers ${formatSpan(spec.delayMs)} late`;
   if (spec.kind === "rpcError") return `etcd refuses ${spec.method} (${spec.code})`;
+  if (spec.kind === "clockDrift" && spec.skewMs) {
+    return `${spec.node}'s clock jumps ${spec.skewMs > 0 ? "ahead" : "back"}`;
+  }
   if ("node" in spec) return `${spec.node}: ${spec.kind}`;
   const [from = "", to = ""] = spec.link.split(":");
   if (from === "*" && spec.kind === "blackhole" && to !== "etcd") {

@@ -1,0 +1,106 @@
+import { type GuessValue, isRightGuess, promptOf } from "../../src/lessons/prompt.ts";
+import { fill, make, part, setText } from "../elements.ts";
+import type { Screen } from "../screen.ts";
+import type { Course } from "./course.ts";
+import type { LessonOptions } from "./lesson-screen.ts";
+import { prefersStillness } from "./question-play.ts";
+
+/** The lesson whose question index.html asks. */
+const lessonName = "two-leaders";
+/** The time that the lanes of index.html show after "now". */
+const shownMs = 60_000;
+const fillMs = 3000;
+const moveMs = 600;
+const unanswered = part("intro").cloneNode(true);
+
+/** The first visit. Its question is plain HTML; the run that answers it loads while the question is read. */
+export class IntroScreen implements Screen {
+  readonly name = "Lessons";
+  readonly layout = "intro";
+  readonly #course: Course;
+  readonly #openLesson: (options: LessonOptions) => Promise<void>;
+  #answerMs = 0;
+  #guess: GuessValue | undefined;
+  #filling: Animation | undefined;
+
+  constructor(course: Course, openLesson: (options: LessonOptions) => Promise<void>) {
+    this.#course = course;
+    this.#openLesson = openLesson;
+  }
+
+  async open(left: AbortSignal): Promise<void> {
+    left.addEventListener("abort", () => {
+      this.#filling?.cancel();
+      part("intro").replaceWith(unanswered.cloneNode(true));
+      for (const button of part("intro").querySelectorAll(".picked"))
+        button.classList.remove("picked");
+    });
+    await this.#course.load(left);
+    const { answer } = await this.#course.firstRun(this.#course.lessonNamed(lessonName));
+    this.#answerMs = Number(answer);
+  }
+
+  draw(): void {
+    document.title = "leaderlab";
+  }
+
+  /** Its buttons arrive here as keys too: see boot.ts. */
+  press(key: string): void {
+    if (this.#filling === undefined) this.#answer(key);
+    else if (key === "N" && this.#filling.playState === "finished") void this.#explain();
+    else if (key === "N") this.#filling.finish();
+  }
+
+  #answer(key: string): void {
+    const prompt = promptOf(this.#course.lessonNamed(lessonName));
+    this.#guess = prompt.choices[Number(key) - 1];
+    if (this.#guess === undefined && key !== "N") return;
+    const isRight = isRightGuess(prompt, this.#guess, this.#answerMs);
+    if (this.#guess !== undefined) this.#course.progress.markGuessed(lessonName, isRight);
+    const future = part("intro-future");
+    future.style.setProperty("--overlap", `${(100 * this.#answerMs) / shownMs}%`);
+    part("intro").classList.add("playing");
+    const clipPath = ["inset(0 100% 0 0)", "inset(0)"];
+    this.#filling = future.animate({ clipPath }, prefersStillness() ? 0 : fillMs);
+    this.#filling.onfinish = () => this.#reveal(isRight);
+  }
+
+  #reveal(isRight: boolean): void {
+    const seconds = Number(this.#guess) / 1000;
+    const said = isRight ? "You were right." : `You said ${seconds < 1 ? "under one" : seconds}.`;
+    const answer = `For ${Math.round(this.#answerMs / 1000)} seconds.`;
+    fill(
+      part("intro-heading"),
+      make("span", { class: "wrong" }, answer),
+      this.#guess !== undefined && ` ${said}`,
+    );
+    setText(
+      "intro-text",
+      "That is how long lnd-1 took to notice and shut down. All that time, both nodes claimed the same wallet.",
+    );
+    part("intro").classList.add("answered");
+    part("intro-heading").focus();
+  }
+
+  /** Opens the lesson, and moves the two boxes to their places in its drawing. */
+  async #explain(): Promise<void> {
+    const placeOf = (box: Element) => {
+      const { x, y, width, height } = box.getBoundingClientRect();
+      return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
+    };
+    const places = [...document.querySelectorAll(".claimant")].map(placeOf);
+    await this.#openLesson({ name: lessonName, answered: { guess: this.#guess } });
+    if (prefersStillness()) return;
+    for (const [index, place] of places.entries()) {
+      const name = `lnd-${index + 1}`;
+      const target =
+        document.querySelector(`[data-name="${name}"]`) ??
+        document.querySelector(`[data-node="${name}"]`);
+      if (target === null) continue;
+      const box = document.body.appendChild(make("div", { class: "claimant moving" }));
+      const frames = [place, { ...placeOf(target), opacity: 0.2 }];
+      box.animate(frames, { duration: moveMs, easing: "ease-in-out" }).onfinish = () =>
+        box.remove();
+    }
+  }
+}

@@ -1,0 +1,200 @@
+import { formatSpan } from "../../src/view/format-time.ts";
+import {
+  type LaneSpan,
+  type TimelineLane,
+  visibleMoments,
+  visibleSpans,
+} from "../../src/view/lanes.ts";
+import { make, type PageChild } from "../elements.ts";
+import type { Player } from "../player.ts";
+import type { TimelineScale } from "../timeline-scale.ts";
+import type { QuestionPlay } from "./question-play.ts";
+import { stepLayout } from "./step.ts";
+
+const width = 336;
+const labelWidth = 58;
+const rowHeight = 32;
+const barHeight = 26;
+const flagHeight = 32;
+const letterWidth = 6.4;
+const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
+
+/**
+ * The timeline on a phone; nothing in other layouts. It has the named lanes, by default etcd's clients or else the
+ * invoices and the first key. A finger places the guess, pauses the run, or goes to a moment.
+ */
+export function drawSmallLanes(play: QuestionPlay, names?: readonly string[]): PageChild {
+  if (stepLayout() !== "phone") return undefined;
+  const { player, time, flagMs, stopMs } = play;
+  const lanes = chooseLanes(player.lanes.all, names);
+  const top = play.isMarking || flagMs !== undefined ? flagHeight : 2;
+  const bottom = top + Math.max(1, lanes.length) * rowHeight;
+  const msPerPixel = (time.toMs - time.fromMs) / (width - labelWidth);
+  const x = (ms: number) =>
+    Math.min(width, labelWidth + Math.max(0, ms - time.fromMs) / msPerPixel);
+  const scale = { ...time, x, msPerPixel, bottom, presentMs: player.presentMs };
+  const point = (event: Event) => {
+    const { clientX, buttons, type, currentTarget } = event as PointerEvent;
+    if (type === "pointermove" && buttons === 0) return;
+    const box = (currentTarget as Element).getBoundingClientRect();
+    const atMs =
+      time.fromMs + (((clientX - box.left) / box.width) * width - labelWidth) * msPerPixel;
+    // A field that has the focus would keep showing the old guess.
+    document.querySelector<HTMLElement>("input:focus")?.blur();
+    if (play.isMarking) play.mark(atMs);
+    else if (play.playedShare >= 1) player.seek(atMs);
+    else if (type === "pointerdown") play.toggle();
+  };
+  const presentX = x(player.presentMs);
+  const picture = make(
+    "svg",
+    {
+      viewBox: `0 0 ${width} ${bottom + 18}`,
+      "aria-hidden": "true",
+      onpointerdown: point,
+      onpointermove: point,
+    },
+    make("rect", {
+      x: presentX,
+      y: top,
+      width: width - presentX,
+      height: bottom - top,
+      class: "unknown",
+    }),
+    drawRuler(scale, stopMs, top),
+    ...lanes.map((lane, row) =>
+      make(
+        "g",
+        { transform: `translate(0 ${top + 3 + row * rowHeight})` },
+        make("text", { y: 17, class: "quiet" }, lane.name),
+        ...drawLane(lane, player, scale),
+      ),
+    ),
+    player.isPast && make("path", { d: `M${x(player.cursorMs)} ${top}V${bottom}`, class: "cause" }),
+    flagMs !== undefined && drawFlag(play, x(flagMs), bottom),
+  );
+  return make("div", { class: "small-lanes" }, picture);
+}
+
+function chooseLanes(
+  all: readonly TimelineLane[],
+  names: readonly string[] | undefined,
+): readonly TimelineLane[] {
+  if (names !== undefined) return all.filter(({ name }) => names.includes(name));
+  const hasClients = all.some(({ kind }) => kind === "client");
+  const kinds = hasClients ? ["members", "client"] : ["invoices", "etcd"];
+  return all.filter(({ kind }) => kinds.includes(kind));
+}
+
+function drawRuler(
+  { x, fromMs, toMs, msPerPixel, bottom }: TimelineScale,
+  zeroMs: number,
+  top: number,
+): Element {
+  const step = rulerSeconds.find((seconds) => (seconds * 1000) / msPerPixel >= 48) ?? 3600;
+  const ruler = make("g");
+  for (
+    let seconds = step * Math.ceil((fromMs - zeroMs) / 1000 / step);
+    zeroMs + seconds * 1000 <= toMs;
+    seconds += step
+  ) {
+    const at = x(zeroMs + seconds * 1000);
+    const label = (step > 60 ? `${seconds / 60} min` : `${seconds} s`).replace("-", "−");
+    ruler.append(
+      make("path", { d: `M${at} ${top}V${bottom}`, class: "grid" }),
+      make(
+        "text",
+        { x: Math.min(at, width - 12), y: bottom + 15, "text-anchor": "middle", class: "quiet" },
+        label,
+      ),
+    );
+  }
+  return ruler;
+}
+
+function drawInvoices(
+  { marks }: TimelineLane,
+  { outages }: Player,
+  scale: TimelineScale,
+): readonly PageChild[] {
+  const ticks = visibleMoments(
+    marks.filter(({ isGood }) => isGood),
+    ({ atMs }) => atMs,
+    scale,
+  );
+  return [
+    ...outages.map(({ fromMs, toMs }) => {
+      const lasted = formatSpan((toMs ?? scale.presentMs) - fromMs);
+      return drawBar(
+        { fromMs, toMs },
+        "outage",
+        [`no invoice for ${lasted}`, `none for ${lasted}`, lasted],
+        scale,
+      );
+    }),
+    make("path", {
+      d: ticks.map(({ atMs }) => `M${scale.x(atMs)} 5v16`).join(""),
+      class: "mark good",
+    }),
+  ];
+}
+
+function drawPayments({ events }: Player, { x }: TimelineScale): readonly PageChild[] {
+  return events
+    .filter((event) => event.kind === "paymentEnded")
+    .map(({ atMs, isSettled }) =>
+      make(
+        "text",
+        { x: x(atMs) - 4, y: 17, class: isSettled ? "strong" : "strong bad" },
+        isSettled ? "● paid" : "✕ refused",
+      ),
+    );
+}
+
+function drawLane(lane: TimelineLane, player: Player, scale: TimelineScale): readonly PageChild[] {
+  if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
+  if (lane.kind === "payments") return drawPayments(player, scale);
+  return visibleSpans(lane.spans, scale).map((span) => {
+    const words = span.look === "dead" ? "down" : span.words;
+    return drawBar(
+      span,
+      span.look,
+      [words, words.split(/[:,]/)[0] ?? "", words.split("= ")[1] ?? ""],
+      scale,
+    );
+  });
+}
+
+/** A bar with the first of these labels that fits. */
+function drawBar(
+  { fromMs, toMs }: Pick<LaneSpan, "fromMs" | "toMs">,
+  look: string,
+  labels: readonly string[],
+  { x, presentMs }: TimelineScale,
+): PageChild {
+  const length = x(toMs ?? presentMs) - x(fromMs);
+  if (length <= 0) return undefined;
+  const label = labels.find((words) => words.length * letterWidth + 8 <= length);
+  return make(
+    "g",
+    { "data-small": look },
+    make("rect", { x: x(fromMs), width: length, height: barHeight, rx: 3 }),
+    make("text", { x: x(fromMs) + 6, y: 17 }, label),
+  );
+}
+
+/** After the guess, its line ends above the lanes, where it cuts no words. */
+function drawFlag({ isMarking, guess }: QuestionPlay, at: number, bottom: number): Element {
+  const middle = Math.min(at, width - 43);
+  return make(
+    "g",
+    { class: "guess" },
+    make("path", { d: `M${at} 24V${isMarking ? bottom : flagHeight + 3}` }),
+    make("rect", { x: middle - 42, y: 1, width: 84, height: 23, rx: 5 }),
+    make(
+      "text",
+      { x: middle, y: 17, "text-anchor": "middle", class: "strong" },
+      isMarking ? "your guess" : `you: ${Number(guess) / 1000} s`,
+    ),
+  );
+}

@@ -1,0 +1,235 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { afterEach, describe, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { drawn, inEveryLook } from "../harness/every-look.ts";
+import { announced, button, holdBack, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
+import { needs, parts } from "../harness/required-part.ts";
+import { temporaryFolder } from "../harness/temporary-folder.ts";
+
+describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 }, () => {
+  const site = useLessonPage();
+  afterEach(() => assert.deepEqual(site.errors, []));
+
+  /** In every look, the step's heading and its one black button are on the screen. */
+  const checkStep = (next: string) =>
+    inEveryLook(site.page, async (look) => {
+      assert.ok(await isOnScreen(site.page.locator("[data-part=step-heading]")), look);
+      assert.ok(await isOnScreen(site.page.locator(".step .main", { hasText: next })), look);
+      assert.equal(await button(site.page, "Break …").count(), 0, look);
+    });
+
+  test("the first question needs no page.js, keeps an early click, and leads into its lesson", async () => {
+    const release = await holdBack(site.page, "page.js");
+    const page = await site.visit("");
+    await page.getByRole("heading", { name: "Both think that they lead. For how long?" }).waitFor();
+    await inEveryLook(page, async (look) =>
+      assert.ok(await isOnScreen(button(page, "About 40 seconds")), look),
+    );
+    await button(page, "About 10 seconds").click();
+    await page.getByRole("progressbar", { name: "Loading" }).waitFor();
+    await release();
+    await announced(page, "For 40 seconds. You said 10.");
+    await inEveryLook(page);
+    await button(page, "Why?").click();
+    await announced(page, /You said 10\ss\. It took 40\.\d s/);
+    assert.match(page.url(), /#lesson=two-leaders$/);
+
+    await page.goBack();
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await button(page, "About 40 seconds").click();
+    await announced(page, "You were right.");
+    await page.keyboard.press("n");
+    await announced(page, "Right: it took");
+  });
+
+  test("the newest address wins over a slower one, and keys pressed meanwhile count", async () => {
+    await site.page.goto("about:blank");
+    const release = await holdBack(site.page, "simulation.js");
+    const page = await site.visit("#nodes=5&seed=1");
+    await page.getByText("Loading the simulator …").waitFor();
+    await site.visit("#lesson=which-price");
+    await page.getByRole("heading", { name: "The shop asks etcd-3" }).waitFor();
+    await inEveryLook(page, () => page.getByRole("progressbar", { name: "Loading" }).waitFor());
+    await page.keyboard.press("2");
+    await release();
+    await announced(page, "You said “An error”. The answer: 10, the old price.");
+    assert.equal(await page.locator("[data-node]").count(), 2);
+  });
+
+  test("a key breaks a cluster that was still loading when it was pressed", async () => {
+    await site.page.goto("about:blank");
+    const release = await holdBack(site.page, "page.js");
+    const page = await site.visit("#seed=1");
+    await page.getByRole("progressbar").waitFor();
+    await page.keyboard.press("k");
+    await release();
+    await page.locator('[data-node="lnd-1"][data-look=dead]').waitFor();
+  });
+
+  test("each step has its heading in focus and one button to the next", async () => {
+    const page = await site.visit("#lesson=crash-or-goodbye");
+    await announced(page, "For how long can no customer pay?");
+    assert.equal(await page.locator(".guess").count(), 0, "no flag before a guess");
+    assert.ok(await button(page, "See what happens").isDisabled());
+    await checkStep("See what happens");
+    await page.getByLabel("Your guess in seconds").fill("90");
+    await button(page, "▶ Play").click();
+    await announced(page, /You said 90\ss\. Right/);
+    await checkStep("Now repair it");
+    await button(page, "Now repair it").click();
+    await button(page, "SIGSTOP").click();
+    await button(page, "Run again").click();
+    await announced(page, "Not yet.");
+    await page.getByText(/Every invoice gets through \(none for \d+\.\d s\)/).waitFor();
+    await checkStep("Run again");
+    await button(page, "SIGTERM").click();
+    await button(page, "Run again").click();
+    await announced(page, "Solved.");
+    await checkStep("Next lesson: A cut cable");
+    await button(page, "Next lesson").click();
+    await announced(page, "Both think that they lead.");
+  });
+
+  test("the explanation keeps the first run's times, and own settings are checked and used", async () => {
+    const page = await site.visit("#lesson=two-leaders");
+    await button(page, "Show me without a guess").click();
+    await announced(page, "It took");
+    const explanation = await page.locator(".step-text").innerText();
+    await button(page, "Now repair it").click();
+    await page.getByText("With your own settings").click();
+    await page.getByLabel("Lines of your lnd.conf").fill("alias=bob");
+    await button(page, "Run again").click();
+    await page.getByText("Your lnd.conf has no election timings").waitFor();
+    await page
+      .getByLabel("Lines of your lnd.conf")
+      .fill("[healthcheck]\r\nhealthcheck.leader.interval=10s\r\n");
+    await button(page, "Run again").click();
+    await announced(page, "Solved.");
+    assert.equal(await page.locator(".moment-link").count(), 0);
+    await button(page, "Try other settings").click();
+    await button(page, "Back to the explanation").click();
+    await announced(page, "It took");
+    assert.equal(await page.locator(".step-text").innerText(), explanation);
+    await button(page, "its own check timed out").click();
+    await page.locator('[data-node="lnd-1"][data-look=keyless]').waitFor();
+  });
+
+  test("on a phone the small timeline takes the guess and pauses the run", async () => {
+    const page = await site.visit("#lesson=crash-or-goodbye");
+    await announced(page, "For how long can no customer pay?");
+    await page.setViewportSize({ width: 390, height: 667 });
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    const lanes = page.locator(".small-lanes svg");
+    await lanes.getByText("30 s").click();
+    await button(page, "5 s more").click();
+    await button(page, "See what happens").click();
+    await announced(page, "You said 35 s.");
+    await lanes.click();
+    await button(page, /^Play$/).waitFor();
+    assert.doesNotMatch(await page.locator("body").innerText(), /Space/);
+    await button(page, "Skip to the answer").click();
+    const [took] = /\d+\.\d s/.exec(await announced(page, "It took")) ?? [];
+    await lanes.getByText(`no invoice for ${took}`).waitFor();
+    await page.locator('[data-name="lnd-2"][data-small=leads]').waitFor();
+  });
+
+  test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
+    const page = await site.visit("#lesson=half-are-left");
+    await announced(page, "What happens to a write?");
+    await button(page, "Present").click();
+    await inEveryLook(page, async (look) =>
+      assert.ok(await isOnScreen(button(page, "It hangs for 7 s")), look),
+    );
+    const drawingTop = async () => (await page.locator(".cluster").boundingBox())?.y;
+    const top = await drawingTop();
+    await page.keyboard.press("1");
+    await button(page, "It succeeds ✕ wrong").waitFor();
+    await button(page, "then fails ✓ right").waitFor();
+    assert.equal(await drawingTop(), top);
+    await inEveryLook(page);
+    await page.keyboard.press("n");
+    await announced(page, "Why?");
+    await page.keyboard.type("n3n");
+    await announced(page, "Solved.");
+    await button(page, "Leave").click();
+    await button(page, "Present").waitFor();
+  });
+
+  test("a wrong guess comes back after a week, until it is answered right", async () => {
+    await site.page.evaluate(
+      `localStorage.clear(); localStorage["leaderlab-solved-lessons"] = '["frozen","wrong-second"]'`,
+    );
+    const page = await site.visit("#lesson=wrong-second");
+    const again = page.getByRole("region", { name: "Again?" });
+    const guess = async (seconds: string) => {
+      await announced(page, "When does it get an answer?");
+      await page.getByLabel("Your guess in seconds").fill(seconds);
+      await page.keyboard.press("n");
+      await announced(page, /took/);
+      await page.getByRole("link", { name: "← Lessons" }).click();
+      await page.locator("[data-lesson=frozen] .tick").waitFor();
+    };
+    const passDays = async (days: number) => {
+      await page.evaluate(`{
+        const value = performance.timeOrigin + ${days} * 86400000;
+        Object.defineProperty(performance, "timeOrigin", { value, configurable: true });
+      }`);
+      await page.keyboard.press("r");
+      await drawn(page);
+    };
+    await guess("1");
+    await passDays(6);
+    assert.equal(await again.count(), 0);
+    await passDays(1);
+    await inEveryLook(page, async (look) => assert.ok(await isOnScreen(again), look));
+    await again.getByRole("link", { name: "A write during an election" }).click();
+    await guess("7");
+    assert.equal(await again.count(), 0);
+  });
+
+  test("a link to no lesson, or to a question without an answer, says so", async () => {
+    for (const [hash, hasText] of [
+      ["#lesson=gone", "There is no lesson “gone”."],
+      ["#seed=1&ask=constructor", "ask must be one of invoice, "],
+      ["#nodes=1&at=5s&ask=who-exits", "does not answer its question"],
+    ] as const) {
+      await (await site.visit(hash)).getByRole("alert").filter({ hasText }).waitFor();
+    }
+  });
+
+  test("a moment becomes a question, as a link and, on a local address, as one file", async () => {
+    using folder = temporaryFolder();
+    const page = await site.visit("#seed=1&do=66s.cut.lnd-1:etcd&at=70s");
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.locator("[data-look=failing]").waitFor();
+    await button(page, "Copy link").click();
+    await page.locator("dialog .main", { hasText: "Save one HTML file" }).waitFor();
+    await page.keyboard.press("Escape");
+
+    const sentence = "A cut </script><b>cable</b> & 100%.";
+    await button(page, "Make this a question").click();
+    await page.getByLabel("What has happened").fill(sentence);
+    await inEveryLook(page);
+    await button(page, "Copy the link anyway").click();
+    await button(page, "Copied").waitFor();
+    const link = String(await page.evaluate("navigator.clipboard.readText()"));
+    await page.getByLabel("Your question").selectOption("Which node leads next?");
+    const download = page.waitForEvent("download");
+    await button(page, "Save one HTML file").click();
+    const file = join(folder.path, "question.html");
+    await (await download).saveAs(file);
+
+    await page.goto(pathToFileURL(file).href);
+    await announced(page, `${sentence} Which node leads next?`);
+    await page.locator('[data-node="lnd-3"]').click();
+    await announced(page, "You said “lnd-3”. The answer: lnd-2.");
+
+    await page.goto(link);
+    await announced(page, `${sentence} How long until invoices get through again?`);
+    await page.getByLabel("Your guess in seconds").fill("50");
+    await button(page, "See what happens").click();
+    await announced(page, /Right: it took 52\.\d s/);
+    await checkStep("Try it differently");
+  });
+});
