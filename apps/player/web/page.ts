@@ -19,7 +19,7 @@ import type { Screen } from "./screen.ts";
 import { makeQuestion, shareScreen } from "./share.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { drawSource } from "./source-view.ts";
-import { Stage } from "./stage.ts";
+import { PlayerStage } from "./stage.ts";
 
 /**
  * The page: it opens the screen that the address names, and draws it after each change of the player.
@@ -29,7 +29,7 @@ import { Stage } from "./stage.ts";
  *          └──── what is done ◄─────┘
  */
 class Page {
-  readonly #stage = new Stage();
+  readonly #stage = new PlayerStage();
   readonly #simulation = new SimulationClient();
   readonly #freeRun = new FreeRun(this.#stage.player, this.#simulation, readLink("").spec);
   readonly #course = new Course(this.#simulation);

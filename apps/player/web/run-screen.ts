@@ -7,11 +7,11 @@ import { FreeRun, type RunSource } from "./free-run.ts";
 import { LiveRun } from "./live-run.ts";
 import type { Screen } from "./screen.ts";
 import type { SimulationClient } from "./simulation-client.ts";
-import type { Stage } from "./stage.ts";
+import type { PlayerStage } from "./stage.ts";
 
 /** The simulated run that a link describes. */
 export function simulationScreen(
-  stage: Stage,
+  stage: PlayerStage,
   run: FreeRun,
   { spec, atMs, problems }: LinkedRun,
 ): Screen {
@@ -24,14 +24,14 @@ export function simulationScreen(
 }
 
 /** The lab that serves this page. */
-export function liveScreen(stage: Stage): Screen {
+export function liveScreen(stage: PlayerStage): Screen {
   const run = new LiveRun(stage.player);
   return new RunScreen(stage, run, (left) => run.start(left));
 }
 
 /** A recording: a file, or the name of one beside the page. */
 export function fileScreen(
-  stage: Stage,
+  stage: PlayerStage,
   file: File | string,
   simulation: SimulationClient | undefined,
 ): Screen {
@@ -51,11 +51,11 @@ export function fileScreen(
 class RunScreen implements Screen {
   readonly layout = "run";
   readonly open: Screen["open"];
-  readonly #stage: Stage;
+  readonly #stage: PlayerStage;
   readonly #run: RunSource;
   readonly #panel = new FreePanel();
 
-  constructor(stage: Stage, run: RunSource, open: Screen["open"]) {
+  constructor(stage: PlayerStage, run: RunSource, open: Screen["open"]) {
     this.#stage = stage;
     this.#run = run;
     this.open = open;

@@ -8,7 +8,7 @@ import { confirmOn, copyLink } from "./copy-link.ts";
 import { make, type PageChild, part } from "./elements.ts";
 import { savePage } from "./save.ts";
 import type { Screen } from "./screen.ts";
-import type { Stage } from "./stage.ts";
+import type { PlayerStage } from "./stage.ts";
 
 const isLocal = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
 const localWords =
@@ -17,7 +17,7 @@ const localWords =
 /** "Copy link". On an address that others cannot open, it offers the run as a file instead. */
 export async function shareScreen(
   { link = "", question }: Screen,
-  { player, ttlMs }: Stage,
+  { player, ttlMs }: PlayerStage,
 ): Promise<void> {
   if (!isLocal || player.events.length === 0)
     return confirmOn(part("copy-link"), await copyLink(link));
@@ -26,7 +26,7 @@ export async function shareScreen(
 }
 
 /** "Make this a question": about what follows the cursor. Only what the run answers is offered. */
-export function makeQuestion({ link }: Screen, { player, ttlMs }: Stage): void {
+export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerStage): void {
   player.setPlaying(false);
   const run = {
     events: [...player.knownEvents],

@@ -12,7 +12,7 @@ import { TimelineView } from "./timeline-view.ts";
 import { Zoom } from "./zoom.ts";
 
 /** How a screen wants its run to be shown. */
-export interface StageOptions {
+export interface PlayerStageOptions {
   readonly ttlMs: number;
   /** A live run has no speed to choose. */
   readonly isLive?: boolean;
@@ -30,12 +30,12 @@ export interface StageOptions {
 }
 
 /** The player with the views that all screens share: headline, drawing, transport and timeline. */
-export class Stage {
+export class PlayerStage {
   readonly player = new Player();
   readonly zoom = new Zoom(this.player);
   readonly #timeline = new TimelineView(part<SVGSVGElement>("timeline"), () => this.player.touch());
   #selected = "lnd-1";
-  #options: StageOptions = { ttlMs: 60_000 };
+  #options: PlayerStageOptions = { ttlMs: 60_000 };
 
   constructor() {
     part("speed").addEventListener("change", () => this.useChosenSpeed());
@@ -87,7 +87,7 @@ export class Stage {
     this.player.speed = Number(part<HTMLSelectElement>("speed").value);
   }
 
-  draw(options: StageOptions): void {
+  draw(options: PlayerStageOptions): void {
     this.#options = options;
     const { ttlMs, isLive = false, onDeed, onSelect } = options;
     const { state, cursorMs, anchor, isPlaying, leaseEnds } = this.player;

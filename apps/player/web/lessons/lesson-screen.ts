@@ -1,6 +1,6 @@
 import type { GuessValue, PosedQuestion } from "../../src/lessons/prompt.ts";
 import { make } from "../elements.ts";
-import type { Stage } from "../stage.ts";
+import type { PlayerStage } from "../stage.ts";
 import { type Course, chapterTitles } from "./course.ts";
 import { LessonPlay } from "./lesson-play.ts";
 import { lessonStep } from "./lesson-steps.ts";
@@ -20,7 +20,7 @@ export class LessonScreen extends StepScreen<LessonPlay> {
   readonly #course: Course;
   readonly #options: LessonOptions;
 
-  constructor(stage: Stage, course: Course, options: LessonOptions) {
+  constructor(stage: PlayerStage, course: Course, options: LessonOptions) {
     super(stage);
     this.link = `lesson=${options.name}`;
     this.#course = course;

@@ -13,7 +13,7 @@ import { formatMoment } from "../../src/view/format-time.ts";
 import { make } from "../elements.ts";
 import type { Screen } from "../screen.ts";
 import type { SimulationClient } from "../simulation-client.ts";
-import type { Stage } from "../stage.ts";
+import type { PlayerStage } from "../stage.ts";
 import { QuestionPlay } from "./question-play.ts";
 import { questionStep } from "./question-steps.ts";
 import { drawSmallLanes } from "./small-lanes.ts";
@@ -25,7 +25,7 @@ const maxStoryLines = 8;
 
 /** The question that a link describes. The link has no answer in it: the run is computed again. */
 export function linkedQuestionScreen(
-  stage: Stage,
+  stage: PlayerStage,
   simulation: SimulationClient,
   question: OwnQuestion & { readonly runLink: string },
 ): Screen {
@@ -62,7 +62,7 @@ export class QuestionScreen extends StepScreen<QuestionPlay> {
   readonly #load: () => Promise<PosedQuestion>;
 
   constructor(
-    stage: Stage,
+    stage: PlayerStage,
     load: () => Promise<PosedQuestion>,
     links?: { readonly link: string; readonly runLink: string },
   ) {

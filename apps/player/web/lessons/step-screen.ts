@@ -1,6 +1,6 @@
 import { fill, keyCap, make, part } from "../elements.ts";
 import type { Screen } from "../screen.ts";
-import type { Stage } from "../stage.ts";
+import type { PlayerStage } from "../stage.ts";
 import type { QuestionPlay } from "./question-play.ts";
 import { drawSmallCluster } from "./small-cluster.ts";
 import { type LessonStep, stepLayout } from "./step.ts";
@@ -8,12 +8,12 @@ import { type LessonStep, stepLayout } from "./step.ts";
 /** A screen that goes through steps: a lesson, or a single question. */
 export abstract class StepScreen<Play extends QuestionPlay> implements Screen {
   abstract readonly name: string;
-  protected readonly stage: Stage;
+  protected readonly stage: PlayerStage;
   /** Undefined while the question loads. */
   protected play: Play | undefined;
   #drawnPhase = "";
 
-  constructor(stage: Stage) {
+  constructor(stage: PlayerStage) {
     this.stage = stage;
   }
 

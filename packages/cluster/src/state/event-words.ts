@@ -18,6 +18,7 @@ export function eventWords(
   event: TimelineEvent,
   describeFault: (spec: FaultSpec) => string,
 ): EventWords {
+  if ("client" in event) return clientWords(event);
   switch (event.kind) {
     case "etcdStarted":
       return say(`etcd at ${event.endpoint}`);
@@ -33,14 +34,6 @@ export function eventWords(
       return say(`${event.member} continues`);
     case "memberFollows":
       return describeLeader(event);
-    case "etcdAsked":
-    case "etcdAnswered":
-    case "changeSeen":
-    case "lockLost":
-    case "clientPaused":
-    case "clientResumed":
-    case "clientKilled":
-      return clientWords(event);
     case "postgresStarted":
       return say(`Postgres at ${event.dsn}`);
     case "faultInjected":
