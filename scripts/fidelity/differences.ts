@@ -150,7 +150,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "lncli",
-    here: "The commands for what is simulated (see `lncli --help`) print what the real ones print; other commands are refused by name. The help texts are our own, and so is the error for invalid JSON in --route_hints. Ctrl-C at a question ends the command at once. --profile, --socksproxy and restoring channel backups are refused by name.",
+    here: "The commands for what is simulated (see `lncli --help`) print what the real ones print; other commands are refused by name. The help texts are our own, and so are the errors for invalid JSON and the questions of openchannel --psbt. Ctrl-C at a question ends the command at once. --profile, --socksproxy and the backup flags of create are refused by name.",
   },
 ];
 

@@ -68,6 +68,43 @@ test("coins are sent and listed", async () => {
   assert.match(refused.stderr, /insufficient funds available to construct transaction/);
 });
 
+test("a channel with all coins gets a policy, is abandoned, and is restored from its backup", async () => {
+  const alice = async (line: string) => {
+    const { reply, stderr } = await lncli("alice", ...line.split(" "));
+    return reply ?? stderr;
+  };
+  const key = (await lncli("bob", "getinfo")).reply.identity_pubkey;
+  assert.match(await alice(`openchannel --fundmax ${key} 50000`), /local amount cannot be set/);
+  assert.match(await alice("batchopenchannel [null]"), /expected JSON such as/);
+  const { funding_txid } = await alice(
+    `openchannel --fundmax --channel_type=tweakless --connect=127.0.0.1 ${key}`,
+  );
+  assert.equal((await alice("walletbalance")).total_balance, "0");
+  network.mine();
+  const point = `${funding_txid}:0`;
+  await alice(
+    `updatechanpolicy --inbound_base_fee_msat=-3 --inbound_fee_rate_ppm=-4 1 0.000002 40 ${point}`,
+  );
+  assert.equal((await alice("feereport")).channel_fees[0].inbound_fee_per_mil, -4);
+  const { chan_backup } = await alice(`exportchanbackup ${point}`);
+  assert.deepEqual(await alice(`verifychanbackup --single_backup=${chan_backup}`), {
+    chan_points: [point],
+  });
+  await alice(`abandonchannel --i_know_what_i_am_doing --chan_point=${point}`);
+  assert.deepEqual(await alice(`restorechanbackup --single_backup=${chan_backup}`), {
+    num_restored: 1,
+  });
+});
+
+test("subcommands fund and sign a PSBT; an unknown one lists the others", async () => {
+  const { address } = (await lncli("alice", "newaddress", "p2tr")).reply;
+  const funded = await lncli("bob", "wallet", "psbt", "fund", `--outputs={"${address}":9000}`);
+  assert.equal(funded.reply.locks.length, 1);
+  const signed = await lncli("bob", "wallet", "psbt", "finalize", funded.reply.psbt);
+  assert.match(signed.reply.final_tx, /^020000000001/);
+  assert.match((await lncli("bob", "wallet", "accounts")).stderr, /simulates: wallet bumpfee/);
+});
+
 const isFrom =
   (txid: string) =>
   ({ outpoint }: { readonly outpoint: string }) =>

@@ -28,9 +28,9 @@ test("an unknown command is reported on standard error, with exit code 3", async
 });
 
 test("a command of lncli's that is not simulated is refused by its name", async () => {
-  for (const argv of [["sendmany"], ["help", "sendmany"]]) {
+  for (const argv of [["wtclient"], ["help", "wtclient"]]) {
     const { stderr, ending } = await lncli(argv);
-    assert.equal(stderr, "[lncli] leaderlab does not simulate lncli's sendmany\n");
+    assert.equal(stderr, "[lncli] leaderlab does not simulate lncli's wtclient\n");
     assert.deepEqual(ending, { code: 1 });
   }
 });

@@ -38,6 +38,11 @@ export function number(kind: "integer" | "unsigned", names: string, usage: strin
   return { names: split(names), kind, usage };
 }
 
+/** A command flag that can be given several times. */
+export function repeated(names: string, usage: string): Flag {
+  return { names: split(names), kind: "list", usage };
+}
+
 /** Splits names in urfave/cli's form: `force, f`. */
 function split(names: string): Flag["names"] {
   const [first = "", ...others] = names.split(", ");

@@ -142,6 +142,23 @@ export const lncliTexts = {
     `error writing destination macaroon file ${path}: ${reason}`,
 
   /** Ours: what the real lncli has and this one has not. */
+
+  // Channels and coins.
+  noLocalAmount: "either local_amt or fundmax must be specified",
+  notWithFundMax: (what: string) =>
+    `${what} cannot be set if attempting to commit the maximum amount out of the wallet`,
+  channelType: (type: string) => `unsupported channel type ${type}`,
+  noPublishAlone: "the --no_publish flag can only be used in combination with the --psbt flag",
+  outpointForm: "outpoint should be of the form txid:index",
+  coinStrategy: (name: string) => `unknown coin selection strategy ${name}`,
+  channelAction: 'action must be one of "enable", "disable", or "auto"',
+  inboundFeePair: "inbound_base_fee_msat and inbound_fee_rate_ppm must be set together",
+  noBackupChannel: "must specify chan_point if --all isn't set",
+  unreadableBackup: (reason: string) => `unable to decode packed backup: ${reason}`,
+  invalidJson: (example: string) => `expected JSON such as ${example}`,
+  psbtFee: "either conf_target or sat_per_vbyte should be set, but not both",
+  subcommands: (name: string, known: readonly string[]) =>
+    `of lncli's ${name} commands, leaderlab simulates: ${known.join(", ")}`,
   notSimulated: (what: string) => `leaderlab does not simulate lncli's ${what}`,
 } as const;
 

@@ -8,3 +8,8 @@ const style = { emitUnset: true, separator: ",", indent: "    ", hexBytes: true 
 export function printReply(terminal: LncliTerminal, typeName: string, reply: object): void {
   terminal.out(`${writeProtoJson(reply, typeName, style)}\n`);
 }
+
+/** Prints what lncli shows in a form of its own. */
+export function printJson(terminal: LncliTerminal, shown: object): void {
+  terminal.out(`${JSON.stringify(shown, undefined, 4)}\n`);
+}

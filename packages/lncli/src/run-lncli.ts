@@ -41,10 +41,10 @@ export async function runLncli(argv: readonly string[], terminal: LncliTerminal)
     return done;
   }
   if (name === "help" || name === "h") return runHelp(rest, terminal, help);
-  const verb = verbs.find((one) => one.name === name);
+  const verb = findVerb(parsed.rest);
   return verb === undefined
     ? noSuchVerb(name, terminal)
-    : runVerb(verb, rest, { parsed, terminal });
+    : runVerb(verb, parsed.rest.slice(verb.name.split(" ").length), { parsed, terminal });
 }
 
 function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => void): number {
@@ -57,7 +57,7 @@ function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => v
     return fail(terminal, error.message);
   }
   const [topic] = parsed.rest;
-  const verb = verbs.find((one) => one.name === topic);
+  const verb = findVerb(parsed.rest);
   if (parsed.flags.boolean("help") || topic === "help" || topic === "h") terminal.out(helpHelp);
   else if (topic === undefined) help();
   else if (verb === undefined) return noSuchVerb(topic, terminal);
@@ -65,7 +65,14 @@ function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => v
   return done;
 }
 
+/** The name of a subcommand has several words: `wallet psbt fund`. */
+function findVerb(words: readonly string[]): Verb | undefined {
+  return verbs.find(({ name }) => name.split(" ").every((word, at) => word === words[at]));
+}
+
 function noSuchVerb(name: string, terminal: LncliTerminal): number {
+  const known = verbs.map((verb) => verb.name).filter((one) => one.startsWith(`${name} `));
+  if (known.length > 0) return fail(terminal, lncliTexts.subcommands(name, known));
   if (verbsNotSimulated.has(name)) return fail(terminal, lncliTexts.notSimulated(name));
   terminal.err(`${lncliTexts.noHelpTopic(name)}\n`);
   return noTopicCode;

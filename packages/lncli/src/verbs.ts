@@ -1,6 +1,8 @@
 import { channelVerbs } from "./tables/channel-verbs.ts";
+import { coinVerbs } from "./tables/coin-verbs.ts";
 import { invoiceVerbs } from "./tables/invoice-verbs.ts";
 import { macaroonVerbs } from "./tables/macaroon-verbs.ts";
+import { managingVerbs } from "./tables/managing-verbs.ts";
 import { networkVerbs } from "./tables/network-verbs.ts";
 import { nodeVerbs } from "./tables/node-verbs.ts";
 import { paymentVerbs } from "./tables/payment-verbs.ts";
@@ -16,6 +18,8 @@ export const verbs: readonly Verb[] = [
   ...channelVerbs,
   ...invoiceVerbs,
   ...paymentVerbs,
+  ...managingVerbs,
+  ...coinVerbs,
   ...networkVerbs,
   ...macaroonVerbs,
 ];
@@ -23,13 +27,13 @@ export const verbs: readonly Verb[] = [
 /** The real lncli's other commands, which are refused by name. Move one to the table when it becomes simulated. */
 export const verbsNotSimulated: ReadonlySet<string> = new Set(
   (
-    "abandonchannel batchopenchannel buildroute closeallchannels " +
+    "buildroute closeallchannels " +
     "createwatchonly decryptdebugpackage deletecanceledinvoice deletefwdhistory " +
-    "deletepayments encryptdebugpackage estimatefee estimateroutefee exportchanbackup " +
+    "deletepayments encryptdebugpackage estimateroutefee " +
     "fish-completion generatemanpage getmccfg " +
-    "getnodemetrics importmc loadmc profile " +
-    "querymc resetmc restorechanbackup sendcustom sendmany sendonionmessage " +
-    "sendtoroute setmccfg subscribecustom subscribeonionmessages updatechanstatus " +
-    "verifychanbackup wtclient"
+    "importmc loadmc profile " +
+    "querymc resetmc sendcustom sendonionmessage " +
+    "sendtoroute setmccfg subscribecustom subscribeonionmessages " +
+    "wtclient"
   ).split(" "),
 );

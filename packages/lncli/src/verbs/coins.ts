@@ -1,8 +1,10 @@
 import { lightning } from "@leaderlab/proto/lnd";
 import { integerOf } from "../argument.ts";
 import { LncliError, lncliTexts } from "../lncli-texts.ts";
+import { printJson } from "../print-reply.ts";
 import type { RunVerb } from "../verb.ts";
 import { callAndPrint } from "./call-and-print.ts";
+import { amountsOf, outpointOf, spendingOf, strategyOf } from "./chain-arguments.ts";
 
 /** `lncli sendcoins` */
 export const runSendCoins = callAndPrint(
@@ -18,11 +20,27 @@ export const runSendCoins = callAndPrint(
       addr,
       amount: isAll ? 0 : String(integerOf(amount ?? "0", lncliTexts.undecodableAmount)),
       send_all: isAll,
-      label: flags.string("label"),
-      sat_per_vbyte: String(flags.unsigned("sat_per_vbyte")),
-      min_confs: flags.isSet("min_confs") ? Number(flags.unsigned("min_confs")) : 1,
+      outpoints: flags.list("utxo").map(outpointOf),
+      ...spendingOf(flags),
     };
   },
+);
+
+/** `lncli sendmany` */
+export const runSendMany = callAndPrint(
+  () => lightning.methods.SendMany,
+  ({ flags, rest }) => ({ AddrToAmount: amountsOf(rest[0]), ...spendingOf(flags) }),
+);
+
+/** `lncli estimatefee` */
+export const runEstimateFee = callAndPrint(
+  () => lightning.methods.EstimateFee,
+  ({ flags, rest }) => ({
+    AddrToAmount: amountsOf(rest[0]),
+    target_conf: Number(flags.integer("conf_target")),
+    inputs: flags.list("utxo").map(outpointOf),
+    ...strategyOf(flags),
+  }),
 );
 
 /** The numbers of lnd's address types, which this command prints. */
@@ -34,7 +52,7 @@ const typeNumbers: { readonly [name: string]: number } = {
 
 /** `lncli listunspent`, whose outpoints are text. */
 export const runListUnspent: RunVerb = async ({ flags, rest, connection, terminal }) => {
-  const [least = "1", most = "9999999"] = rest;
+  const [least = "1", most = "9999999"] = flags.boolean("unconfirmed_only") ? ["0", "0"] : rest;
   const request = {
     min_confs: Number(flags.isSet("min_confs") ? flags.integer("min_confs") : integerOf(least)),
     max_confs: Number(flags.isSet("max_confs") ? flags.integer("max_confs") : integerOf(most)),
@@ -49,13 +67,15 @@ export const runListUnspent: RunVerb = async ({ flags, rest, connection, termina
     outpoint: `${utxo.outpoint?.txid_str}:${utxo.outpoint?.output_index}`,
     confirmations: Number(utxo.confirmations),
   }));
-  terminal.out(`${JSON.stringify({ utxos: shown }, undefined, 4)}\n`);
+  printJson(terminal, { utxos: shown });
 };
 
 /** `lncli listchaintxns` */
 export const runListTransactions = callAndPrint(
   ({ lightning: { methods } }) => methods.GetTransactions,
   ({ flags }) => ({
+    index_offset: Number(flags.unsigned("index_offset")),
+    max_transactions: Number(flags.unsigned("max_transactions")),
     start_height: Number(flags.integer("start_height")),
     end_height: flags.isSet("end_height") ? Number(flags.integer("end_height")) : -1,
   }),

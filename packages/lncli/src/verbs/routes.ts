@@ -25,7 +25,7 @@ export const runQueryRoutes = callAndPrint(
 export const runGetNode = callAndPrint(
   ({ lightning }) => lightning.methods.GetNodeInfo,
   ({ flags, rest }) => ({
-    pub_key: flags.isSet("node_key") ? flags.string("node_key") : (rest[0] ?? ""),
+    pub_key: flags.isSet("pub_key") ? flags.string("pub_key") : (rest[0] ?? ""),
     include_channels: flags.boolean("include_channels"),
   }),
 );
@@ -48,39 +48,4 @@ export const runForwardingHistory = callAndPrint(
     index_offset: Number(flags.integer("index_offset")),
     num_max_events: Number(flags.integer("max_events")),
   }),
-);
-
-/** `lncli updatechanpolicy` */
-export const runUpdatePolicy = callAndPrint(
-  ({ lightning }) => lightning.methods.UpdateChannelPolicy,
-  ({ flags, rest }) => {
-    const left = [...rest];
-    const wanted = (name: string) => {
-      const next = left.shift();
-      if (next === undefined) throw new LncliError(lncliTexts.missing(name));
-      return next;
-    };
-    const base = flags.isSet("base_fee_msat")
-      ? String(flags.integer("base_fee_msat"))
-      : String(integerOf(wanted("base_fee_msat")));
-    const hasPpm = flags.isSet("fee_rate_ppm");
-    const rate = flags.isSet("fee_rate")
-      ? flags.string("fee_rate")
-      : hasPpm
-        ? "0"
-        : wanted("fee_rate");
-    const delta = flags.isSet("time_lock_delta")
-      ? flags.integer("time_lock_delta")
-      : integerOf(wanted("time_lock_delta"));
-    const [txid, index] = flags.string("chan_point").split(":");
-    const point = { funding_txid_str: txid ?? "", output_index: Number(index ?? 0) };
-    return {
-      base_fee_msat: base,
-      ...(hasPpm
-        ? { fee_rate_ppm: Number(flags.unsigned("fee_rate_ppm")) }
-        : { fee_rate: Number(rate) }),
-      time_lock_delta: Number(delta),
-      ...(flags.isSet("chan_point") ? { chan_point: point } : { global: true }),
-    };
-  },
 );

@@ -1,0 +1,197 @@
+import { number, repeated, text, yes } from "../flag.ts";
+import type { Verb } from "../verb.ts";
+import { feeFlags, minConfsFlag, strategyFlag, utxoFlag } from "./spending-flags.ts";
+
+const needsMacaroon = true;
+const loadOpening = () => import("../verbs/open-channel.ts");
+const loadManaging = () => import("../verbs/manage-channels.ts");
+const loadBackups = () => import("../verbs/backups.ts");
+
+const pointFlags = [
+  text("funding_txid", "the transaction that funds the channel"),
+  number("integer", "output_index", "its output"),
+  text("chan_point", "both, as txid:output_index"),
+];
+const backupFlags = [
+  text("single_backup", "the backup of one channel, in hexadecimal"),
+  text("multi_backup", "the backup of all channels, in hexadecimal"),
+  text("single_file", "a file with the backup of one channel"),
+  text("multi_file", "a file such as channel.backup"),
+];
+
+/** The verbs that open, change, close and back up channels. */
+export const managingVerbs: readonly Verb[] = [
+  {
+    name: "openchannel",
+    category: "Channels",
+    usage: "Opens a channel to a node.",
+    takes: "node-key local-amt push-amt",
+    flags: [
+      text("node_key", "the node's public key"),
+      text("connect", "connect to this host first"),
+      number("integer", "local_amt", "the channel's size in satoshis"),
+      yes("fundmax", "as large as the wallet allows"),
+      utxoFlag,
+      number("integer", "push_amt", "what the peer gets"),
+      number("unsigned", "base_fee_msat", "the channel's base fee"),
+      number("unsigned", "fee_rate_ppm", "its fee rate in millionths"),
+      yes("block", "wait until the channel is open"),
+      ...feeFlags,
+      minConfsFlag,
+      yes("private", "do not announce it"),
+      number("integer", "min_htlc_msat", "the smallest incoming HTLC"),
+      number(
+        "unsigned",
+        "remote_csv_delay",
+        "the blocks that the peer waits after it force closes",
+      ),
+      number("unsigned", "max_local_csv", "the longest such wait for this node"),
+      number(
+        "unsigned",
+        "remote_max_value_in_flight_msat",
+        "the most that the peer may have in HTLCs",
+      ),
+      number("unsigned", "remote_reserve_sats", "what the peer cannot spend"),
+      text("close_address", "where a cooperative close must pay"),
+      yes("psbt", "ask for a PSBT that funds the channel"),
+      text("base_psbt", "a PSBT to add the channel to, in base64"),
+      yes("no_publish", "do not publish the PSBT's transaction"),
+      text("channel_type", "tweakless, anchors, taproot or taproot-final"),
+      yes("zero_conf", "use it before it is confirmed"),
+      yes("scid_alias", "the scid-alias channel type"),
+      text("memo", "a note"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadOpening()).runOpenChannel,
+  },
+  {
+    name: "batchopenchannel",
+    category: "Channels",
+    usage: "Opens several channels with one transaction.",
+    takes: "channels-json",
+    flags: [...feeFlags, minConfsFlag, strategyFlag, text("label", "a note")],
+    needsMacaroon,
+    load: async () => (await loadOpening()).runBatchOpen,
+  },
+  {
+    name: "closechannel",
+    category: "Channels",
+    usage: "Closes a channel, cooperatively or by force.",
+    takes: "funding_txid output_index",
+    flags: [
+      ...pointFlags,
+      yes("force", "without the peer"),
+      yes("block", "wait until it is closed"),
+      ...feeFlags,
+      text("delivery_addr", "where this node's balance goes"),
+      number("unsigned", "max_fee_rate", "the highest fee rate, in sat/vbyte"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runCloseChannel,
+  },
+  {
+    name: "abandonchannel",
+    category: "Channels",
+    usage: "Forgets a channel without closing it.",
+    takes: "funding_txid output_index",
+    flags: [
+      ...pointFlags,
+      yes("i_know_what_i_am_doing", "required; only a backup brings the coins back"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runAbandon,
+  },
+  {
+    name: "closedchannels",
+    category: "Channels",
+    usage: "Lists the channels that are closed.",
+    flags: [
+      "cooperative",
+      "local_force",
+      "remote_force",
+      "breach",
+      "funding_canceled",
+      "abandoned",
+    ].map((name) => yes(name, `those with the type ${name}`)),
+    needsMacaroon,
+    load: async () => (await loadManaging()).runClosedChannels,
+  },
+  {
+    name: "updatechanpolicy",
+    category: "Channels",
+    usage: "Changes the fees of one channel, or of all.",
+    takes: "base_fee_msat fee_rate time_lock_delta [chan_point]",
+    flags: [
+      number("integer", "base_fee_msat", "the fee for each payment"),
+      text("fee_rate", "the share of the amount, such as 0.000001"),
+      number("unsigned", "fee_rate_ppm", "the same in millionths"),
+      number("integer", "inbound_base_fee_msat", "added for incoming payments; 0 or less"),
+      number("integer", "inbound_fee_rate_ppm", "the same in millionths of the amount"),
+      number("integer", "time_lock_delta", "the blocks between two locks"),
+      number("unsigned", "min_htlc_msat", "the smallest HTLC to forward"),
+      number("unsigned", "max_htlc_msat", "the largest"),
+      text("chan_point", "only this channel: txid:output_index"),
+      yes("create_missing_edge", "add the channel to the graph if it is missing"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runUpdatePolicy,
+  },
+  {
+    name: "updatechanstatus",
+    category: "Channels",
+    usage: "Enables or disables a channel in the graph.",
+    takes: "funding_txid output_index",
+    flags: [...pointFlags, text("action", "enable, disable or auto")],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runUpdateStatus,
+  },
+  {
+    name: "exportchanbackup",
+    category: "Channels",
+    usage: "Exports the backup of one channel, or of all.",
+    takes: "[chan_point]",
+    flags: [
+      text("chan_point", "the channel: txid:output_index"),
+      yes("all", "all channels"),
+      text("output_file", "write it to this file"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadBackups()).runExport,
+  },
+  {
+    name: "verifychanbackup",
+    category: "Channels",
+    usage: "Checks a backup, and lists its channels.",
+    flags: backupFlags,
+    needsMacaroon,
+    load: async () => (await loadBackups()).runVerify,
+  },
+  {
+    name: "restorechanbackup",
+    category: "Channels",
+    usage: "Asks peers to close the lost channels in a backup.",
+    flags: backupFlags,
+    needsMacaroon,
+    load: async () => (await loadBackups()).runRestore,
+  },
+  {
+    name: "getnodemetrics",
+    category: "Graph",
+    usage: "Shows how central each node is.",
+    needsMacaroon,
+    load: async () => (await loadManaging()).runNodeMetrics,
+  },
+  {
+    name: "peers updatenodeannouncement",
+    category: "Peers",
+    usage: "Changes what the node announces.",
+    flags: [
+      repeated("address_add", "an address to add"),
+      repeated("address_remove", "an address to remove"),
+      text("alias", "the new alias"),
+      text("color", "the new color, as #RRGGBB"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runUpdateAnnouncement,
+  },
+];
