@@ -9,10 +9,9 @@
 // With LEADERLAB_SECOND_TRY=1 files that failed are run again, alone, when they are few: on a busy machine a lease can end
 // early, or another program take a port. What failed only the first time is listed, but not counted as failed. A test that
 // tries inputs or orders at random has no second try: what it finds once is a fault.
-import { appendFileSync, readdirSync, statSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
-import { root } from "./install.mjs";
+import { appendFileSync } from "node:fs";
 import { compileTests } from "./tests/compile-tests.mjs";
+import { testFiles } from "./tests/find-files.mjs";
 import { describeFailures, hasFailed, printCostliest, printRun } from "./tests/print-run.mjs";
 import { notRun, runFile } from "./tests/run-file.mjs";
 import { sourcePositions } from "./tests/source-positions.mjs";
@@ -24,16 +23,6 @@ const timeoutMs = Number(LEADERLAB_TIMEOUT_SECONDS ?? 300) * 1000;
 const costliestFiles = 12;
 /** When more files than this have failed, it is not by chance, and none gets a second try. */
 const mostSecondTries = 3;
-
-function testFiles(place) {
-  const path = resolve(place);
-  if (statSync(path).isFile()) return [relative(root, path)];
-  return readdirSync(path, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith(".test.ts"))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)))
-    .filter((file) => !file.includes("node_modules") && !file.includes("/dist/"))
-    .sort();
-}
 
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => process.exit(1));
 const leftOut = new Set((LEADERLAB_LEAVE_OUT ?? "").split(" ").filter(Boolean).flatMap(testFiles));

@@ -33,7 +33,8 @@ export async function compileTests(files) {
   return { folder, problems };
 }
 
-function compile(files, folder) {
+/** Compiles into a given folder. `replaced` has texts to use instead of the sources at these absolute paths. */
+export function compile(files, folder, replaced = new Map()) {
   return build({
     absWorkingDir: root,
     entryPoints: files,
@@ -49,7 +50,7 @@ function compile(files, folder) {
     sourcemap: "linked",
     sourcesContent: false,
     logLevel: "silent",
-    plugins: [workspaceOnly],
+    plugins: [workspaceOnly(replaced)],
   });
 }
 
@@ -62,7 +63,7 @@ export function compiledName(file) {
  * Leaves npm's packages external, except for JSON, which Node would not import without an import attribute, and makes
  * each module find the files next to its source.
  */
-const workspaceOnly = {
+const workspaceOnly = (replaced) => ({
   name: "workspace-only",
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^fast-check$/ }, ({ importer }) =>
@@ -75,13 +76,13 @@ const workspaceOnly = {
     );
     onLoad({ filter: /\.ts$/ }, ({ path }) => ({
       loader: "ts",
-      contents: readFileSync(path, "utf8").replaceAll(
+      contents: (replaced.get(path) ?? readFileSync(path, "utf8")).replaceAll(
         "import.meta.url",
         JSON.stringify(pathToFileURL(path).href),
       ),
     }));
   },
-};
+});
 
 /** Deletes the folders of killed processes. */
 function deleteLeftovers() {

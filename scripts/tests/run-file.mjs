@@ -18,7 +18,7 @@ export function notRun(file, problem) {
  * Resolves when the process has ended, on its own or because no test had a result for too long, with the results of its
  * tests, its output, and the reason for a failure that no test reports.
  */
-export async function runFile(file, folder, timeoutMs) {
+export async function runFile(file, folder, timeoutMs, variables = {}) {
   const began = performance.now();
   const child = spawn(
     process.execPath,
@@ -27,7 +27,12 @@ export async function runFile(file, folder, timeoutMs) {
       "--test-reporter-destination=stdout",
       join(folder, compiledName(file)),
     ],
-    { cwd: root, stdio: ["ignore", "pipe", "pipe", "pipe"], detached: true },
+    {
+      cwd: root,
+      env: { ...process.env, ...variables },
+      stdio: ["ignore", "pipe", "pipe", "pipe"],
+      detached: true,
+    },
   );
   const run = notRun(file, undefined);
   const running = new Set();
