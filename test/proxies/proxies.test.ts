@@ -137,7 +137,7 @@ describe("in front of clusters", { concurrency: 2 }, () => {
     );
   });
 
-  test("a naive HAProxy configuration passes after leaderlab fix", required, async () => {
+  test("a naive HAProxy configuration passes after leaderlab fix", needs(haproxy), async () => {
     const { engine, ...source } = written("haproxy", "status-only.cfg");
     const fixed = fixFile(source, { contract: "serving", kind: engine });
     const proxy = {
@@ -151,7 +151,7 @@ describe("in front of clusters", { concurrency: 2 }, () => {
 
   test(
     "a proxy that runs is checked where it is, with nodes where it expects them",
-    required,
+    needs(haproxy),
     async () => {
       using folder = temporaryFolder();
       const hosts = [1, 2, 3].map((last) => `127.99.${process.pid % 250}.${last}`);

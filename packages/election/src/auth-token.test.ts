@@ -109,3 +109,33 @@ test("a user name does no harm when etcd has no authentication", async () => {
   client.close();
   await server.stop();
 });
+
+test("each refusal that a new token can fix leads to a new login, and no other does", async (t) => {
+  const refusals = [
+    [16, "etcdserver: invalid auth token", 2],
+    [3, "etcdserver: user name is empty", 2],
+    [3, "etcdserver: revision of auth store is old", 2],
+    [7, "etcdserver: permission denied", 1],
+  ] as const;
+  for (const [status, text, expectedLogins] of refusals) {
+    let logins = 0;
+    const server = await startGrpcServer(({ method }) => {
+      if (method !== "Auth/Authenticate") return logins === 1 ? { status, text } : ok;
+      logins += 1;
+      return ok;
+    });
+    const user = { name: "root", password: "secret" };
+    const client = createEtcd3Client({
+      endpoints: [server.address],
+      clock: createVirtualClock(),
+      user,
+    });
+    t.after(() => {
+      client.close();
+      return server.stop();
+    });
+    const read = client.get({ key });
+    await (expectedLogins === 2 ? read : assert.rejects(read, { message: text }));
+    assert.equal(logins, expectedLogins, text);
+  }
+});

@@ -325,3 +325,14 @@ test("each watcher receives the changes of its key only, in order", async () => 
   const kinds = results.flatMap((result) => result.events.map((event) => event.type));
   assert.deepEqual(kinds, ["put", "put", "delete"]);
 });
+
+test("the header's revision is 0 at first, and then that of each write", async () => {
+  const election = new Election(await createLab().join("lnd-1"), "race");
+  assert.equal(election.headerRevision, 0);
+  await election.campaign("a");
+  assert.equal(election.headerRevision, 2);
+  await election.proclaim("b");
+  assert.equal(election.headerRevision, 3);
+  await election.resign();
+  assert.equal(election.headerRevision, 4);
+});

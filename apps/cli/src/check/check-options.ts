@@ -8,7 +8,6 @@ import {
 } from "@leaderlab/check/lint";
 import { type ReportFormatName, reportFormats } from "@leaderlab/check/report";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { readCommandLine } from "../command-line/command-line.ts";
 import {
   anyText,
   choice,
@@ -177,9 +176,6 @@ export const checkLine: CommandLine<typeof flags, CheckOptions> = {
     };
   },
 };
-
-/** Reads the command line; "help" when it asks for that. Throws UsageError. */
-export const parseCheckOptions = (argv: readonly string[]) => readCommandLine(checkLine, argv);
 
 function readCommand(text: string): string {
   if (text.trim() !== "") return text;

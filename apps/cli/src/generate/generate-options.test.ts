@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { readCommandLine } from "../command-line/command-line.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { parseGenerateOptions } from "./generate-options.ts";
+import { generateLine } from "./generate-options.ts";
 
 test("nodes, addresses and ports are parsed", () => {
   const argv =
     "haproxy --node a=10.0.0.1 --node b=lnd-b:10010:8081 --listen 127.0.0.1:9 --proxy p.local:1:2";
-  const request = parseGenerateOptions(argv.split(" "));
+  const request = readCommandLine(generateLine, argv.split(" "));
   assert.ok(request !== "help");
   const { nodes, listen, leaderProxy } = request.options;
   assert.deepEqual(nodes, [
@@ -15,7 +16,7 @@ test("nodes, addresses and ports are parsed", () => {
   ]);
   assert.deepEqual(listen, { host: "127.0.0.1", grpcPort: 9, restPort: 8080 });
   assert.deepEqual(leaderProxy, { host: "p.local", grpcPort: 1, restPort: 2, adminPort: 9110 });
-  const ports = parseGenerateOptions(["nginx", "--listen", "10009:8080"]);
+  const ports = readCommandLine(generateLine, ["nginx", "--listen", "10009:8080"]);
   assert.ok(ports !== "help" && ports.options.listen.host === "");
 });
 
@@ -32,7 +33,11 @@ test("an invalid request is refused with the valid values", () => {
     ["haproxy --frob", /frob/],
   ] as const;
   for (const [argv, message] of wrong) {
-    const parse = () => parseGenerateOptions(argv.split(" ").filter((word) => word !== ""));
+    const parse = () =>
+      readCommandLine(
+        generateLine,
+        argv.split(" ").filter((word) => word !== ""),
+      );
     assert.throws(
       parse,
       (error) => error instanceof UsageError && message.test(error.message),

@@ -6,7 +6,7 @@ import {
   type NamedNode,
 } from "@leaderlab/check/generate";
 import { contractFlag } from "../check/file-flags.ts";
-import { type CommandLine, readCommandLine } from "../command-line/command-line.ts";
+import type { CommandLine } from "../command-line/command-line.ts";
 import { flag, repeatedFlag } from "../command-line/flag.ts";
 import { hintAt } from "../command-line/similar-word.ts";
 import { UsageError } from "../command-line/usage-error.ts";
@@ -73,10 +73,6 @@ export const generateLine: CommandLine<typeof flags, GenerateRequest> = {
     return { target, options: { nodes, contract, listen, leaderProxy: { ...proxy, adminPort } } };
   },
 };
-
-/** Reads the command line; "help" when it asks for that. Throws UsageError. */
-export const parseGenerateOptions = (argv: readonly string[]) =>
-  readCommandLine(generateLine, argv);
 
 function readNode(text: string): NamedNode {
   const parts = /^([A-Za-z0-9][\w.-]*)=([A-Za-z0-9][\w.-]*)(?::(\d+)(?::(\d+))?)?$/.exec(text);

@@ -5,7 +5,7 @@ import {
   type TrafficContract,
 } from "@leaderlab/leader-proxy";
 import { contractFlag } from "../check/file-flags.ts";
-import { type CommandLine, readCommandLine } from "../command-line/command-line.ts";
+import type { CommandLine } from "../command-line/command-line.ts";
 import {
   anyText,
   type FlagValues,
@@ -165,9 +165,6 @@ export const proxyLine: CommandLine<typeof flags, ProxyOptions> = {
     };
   },
 };
-
-/** Reads the command line; "help" when it asks for that. Throws UsageError. */
-export const parseProxyOptions = (argv: readonly string[]) => readCommandLine(proxyLine, argv);
 
 type Values = FlagValues<typeof flags>;
 

@@ -3,9 +3,10 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { readCommandLine } from "../command-line/command-line.ts";
 import { runProxy } from "../commands/proxy.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
-import { parseProxyOptions } from "./proxy-options.ts";
+import { proxyLine } from "./proxy-options.ts";
 
 const refused: readonly (readonly [argv: readonly string[], words: RegExp])[] = [
   [[], /at least one node is required, such as --backend lnd-1=/],
@@ -33,7 +34,14 @@ test("an invalid command line is reported with what to do, and exit code 2", asy
 });
 
 test("a backend's default name is its gRPC address, and a port without a host means loopback", () => {
-  const options = parseProxyOptions(["--backend", "h:1", "--backend", "b=h:2,h:3", "--grpc", "7"]);
+  const options = readCommandLine(proxyLine, [
+    "--backend",
+    "h:1",
+    "--backend",
+    "b=h:2,h:3",
+    "--grpc",
+    "7",
+  ]);
   assert.ok(options !== "help");
   const names = options.backends.map(({ name, restAddress }) => [name, restAddress]);
   assert.deepEqual(names, [

@@ -1,6 +1,6 @@
 import type { HeldPorts } from "@leaderlab/check/lab";
 import { type HeldState, heldStates } from "@leaderlab/check/lint";
-import { type CommandLine, readCommandLine } from "../command-line/command-line.ts";
+import type { CommandLine } from "../command-line/command-line.ts";
 import { anyText, flag, numberFrom, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { wholeNumber } from "../command-line/whole-number.ts";
@@ -82,10 +82,6 @@ export const serveLabLine: CommandLine<typeof flags, ServeLabOptions> = {
     return { places, slowMs: values.slow, controlPort: values.control, isJson: values.json };
   },
 };
-
-/** Reads the command line; "help" when it asks for that. Throws UsageError. */
-export const parseServeLabOptions = (argv: readonly string[]) =>
-  readCommandLine(serveLabLine, argv);
 
 function placesOfStates(
   states: string,

@@ -3,6 +3,7 @@ import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import { readCommandLine } from "../command-line/command-line.ts";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
 
@@ -144,8 +145,8 @@ test("bad input gives exit code 2 and a message with the valid values", async ()
 });
 
 test("ports count up from the first", async () => {
-  const { parseServeLabOptions } = await import("./serve-lab-options.ts");
-  const options = parseServeLabOptions([
+  const { serveLabLine } = await import("./serve-lab-options.ts");
+  const options = readCommandLine(serveLabLine, [
     "--states",
     "LOCKED,slow",
     "--rest-port",

@@ -121,3 +121,13 @@ test("a stream is not opened before something is read", async () => {
   assert.equal(input.isTerminal, false);
   assert.equal(opened, 1);
 });
+
+test("an error of the input rejects the pending read", async () => {
+  const stream = new PassThrough();
+  const line = createTerminalInput(
+    () => stream as unknown as InputStream,
+    () => {},
+  ).readLine();
+  stream.destroy(new Error("read EIO"));
+  await assert.rejects(line, /read EIO/);
+});

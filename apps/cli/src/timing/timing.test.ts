@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { runTiming } from "../commands/timing.ts";
-import { createFakeTerminal } from "../testing/fake-terminal.ts";
+import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
 
 async function run(...argv: string[]) {
   const terminal = createFakeTerminal();
@@ -85,4 +85,9 @@ test("an invalid duration, file or flag is refused with what to write instead", 
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test("settings that already meet the target are left alone", async () => {
+  const { stdout } = await runAt(["timing", "--max-outage=10m", "--simulate=0"]);
+  assert.match(stdout, /The target holds with these settings/);
 });

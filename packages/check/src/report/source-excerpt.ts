@@ -28,5 +28,10 @@ export function excerptOf(
   const from = Math.max(0, Math.min(begin - before, line.length - widest));
   const text = `${from > 0 ? "…" : ""}${line.slice(from, from + widest)}${from + widest < line.length ? "…" : ""}`;
   const at = begin - from + (from > 0 ? 1 : 0);
-  return { line: position.line, text, at, length: Math.max(1, Math.min(length, widest - at)) };
+  return {
+    line: position.line,
+    text,
+    at,
+    length: Math.max(1, Math.min(length, from + widest - begin)),
+  };
 }

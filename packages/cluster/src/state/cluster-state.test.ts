@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createVirtualClock } from "@leaderlab/clock";
 import fc from "fast-check";
 import { startCluster } from "../cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
 import { drawSchedule } from "../simulation/chaos.ts";
 import { playSchedule, supervise } from "../simulation/play-schedule.ts";
+import { createTimeline } from "../timeline.ts";
 import { type ClusterState, initialState, nextState } from "./cluster-state.ts";
 import { StateHistory, stateAt } from "./state-history.ts";
 
@@ -77,4 +79,20 @@ test("every moment of a long timeline is the sum of the events up to it", async 
       if (index % 100 === 0) assert.deepEqual(stateAt(events, event.atMs + 0.01), state);
     }
   }
+});
+
+test("closing a window leaves those of other kinds and other nodes open", () => {
+  const timeline = createTimeline(createVirtualClock());
+  const first = { window: "leaderWithoutKey", nodes: ["lnd-1"] } as const;
+  const second = { window: "leaderWithoutKey", nodes: ["lnd-2"] } as const;
+  const both = { window: "overlap", nodes: ["lnd-1", "lnd-2"] } as const;
+  const open = () =>
+    timeline.events
+      .reduce(nextState, initialState())
+      .windows.map(({ window, nodes }) => ({ window, nodes }));
+  for (const one of [first, second, both]) timeline.append({ kind: "windowOpened", ...one });
+  timeline.append({ kind: "windowClosed", ...first, durationMs: 0 });
+  assert.deepEqual(open(), [second, both]);
+  timeline.append({ kind: "windowClosed", ...both, durationMs: 0 });
+  assert.deepEqual(open(), [second]);
 });

@@ -176,3 +176,18 @@ test("a login that is older than the last change is refused, but still identifie
   });
   etcd.access.as(caller, () => etcd.access.requireLogin());
 });
+
+test("access ends when its permission, its role or the user's grant is taken away", () => {
+  const revocations: readonly ((etcd: Etcd) => void)[] = [
+    ({ auth }) => auth.revokePermission("reader", range),
+    ({ auth }) => auth.revokeRole("alice", "reader"),
+    ({ auth }) => auth.deleteRole("reader"),
+  ];
+  for (const revoke of revocations) {
+    const { etcd, alice } = realm();
+    const read = () => etcd.access.as(alice(), () => etcd.range(range));
+    assert.equal(read().count, 0);
+    revoke(etcd);
+    assert.throws(read, { reason: "permissionDenied" }, String(revoke));
+  }
+});

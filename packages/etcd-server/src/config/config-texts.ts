@@ -144,7 +144,6 @@ export const configTexts = {
   fileNotYaml: (reason: string) => `error converting YAML to JSON: yaml: ${reason}`,
   fileNotFitting: (reason: string) =>
     `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${reason}`,
-  peerSecurity: "invalid peer-transport-security",
 
   // Ours.
   waitingForOwner:

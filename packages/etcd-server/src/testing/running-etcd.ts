@@ -33,12 +33,12 @@ export async function startRunningEtcd(
     out: () => {},
     err: (text) => {
       err += text;
+      // The log is complete a turn after the first port is announced.
+      if (text.includes('"serving client traffic')) setImmediate(serving);
     },
     untilSignal: () =>
       new Promise((resolve) => {
         signal = resolve;
-        // It is read before the ports are open; the log is complete a turn after the last of them.
-        whenSaid(() => err.includes('"serving client traffic'), serving);
       }),
   });
   const early = ended.then(() => {
@@ -59,9 +59,4 @@ export async function startRunningEtcd(
     .filter(({ msg }) => msg.startsWith("serving client traffic"))
     .map(({ address }) => String(address));
   return { addresses, lines, stop, [Symbol.asyncDispose]: async () => void (await stop()) };
-}
-
-function whenSaid(isSaid: () => boolean, then: () => void): void {
-  if (isSaid()) setImmediate(then);
-  else setImmediate(() => whenSaid(isSaid, then));
 }

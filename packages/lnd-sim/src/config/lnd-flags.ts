@@ -1,4 +1,4 @@
-import { type FlagGroup, type FlagRow, type FlagType, flatten, group } from "./flag-row.ts";
+import { type FlagGroup, type FlagRow, flatten, group } from "./flag-row.ts";
 import { applicationRows } from "./flags/application.ts";
 import { chainRows as chain } from "./flags/chain.ts";
 import { clusterRows as cluster } from "./flags/cluster.ts";
@@ -99,9 +99,6 @@ export type FlagName = KnownRow["name"];
 
 /** The Go type of a flag. */
 export type TypeOfFlag<N extends FlagName> = Extract<KnownRow, { readonly name: N }>["type"];
-
-/** The names of the flags of one type. */
-export type FlagNameOf<T extends FlagType> = Extract<KnownRow, { readonly type: T }>["name"];
 
 /** All flags, in lnd's order. */
 export const lndFlagRows: readonly FlagRow[] = flatten(lndFlags).flatMap((one) => one.rows);

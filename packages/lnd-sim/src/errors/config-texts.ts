@@ -103,8 +103,6 @@ export const configTexts = {
   ),
 
   // Folders.
-  folderNotMade: (path: string, reason: string) =>
-    validating(`Failed to create lnd directory '${path}': ${reason}`),
 } as const;
 
 /**

@@ -18,7 +18,6 @@ export const startupTexts = {
   // Election.
   campaignFailed: (reason: string) => `leadership campaign failed: ${reason}`,
   contextCanceled: "context canceled",
-  contextDeadline: "context deadline exceeded",
   etcdKeyPair: (keyFile: string, certFile: string) =>
     `KeyFile and CertFile must both be present[key: ${keyFile}, cert: ${certFile}]`,
 
@@ -26,8 +25,6 @@ export const startupTexts = {
   databases: (reason: string) => `unable to open databases: ${reason}`,
   graphDatabase: (reason: string) =>
     `unable to open graph DB: unable to create new channeldb: ${reason}`,
-  databaseBackends: (reason: string) =>
-    `unable to obtain database backends: error opening etcd DB: ${reason}`,
   /** Read in lnd's source, not observed. */
   boltBackend: (reason: string) =>
     `unable to open databases: unable to obtain database backends: error opening bolt DB: ${reason}`,
@@ -38,7 +35,6 @@ export const startupTexts = {
   backendNotSimulated: (backend: string) =>
     `leaderlab does not simulate --db.backend=${backend}; use bolt, etcd or postgres`,
   etcdFetch: (reason: string) => `etcd error: stm.fetch() failed - ${reason}`,
-  etcdCommit: (reason: string) => `etcd error: stm.Commit() failed - ${reason}`,
 
   // Wallet.
   walletListeners: (reason: string) =>
@@ -51,9 +47,6 @@ export const startupTexts = {
   wrongPasswordInFile: walletConfig(
     "error unlocking wallet with password from file: invalid passphrase for master public key",
   ),
-  /** For words of a seed with a version above 1. From v0.20.1's source. */
-  seedVersion: (version: number) =>
-    `invalid internal seed version ${version}, current max version is 1`,
   /** Ours: `--sim.fail-in`. */
   madeToFail: (state: string) => `made to fail in ${state} by --sim.fail-in`,
   /** The lnd folder contains the channel backup of another wallet. */

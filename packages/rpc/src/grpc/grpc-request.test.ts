@@ -13,7 +13,7 @@ function read(headers: Readonly<Record<string, string>>) {
 
 test("a timeout has at most eight digits and one of six units", () => {
   const timeouts = { "2H": 7_200_000, "2M": 120_000, "2S": 2000, "2m": 2, "2u": 0.002, "2n": 2e-6 };
-  for (const [text, timeoutMs] of Object.entries(timeouts)) {
+  for (const [text, timeoutMs] of Object.entries({ ...timeouts, "99999999m": 99_999_999 })) {
     assert.deepEqual(read({ "grpc-timeout": text }), {
       contentType: "application/grpc",
       contentSubtype: "",

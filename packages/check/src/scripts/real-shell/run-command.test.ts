@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { getEventListeners } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -91,4 +92,10 @@ test("a run that is called off ends at once", async () => {
   calling.abort(new Error("called off"));
   await assert.rejects(running, /called off/);
   await assert.rejects(run("sleep 1000", 60_000, calling.signal), /called off/);
+});
+
+test("a finished command leaves no listener on the signal", async () => {
+  const { signal } = new AbortController();
+  await run("true", 10_000, signal);
+  assert.deepEqual(getEventListeners(signal, "abort"), []);
 });
