@@ -92,7 +92,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "payments",
-    here: "They pass the channels of the lab, with fees, reserves and time locks. As long as a network has no channel, and always between processes (`--sim.lightning-network`), every node reaches every other directly: any amount arrives, without a fee, over a made-up route of one hop. A payment is one part: AMP and several parts are refused. One whose payee stops remains in flight until the payee or its successor is back; blocks end it only while its payee is there.",
+    here: "They pass the channels of the lab, with fees, reserves and time locks. As long as a network has no channel, and always between processes (`--sim.lightning-network`), every node reaches every other directly: any amount arrives, without a fee, over a made-up route of one hop. There are no onions, and blinded paths are not encrypted: see [payments.md](payments.md#differences-from-lnd). A payment whose payee stops remains in flight until the payee or its successor is back; blocks end it only while its payee is there.",
   },
   {
     topic: "channels",
@@ -156,11 +156,6 @@ export const lndDifferences: readonly Difference[] = [
 
 /** Why lnd's calls are refused that are refused: each by the first row that names it. */
 export const lndRefusals: readonly { readonly calls: RegExp; readonly reason: string }[] = [
-  {
-    calls: /Interceptor|HtlcModifier|RegisterRPCMiddleware/,
-    reason:
-      "the lab decides about payments and calls itself: `startLnd` has `decidePayments` and a history",
-  },
   { calls: /OnionMessage/, reason: "there are no onions" },
   {
     calls: /BumpForceCloseFee|RemoveTransaction/,
@@ -168,7 +163,11 @@ export const lndRefusals: readonly { readonly calls: RegExp; readonly reason: st
   },
   { calls: /LocalChanAlias/, reason: "each side has one fixed alias for a channel" },
   { calls: /WalletKit\.Import/, reason: "the wallet has one account, from its own seed" },
-  { calls: /MissionControl/, reason: "mission control is a view of the node's own payments" },
+  {
+    calls: /MissionControl/,
+    reason:
+      "mission control has lnd's default settings, and learns only from the node's own payments",
+  },
   { calls: /^Autopilot\./, reason: "no channel opens by itself" },
   { calls: /Delete/, reason: "a lab's history is short; it goes with the lab" },
 ];

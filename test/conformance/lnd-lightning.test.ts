@@ -92,18 +92,14 @@ function masked(reply: string): string {
 
 /**
  * A reply without spaces between members, which protobuf writes in one build and not in another. What the recorded
- * release and the yardstick, a later master, have not in common is left out: two features, an entity of macaroons.
+ * release and the yardstick, a later master, have not in common is left out: an entity of macaroons.
  */
 function compact(json: string): string {
-  const drop = (key: string, value: unknown) => {
-    const isFeature = (key === "23" || key === "2023") && typeof value === "object";
-    return isFeature ? undefined : value;
-  };
   return json
     .trim()
     .replaceAll("\u00a0", " ")
     .replace(" remotesigner", "")
     .split("\n")
-    .map((line) => JSON.stringify(JSON.parse(line, drop)))
+    .map((line) => JSON.stringify(JSON.parse(line)))
     .join("\n");
 }

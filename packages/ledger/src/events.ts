@@ -2,6 +2,7 @@ import type { ChainBlock } from "./chain/block.ts";
 import type { ChainTransaction } from "./chain/chain.ts";
 import type { Outpoint } from "./chain/transaction.ts";
 import type { Channel } from "./channels/channel.ts";
+import type { HtlcRefusal } from "./htlcs/htlc-refusal.ts";
 
 /** What happens to a channel, in lnd's words. */
 export type ChannelChange =
@@ -28,7 +29,12 @@ export interface HtlcNotice {
       }
     | { readonly kind: "settle"; readonly preimage: string }
     | { readonly kind: "forwardFail" }
-    | { readonly kind: "linkFail"; readonly incoming: HtlcAmount; readonly refusal: HtlcRefusal }
+    | {
+        readonly kind: "linkFail";
+        readonly incoming: HtlcAmount;
+        readonly outgoing?: HtlcAmount;
+        readonly refusal: HtlcRefusal;
+      }
     | { readonly kind: "final"; readonly isSettled: boolean };
 }
 
@@ -36,16 +42,6 @@ export interface HtlcNotice {
 export interface HtlcAmount {
   readonly amountMsat: bigint;
   readonly timeLock: number;
-}
-
-/** Why a payee refuses a payment, in lnd's words. */
-export interface HtlcRefusal {
-  readonly detail:
-    | "UNKNOWN_INVOICE"
-    | "INVOICE_CANCELED"
-    | "INVOICE_UNDERPAID"
-    | "INVOICE_NOT_OPEN";
-  readonly text: string;
 }
 
 /** What a node learns. Everything is as it was when the event was sent: read it at once. */

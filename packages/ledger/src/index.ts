@@ -28,18 +28,24 @@ export type {
   GraphChange,
   HtlcAmount,
   HtlcNotice,
-  HtlcRefusal,
   LedgerEvent,
 } from "./events.ts";
+export type {
+  Arrived,
+  ForwardChanges,
+  Forwarder,
+  HeldForward,
+  HtlcKey,
+  HtlcProgress,
+  SentPayment,
+  Stopped,
+} from "./htlcs/htlc-progress.ts";
+export type { HtlcRefusal, InvoiceRefusal, WireFailure } from "./htlcs/htlc-refusal.ts";
 export { Ledger } from "./ledger.ts";
 export { LedgerError } from "./ledger-error.ts";
 export type { LedgerNode } from "./ledger-node.ts";
-export type { Arrived, Forwarding, Stopped } from "./payments.ts";
-export {
-  directionOf,
-  type FoundRoute,
-  type Route,
-  type RouteHop,
-  type RouteOrder,
-} from "./routes/find-route.ts";
+export type { AttemptChange, Forwarding } from "./payments.ts";
+export type { EdgeProbability, FoundRoute, RouteOrder } from "./routes/find-route.ts";
 export { type ChannelPolicy, feeOf } from "./routes/policy.ts";
+export type { CustomRecords, Route, RouteHop } from "./routes/route.ts";
+export type { HintedChannel } from "./routes/route-graph.ts";

@@ -1,5 +1,6 @@
 import type { ChannelAcceptance, ChannelProposal } from "./channels/channel-terms.ts";
 import type { LedgerEvent } from "./events.ts";
+import type { Forwarder } from "./htlcs/htlc-progress.ts";
 
 /** A node as the others know it. */
 export interface LedgerNode {
@@ -19,6 +20,8 @@ export interface LedgerNode {
   negotiate?(proposal: ChannelProposal): Promise<ChannelAcceptance>;
   /** How many updates of each channel, by its point, were in the node's database when its process started. */
   readonly stored?: ReadonlyMap<string, number>;
+  /** Default: it forwards whatever its policies allow. */
+  readonly forwarder?: Forwarder;
   /** Called at once with each event; what it throws is lost. */
   onEvent(event: LedgerEvent): void;
 }

@@ -4,16 +4,20 @@ import fc from "fast-check";
 import { subsidyAt } from "./chain/block.ts";
 import type { Channel } from "./channels/channel.ts";
 import { channelPoint } from "./channels/closings.ts";
+import type { Arrived } from "./htlcs/htlc-progress.ts";
 import { Ledger } from "./ledger.ts";
-import type { Arrived } from "./payments.ts";
-import type { Route } from "./routes/find-route.ts";
+import type { Route } from "./routes/route.ts";
 import { TestNode } from "./testing.ts";
 
 const startMs = 1_766_000_000_000;
 const hash = "ab".repeat(32);
 const preimage = "cd".repeat(32);
 let sends = 0;
-const refusal = { detail: "UNKNOWN_INVOICE", text: "invoice not found" } as const;
+const refusal = {
+  code: "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS",
+  detail: "UNKNOWN_INVOICE",
+  text: "invoice not found",
+} as const;
 
 /** alice —1,000,000, 200,000 pushed→ bob —2,000,000→ carol, as recorded from real nodes. */
 function threeNodes() {
@@ -247,7 +251,7 @@ function act(what: string, { ledger, nodes, waiting, one, other, amount }: Turn)
     const route = ledger.findRoute({ ...ends, amountMsat, finalExpiry, feeLimitMsat: amountMsat });
     if (typeof route !== "object" || route.hops.length === 0) return;
     const sent = ledger.payments.send({ id: `${sends++}`, from: from.identity, hash, route });
-    if ("channelId" in sent) waiting.push(sent);
+    if (sent.status === "arrived") waiting.push(sent);
   } else if (isOpen) {
     const by = channel.terms.funder;
     ledger.closeChannel({ channel, by, isForced: what === "force", satPerVbyte: 2n });

@@ -15,6 +15,7 @@ import { type CommitmentType, commitmentFormats, defaultLimits } from "./channel
 import { channelKeys } from "./channels/channel-transactions.ts";
 import { type CloseOrder, Closings } from "./channels/closings.ts";
 import { Openings, type OpenOrder } from "./channels/openings.ts";
+import { OutdatedChannels } from "./channels/outdated-channels.ts";
 import type { LedgerEvent } from "./events.ts";
 import { Faucet } from "./faucet.ts";
 import { Leases } from "./leases.ts";
@@ -22,6 +23,7 @@ import { LedgerError } from "./ledger-error.ts";
 import type { LedgerNode } from "./ledger-node.ts";
 import { Payments } from "./payments.ts";
 import { Peers } from "./peers.ts";
+import { buildRoute, type FixedRouteOrder } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
 import type { ChannelPolicy } from "./routes/policy.ts";
 
@@ -50,8 +52,7 @@ export class Ledger {
   readonly #channels = new ChannelIndex();
   readonly #watched = new Map<string, Set<string>>();
   readonly #labels = new Map<string, string>();
-  /** The updates of its channels that a process knew when another one with its key took its place. */
-  readonly #copies = new WeakMap<LedgerNode, ReadonlyMap<Channel, number>>();
+  readonly #outdated = new OutdatedChannels();
 
   /** Called with each channel that begins to close. */
   onClosing: (channel: Channel) => void = () => {};
@@ -63,7 +64,13 @@ export class Ledger {
     this.leases = new Leases(unixNow);
     this.#faucet = new Faucet(this.chain);
     const emit = (to: string, event: LedgerEvent) => this.#emit(to, event);
-    this.payments = new Payments({ unixNow, emit, channelOf: (id) => this.channelOf(id) });
+    this.payments = new Payments({
+      unixNow,
+      emit,
+      channels: this,
+      height: () => this.chain.tip.height,
+      forwarderOf: (identity) => this.#online.get(identity)?.forwarder,
+    });
     this.#openings = new Openings({
       chain: this.chain,
       channels: this.#channels,
@@ -187,8 +194,7 @@ export class Ledger {
     const { identity } = node;
     const replaced = this.#online.get(identity);
     if (replaced !== undefined) {
-      const known = this.channelsOf(identity).map((channel) => [channel, channel.updates] as const);
-      this.#copies.set(replaced, new Map(known));
+      this.#outdated.noteReplaced(replaced, this.channelsOf(identity));
       this.#leave(identity);
     }
     const isNew = !this.#known.has(identity);
@@ -311,24 +317,17 @@ export class Ledger {
   }
 
   findRoute(order: RouteOrder): FoundRoute {
-    return findRoute(this.channels, order);
+    return findRoute(this, order);
+  }
+
+  buildRoute(order: FixedRouteOrder): ReturnType<typeof buildRoute> {
+    return buildRoute(this, order);
   }
 
   #closeOutdated(node: LedgerNode): void {
-    const { identity, stored } = node;
-    const copies = this.#copies.get(node);
-    this.#copies.delete(node);
-    for (const channel of this.channelsOf(identity)) {
-      const isMissing =
-        copies === undefined && stored?.has(pointText(channel.terms.point)) === false;
-      if (isMissing && channel.saved.has(identity)) channel.lostBy.add(identity);
-      const isCurrent =
-        copies === undefined
-          ? (stored?.get(pointText(channel.terms.point)) ?? 0) >= (channel.saved.get(identity) ?? 0)
-          : (copies.get(channel) ?? channel.updates) === channel.updates;
-      if (isCurrent || channel.status !== "open" || !this.chain.outputOf(channel.terms.point))
-        continue;
-      const by = channel.peerOf(identity);
+    for (const channel of this.#outdated.find(node, this.channelsOf(node.identity))) {
+      if (!this.chain.outputOf(channel.terms.point)) continue;
+      const by = channel.peerOf(node.identity);
       this.closeChannel({ channel, by, isForced: true, satPerVbyte: 1n });
     }
   }

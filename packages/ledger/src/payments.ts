@@ -1,29 +1,19 @@
 import type { Channel, Htlc } from "./channels/channel.ts";
-import type { HtlcAmount, HtlcNotice, HtlcRefusal, LedgerEvent } from "./events.ts";
-import { directionOf, type Route } from "./routes/find-route.ts";
+import type { HtlcAmount, HtlcNotice, LedgerEvent } from "./events.ts";
+import { chooseChannel } from "./htlcs/choose-channel.ts";
+import type {
+  ForwardChanges,
+  Forwarder,
+  HeldForward,
+  HtlcKey,
+  HtlcProgress,
+  SentPayment,
+} from "./htlcs/htlc-progress.ts";
+import { type HtlcRefusal, plainRefusal, type WireFailure } from "./htlcs/htlc-refusal.ts";
+import type { CustomRecords, RouteHop } from "./routes/route.ts";
+import type { ChannelLookup } from "./routes/route-graph.ts";
 
-/** A payment that is sent over a route. */
-export interface SentPayment {
-  /** The payer's name for this attempt: the same one is sent only once. */
-  readonly id: string;
-  readonly from: string;
-  readonly hash: string;
-  readonly route: Route;
-}
-
-/** Where a payment stopped: the channel's direction, and the place of the node that reported it; 0 is the payer. */
-export interface Stopped {
-  readonly direction: string;
-  readonly sourceIndex: number;
-}
-
-/** A payment in flight: the lock that reached its payee. */
-export interface Arrived {
-  readonly channelId: string;
-  readonly htlcIndex: number;
-}
-
-/** A payment that a node has passed on, for its history. */
+/** A payment that a node has forwarded, for its history. */
 export interface Forwarding {
   readonly node: string;
   /** Unix milliseconds. */
@@ -36,223 +26,276 @@ export interface Forwarding {
   readonly outgoingMsat: bigint;
 }
 
+/** An attempt has begun or ended. */
+export interface AttemptChange extends SentPayment {
+  readonly status: "sent" | "settled" | "failed";
+}
+
 interface Leg {
   readonly channel: Channel;
   readonly htlc: Htlc;
 }
 
-/** The most forwardings that are remembered; the oldest go first. */
-const maxForwardings = 100_000;
-/** The most attempts that are remembered, as long as they are not in flight. */
-const maxArrived = 100_000;
+/** An attempt with the HTLCs that it has so far. */
+interface Flight extends SentPayment {
+  readonly legs: Leg[];
+  readonly watchers: Set<() => void>;
+}
+
+type Ended = Exclude<HtlcProgress, HtlcKey>;
+type Change = HtlcNotice["change"];
+
+/** The most forwardings, and results of attempts, that are remembered; the oldest go first. */
+const maxRemembered = 100_000;
 const nothing: HtlcAmount = { amountMsat: 0n, timeLock: 0 };
 
 /** What payments need of their ledger. */
 export interface PaymentsParts {
-  readonly channelOf: (id: string) => Channel | undefined;
+  readonly channels: ChannelLookup;
+  readonly forwarderOf: (identity: string) => Forwarder | undefined;
+  readonly height: () => number;
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly unixNow: () => number;
 }
 
-/** The payments in flight over channels: each locks its amount in every channel on its way. */
+/** Moves payments over channels, hop by hop. All HTLCs of an attempt settle or fail together. */
 export class Payments {
   readonly #parts: PaymentsParts;
-  /** By the lock that reached the payee. */
-  readonly #legs = new Map<string, readonly Leg[]>();
-  /** Every attempt that reached its payee, ended ones too: a payer that was replaced asks again. */
-  readonly #arrived = new Map<string, Arrived>();
+  /** By the HTLC at which they wait. */
+  readonly #waiting = new Map<string, Flight>();
+  /** By id, ended attempts too: the successor of a payer asks again. */
+  readonly #progress = new Map<string, HtlcProgress>();
   readonly forwardings: Forwarding[] = [];
+
+  /** Called when an attempt begins, and when it ends. */
+  onChange: (change: AttemptChange) => void = () => {};
 
   constructor(parts: PaymentsParts) {
     this.#parts = parts;
   }
 
-  /** Locks the amount on the whole way, or nowhere. */
-  send({ id, from, hash, route }: SentPayment): Arrived | Stopped {
-    const known = this.#arrived.get(id);
+  /** Sends an attempt as far as it gets. For a known id it only reports the progress. */
+  send(sent: SentPayment): HtlcProgress {
+    const known = this.#progress.get(sent.id);
     if (known !== undefined) return known;
-    const legs: Leg[] = [];
-    let [sender, amountMsat, expiry] = [from, route.totalMsat, route.totalTimeLock];
-    for (const [index, hop] of route.hops.entries()) {
-      const channel = this.#parts.channelOf(hop.channelId);
-      const isPossible =
-        channel?.isActive === true &&
-        channel.status === "open" &&
-        channel.has(sender) &&
-        channel.peerOf(sender) === hop.to &&
-        channel.spendableOf(sender) >= amountMsat;
-      if (!isPossible || channel === undefined) {
-        for (const leg of legs.toReversed()) leg.channel.removeHtlc(leg.htlc, false);
-        return { direction: directionOf(hop.channelId, sender), sourceIndex: index };
-      }
-      const before = legs.at(-1);
-      const origin = before && { channelId: before.channel.id, index: before.htlc.index };
-      legs.push({
-        channel,
-        htlc: channel.addHtlc({ from: sender, amountMsat, hash, expiry, origin }),
-      });
-      this.#tellForward(legs);
-      [sender, amountMsat, expiry] = [hop.to, hop.forwardMsat, hop.expiry];
-    }
-    const last = legs.at(-1) as Leg;
-    const arrived = { channelId: last.channel.id, htlcIndex: last.htlc.index };
-    this.#legs.set(keyOf(arrived), legs);
-    this.#arrived.set(id, arrived);
-    if (this.#arrived.size > maxArrived) this.#forgetOldest();
-    return arrived;
+    if (this.#progress.size >= maxRemembered) this.#forgetOldest();
+    this.onChange({ ...sent, status: "sent" });
+    const flight = { ...sent, legs: [], watchers: new Set<() => void>() };
+    return this.#offer(flight, { wireRecords: sent.wireRecords ?? {} });
   }
 
-  /** Whether a payment is still in flight. */
-  has(arrived: Arrived): boolean {
-    return this.#legs.has(keyOf(arrived));
+  /** Whether an HTLC still waits for its node. */
+  has(key: HtlcKey): boolean {
+    return this.#waiting.has(keyText(key));
   }
 
-  /** Gives the locked amounts to the nodes on the way; has no effect the second time. */
-  settle(arrived: Arrived, preimage: string): void {
-    const legs = this.#take(arrived);
-    if (legs === undefined) return;
-    const change = { kind: "settle", preimage } as const;
-    for (const [index, leg] of [...legs.entries()].toReversed()) {
-      const next = legs[index + 1];
-      if (next === undefined)
-        this.#tell(payeeOf(leg), { ...incoming(leg), type: "RECEIVE", change });
-      else this.#tell(payeeOf(leg), { ...both(leg, next), type: "FORWARD", change });
-      if (next !== undefined) this.#remember(leg, next);
-    }
-    this.#tellPayer(legs, change);
-    this.#release(legs, true);
+  /** Calls back once when a waiting HTLC moves on or ends; the returned function cancels that. */
+  watch(key: HtlcKey, onMoved: () => void): () => void {
+    const watchers = this.#waiting.get(keyText(key))?.watchers.add(onMoved);
+    return () => watchers?.delete(onMoved);
   }
 
-  /** Gives the locked amounts back. */
-  fail(arrived: Arrived, refusal: HtlcRefusal): void {
-    const legs = this.#take(arrived);
-    if (legs === undefined) return;
-    const last = legs.at(-1) as Leg;
-    const { amountMsat, expiry: timeLock } = last.htlc;
-    this.#tell(payeeOf(last), {
-      ...incoming(last),
-      type: "RECEIVE",
-      change: { kind: "linkFail", incoming: { amountMsat, timeLock }, refusal },
+  /** The HTLCs that wait for a node's interceptor. */
+  heldAt(node: string): readonly HeldForward[] {
+    return [...this.#waiting.values()].flatMap(({ id }) => {
+      const progress = this.#progress.get(id);
+      return progress?.status === "held" && progress.node === node ? [progress] : [];
     });
-    for (const [index, leg] of [...legs.entries()].toReversed()) {
-      const next = legs[index + 1];
-      const change = { kind: "forwardFail" } as const;
-      if (next !== undefined)
-        this.#tell(payeeOf(leg), { ...both(leg, next), type: "FORWARD", change });
-    }
-    this.#tellPayer(legs, { kind: "forwardFail" });
-    this.#release(legs, false);
   }
 
-  /** Fails what is locked in a channel that is broken. */
+  /** Forwards a held HTLC. */
+  resume(held: HeldForward, changes: ForwardChanges = {}): void {
+    this.#move(keyText(held), (flight) => this.#offer(flight, changes));
+  }
+
+  /** Settles a waiting HTLC and those before it; has no effect the second time. */
+  settle(key: HtlcKey, preimage: string): void {
+    this.#move(keyText(key), (flight) => this.#end(flight, { status: "settled", preimage }));
+  }
+
+  /** Gives the locked amounts back. A payee gives a whole refusal, an interceptor only a code. */
+  fail(key: HtlcKey, refusal: HtlcRefusal | WireFailure): void {
+    this.#move(keyText(key), (flight) => this.#refuse(flight, refusal));
+  }
+
+  /** Fails what is locked in a channel that closes. */
   failThrough(channel: Channel): void {
-    for (const [key, legs] of [...this.#legs]) {
-      if (!legs.some((leg) => leg.channel === channel)) continue;
-      const [channelId = "", index = ""] = key.split(":");
-      const refusal = { detail: "INVOICE_NOT_OPEN", text: "channel closed" } as const;
-      this.fail({ channelId, htlcIndex: Number(index) }, refusal);
+    for (const [key, { legs }] of [...this.#waiting]) {
+      const sourceIndex = legs.findIndex((leg) => leg.channel === channel);
+      if (sourceIndex < 0) continue;
+      const ended = { status: "failed", code: "PERMANENT_CHANNEL_FAILURE", sourceIndex } as const;
+      this.#move(key, (flight) => this.#end(flight, ended));
     }
   }
 
-  /** One in flight is never forgotten. */
-  #forgetOldest(): void {
-    for (const [id, arrived] of this.#arrived) {
-      if (this.has(arrived)) continue;
-      this.#arrived.delete(id);
-      return;
-    }
+  #move(key: string, move: (flight: Flight) => void): void {
+    const flight = this.#waiting.get(key);
+    if (flight === undefined) return;
+    this.#waiting.delete(key);
+    const watchers = [...flight.watchers];
+    flight.watchers.clear();
+    move(flight);
+    for (const onMoved of watchers) onMoved();
   }
 
-  #take(arrived: Arrived): readonly Leg[] | undefined {
-    const legs = this.#legs.get(keyOf(arrived));
-    this.#legs.delete(keyOf(arrived));
-    return legs;
+  /** The last node that was reached adds the next HTLC. */
+  #offer(flight: Flight, changes: ForwardChanges): HtlcProgress {
+    const { channels, forwarderOf, height } = this.#parts;
+    const { legs, route, hash } = flight;
+    const [before, payload] = [legs.at(-1), route.hops[legs.length - 1]];
+    const hop = route.hops[legs.length] as RouteHop;
+    const node = nodeAt(flight, legs.length);
+    const amountMsat = changes.outgoingMsat ?? payload?.forwardMsat ?? route.totalMsat;
+    const outgoing = { amountMsat, timeLock: payload?.expiry ?? route.totalTimeLock };
+    const channel = chooseChannel(channels, {
+      node,
+      channelId: hop.channelId,
+      outgoing,
+      incoming: before && {
+        channel: before.channel,
+        amountMsat: changes.incomingMsat ?? before.htlc.amountMsat,
+        timeLock: before.htlc.expiry,
+      },
+      forwarder: forwarderOf(node),
+      height: height(),
+    });
+    if ("code" in channel) return this.#refuse(flight, channel, outgoing);
+    // The onion is encrypted for another node than the channel's peer.
+    if (channel.peerOf(node) !== hop.to) return this.#refuse(flight, "INVALID_ONION_HMAC");
+    const origin = before && { channelId: before.channel.id, index: before.htlc.index };
+    const htlc = channel.addHtlc({
+      from: node,
+      amountMsat,
+      hash,
+      expiry: outgoing.timeLock,
+      origin,
+    });
+    legs.push({ channel, htlc });
+    this.#notify(flight, legs.length - 1, {
+      kind: "forward",
+      incoming: amountOf(before),
+      outgoing,
+    });
+    this.#notifyUpdate(channel, [hop.to, node]);
+    return this.#receive(flight, hop, changes.wireRecords ?? {});
   }
 
-  /** Both ends of a channel learn of each change of it, the payee's side first. */
-  #release(legs: readonly Leg[], isSettled: boolean): void {
-    for (const leg of legs) {
-      leg.channel.removeHtlc(leg.htlc, isSettled);
-      this.#tellUpdate(leg, [leg.htlc.from, payeeOf(leg)]);
-    }
-    for (const leg of legs.toReversed()) {
-      const change = { kind: "final", isSettled } as const;
-      this.#tell(payeeOf(leg), { ...incoming(leg), type: "UNKNOWN", change });
-    }
-  }
-
-  #tellForward(legs: readonly Leg[]): void {
+  /** The node at the end of the newest HTLC reads its part of the onion. */
+  #receive(flight: Flight, hop: RouteHop, wireRecords: CustomRecords): HtlcProgress {
+    const { legs, route, hash } = flight;
     const leg = legs.at(-1) as Leg;
-    const before = legs.at(-2);
-    const { amountMsat, expiry } = leg.htlc;
-    const outgoing = { amountMsat, timeLock: expiry };
-    if (before === undefined) {
-      const change = { kind: "forward", incoming: nothing, outgoing } as const;
-      this.#tell(leg.htlc.from, { ...outgoingOf(leg), type: "SEND", change });
-    } else {
-      const came = { amountMsat: before.htlc.amountMsat, timeLock: before.htlc.expiry };
-      const change = { kind: "forward", incoming: came, outgoing } as const;
-      this.#tell(leg.htlc.from, { ...both(before, leg), type: "FORWARD", change });
+    const key = { node: hop.to, channelId: leg.channel.id, htlcIndex: leg.htlc.index };
+    const received = { ...key, ...amountOf(leg), wireRecords };
+    const nextChannel = route.hops[legs.length]?.channelId;
+    if (nextChannel !== undefined) {
+      const held = { ...received, status: "held", hash, hop, nextChannel } as const;
+      const verdict = this.#parts.forwarderOf(hop.to)?.intercept(held) ?? "resume";
+      if (verdict === "resume") return this.#offer(flight, {});
+      return verdict === "hold" ? this.#wait(flight, held) : this.#refuse(flight, verdict);
     }
-    this.#tellUpdate(leg, [payeeOf(leg), leg.htlc.from]);
+    if (received.amountMsat < hop.forwardMsat) {
+      return this.#refuse(flight, plainRefusal("FINAL_INCORRECT_HTLC_AMOUNT"));
+    }
+    if (received.timeLock < hop.expiry) {
+      return this.#refuse(flight, plainRefusal("FINAL_INCORRECT_CLTV_EXPIRY"));
+    }
+    return this.#wait(flight, { ...received, status: "arrived" });
   }
 
-  #tellUpdate({ channel }: Leg, sides: readonly string[]): void {
+  #wait(flight: Flight, progress: HtlcProgress & HtlcKey): HtlcProgress {
+    this.#waiting.set(keyText(progress), flight);
+    this.#progress.set(flight.id, progress);
+    return progress;
+  }
+
+  #refuse(flight: Flight, refusal: HtlcRefusal | WireFailure, outgoing = nothing): Ended {
+    const failed = { status: "failed", sourceIndex: flight.legs.length } as const;
+    if (typeof refusal === "string") return this.#end(flight, { ...failed, code: refusal });
+    const incoming = amountOf(flight.legs.at(-1));
+    const change = { kind: "linkFail", incoming, outgoing, refusal } as const;
+    return this.#end(flight, { ...failed, code: refusal.code }, change);
+  }
+
+  /** Passes the result back to the payer, and removes the HTLCs. */
+  #end(flight: Flight, ended: Ended, atLastNode?: Change): Ended {
+    const { legs, watchers: _watchers, ...sent } = flight;
+    const isSettled = ended.status === "settled";
+    const change: Change = isSettled
+      ? { kind: "settle", preimage: ended.preimage }
+      : { kind: "forwardFail" };
+    this.#progress.set(sent.id, ended);
+    this.#notify(flight, legs.length, atLastNode ?? change);
+    for (let position = legs.length - 1; position >= 0; position--) {
+      this.#notify(flight, position, change);
+      if (isSettled && position > 0) this.#remember(flight, position);
+    }
+    for (const { channel, htlc } of legs) {
+      channel.removeHtlc(htlc, isSettled);
+      this.#notifyUpdate(channel, [htlc.from, channel.peerOf(htlc.from)]);
+    }
+    for (let position = legs.length; position > 0; position--) {
+      const circuit = { ...circuitAt(flight, position), outgoingChannel: "0", outgoingIndex: 0 };
+      const htlc = { ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } } as const;
+      this.#parts.emit(nodeAt(flight, position), { kind: "htlc", htlc });
+    }
+    this.onChange({ ...sent, status: ended.status });
+    return ended;
+  }
+
+  #notify(flight: Flight, position: number, change: Change): void {
+    const isPayee = position === flight.route.hops.length;
+    const type = position === 0 ? "SEND" : isPayee ? "RECEIVE" : "FORWARD";
+    const htlc = { ...circuitAt(flight, position), type, change } as const;
+    this.#parts.emit(nodeAt(flight, position), { kind: "htlc", htlc });
+  }
+
+  #notifyUpdate(channel: Channel, sides: readonly string[]): void {
     for (const side of sides) {
       this.#parts.emit(side, { kind: "channel", change: "CHANNEL_UPDATE", channel });
     }
   }
 
-  #tellPayer([first]: readonly Leg[], change: HtlcNotice["change"]): void {
-    if (first !== undefined)
-      this.#tell(first.htlc.from, { ...outgoingOf(first), type: "SEND", change });
-  }
-
-  #tell(to: string, htlc: HtlcNotice): void {
-    this.#parts.emit(to, { kind: "htlc", htlc });
-  }
-
-  #remember(came: Leg, went: Leg): void {
+  #remember(flight: Flight, position: number): void {
     this.forwardings.push({
-      node: went.htlc.from,
+      ...circuitAt(flight, position),
+      node: nodeAt(flight, position),
       atMs: this.#parts.unixNow(),
-      incomingChannel: came.channel.id,
-      outgoingChannel: went.channel.id,
-      incomingIndex: came.htlc.index,
-      outgoingIndex: went.htlc.index,
-      incomingMsat: came.htlc.amountMsat,
-      outgoingMsat: went.htlc.amountMsat,
+      incomingMsat: amountOf(flight.legs[position - 1]).amountMsat,
+      outgoingMsat: amountOf(flight.legs[position]).amountMsat,
     });
-    if (this.forwardings.length > maxForwardings) this.forwardings.shift();
+    if (this.forwardings.length > maxRemembered) this.forwardings.shift();
+  }
+
+  /** An attempt in flight is never forgotten. */
+  #forgetOldest(): void {
+    for (const [id, { status }] of this.#progress) {
+      if (status === "held" || status === "arrived") continue;
+      this.#progress.delete(id);
+      return;
+    }
   }
 }
 
-function keyOf({ channelId, htlcIndex }: Arrived): string {
-  return `${channelId}:${htlcIndex}`;
+function keyText({ node, channelId, htlcIndex }: HtlcKey): string {
+  return `${node}:${channelId}:${htlcIndex}`;
 }
 
-/** The node at the end of a leg. */
-function payeeOf({ channel, htlc }: Leg): string {
-  return channel.peerOf(htlc.from);
+/** Position 0 is the payer. */
+function nodeAt({ from, route }: Flight, position: number): string {
+  return route.hops[position - 1]?.to ?? from;
 }
 
-type Places = Omit<HtlcNotice, "type" | "change">;
-
-const nowhere: Places = {
-  incomingChannel: "0",
-  outgoingChannel: "0",
-  incomingIndex: 0,
-  outgoingIndex: 0,
-};
-
-function incoming({ channel, htlc }: Leg): Places {
-  return { ...nowhere, incomingChannel: channel.id, incomingIndex: htlc.index };
+function amountOf(leg: Leg | undefined): HtlcAmount {
+  return leg ? { amountMsat: leg.htlc.amountMsat, timeLock: leg.htlc.expiry } : nothing;
 }
 
-function outgoingOf({ channel, htlc }: Leg): Places {
-  return { ...nowhere, outgoingChannel: channel.id, outgoingIndex: htlc.index };
-}
-
-function both(came: Leg, went: Leg): Places {
-  return { ...incoming(came), outgoingChannel: went.channel.id, outgoingIndex: went.htlc.index };
+/** The HTLCs on both sides of a node. */
+function circuitAt({ legs, route }: Flight, position: number): Omit<HtlcNotice, "type" | "change"> {
+  const [incoming, outgoing] = [legs[position - 1], legs[position]];
+  return {
+    incomingChannel: incoming?.channel.id ?? "0",
+    incomingIndex: incoming?.htlc.index ?? 0,
+    outgoingChannel: outgoing?.channel.id ?? route.hops[position]?.channelId ?? "0",
+    outgoingIndex: outgoing?.htlc.index ?? 0,
+  };
 }

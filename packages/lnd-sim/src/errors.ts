@@ -5,6 +5,7 @@ import { lightningErrors } from "./errors/lightning-errors.ts";
 import { macaroonErrors } from "./errors/macaroon-errors.ts";
 import { middlewareErrors } from "./errors/middleware-errors.ts";
 import { paymentRequestErrors } from "./errors/payment-request-errors.ts";
+import { routingErrors } from "./errors/routing-errors.ts";
 import { rpcErrors } from "./errors/rpc-errors.ts";
 import { seedErrors } from "./errors/seed-errors.ts";
 import { signerErrors } from "./errors/signer-errors.ts";
@@ -29,6 +30,7 @@ export const lndErrors = {
   ...seedErrors,
   ...channelErrors,
   ...coinErrors,
+  ...routingErrors,
   ...paymentRequestErrors,
   ...lightningErrors,
 } as const;

@@ -1,150 +1,97 @@
-import type { Channel } from "../channels/channel.ts";
 import { feeOf } from "./policy.ts";
+import { canCarry, prepend, type Route, type RouteEdge, type RouteTail } from "./route.ts";
+import { type ChannelLookup, edgeOf, edgesTo, type GraphScope } from "./route-graph.ts";
 
-/** One channel of a route, and the node at its end. */
-export interface RouteHop {
-  readonly channelId: string;
-  readonly to: string;
-  /** What the node passes on, or keeps when it is the payee. */
-  readonly forwardMsat: bigint;
-  /** What the node keeps for itself. */
-  readonly feeMsat: bigint;
-  /** The block height at which the next channel's lock ends; the payee's own for the last hop. */
-  readonly expiry: number;
-}
+/** The chance, from 0 to 1, that an amount gets from one node to the next. */
+export type EdgeProbability = (
+  edge: Pick<RouteEdge, "from" | "to" | "capacityMsat">,
+  amountMsat: bigint,
+) => number;
 
-/** A way for a payment. */
-export interface Route {
-  readonly hops: readonly RouteHop[];
-  /** With all fees. */
-  readonly totalMsat: bigint;
-  /** The block height at which the first channel's lock ends. */
-  readonly totalTimeLock: number;
-}
-
-/** What is asked for. */
-export interface RouteOrder {
-  readonly from: string;
-  readonly to: string;
+/** The route that is wanted. `from` and `to` may be the same node. */
+export interface RouteOrder extends GraphScope {
   readonly amountMsat: bigint;
-  /** The height at which the payee's lock ends. */
+  /** The height at which the payee's HTLC expires. */
   readonly finalExpiry: number;
+  /** The latest height at which the first HTLC may expire. */
+  readonly maxExpiry?: number;
   readonly feeLimitMsat: bigint;
-  /** Channels that must not be used, as `ID:FROM`: they have just failed. */
-  readonly excluded?: ReadonlySet<string>;
+  readonly maxHops?: number;
   readonly lastHop?: string | undefined;
-  /** The nodes of the route, the payer first; default: any. */
-  readonly through?: readonly string[];
-  /** The first channel is one of these; default: any. */
-  readonly firstChannels?: readonly string[] | undefined;
+  /** Default: always 1. An edge with 0 is not used. */
+  readonly probability?: EdgeProbability | undefined;
+  /** From -1 (cheap) to 1 (reliable). */
+  readonly timePreference?: number | undefined;
 }
 
-/** A route, or why there is none. */
-export type FoundRoute = Route | "insufficientBalance" | "noRoute";
+/** A route with its chance of success, or why there is none. */
+export type FoundRoute =
+  | (Route & { readonly probability: number })
+  | "insufficientBalance"
+  | "noRoute";
 
-/** Longer routes do not fit into an onion. */
-const maxHops = 20;
+/** What it costs to lock one millisatoshi for one block. Mirrors: lnd RiskFactorBillionths. */
+const riskFactor = 15e-9;
 
-/** A node on the way back from the payee, with what reaches it. */
-interface Reached {
+interface Candidate {
   readonly node: string;
-  readonly amountMsat: bigint;
-  readonly expiry: number;
-  /** What it passes on; the payee keeps it. */
-  readonly onward: { readonly amountMsat: bigint; readonly expiry: number };
-  readonly hops: readonly RouteHop[];
+  readonly tail: RouteTail;
+  readonly probability: number;
+  readonly cost: number;
 }
 
-/** Names one direction of a channel. */
-export function directionOf(channelId: string, from: string): string {
-  return `${channelId}:${from}`;
-}
-
-/**
- * Finds the cheapest route, from the payee back to the payer, since fees depend on what is passed on. A payer knows its
- * own balances, and only the capacity of other channels.
- */
-export function findRoute(channels: Iterable<Channel>, order: RouteOrder): FoundRoute {
-  const { from, to, amountMsat, finalExpiry, feeLimitMsat } = order;
-  const usable = [...channels].filter(
-    (channel) => channel.status === "open" && channel.isActive && isOnWay(channel, order.through),
-  );
-  const own = usable.filter((channel) => channel.has(from));
-  if (!own.some((channel) => channel.spendableOf(from) >= amountMsat)) return "insufficientBalance";
-  const visited = new Set<string>();
-  const onward = { amountMsat, expiry: finalExpiry };
-  /** The cheapest way so far from each node that was reached. */
-  const waiting = new Map<string, Reached>([[to, { node: to, ...onward, onward, hops: [] }]]);
-  while (waiting.size > 0) {
-    const next = cheapestOf(waiting.values());
-    waiting.delete(next.node);
-    if (next.node === from) {
-      const { hops, expiry } = next;
-      return next.amountMsat - amountMsat > feeLimitMsat
-        ? "noRoute"
-        : { hops, totalMsat: next.amountMsat, totalTimeLock: expiry };
+/** Finds the route with the best mix of fee, time lock and chance, by Dijkstra's algorithm from the payee back. */
+export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute {
+  const { from, to, amountMsat, finalExpiry } = order;
+  if (lacksBalance(lookup, order)) return "insufficientBalance";
+  const visited = new Set(from === to ? [] : [to]);
+  const waiting = new Map<string, Candidate>();
+  const tail = { hops: [], totalMsat: amountMsat, totalTimeLock: finalExpiry };
+  let best: Candidate = { node: to, tail, probability: 1, cost: 0 };
+  do {
+    for (const edge of edgesTo(lookup, best.node, order)) {
+      const next = visited.has(edge.from) ? undefined : extend(best, edge, order);
+      const known = waiting.get(edge.from);
+      if (next && (known === undefined || next.cost < known.cost)) waiting.set(edge.from, next);
     }
-    visited.add(next.node);
-    for (const step of stepsBack(usable, next, order)) {
-      const known = waiting.get(step.node);
-      const isWorse = known !== undefined && known.amountMsat <= step.amountMsat;
-      if (isWorse || visited.has(step.node) || step.hops.length > maxHops) continue;
-      waiting.delete(step.node);
-      waiting.set(step.node, step);
-    }
-  }
-  return "noRoute";
+    if (waiting.size === 0) return "noRoute";
+    best = [...waiting.values()].reduce((one, other) => (other.cost < one.cost ? other : one));
+    waiting.delete(best.node);
+    visited.add(best.node);
+  } while (best.node !== from);
+  const { hops, totalMsat, totalTimeLock } = best.tail;
+  return { hops, totalMsat, totalTimeLock, probability: best.probability };
 }
 
-function cheapestOf(reached: Iterable<Reached>): Reached {
-  return [...reached].reduce((one, other) => (other.amountMsat < one.amountMsat ? other : one));
+/** Whether the payer's channels together have too little, so that splitting would not help. */
+function lacksBalance(lookup: ChannelLookup, order: RouteOrder): boolean {
+  const { from, viewer = from } = order;
+  if (from !== viewer) return false;
+  const own = lookup.channelsOf(from).map((channel) => edgeOf(channel, from, order));
+  return own.reduce((sum, edge) => sum + (edge?.bandwidthMsat ?? 0n), 0n) < order.amountMsat;
 }
 
-/** Whether a channel connects two nodes that follow each other on a given way. */
-function isOnWay(channel: Channel, through: readonly string[] | undefined): boolean {
-  if (through === undefined) return true;
-  return through.some((node, index) => {
-    const next = through[index + 1];
-    return next !== undefined && channel.has(node) && channel.peerOf(node) === next;
-  });
+/** Undefined when the longer route would break a limit. */
+function extend(reached: Candidate, edge: RouteEdge, order: RouteOrder): Candidate | undefined {
+  const { amountMsat, lastHop = edge.from, maxHops = 20, maxExpiry = Infinity } = order;
+  if (reached.tail.hops.length === 0 && edge.from !== lastHop) return undefined;
+  const tail = prepend(edge, reached.tail);
+  const { totalMsat, totalTimeLock } = tail;
+  const isFirst = edge.from === order.from;
+  const expiry = totalTimeLock + (isFirst ? 0 : edge.policy.timeLockDelta);
+  const feeMsat = totalMsat - amountMsat;
+  if (feeMsat > order.feeLimitMsat || expiry > maxExpiry) return undefined;
+  if (tail.hops.length > maxHops || !canCarry(edge, totalMsat)) return undefined;
+  const probability = reached.probability * (order.probability?.(edge, totalMsat) ?? 1);
+  if (probability === 0) return undefined;
+  const fees = Number(feeMsat + (isFirst ? 0n : feeOf(edge.policy, totalMsat)));
+  const risk = Number(totalMsat) * (expiry - order.finalExpiry) * riskFactor;
+  const cost = fees + risk + attemptCostMsat(order) / probability;
+  return { node: edge.from, tail, probability, cost };
 }
 
-/** The nodes from which a payment can come to one that was reached. */
-function stepsBack(
-  channels: readonly Channel[],
-  { node, amountMsat, expiry, onward, hops }: Reached,
-  { from, to, excluded, lastHop, firstChannels }: RouteOrder,
-): readonly Reached[] {
-  return channels.flatMap((channel) => {
-    if (!channel.has(node)) return [];
-    const sender = channel.peerOf(node);
-    const isFirst = sender === from;
-    const policy = channel.policies.get(sender);
-    if (policy === undefined || hops.some((hop) => hop.to === sender)) return [];
-    if (excluded?.has(directionOf(channel.id, sender)) === true) return [];
-    if (node === to && lastHop !== undefined && sender !== lastHop) return [];
-    if (isFirst && firstChannels !== undefined && !firstChannels.includes(channel.id)) return [];
-    // One that is not announced is known to its ends, and to those who have the payee's invoice.
-    if (!channel.isAnnounced && !isFirst && node !== to) return [];
-    const isPossible = isFirst
-      ? channel.spendableOf(sender) >= amountMsat
-      : !policy.isDisabled && amountMsat >= policy.minHtlcMsat && amountMsat <= policy.maxHtlcMsat;
-    if (!isPossible) return [];
-    const hop = {
-      channelId: channel.id,
-      to: node,
-      forwardMsat: onward.amountMsat,
-      feeMsat: amountMsat - onward.amountMsat,
-      expiry: onward.expiry,
-    };
-    return [
-      {
-        node: sender,
-        amountMsat: amountMsat + (isFirst ? 0n : feeOf(policy, amountMsat)),
-        expiry: expiry + (isFirst ? 0 : policy.timeLockDelta),
-        onward: { amountMsat, expiry },
-        hops: [hop, ...hops],
-      },
-    ];
-  });
+/** What the payer would pay to avoid a failed attempt: lnd's 100 sat plus 0.1 %, scaled by the time preference. */
+function attemptCostMsat({ amountMsat, timePreference = 0 }: RouteOrder): number {
+  const preference = 0.9 * timePreference;
+  return ((100_000 + Number(amountMsat) / 1000) * (1 + preference)) / (1 - preference);
 }

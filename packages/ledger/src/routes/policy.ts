@@ -33,3 +33,8 @@ export function defaultPolicy(capacity: bigint, updatedAt: number): ChannelPolic
 export function feeOf({ baseFeeMsat, feeRate }: ChannelPolicy, amountMsat: bigint): bigint {
   return baseFeeMsat + (amountMsat * feeRate) / 1_000_000n;
 }
+
+/** The inbound fee for an amount that includes the outbound fee; negative for a discount. */
+export function inboundFeeOf(policy: ChannelPolicy, amountMsat: bigint): bigint {
+  return policy.inboundBaseFeeMsat + (amountMsat * policy.inboundFeeRate) / 1_000_000n;
+}

@@ -30,8 +30,8 @@ function describeChange(change: HtlcNotice["change"]): lnd.routerrpc.HtlcEventIn
     case "linkFail":
       return {
         link_fail_event: {
-          info: describeInfo(change.incoming, nothing),
-          wire_failure: "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS",
+          info: describeInfo(change.incoming, change.outgoing ?? nothing),
+          wire_failure: change.refusal.code,
           failure_detail: change.refusal.detail,
           failure_string: change.refusal.text,
         },

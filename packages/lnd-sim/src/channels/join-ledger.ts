@@ -1,5 +1,12 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Channel, ChannelChange, Ledger, LedgerEvent, LedgerNode } from "@leaderlab/ledger";
+import type {
+  Channel,
+  ChannelChange,
+  Forwarder,
+  Ledger,
+  LedgerEvent,
+  LedgerNode,
+} from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { scriptOfAddress } from "../chain/script.ts";
@@ -19,6 +26,7 @@ import { describeGraphChange, isKnown } from "./describe-graph.ts";
 export interface JoinLedgerParts extends ChannelServices {
   readonly ledger: Ledger;
   readonly identity: string;
+  readonly forwarder: Forwarder;
   readonly features: readonly number[];
   readonly network: NetworkParams;
   readonly addresses: AddressBook;
@@ -67,6 +75,7 @@ export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
     address: announcement.addresses[0] ?? peerAddress,
     payoutScript: scriptOfAddress(payout, network) ?? "",
     negotiate: (proposal) => acceptChannel(proposal, parts),
+    forwarder: parts.forwarder,
     stored: await store.read(),
     onEvent(event) {
       if (event.kind === "channel") keeper.note(event.channel);

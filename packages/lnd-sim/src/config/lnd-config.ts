@@ -22,6 +22,7 @@ import type { ListenAddress } from "./listen-address.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { type FlagName, lndFlagRows } from "./lnd-flags.ts";
 import { coinTypeOf, type Network } from "./network.ts";
+import { type PaymentConfig, readPaymentConfig } from "./payment-config.ts";
 import type { CheckedSettings } from "./validate-config.ts";
 
 /** The value that grpc-go uses for 0. */
@@ -86,6 +87,7 @@ export interface LndConfig {
   readonly features: readonly number[];
   /** `--accept-keysend` */
   readonly acceptsKeysend: boolean;
+  readonly payments: PaymentConfig;
   /** `--bitcoin.defaultchanconfs`; 0: as many as lnd wants for a channel's size. */
   readonly channelConfirmations: number;
   readonly channelSettings: ChannelSettings;
@@ -191,6 +193,7 @@ export function buildLndConfig(
       ? (values.get("bitcoin.node") as ChainBackend)
       : "nochainbackend",
     features: announcedFeatures(values),
+    payments: readPaymentConfig(values),
     acceptsKeysend: values.get("accept-keysend"),
     channelConfirmations: values.get("bitcoin.defaultchanconfs"),
     channelSettings: readChannelSettings(values),
@@ -200,17 +203,7 @@ export function buildLndConfig(
     color: values.get("color"),
     debugLevels: checked.debugLevels,
     ...buildPaths(values, network, environment),
-    rpc: {
-      listeners: checked.rpcListeners,
-      keepalive: {
-        intervalMs: toMs(values.get("grpc.server-ping-time")) || grpcDefaults.intervalMs,
-        timeoutMs: toMs(values.get("grpc.server-ping-timeout")) || grpcDefaults.timeoutMs,
-      },
-      pings: {
-        minIntervalMs: toMs(values.get("grpc.client-ping-min-wait")) || grpcDefaults.minIntervalMs,
-        permitWithoutStream: values.get("grpc.client-allow-ping-without-stream"),
-      },
-    },
+    rpc: buildRpc(values, checked),
     rest: {
       listeners: checked.restListeners,
       isTls: !values.get("no-rest-tls"),
@@ -323,5 +316,19 @@ function buildPaths(values: FlagValues, network: Network, environment: LndEnviro
       certDurationMs: toMs(values.get("tlscertduration")),
     },
     macaroons: { isEnabled: !values.get("no-macaroons"), paths },
+  };
+}
+
+function buildRpc(values: FlagValues, checked: CheckedSettings): LndConfig["rpc"] {
+  return {
+    listeners: checked.rpcListeners,
+    keepalive: {
+      intervalMs: toMs(values.get("grpc.server-ping-time")) || grpcDefaults.intervalMs,
+      timeoutMs: toMs(values.get("grpc.server-ping-timeout")) || grpcDefaults.timeoutMs,
+    },
+    pings: {
+      minIntervalMs: toMs(values.get("grpc.client-ping-min-wait")) || grpcDefaults.minIntervalMs,
+      permitWithoutStream: values.get("grpc.client-allow-ping-without-stream"),
+    },
   };
 }

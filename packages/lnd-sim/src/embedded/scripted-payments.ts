@@ -1,3 +1,4 @@
+import type { IncomingPayment } from "../invoices/incoming-payment.ts";
 import type { LightningNetwork, ReceivePayment, Reply } from "../payments/lightning-network.ts";
 import type { FailureReason } from "../payments/payment-record.ts";
 
@@ -18,9 +19,13 @@ export type PaymentResult =
 /** Decides about a payment; undefined leaves it to the network. */
 export type DecidePayment = (payment: OutgoingPayment) => PaymentResult | undefined;
 
+const maxDecisions = 10_000;
+
 /** A network on which a program can decide the result of payments. */
 export class ScriptedPayments implements LightningNetwork {
   readonly #network: LightningNetwork;
+  /** By payment index: all parts of a payment get the same decision. */
+  readonly #decisions = new Map<number, PaymentResult | undefined>();
   #decide: DecidePayment | undefined;
 
   constructor(network: LightningNetwork) {
@@ -40,12 +45,26 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.join(identity, receive);
   }
 
+  #decideOnce(
+    { paymentIndex = 0, amountMsat, totalMsat }: IncomingPayment,
+    decide: (amountMsat: bigint) => PaymentResult | undefined,
+  ): PaymentResult | undefined {
+    if (totalMsat === undefined || amountMsat >= BigInt(totalMsat)) return decide(amountMsat);
+    if (!this.#decisions.has(paymentIndex)) {
+      if (this.#decisions.size >= maxDecisions) this.#decisions.clear();
+      this.#decisions.set(paymentIndex, decide(BigInt(totalMsat)));
+    }
+    return this.#decisions.get(paymentIndex);
+  }
+
   async find(destination: string): Promise<ReceivePayment | undefined> {
     const receive = await this.#network.find(destination);
     const decide = this.#decide;
     if (decide === undefined) return receive;
     return async (payment, signal): Promise<Reply> => {
-      const result = decide({ ...payment, destination });
+      const result = this.#decideOnce(payment, (amountMsat) =>
+        decide({ ...payment, amountMsat, destination }),
+      );
       if (result === undefined) {
         return (
           receive?.(payment, signal) ?? {

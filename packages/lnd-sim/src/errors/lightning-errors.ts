@@ -229,7 +229,7 @@ export const lightningErrors = {
   ),
   blockNotFound: goError("block not found"),
   blockOutOfRange: goError("-1: Block number out of range"),
-  noHops: goError("hop_pubkeys must not be empty"),
+  noHops: goError("no hops specified"),
   noOutgoingChannel: goError(
     (index: number) => `no matching outgoing channel available for node index ${index}`,
   ),

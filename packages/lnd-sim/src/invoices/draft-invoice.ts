@@ -1,13 +1,22 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import type { Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { sha256 } from "#crypto";
 import { type ReadAddress, readAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { LndError } from "../errors.ts";
-import { ampInvoiceFeatures, invoiceFeatures } from "../node/features.ts";
+import { ampInvoiceFeatures, blindedInvoiceFeatures, invoiceFeatures } from "../node/features.ts";
 import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
-import { maxRequestLength, type PaymentRequest } from "../payment-request/payment-request.ts";
+import {
+  defaultFinalCltvDelta,
+  type HopHint,
+  maxRequestLength,
+  type PaymentRequest,
+} from "../payment-request/payment-request.ts";
+import { signDigest } from "../payment-request/public-key.ts";
+import { blockPadding } from "../payments/check-limits.ts";
 import type { NodeKeys } from "../wallet/node-keys.ts";
+import { buildBlindedPaths } from "./blinded-paths.ts";
 import type { NewInvoice } from "./invoice-record.ts";
 import {
   amountOf,
@@ -16,7 +25,7 @@ import {
   expiryOf,
   invoiceLimits,
 } from "./invoice-terms.ts";
-import { readRouteHints } from "./route-hints.ts";
+import { privateHints, readRouteHints } from "./route-hints.ts";
 
 /** What creating invoices needs. */
 export interface InvoiceDependencies {
@@ -24,6 +33,8 @@ export interface InvoiceDependencies {
   readonly network: NetworkParams;
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Pick<Random, "nextBytes">;
+  /** For route hints and blinded paths. */
+  readonly ledger?: Ledger | undefined;
 }
 
 /** The options of an invoice, common to all calls that create one. */
@@ -37,7 +48,8 @@ export type InvoiceOptions = Pick<
   | "fallback_addr"
   | "cltv_expiry"
   | "route_hints"
-> & { readonly is_amp: boolean; readonly is_blinded: boolean };
+> &
+  Partial<Pick<lnd.Invoice, "private" | "is_amp" | "is_blinded" | "blinded_path_config">>;
 
 /** The invoice's secret: a preimage, or the hash of one that the node does not know. */
 export type InvoiceSecret =
@@ -68,29 +80,31 @@ export function draftInvoice(
     throw new LndError("tooManyHints", invoiceLimits.routeHints);
   }
   if (routeHints.some((hops) => hops.length === 0)) throw new LndError("emptyRouteHops");
-  if (options.is_blinded) throw new LndError("noBlindedRoutes");
   if (terms.fallback?.kind === "publicKey") throw new LndError("fallbackType");
   const preimage = preimageOf(options, secret, maker);
   const hash = secret?.kind === "hash" ? secret.hash : sha256(preimage);
   const createdUnixMs = maker.clock.unixNow();
   const paymentAddr = Buffer.from(maker.random.nextBytes(32));
-  const features = options.is_amp ? ampInvoiceFeatures : invoiceFeatures;
   const request: PaymentRequest = {
     networkPrefix: maker.network.requestPrefix,
     ...(valueMsat > 0n && { amountMsat: valueMsat }),
     timestampUnix: Math.floor(createdUnixMs / 1000),
     paymentHash: hash,
-    paymentAddr,
     ...(options.description_hash.length > 0
       ? { descriptionHash: options.description_hash }
       : { description: options.memo }),
     expirySeconds: terms.expirySeconds,
-    minFinalCltvDelta: terms.cltvDelta,
     ...(terms.fallback !== undefined && { fallback: terms.fallback.address }),
-    routeHints,
-    features,
+    ...directionsOf(
+      options,
+      { routeHints, paymentAddr, valueMsat, cltvDelta: terms.cltvDelta },
+      maker,
+    ),
   };
-  const paymentRequest = encodePaymentRequest(request, maker.keys.sign);
+  const paymentRequest = encodePaymentRequest(request, (digest) =>
+    // The node's own signature would reveal whom the blinded paths hide.
+    options.is_blinded ? signDigest(maker.random.nextBytes(32), digest) : maker.keys.sign(digest),
+  );
   if (paymentRequest.length > maxRequestLength) throw new LndError("requestTooLarge");
   return {
     settleIndex: 0,
@@ -105,11 +119,38 @@ export function draftInvoice(
     createdUnixMs,
     settledUnix: 0,
     expirySeconds: terms.expirySeconds,
-    finalCltvDelta: terms.cltvDelta,
-    features: [...features],
+    finalCltvDelta: request.minFinalCltvDelta ?? defaultFinalCltvDelta,
+    features: request.features,
     isHold: secret?.kind === "hash",
     state: "OPEN",
     htlcs: [],
+  };
+}
+
+/** The fields by which a payer finds the payee. Throws LndError. */
+function directionsOf(
+  options: InvoiceOptions,
+  invoice: { routeHints: HopHint[][]; paymentAddr: Buffer; valueMsat: bigint; cltvDelta: number },
+  { keys, ledger, random }: InvoiceDependencies,
+): Pick<PaymentRequest, "routeHints" | "features"> & Partial<PaymentRequest> {
+  const { routeHints, paymentAddr, valueMsat: amountMsat, cltvDelta } = invoice;
+  const identity = keys.identity.toString("hex");
+  if (options.is_blinded) {
+    if (options.private || routeHints.length > 0) throw new LndError("hintsAndBlindedPaths");
+    const config = options.blinded_path_config ?? null;
+    const finalCltvDelta = cltvDelta + blockPadding;
+    const order = { identity, ledger, random, config, amountMsat, paymentAddr, finalCltvDelta };
+    return { routeHints, blindedPaths: buildBlindedPaths(order), features: blindedInvoiceFeatures };
+  }
+  const own = options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
+  const added = own.filter(
+    ([hop]) => !routeHints.flat().some((one) => one.channelId === hop?.channelId),
+  );
+  return {
+    routeHints: [...routeHints, ...added].slice(0, invoiceLimits.routeHints),
+    paymentAddr,
+    minFinalCltvDelta: cltvDelta,
+    features: options.is_amp ? ampInvoiceFeatures : invoiceFeatures,
   };
 }
 
@@ -136,7 +177,7 @@ function checkTerms(options: InvoiceOptions, valueMsat: bigint, network: Network
   if (described !== 0 && described !== 32) throw new LndError("descriptionHashLength", described);
   checkInvoiceAmount(valueMsat);
   const fallback = readFallback(options.fallback_addr, network);
-  const expirySeconds = expiryOf(options.expiry, options.is_amp);
+  const expirySeconds = expiryOf(options.expiry, options.is_amp === true);
   return { fallback, expirySeconds, cltvDelta: cltvDeltaOf(options.cltv_expiry) };
 }
 

@@ -1,3 +1,6 @@
+import type { InvoiceRefusal } from "@leaderlab/ledger";
+import type { AmpShare } from "../payments/amp.ts";
+
 /** The state of an invoice. */
 export type InvoiceState = "OPEN" | "SETTLED" | "CANCELED" | "ACCEPTED";
 
@@ -6,6 +9,12 @@ export interface InvoiceHtlc {
   readonly chanId: string;
   readonly htlcIndex: number;
   readonly amountMsat: string;
+  /** The sum that its set is to reach; 0 without an MPP record. Absent in records of earlier releases. */
+  readonly totalMsat?: string;
+  /** The preimage is empty until the set is complete. */
+  readonly amp?: AmpShare & { readonly hash: string; readonly preimage: string };
+  /** Why it was canceled. */
+  readonly refusal?: InvoiceRefusal;
   readonly acceptHeight: number;
   readonly expiryHeight: number;
   readonly acceptUnix: number;
@@ -41,6 +50,8 @@ export interface InvoiceRecord {
   readonly isKeysend?: boolean;
   readonly state: InvoiceState;
   readonly htlcs: readonly InvoiceHtlc[];
+  /** The settle index of each payment to an AMP invoice, by set id. The invoice itself stays OPEN. */
+  readonly settledSets?: Readonly<Record<string, number>>;
 }
 
 /** An invoice before it is stored. */
@@ -51,14 +62,30 @@ export function isPending({ state }: InvoiceRecord): boolean {
   return state === "OPEN" || state === "ACCEPTED";
 }
 
+/** Whether it can be paid several times, by AMP. */
+export function isAmp({ features }: InvoiceRecord): boolean {
+  return features.includes(30);
+}
+
+/** A change that subscribers of all invoices see: for AMP, with the set that was settled. */
+export interface InvoiceUpdate {
+  readonly invoice: InvoiceRecord;
+  readonly setId?: string | undefined;
+}
+
+/** The settle index of an update; 0 when it settled nothing. */
+export function settleIndexOf({ invoice, setId = "" }: InvoiceUpdate): number {
+  return invoice.settledSets?.[setId] ?? invoice.settleIndex;
+}
+
 /** When it expires. */
 export function endsAtUnixMs({
   createdUnixMs,
   expirySeconds,
-  isKeysend = false,
+  paymentRequest,
 }: InvoiceRecord): number {
-  // It is paid as it is made.
-  if (isKeysend) return Number.MAX_SAFE_INTEGER;
+  // The invoice of a spontaneous payment is paid as it is made.
+  if (paymentRequest === "") return Number.MAX_SAFE_INTEGER;
   return createdUnixMs + expirySeconds * 1000;
 }
 

@@ -105,6 +105,6 @@ test("a hold invoice is canceled before the blocks come at which its payment end
   await book.cancelHeld(83);
   assert.equal((await book.find(invoice.hash))?.state, "ACCEPTED");
   await book.cancelHeld(84);
-  assert.deepEqual(await paying, { outcome: "refused" });
+  assert.deepEqual(await paying, { outcome: "refused", detail: "INVOICE_CANCELED" });
   assert.deepEqual(await states, ["OPEN", "ACCEPTED", "CANCELED"]);
 });

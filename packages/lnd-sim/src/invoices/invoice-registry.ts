@@ -1,39 +1,46 @@
 import type { Clock, Timer } from "@leaderlab/clock";
+import { KeyedQueue } from "../db/keyed-queue.ts";
 import { LndError } from "../errors.ts";
 import { createNotices } from "../node/notices.ts";
+import {
+  addHtlc,
+  cancelHtlcs,
+  cancelInvoice,
+  findHtlc,
+  type HtlcEffect,
+  refuseSet,
+  settleInvoice,
+} from "./htlc-sets.ts";
+import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
 import {
   atTime,
   endsAtUnixMs,
   type InvoiceHtlc,
   type InvoiceRecord,
+  type InvoiceUpdate,
   isPending,
   type NewInvoice,
+  settleIndexOf,
 } from "./invoice-record.ts";
-import type { InvoiceStore, ListFrom } from "./invoice-store.ts";
+import type { Change, InvoiceStore, ListFrom } from "./invoice-store.ts";
 
-/** A payment that reaches an invoice. */
-export interface IncomingPayment {
-  readonly hash: string;
-  readonly paymentAddr: string;
-  readonly amountMsat: bigint;
-  readonly htlc: Pick<InvoiceHtlc, "chanId" | "htlcIndex" | "acceptHeight" | "expiryHeight">;
-  /** Custom records for the payee, by type, in hexadecimal. */
-  readonly records?: Readonly<Record<string, string>> | undefined;
+/** How long a part waits for the rest of its payment. Mirrors: lnd DefaultHtlcHoldDuration. */
+const setTimeoutMs = 120_000;
+
+/** Clients are not notified when only HTLCs change. */
+interface InvoiceNotice extends InvoiceUpdate {
+  readonly kind: "added" | "state" | "htlcs";
 }
-
-/** The result of a payment: settled with a preimage, or refused because it does not fit the invoice. */
-export type PaymentOutcome =
-  | { readonly outcome: "settled"; readonly preimage: string }
-  | { readonly outcome: "refused" };
 
 /** The node's invoices and their subscribers. Mirrors: lnd invoices.InvoiceRegistry. */
 export class InvoiceRegistry {
   readonly #store: InvoiceStore;
   readonly #clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly #serverStarted: Promise<void>;
-  readonly #notices = createNotices<InvoiceRecord>();
-  /** Payments that wait for a hold invoice, by hash: the height at which they end. */
-  readonly #held = new Map<string, number>();
+  readonly #notices = createNotices<InvoiceNotice>();
+  readonly #queue = new KeyedQueue();
+  /** The HTLCs that wait for other parts, or for a hold invoice. */
+  readonly #held = new Set<IncomingPayment>();
 
   /**
    * Until the server has started, notifications about invoices are held back: a change is stored at once, but the call
@@ -51,8 +58,10 @@ export class InvoiceRegistry {
 
   /** Rejects with LndError when one with this hash exists. */
   async add(invoice: NewInvoice): Promise<InvoiceRecord> {
-    const added = await this.#store.add(invoice);
-    await this.#publish(added);
+    const added = await this.#queue.run(invoice.paymentAddr || invoice.hash, () =>
+      this.#store.add(invoice),
+    );
+    await this.#publish({ kind: "added", invoice: added });
     return added;
   }
 
@@ -69,6 +78,15 @@ export class InvoiceRegistry {
     return this.#now(await this.#store.findByAddress(paymentAddr));
   }
 
+  async findBySetId(setId: string): Promise<InvoiceRecord | undefined> {
+    return this.#now(await this.#store.findBySetId(setId));
+  }
+
+  /** The invoice that an HTLC is meant for. Each part of an AMP payment has a hash of its own. */
+  findFor({ amp, hash, paymentAddr }: IncomingPayment): Promise<InvoiceRecord | undefined> {
+    return amp && paymentAddr !== "" ? this.findByAddress(paymentAddr) : this.find(hash);
+  }
+
   async *list(from: ListFrom): AsyncIterable<InvoiceRecord> {
     for await (const invoice of this.#store.list(from)) {
       yield atTime(invoice, this.#clock.unixNow());
@@ -77,78 +95,121 @@ export class InvoiceRegistry {
 
   /** Cancels an invoice that is not settled; has no effect on a canceled one. Rejects with LndError. */
   async cancel(hash: string): Promise<void> {
-    const now = this.#clock.unixNow();
-    let isChanged = false;
-    const found = await this.#store.update(hash, (invoice) => {
-      isChanged = isPending(invoice);
+    const found = await this.#update(hash, (invoice) => {
       if (invoice.state === "SETTLED") throw new LndError("invoiceSettled");
-      if (invoice.state === "CANCELED") return undefined;
-      const htlcs = invoice.htlcs.map((htlc) => resolve(htlc, "CANCELED", now));
-      return { ...invoice, htlcs, state: "CANCELED" };
+      return isPending(invoice) ? cancelInvoice(invoice, this.#clock.unixNow()) : undefined;
     });
     if (found === undefined) throw new LndError("invoiceNotFound");
-    if (isChanged) await this.#publish(found);
   }
 
   /** Settles a hold invoice that has been paid; has no effect on a settled one. Rejects with LndError. */
   async settle(hash: string, preimage: string): Promise<void> {
-    const now = this.#clock.unixNow();
-    let isChanged = false;
-    const found = await this.#store.update(hash, (invoice) => {
-      isChanged = isPending(invoice);
+    const found = await this.#update(hash, (invoice) => {
       if (invoice.state === "OPEN") throw new LndError("invoiceStillOpen");
       if (invoice.state === "CANCELED") throw new LndError("invoiceCanceled");
-      return isChanged ? settled(invoice, preimage, now) : undefined;
+      return isPending(invoice)
+        ? settleInvoice(invoice, preimage, this.#clock.unixNow())
+        : undefined;
     });
     if (found === undefined) throw new LndError("invoiceNotFound");
-    if (isChanged) await this.#publish(found);
   }
 
   /**
-   * Accepts a payment, or continues one that it accepted before. One to a hold invoice waits until the invoice is
-   * settled or canceled. When the signal aborts first, the result does not matter.
+   * Accepts an HTLC, or continues with one accepted before. It waits for the other parts of its payment, and for
+   * a hold invoice to be settled or canceled. When the signal aborts first, the result does not matter.
    */
   async receive(payment: IncomingPayment, signal: AbortSignal): Promise<PaymentOutcome> {
-    const change = this.#notices.subscribe(signal);
+    const notices = this.#notices.subscribe(signal);
+    let timer: Timer | undefined;
+    let expiring: Promise<unknown> | undefined;
+    this.#held.add(payment);
     try {
-      const taken = await this.#take(payment);
-      if (taken === undefined) return { outcome: "refused" };
-      await this.#publish(taken);
-      const present = outcomeOf(taken);
-      if (present !== undefined) return present;
-      this.#held.set(payment.hash, payment.htlc.expiryHeight);
-      for await (const invoice of change) {
-        const outcome = invoice.hash === payment.hash ? outcomeOf(invoice) : undefined;
-        if (outcome !== undefined) return outcome;
+      const { changed: taken, refusal = "UNKNOWN_INVOICE" } = await this.#apply(
+        payment,
+        (invoice, nowMs) => (findHtlc(invoice, payment) ? {} : addHtlc(invoice, payment, nowMs)),
+      );
+      const htlc = taken && findHtlc(taken, payment);
+      if (taken === undefined || htlc === undefined) return { outcome: "refused", detail: refusal };
+      if (htlc.state !== "ACCEPTED") return outcomeOf(taken, htlc);
+      if (taken.state === "OPEN") {
+        const untilMs = Math.min(htlc.acceptUnix * 1000 + setTimeoutMs, endsAtUnixMs(taken));
+        const expire = () => {
+          expiring = this.#apply(payment, (invoice, nowMs) => expirePart(invoice, payment, nowMs));
+          expiring.catch(notices.stop);
+        };
+        const leftMs = untilMs - this.#clock.unixNow();
+        if (leftMs > 0) timer = this.#clock.setTimer(leftMs, expire);
+        else expire();
       }
+      for await (const { invoice } of notices) {
+        const now = invoice.hash === taken.hash ? findHtlc(invoice, payment) : undefined;
+        if (now !== undefined && now.state !== "ACCEPTED") return outcomeOf(invoice, now);
+      }
+      // A time-out that could not be stored rejects, so that the HTLC stays in flight.
+      await expiring;
       return { outcome: "refused" };
     } finally {
-      this.#held.delete(payment.hash);
-      change.stop();
+      timer?.cancel();
+      this.#held.delete(payment);
+      notices.stop();
     }
   }
 
-  /** Cancels the hold invoices whose payments end by a height. Mirrors: lnd invoices.InvoiceExpiryWatcher. */
-  async cancelHeld(byHeight: number): Promise<void> {
-    for (const [hash, height] of [...this.#held]) if (height <= byHeight) await this.cancel(hash);
+  /** Refuses a new HTLC and the earlier ones of its set, for an HtlcModifier. */
+  async refuseSet(payment: IncomingPayment): Promise<PaymentOutcome> {
+    const { refusal = "UNKNOWN_INVOICE" } = await this.#apply(payment, (invoice, nowMs) =>
+      refuseSet(invoice, payment, "EXTERNAL_VALIDATION_FAILED", nowMs),
+    );
+    return { outcome: "refused", detail: refusal };
   }
 
-  /** The invoice with the payment in it, or undefined when it does not accept it. */
-  async #take(payment: IncomingPayment): Promise<InvoiceRecord | undefined> {
-    const now = this.#clock.unixNow();
-    let isTaken = false;
-    const found = await this.#store.update(payment.hash, (stored) => {
-      const invoice = atTime(stored, now);
-      const isKnown = invoice.htlcs.some(
-        ({ chanId, htlcIndex }) =>
-          chanId === payment.htlc.chanId && htlcIndex === payment.htlc.htlcIndex,
-      );
-      isTaken = isKnown || fits(payment, invoice);
-      if (!isTaken || isKnown) return undefined;
-      const accepted = accept(payment, invoice, now);
-      return invoice.isHold ? accepted : settled(accepted, invoice.preimage, now);
+  /** Cancels a pending HTLC. A hold invoice that has accepted it is canceled as a whole. */
+  async cancelHtlc(payment: IncomingPayment): Promise<void> {
+    await this.#apply(payment, (invoice, nowMs) => {
+      const htlc = findHtlc(invoice, payment);
+      if (htlc?.state !== "ACCEPTED") return {};
+      if (invoice.state !== "OPEN") return { changed: cancelInvoice(invoice, nowMs) };
+      return { changed: cancelHtlcs(invoice, [htlc], "INVOICE_CANCELED", nowMs) };
     });
-    return isTaken ? found : undefined;
+  }
+
+  /** Cancels the waiting HTLCs that expire by a height. Mirrors: lnd invoices.InvoiceExpiryWatcher. */
+  async cancelHeld(byHeight: number): Promise<void> {
+    for (const payment of [...this.#held]) {
+      if (payment.htlc.expiryHeight <= byHeight) await this.cancelHtlc(payment);
+    }
+  }
+
+  /** Applies an effect to the invoice of an HTLC. In the result, `changed` is the invoice as it is stored now. */
+  async #apply(
+    payment: IncomingPayment,
+    effectOn: (invoice: InvoiceRecord, nowMs: number) => HtlcEffect,
+  ): Promise<HtlcEffect> {
+    const { hash } = (payment.amp && (await this.findFor(payment))) ?? payment;
+    let effect: HtlcEffect = {};
+    const changed = await this.#update(hash, (stored) => {
+      const nowMs = this.#clock.unixNow();
+      effect = effectOn(atTime(stored, nowMs), nowMs);
+      return effect.changed;
+    });
+    return { ...effect, changed };
+  }
+
+  /** Stores a change and publishes it. */
+  async #update(hash: string, change: Change): Promise<InvoiceRecord | undefined> {
+    let before: InvoiceRecord | undefined;
+    const invoice = await this.#queue.run(hash, () =>
+      this.#store.update(hash, (stored) => {
+        before = stored;
+        return change(stored);
+      }),
+    );
+    if (invoice === undefined) return undefined;
+    const setId = Object.keys(invoice.settledSets ?? {}).find((id) => !before?.settledSets?.[id]);
+    const kind = setId !== undefined || invoice.state !== before?.state ? "state" : "htlcs";
+    // Unchanged too: another node with the same database may have resolved an HTLC that waits here.
+    await this.#publish({ kind, invoice, setId });
+    return invoice;
   }
 
   /**
@@ -165,8 +226,9 @@ export class InvoiceRegistry {
         if (!isPending(last)) return;
         expiry = this.#expireInTime(last);
       }
-      for await (const invoice of change) {
-        if (invoice.hash !== hash || invoice.state === last?.state) continue;
+      for await (const { invoice, setId } of change) {
+        if (invoice.hash !== hash || (invoice.state === last?.state && setId === undefined))
+          continue;
         last = invoice;
         yield invoice;
         if (!isPending(invoice)) return;
@@ -183,7 +245,7 @@ export class InvoiceRegistry {
     const delayMs = endsAtUnixMs(invoice) - this.#clock.unixNow();
     return this.#clock.setTimer(delayMs, async () => {
       const now = await this.find(invoice.hash).catch(() => undefined);
-      if (now?.state === "CANCELED") this.#notices.publish(now);
+      if (now?.state === "CANCELED") this.#notices.publish({ kind: "state", invoice: now });
     });
   }
 
@@ -191,20 +253,20 @@ export class InvoiceRegistry {
    * Invoices as they are added and settled. An index other than 0 first returns everything after it: added ones, then
    * settled ones.
    */
-  async *followAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceRecord> {
+  async *followAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceUpdate> {
     const change = this.#notices.subscribe(signal);
     let { addIndex, settleIndex } = after;
     try {
       if (addIndex > 0) {
         for await (const invoice of this.list({ offset: addIndex, isReversed: false })) {
           addIndex = invoice.addIndex;
-          yield invoice;
+          yield { invoice };
         }
       }
       if (settleIndex > 0) {
-        for await (const invoice of this.#store.listSettled(settleIndex)) {
-          settleIndex = invoice.settleIndex;
-          yield invoice;
+        for await (const update of this.#store.listSettled(settleIndex)) {
+          settleIndex = settleIndexOf(update);
+          yield update;
         }
       }
       yield* onlyNew(change, { addIndex, settleIndex });
@@ -213,9 +275,9 @@ export class InvoiceRegistry {
     }
   }
 
-  async #publish(invoice: InvoiceRecord): Promise<void> {
+  async #publish(notice: InvoiceNotice): Promise<void> {
     await this.#serverStarted;
-    this.#notices.publish(invoice);
+    this.#notices.publish(notice);
   }
 
   #now(invoice: InvoiceRecord | undefined): InvoiceRecord | undefined {
@@ -230,50 +292,27 @@ interface Indexes {
 
 /** The invoices that were added or settled after these indexes. */
 async function* onlyNew(
-  change: AsyncIterable<InvoiceRecord>,
+  notices: AsyncIterable<InvoiceNotice>,
   { addIndex, settleIndex }: Indexes,
-): AsyncIterable<InvoiceRecord> {
-  for await (const invoice of change) {
-    const isNewlyAdded = invoice.state === "OPEN" && invoice.addIndex > addIndex;
-    const isNewlySettled = invoice.state === "SETTLED" && invoice.settleIndex > settleIndex;
-    if (isNewlyAdded || isNewlySettled) yield invoice;
+): AsyncIterable<InvoiceUpdate> {
+  for await (const notice of notices) {
+    const isNewlyAdded = notice.kind === "added" && notice.invoice.addIndex > addIndex;
+    const isNewlySettled = notice.kind === "state" && settleIndexOf(notice) > settleIndex;
+    if (isNewlyAdded || isNewlySettled) yield notice;
   }
 }
 
-/** Mirrors: lnd invoices.updateMpp: any overpayment is accepted. */
-function fits({ paymentAddr, amountMsat, htlc }: IncomingPayment, invoice: InvoiceRecord): boolean {
-  return (
-    invoice.state === "OPEN" &&
-    invoice.paymentAddr === paymentAddr &&
-    amountMsat >= BigInt(invoice.valueMsat) &&
-    htlc.expiryHeight >= htlc.acceptHeight + invoice.finalCltvDelta
-  );
+/** Cancels a part whose set is still incomplete. */
+function expirePart(invoice: InvoiceRecord, payment: IncomingPayment, nowMs: number): HtlcEffect {
+  const htlc = findHtlc(invoice, payment);
+  if (htlc?.state !== "ACCEPTED" || invoice.state === "ACCEPTED") return {};
+  if (invoice.state === "CANCELED") return { changed: cancelInvoice(invoice, nowMs) };
+  return { changed: cancelHtlcs(invoice, [htlc], "MPP_INVOICE_TIMEOUT", nowMs) };
 }
 
-function accept(payment: IncomingPayment, invoice: InvoiceRecord, nowMs: number): InvoiceRecord {
-  const htlc: InvoiceHtlc = {
-    ...payment.htlc,
-    amountMsat: String(payment.amountMsat),
-    acceptUnix: Math.floor(nowMs / 1000),
-    resolveUnix: 0,
-    state: "ACCEPTED",
-    ...(payment.records !== undefined && { records: payment.records }),
-  };
-  const amountPaidMsat = String(payment.amountMsat);
-  return { ...invoice, amountPaidMsat, htlcs: [htlc], state: "ACCEPTED" };
-}
-
-/** The reply to the payer of an invoice that has accepted a payment; undefined: it has to wait. */
-function outcomeOf({ state, preimage }: InvoiceRecord): PaymentOutcome | undefined {
-  if (state === "SETTLED") return { outcome: "settled", preimage };
-  return state === "CANCELED" ? { outcome: "refused" } : undefined;
-}
-
-function settled(invoice: InvoiceRecord, preimage: string, nowMs: number): InvoiceRecord {
-  const htlcs = invoice.htlcs.map((htlc) => resolve(htlc, "SETTLED", nowMs));
-  return { ...invoice, preimage, htlcs, state: "SETTLED", settledUnix: Math.floor(nowMs / 1000) };
-}
-
-function resolve(htlc: InvoiceHtlc, state: "SETTLED" | "CANCELED", nowMs: number): InvoiceHtlc {
-  return { ...htlc, state, resolveUnix: Math.floor(nowMs / 1000) };
+/** The reply to the payer of a resolved HTLC. */
+function outcomeOf(invoice: InvoiceRecord, htlc: InvoiceHtlc): PaymentOutcome {
+  if (htlc.state === "SETTLED")
+    return { outcome: "settled", preimage: (htlc.amp ?? invoice).preimage };
+  return { outcome: "refused", detail: htlc.refusal ?? "INVOICE_CANCELED" };
 }

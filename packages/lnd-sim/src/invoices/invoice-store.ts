@@ -2,13 +2,14 @@ import { type BucketPath, type BucketTx, updateBuckets, viewBuckets } from "../d
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import { hexName, numberName, readInTurns, readRecord, writeRecord } from "../db/record-names.ts";
 import { LndError } from "../errors.ts";
-import type { InvoiceRecord, NewInvoice } from "./invoice-record.ts";
+import type { InvoiceRecord, InvoiceUpdate, NewInvoice } from "./invoice-record.ts";
 
 /** lnd's buckets: invoices by number, and indexes by hash, payment address and settle index. */
 const invoices: BucketPath = ["channeldb", "invoices"];
 const byHash: BucketPath = ["channeldb", "invoices", "paymenthashes"];
 const byAddress: BucketPath = ["channeldb", "pay-addr-index"];
 const bySettleIndex: BucketPath = ["channeldb", "invoices", "invoice-settle-index"];
+const bySetId: BucketPath = ["channeldb", "set-id-index"];
 const counters: BucketPath = ["channeldb", "invoices", "counters"];
 
 /** How many invoices are read at once. */
@@ -30,6 +31,7 @@ export interface InvoiceStore {
   isEmpty(): Promise<boolean>;
   find(hash: string): Promise<InvoiceRecord | undefined>;
   findByAddress(paymentAddr: string): Promise<InvoiceRecord | undefined>;
+  findBySetId(setId: string): Promise<InvoiceRecord | undefined>;
   /**
    * Replaces an invoice by the result of `change`; undefined leaves it unchanged. A change to SETTLED assigns the
    * settle index.
@@ -38,7 +40,7 @@ export interface InvoiceStore {
   /** By add index, page by page. */
   list(from: ListFrom): AsyncIterable<InvoiceRecord>;
   /** The settled ones, in the order in which they were settled. */
-  listSettled(afterSettleIndex: number): AsyncIterable<InvoiceRecord>;
+  listSettled(afterSettleIndex: number): AsyncIterable<InvoiceUpdate>;
 }
 
 /** Computes the new state of an invoice; it may run more than once. */
@@ -58,6 +60,7 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
       viewBuckets(store, async (view) => (await view.get(counters, "add")) === undefined),
     find: (hash) => numberAt(byHash, hexName(hash)),
     findByAddress: (paymentAddr) => numberAt(byAddress, hexName(paymentAddr)),
+    findBySetId: (setId) => numberAt(bySetId, hexName(setId)),
     update: (hash, change) => updateBuckets(store, (tx) => updateInvoice(tx, hash, change)),
     list: (from) => listInvoices(store, from),
     listSettled: (after) => listSettled(store, after),
@@ -93,12 +96,24 @@ async function updateInvoice(
   if (before === undefined) return undefined;
   const changed = change(before);
   if (changed === undefined) return before;
+  const link = (path: BucketPath, name: string) =>
+    tx.put(path, name, Buffer.from(number, "latin1"));
+  const takeSettleIndex = async () => {
+    const index = await nextOf(tx, "settle");
+    await link(bySettleIndex, numberName(index));
+    return index;
+  };
   const isSettling = changed.state === "SETTLED" && before.state !== "SETTLED";
-  const after = isSettling ? { ...changed, settleIndex: await nextOf(tx, "settle") } : changed;
-  await tx.put(invoices, number, writeRecord(after));
-  if (isSettling) {
-    await tx.put(bySettleIndex, numberName(after.settleIndex), Buffer.from(number, "latin1"));
+  let after = isSettling ? { ...changed, settleIndex: await takeSettleIndex() } : changed;
+  const added = changed.htlcs[before.htlcs.length];
+  if (added?.amp !== undefined) {
+    const { setId } = added.amp;
+    await link(bySetId, hexName(setId));
+    if (added.state === "SETTLED") {
+      after = { ...after, settledSets: { ...after.settledSets, [setId]: await takeSettleIndex() } };
+    }
   }
+  await tx.put(invoices, number, writeRecord(after));
   return after;
 }
 
@@ -131,19 +146,20 @@ async function* listInvoices(
   }
 }
 
-async function* listSettled(store: KeyValueStore, after: number): AsyncIterable<InvoiceRecord> {
+async function* listSettled(store: KeyValueStore, after: number): AsyncIterable<InvoiceUpdate> {
   for (let from = after + 1; ; ) {
     const range = { from: numberName(from), to: numberName(lastNumber), limit: pageSize };
     const page = await viewBuckets(store, async (view) => {
       const found = await view.scan(bySettleIndex, range);
       return Promise.all(found.map(({ value }) => view.get(invoices, value.toString("latin1"))));
     });
-    let last: number | undefined;
-    for await (const record of readInTurns<InvoiceRecord>(page)) {
-      last = record.settleIndex;
-      yield record;
+    const first = from;
+    for await (const invoice of readInTurns<InvoiceRecord>(page)) {
+      // An AMP invoice comes once for each of its sets, which are stored in the order of settling.
+      const set = Object.entries(invoice.settledSets ?? {}).find(([, index]) => index >= from);
+      from = (set?.[1] ?? invoice.settleIndex) + 1;
+      yield { invoice, setId: set?.[0] };
     }
-    if (page.length < pageSize || last === undefined) return;
-    from = last + 1;
+    if (page.length < pageSize || from === first) return;
   }
 }

@@ -14,7 +14,7 @@ export const invoiceLimits = {
 
 const defaultExpirySeconds = { normal: 86_400, amp: 2_592_000 } as const;
 /** `--bitcoin.timelockdelta` */
-const defaultCltvDelta = 80;
+export const defaultCltvDelta = 80;
 const satPerBtc = 100_000_000n;
 
 /** An amount in thousandths of a satoshi, given in either unit. Throws LndError. */

@@ -1,3 +1,4 @@
+import type { Ledger } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { parsePublicKey } from "../payment-request/parse-public-key.ts";
 import type { HopHint } from "../payment-request/payment-request.ts";
@@ -19,7 +20,7 @@ export function readRouteHints(hints: readonly lnd.RouteHint[]): HopHint[][] {
 /** Route hints in the form of lnd's responses. */
 export function describeRouteHints(
   hints: readonly (readonly HopHint[])[],
-): readonly lnd.RouteHintInput[] {
+): readonly lnd.RouteHint[] {
   return hints.map((hops) => ({
     hop_hints: hops.map((hop) => ({
       node_id: hop.nodeId.toString("hex"),
@@ -29,4 +30,39 @@ export function describeRouteHints(
       cltv_expiry_delta: hop.cltvExpiryDelta,
     })),
   }));
+}
+
+/** The route hints of a request with their keys in canonical form. Throws LndError. */
+export function checkRouteHints(hints: readonly lnd.RouteHint[]): readonly lnd.RouteHint[] {
+  return describeRouteHints(readRouteHints(hints));
+}
+
+/**
+ * Hints for a node's active private channels with public peers: those with the most inbound balance, until they can
+ * carry twice the amount. Mirrors: lnd invoicesrpc.PopulateHopHints.
+ */
+export function privateHints(ledger: Ledger, identity: string, amountMsat: bigint): HopHint[][] {
+  const candidates = ledger
+    .channelsOf(identity)
+    .filter(({ terms, isActive }) => terms.isPrivate && isActive)
+    .map((channel) => ({ channel, inboundMsat: channel.viewOf(identity).remoteMsat }))
+    .sort((one, other) => Number(other.inboundMsat - one.inboundMsat));
+  const hints: HopHint[][] = [];
+  let coveredMsat = 0n;
+  for (const { channel, inboundMsat } of candidates) {
+    if (amountMsat > 0n && coveredMsat >= 2n * amountMsat) break;
+    const peer = channel.peerOf(identity);
+    const policy = channel.policies.get(peer);
+    if (!policy || !ledger.channelsOf(peer).some(({ isAnnounced }) => isAnnounced)) continue;
+    coveredMsat += inboundMsat;
+    const hop = {
+      nodeId: Buffer.from(peer, "hex"),
+      channelId: BigInt(channel.id),
+      feeBaseMsat: Number(BigInt.asUintN(32, policy.baseFeeMsat)),
+      feeProportionalMillionths: Number(policy.feeRate),
+      cltvExpiryDelta: policy.timeLockDelta,
+    };
+    hints.push([hop]);
+  }
+  return hints;
 }

@@ -33,3 +33,8 @@ export function chainTip(backend: ChainBackend, network: Network, startedAt: num
   const [hash, timestamp] = genesis[network];
   return { height: 0, hash, timestamp, isWalletSynced: false };
 }
+
+/** The hash of a network's first block. */
+export function genesisHash(network: Network): string {
+  return genesis[network][0];
+}

@@ -15,6 +15,8 @@ export interface NodeFacts {
   readonly addresses?: readonly string[];
   /** The feature bits of its announcement. */
   readonly features: readonly number[];
+  /** `--requireinterceptor` */
+  readonly requiresInterceptor: boolean;
   readonly network: string;
   readonly tip: ChainTip;
   readonly isSyncedToChain: boolean;
@@ -38,6 +40,7 @@ export function describeNode(facts: NodeFacts): lnd.GetInfoResponseInput {
     testnet: facts.network === "testnet",
     chains: [{ chain: "bitcoin", network: facts.network }],
     features: describeFeatures([...facts.features, ...ampInvoiceFeatures]),
+    require_htlc_interceptor: facts.requiresInterceptor,
     wallet_synced: facts.tip.isWalletSynced,
     graph_cache_status: facts.isServing
       ? "GRAPH_CACHE_STATUS_LOADED"

@@ -60,3 +60,5 @@ export function peerFeatures(announced: readonly number[]): readonly number[] {
 export const invoiceFeatures = [8, 14, 17, 25] as const;
 /** The features in an AMP invoice, which can be paid several times. */
 export const ampInvoiceFeatures = [8, 14, 30] as const;
+/** The features in an invoice with blinded paths, which has no payment address. */
+export const blindedInvoiceFeatures = [8, 15, 17, 25, 262] as const;

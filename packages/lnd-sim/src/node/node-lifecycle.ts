@@ -106,6 +106,7 @@ export class NodeLifecycle {
       color: this.#config.color,
       ...this.#served?.announcement,
       features: this.#config.features,
+      requiresInterceptor: this.#config.payments.requiresInterceptor,
       network: this.#config.network,
       startedAt: this.#startedAt,
       tip: blockHeight === null ? tip : { ...tip, height: blockHeight },

@@ -3,6 +3,7 @@ import { writeAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { describeRouteHints } from "../invoices/route-hints.ts";
 import { describeFeatures } from "../node/features.ts";
+import { describeBlindedPath } from "./blinded-path-field.ts";
 import { decodePaymentRequest } from "./decode-payment-request.ts";
 
 /** A payment request in the form of lnd's responses. Throws LndError. Mirrors: lnd rpcserver.go DecodePayReq. */
@@ -22,6 +23,7 @@ export function describePaymentRequest(text: string, network: NetworkParams): ln
     cltv_expiry: request.minFinalCltvDelta,
     route_hints: describeRouteHints(request.routeHints),
     payment_addr: request.paymentAddr ?? Buffer.alloc(0),
+    blinded_paths: request.blindedPaths?.map(describeBlindedPath),
     num_msat: String(amountMsat),
     features: describeFeatures(request.features),
   };

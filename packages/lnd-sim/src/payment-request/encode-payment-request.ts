@@ -2,6 +2,7 @@ import { sha256 } from "#crypto";
 import { LndError } from "../errors.ts";
 import { encodeAmount } from "./amount.ts";
 import { encodeBech32, numberToWords, toBytes, toWords } from "./bech32-words.ts";
+import { encodeBlindedPath } from "./blinded-path-field.ts";
 import { fieldKinds, type HopHint, hopHintBytes, type PaymentRequest } from "./payment-request.ts";
 
 /** Signs 32 bytes: returns a 64-byte signature and the recovery id. */
@@ -50,6 +51,9 @@ function fieldsOf(request: PaymentRequest): readonly number[] {
     ...request.routeHints.flatMap((hops) =>
       field(fieldKinds.r, toWords(Buffer.concat(hops.map(hopBytes)))),
     ),
+    ...(request.blindedPaths ?? []).flatMap((path) =>
+      field(fieldKinds.b, toWords(encodeBlindedPath(path))),
+    ),
     ...(request.paymentAddr === undefined ? [] : field(fieldKinds.s, toWords(request.paymentAddr))),
     ...(request.features.length === 0
       ? []
@@ -63,7 +67,8 @@ function field(kind: number, words: readonly number[]): readonly number[] {
   return [kind, words.length >> 5, words.length & 31, ...words];
 }
 
-function hopBytes(hop: HopHint): Buffer {
+/** One hop of a route hint. */
+export function hopBytes(hop: HopHint): Buffer {
   const bytes = Buffer.alloc(hopHintBytes);
   bytes.set(hop.nodeId, 0);
   bytes.writeBigUInt64BE(hop.channelId, 33);

@@ -8,6 +8,20 @@ export interface HopHint {
   readonly cltvExpiryDelta: number;
 }
 
+/** A path to a payee that does not reveal it, with the summed policies of its hops. Bytes are hexadecimal digits. */
+export interface BlindedPaymentPath {
+  readonly baseFeeMsat: number;
+  /** Millionths of the amount. */
+  readonly feeRate: number;
+  /** Including the payee's own. */
+  readonly cltvDelta: number;
+  readonly minHtlcMsat: string;
+  readonly maxHtlcMsat: string;
+  readonly blindingPoint: string;
+  /** Only the first, the introduction node, has its real key. */
+  readonly hops: readonly { readonly node: string; readonly data: string }[];
+}
+
 /** An on-chain address that can be paid instead, as in its script. */
 export interface FallbackAddress {
   /** The witness version (0 and 1), 17 for P2PKH, 18 for P2SH. */
@@ -31,6 +45,7 @@ export interface PaymentRequest {
   readonly minFinalCltvDelta?: number;
   readonly fallback?: FallbackAddress;
   readonly routeHints: readonly (readonly HopHint[])[];
+  readonly blindedPaths?: readonly BlindedPaymentPath[];
   /** Feature bits, ascending. */
   readonly features: readonly number[];
   /** The payee's public key as a field; missing in lnd's own requests, since the signature reveals it. */

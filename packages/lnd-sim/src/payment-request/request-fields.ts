@@ -1,5 +1,6 @@
 import { LndError } from "../errors.ts";
 import { checksumWords, toBytes, toValues, wordsToNumber } from "./bech32-words.ts";
+import { decodeBlindedPath } from "./blinded-path-field.ts";
 import { parsePublicKey } from "./parse-public-key.ts";
 import {
   type FallbackAddress,
@@ -82,6 +83,9 @@ const allReaders: FieldReaders = {
   [fieldKinds.c]: first("minFinalCltvDelta", (words) => Number(wordsToNumber(words))),
   [fieldKinds.f]: first("fallback", readFallback),
   [fieldKinds.features]: first("features", readFeatures),
+  [fieldKinds.b]: (fields, words) => {
+    fields.blindedPaths = [...(fields.blindedPaths ?? []), decodeBlindedPath(toBytes(words))];
+  },
   [fieldKinds.r]: (fields, words) => {
     fields.routeHints.push(readHops(toBytes(words), parsePublicKey));
   },
@@ -125,7 +129,8 @@ function readFeatures(words: readonly number[]): readonly number[] {
   return bits.sort((a, b) => a - b);
 }
 
-function readHops(bytes: Buffer, readKey: (bytes: Buffer) => Buffer): readonly HopHint[] {
+/** The hops of a route hint. Throws LndError. */
+export function readHops(bytes: Buffer, readKey: (bytes: Buffer) => Buffer): readonly HopHint[] {
   if (bytes.length % hopHintBytes !== 0) throw new LndError("hopHintLength");
   if (bytes.length === 0) throw new LndError("emptyRouteHint");
   return Array.from({ length: bytes.length / hopHintBytes }, (_value, index) => {

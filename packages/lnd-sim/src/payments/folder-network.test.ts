@@ -7,7 +7,7 @@ import { after, test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { parseLndConfig } from "../config/config.ts";
 import { Deferred } from "../host/deferred.ts";
-import type { IncomingPayment } from "../invoices/invoice-registry.ts";
+import type { IncomingPayment } from "../invoices/incoming-payment.ts";
 import { maxFolderBytes } from "./folder-limits.ts";
 import { createFolderNetwork } from "./folder-network.ts";
 import type { ReceivePayment, Reply } from "./lightning-network.ts";
@@ -106,7 +106,7 @@ test("an invalid payment or reply only ends its connection", async () => {
   const folder = newFolder();
   const network = createFolderNetwork(folder, createVirtualClock());
   const leave = await network.join(identity, async () => settled);
-  for (const line of ["GET / HTTP/1.1\n", "null\n", "{}\n", '{"hash":1}\n', "x".repeat(5000)]) {
+  for (const line of ["GET / HTTP/1.1\n", "null\n", "{}\n", '{"hash":1}\n', "x".repeat(300_000)]) {
     const socket = connect(place(folder));
     socket.on("error", () => {});
     socket.write(line);
@@ -115,7 +115,7 @@ test("an invalid payment or reply only ends its connection", async () => {
   assert.deepEqual(await (await network.find(identity))?.(payment, signal), settled);
   leave();
 
-  const replies = ["[]\n", '{"outcome":"settled"}\n', "nonsense\n", "x".repeat(5000)];
+  const replies = ["[]\n", '{"outcome":"settled"}\n', "nonsense\n", "x".repeat(300_000)];
   const server = createServer((socket) => socket.on("error", () => {}).end(replies.pop() ?? ""));
   await new Promise<void>((resolve) => server.listen(place(folder), resolve));
   const receive = await network.find(identity);

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Ledger } from "@leaderlab/ledger";
-import type { IncomingPayment, PaymentOutcome } from "../invoices/invoice-registry.ts";
+import type { IncomingPayment, PaymentOutcome } from "../invoices/incoming-payment.ts";
 import type { FailureReason } from "./payment-record.ts";
 
 /**

@@ -1,6 +1,8 @@
 import { networkParams } from "../chain/network-params.ts";
 import type { Network } from "../config/network.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
+import { blindedPayee } from "../routing/blinded-route.ts";
+import { childPreimage, hashOfHex } from "./amp.ts";
 import { blockPadding } from "./check-limits.ts";
 import type { LightningNetwork } from "./lightning-network.ts";
 
@@ -26,12 +28,23 @@ export async function payFromOutside(
 ): Promise<string> {
   const { name, requestPrefix: prefix } = networkParams(chain);
   const decoded = decodePaymentRequest(request, { name, prefix });
-  const receive = await network.find(decoded.destination.toString("hex"));
+  const [path] = decoded.blindedPaths ?? [];
+  const { pubKey, paymentAddr } = path
+    ? blindedPayee(path)
+    : {
+        pubKey: decoded.destination.toString("hex"),
+        paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
+      };
+  // An AMP payment in one part: its share is the root.
+  const share = hashOfHex(paymentAddr + htlcIndex.toString(16).padStart(16, "0"));
+  const amp = { setId: hashOfHex(share), share, childIndex: 0 };
+  const receive = await network.find(pubKey);
   if (receive === undefined) throw new Error("the payee is not on this network");
   const reply = await receive(
     {
       hash: decoded.paymentHash.toString("hex"),
-      paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
+      ...(decoded.features.includes(30) && { amp, hash: hashOfHex(childPreimage(share, amp)) }),
+      paymentAddr,
       amountMsat: amountMsat ?? decoded.amountMsat ?? 0n,
       htlc: {
         chanId: "1",

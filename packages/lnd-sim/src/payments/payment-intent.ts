@@ -1,17 +1,25 @@
 import type { Clock } from "@leaderlab/clock";
 import type { routerrpc } from "@leaderlab/proto/lnd";
-import { RpcError } from "@leaderlab/rpc";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { LndError } from "../errors.ts";
-import { amountOf } from "../invoices/invoice-terms.ts";
-import { readRouteHints } from "../invoices/route-hints.ts";
+import { amountOf, defaultCltvDelta } from "../invoices/invoice-terms.ts";
+import { checkRouteHints, describeRouteHints } from "../invoices/route-hints.ts";
 import {
   type DecodedRequest,
   decodePaymentRequest,
 } from "../payment-request/decode-payment-request.ts";
-import { checkAgainstLimits, checkCustomRecords, checkRouteLimits } from "./check-limits.ts";
-import { hexByType } from "./custom-records.ts";
-import type { NewPayment } from "./payment-record.ts";
+import {
+  checkAgainstLimits,
+  checkRouteLimits,
+  defaultTimeoutSeconds,
+  hasFeature,
+  missingFeature,
+  partLimits,
+  readPaymentAddr,
+  readVertex,
+} from "./check-limits.ts";
+import { accountableRecord, keysendType, readRecords } from "./custom-records.ts";
+import type { NewPayment, PaymentLimits } from "./payment-record.ts";
 
 /** The payer, the payee and the time. */
 export interface Payer {
@@ -21,20 +29,18 @@ export interface Payer {
   readonly clock: Pick<Clock, "unixNow">;
 }
 
-/** `--bitcoin.timelockdelta` */
-const defaultFinalCltvDelta = 80;
-/** lnd's experimental accountable record, which says that no hop is. */
-const firstHopRecords = { "106823": "00" };
-
 /**
  * The payment that a request describes. Throws LndError. Mirrors: lnd routerrpc extractIntentFromSendRequest, including
  * the order of checks.
  */
 export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer): NewPayment {
   checkRouteLimits(request);
-  amountOf(request.fee_limit_sat, request.fee_limit_msat);
-  checkCustomRecords(request);
-  readRouteHints(request.route_hints);
+  const feeMsat = String(amountOf(request.fee_limit_sat, request.fee_limit_msat));
+  const records = readRecords(request.dest_custom_records, "customRecordType");
+  if (keysendType in records && request.max_shard_size_msat !== "0")
+    throw new LndError("keysendInParts");
+  const firstHopRecords = readRecords(request.first_hop_custom_records, "firstHopRecordType");
+  const hints = checkRouteHints(request.route_hints);
   const amountMsat = amountOf(request.amt, request.amt_msat);
   const payment =
     request.payment_request === ""
@@ -47,19 +53,27 @@ export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer):
   return {
     ...payment,
     createdUnixMs: payer.clock.unixNow(),
-    firstHopRecords: { ...firstHopRecords, ...hexByType(request.first_hop_custom_records) },
-    ...(Object.keys(request.dest_custom_records).length > 0 && {
-      records: hexByType(request.dest_custom_records),
-    }),
+    firstHopRecords: { ...accountableRecord, ...firstHopRecords },
+    records,
     limits: {
-      feeMsat: String(amountOf(request.fee_limit_sat, request.fee_limit_msat)),
+      feeMsat,
       firstChannels: request.outgoing_chan_ids,
       lastHop: request.last_hop_pubkey.toString("hex"),
+      cltvLimit: request.cltv_limit,
+      timePreference: request.time_pref,
+      maxParts: request.max_parts || partLimits.default,
+      maxPartMsat: request.max_shard_size_msat,
+      timeoutMs: (request.timeout_seconds || defaultTimeoutSeconds) * 1000,
+      ...payment.limits,
+      hints: [...hints, ...(payment.limits.hints ?? [])],
     },
   };
 }
 
-type Intent = Omit<NewPayment, "createdUnixMs" | "firstHopRecords">;
+interface Intent extends Omit<NewPayment, "createdUnixMs" | "firstHopRecords" | "limits"> {
+  /** Those that come from the payee. */
+  readonly limits: Partial<PaymentLimits>;
+}
 
 function requestIntent(
   request: routerrpc.SendPaymentRequest,
@@ -72,40 +86,59 @@ function requestIntent(
   const { name, requestPrefix: prefix } = network;
   const decoded = decodePaymentRequest(request.payment_request, { name, prefix });
   checkExpiry(decoded, clock.unixNow());
-  if (decoded.paymentAddr === undefined) throw new LndError("requestWithoutAddress");
+  const { features, paymentAddr = Buffer.alloc(0), blindedPaths = [] } = decoded;
+  if (paymentAddr.length === 0 && blindedPaths.length === 0)
+    throw new LndError("requestWithoutAddress");
   if (decoded.amountMsat === undefined && amountMsat === 0n) {
     throw new LndError("zeroAmountUnspecified");
   }
   if (decoded.amountMsat !== undefined && amountMsat !== 0n) throw new LndError("amountSpecified");
-  if (decoded.features.includes(30) || decoded.features.includes(31)) {
-    if (!request.amp) throw new LndError("ampFlagMissing");
-    throw notSimulated("AMP payments");
-  }
+  const isAmp = features.includes(30) || features.includes(31);
+  if (isAmp && !request.amp) throw new LndError("ampFlagMissing");
+  const takesParts = isAmp || features.includes(16) || features.includes(17);
   return {
     hash: decoded.paymentHash.toString("hex"),
     destination: decoded.destination.toString("hex"),
-    paymentAddr: decoded.paymentAddr.toString("hex"),
+    paymentAddr: (isAmp && readPaymentAddr(request.payment_addr)) || paymentAddr.toString("hex"),
     valueMsat: String(decoded.amountMsat ?? amountMsat),
     paymentRequest: request.payment_request,
     finalCltvDelta: decoded.minFinalCltvDelta,
+    isAmp,
+    limits: {
+      hints: describeRouteHints(decoded.routeHints),
+      blindedPaths,
+      ...(!takesParts && { maxParts: 1 }),
+    },
   };
 }
 
 function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint): Intent {
-  if (request.dest.length !== 33) throw new LndError("vertexLength", request.dest.length);
+  const { amp: isAmp, dest_features: features, payment_hash: hash } = request;
+  const destination = readVertex(request.dest);
   if (amountMsat === 0n) throw new LndError("amountUnspecified");
-  if (request.amp) throw notSimulated("AMP payments");
-  const hash = request.payment_hash;
-  if (hash.length !== 32) throw new LndError("hashLength", hash.length);
+  const missing = missingFeature(features);
+  if (missing !== undefined) throw new LndError("featureMissing", missing);
+  const lacks = (name: "AMP" | "PAYMENT_ADDR") =>
+    features.length > 0 && !hasFeature(features, name);
+  if (isAmp && lacks("AMP")) throw new LndError("ampUnsupported");
+  if (!isAmp && hash.length !== 32) throw new LndError("hashLength", hash.length);
+  const paymentAddr = readPaymentAddr(request.payment_addr);
+  const takesParts =
+    isAmp || (paymentAddr !== "" && (hasFeature(features, "MPP") || hasFeature(features, "AMP")));
   return {
     hash: hash.toString("hex"),
-    destination: request.dest.toString("hex"),
-    paymentAddr: request.payment_addr.toString("hex"),
+    destination,
+    paymentAddr,
+    isAmp,
+    limits: {
+      isUnroutable: paymentAddr !== "" && lacks("PAYMENT_ADDR"),
+      ...(!takesParts && { maxParts: 1 }),
+    },
     valueMsat: String(amountMsat),
     paymentRequest: "",
     // lnd uses only 16 bits of it.
     finalCltvDelta:
-      request.final_cltv_delta === 0 ? defaultFinalCltvDelta : request.final_cltv_delta & 0xffff,
+      request.final_cltv_delta === 0 ? defaultCltvDelta : request.final_cltv_delta & 0xffff,
   };
 }
 
@@ -114,8 +147,4 @@ function checkExpiry(request: DecodedRequest, nowUnixMs: number): void {
   if (nowUnixMs <= untilMs) return;
   const [day = "", time = ""] = new Date(untilMs).toISOString().split("T");
   throw new LndError("requestExpired", `${day} ${time.slice(0, 8)} +0000 UTC`);
-}
-
-function notSimulated(what: string): RpcError {
-  return new RpcError("UNIMPLEMENTED", `leaderlab does not simulate ${what}`);
 }

@@ -1,9 +1,11 @@
 import { connect, type Socket } from "node:net";
-import type { IncomingPayment } from "../invoices/invoice-registry.ts";
+import type { CustomRecords } from "@leaderlab/ledger";
+import type { IncomingPayment } from "../invoices/incoming-payment.ts";
+import type { AmpShare } from "./amp.ts";
 import type { ReceivePayment, Reply } from "./lightning-network.ts";
 
 /** A longer line is not one of ours. */
-const maxLineBytes = 4096;
+const maxLineBytes = 256 * 1024;
 const lost: Reply = { outcome: "lost" };
 
 /** A connection to the socket at a path; undefined when no process listens there. */
@@ -77,14 +79,16 @@ function readLine(socket: Socket): Promise<string | undefined> {
 }
 
 function parseReply(line: string | undefined): Reply {
-  const { outcome, preimage } = parseObject(line);
-  if (outcome === "refused") return { outcome };
+  const { outcome, preimage, detail } = parseObject(line);
+  if (outcome === "refused")
+    return detail === "MPP_INVOICE_TIMEOUT" ? { outcome, detail } : { outcome };
   if (outcome === "settled" && isHash(preimage)) return { outcome, preimage };
   return lost;
 }
 
 function parsePayment(line: string | undefined): IncomingPayment | undefined {
-  const { hash, paymentAddr, amountMsat, htlc } = parseObject(line);
+  const { hash, paymentAddr, amountMsat, htlc, totalMsat, amp, records, wireRecords } =
+    parseObject(line);
   const { chanId, ...numbers } = parseShape(htlc);
   // A payment may have no payment address; its payee then refuses it.
   const hasAddress = paymentAddr === "" || isHash(paymentAddr);
@@ -96,6 +100,10 @@ function parsePayment(line: string | undefined): IncomingPayment | undefined {
     paymentAddr,
     amountMsat: BigInt(amountMsat),
     htlc: { chanId, htlcIndex, acceptHeight, expiryHeight },
+    ...(isDigits(totalMsat) && { totalMsat }),
+    ...(isShare(amp) && { amp }),
+    ...(isRecords(records) && { records }),
+    ...(isRecords(wireRecords) && { wireRecords }),
   };
 }
 
@@ -119,4 +127,16 @@ function isHash(value: unknown): value is string {
 
 function isDigits(value: unknown): value is string {
   return typeof value === "string" && /^\d{1,20}$/.test(value);
+}
+
+function isShare(value: unknown): value is AmpShare {
+  const { setId, share, childIndex } = parseShape(value);
+  return isHash(setId) && isHash(share) && childIndex === Number(childIndex) >>> 0;
+}
+
+function isRecords(value: unknown): value is CustomRecords {
+  const entries = Object.entries(parseShape(value));
+  return (
+    entries.length > 0 && entries.every(([type, hex]) => isDigits(type) && typeof hex === "string")
+  );
 }

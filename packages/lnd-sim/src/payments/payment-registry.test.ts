@@ -1,15 +1,17 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { createVirtualClock } from "@leaderlab/clock";
+import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { createMemoryStore } from "../db/memory-store.ts";
 import { Deferred } from "../host/deferred.ts";
 import type { InvoiceSecret } from "../invoices/draft-invoice.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
+import { MissionControl } from "../routing/mission-control.ts";
+import { Paths } from "../routing/paths.ts";
 import { draftTestInvoice, payeeKeys } from "../testing/draft-test-invoice.ts";
+import { HtlcSender } from "./htlc-sender.ts";
 import { createLightningNetwork } from "./lightning-network.ts";
-import { Paths } from "./paths.ts";
 import type { NewPayment, PaymentRecord } from "./payment-record.ts";
 import { PaymentRegistry } from "./payment-registry.ts";
 import { createPaymentStore } from "./payment-store.ts";
@@ -23,20 +25,16 @@ function createLab() {
   const lightning = createLightningNetwork();
   const invoices = new InvoiceRegistry(createInvoiceStore(createMemoryStore()), clock);
   const stopped = new AbortController();
-  const store = createPaymentStore(createMemoryStore());
+  const store = createPaymentStore(createMemoryStore(), () => 1);
+  const payer = { identity: "payer", network: lightning, blockHeight: () => 1, clock };
   const startPayer = (signal = new AbortController().signal) =>
     new PaymentRegistry({
       store,
-      paths: new Paths({
-        identity: "payer",
-        network: lightning,
-        blockHeight: () => 1,
-        clock,
-        connect: () => {},
-        onHtlc: () => {},
-      }),
-      clock,
-      blockHeight: () => 1,
+      ...payer,
+      paths: new Paths(payer),
+      sender: new HtlcSender({ ...payer, signal, connect: () => {}, onHtlc: () => {} }),
+      missionControl: new MissionControl("payer", clock),
+      random: createSeededRandom(1),
       signal,
       onFault: (error) => assert.fail(String(error)),
     });

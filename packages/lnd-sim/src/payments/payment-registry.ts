@@ -1,38 +1,44 @@
-import type { Clock } from "@leaderlab/clock";
+import type { Clock, Random } from "@leaderlab/clock";
+import { KeyedQueue } from "../db/keyed-queue.ts";
+import { LndError } from "../errors.ts";
 import type { ListFrom } from "../invoices/invoice-store.ts";
 import { createNotices } from "../node/notices.ts";
-import { blockPadding } from "./check-limits.ts";
-import type { Reply } from "./lightning-network.ts";
-import type { PathOrder, Paths } from "./paths.ts";
-import type {
-  AttemptFailure,
-  FailureReason,
-  NewPayment,
-  PaymentAttempt,
-  PaymentRecord,
-  PaymentRoute,
+import type { HtlcSender } from "./htlc-sender.ts";
+import {
+  type FailureReason,
+  lastHopOf,
+  type NewPayment,
+  type PaymentAttempt,
+  type PaymentRecord,
 } from "./payment-record.ts";
+import {
+  type AttemptResult,
+  liveAttempts,
+  needsAttempt,
+  progressOf,
+  withReason,
+  withResult,
+} from "./payment-state.ts";
 import type { PaymentStore } from "./payment-store.ts";
+import { type PlannedAttempt, type PlanParts, planAttempt } from "./plan-attempt.ts";
 
 /** What payments need. */
-export interface PaymentRegistryParts {
+export interface PaymentRegistryParts extends PlanParts {
   readonly store: PaymentStore;
-  readonly paths: Paths;
-  readonly clock: Pick<Clock, "unixNow" | "sleep">;
-  readonly blockHeight: () => number;
+  readonly sender: HtlcSender;
+  readonly clock: Pick<Clock, "unixNow">;
+  readonly random: Pick<Random, "nextBytes">;
   /** Aborts when the node must stop: waiting payments stay in flight, and the next leader resumes them. */
   readonly signal: AbortSignal;
   /** Called with a payment that could not be continued. */
   readonly onFault: (error: unknown) => void;
 }
 
-/** How long a node waits before it looks for a lost peer again; lnd begins with a second, too. */
-const reconnectMs = 1000;
-
-/** The node's payments and their subscribers. Mirrors: lnd routing.ControlTower. */
+/** The node's payments and their subscribers. Each attempt is stored before it is sent. Mirrors: lnd ControlTower. */
 export class PaymentRegistry {
   readonly #parts: PaymentRegistryParts;
   readonly #notices = createNotices<PaymentRecord>();
+  readonly #queue = new KeyedQueue();
   /** The indexes of the payments that are in progress here. */
   readonly #underWay = new Set<number>();
 
@@ -40,12 +46,55 @@ export class PaymentRegistry {
     this.#parts = parts;
   }
 
-  /** Begins a payment and continues it, whether or not a client listens. Rejects with LndError when it cannot begin. */
-  async begin(payment: NewPayment): Promise<PaymentRecord> {
-    const begun = await this.#parts.store.begin(payment);
-    this.#notices.publish(begun);
-    this.#start(begun);
+  /**
+   * Begins a payment and continues it, whether or not a client listens; once `canceled` aborts, it begins no more
+   * attempts. Rejects with LndError when it cannot begin.
+   */
+  async begin(payment: NewPayment, canceled?: AbortSignal): Promise<PaymentRecord> {
+    const { store, random } = this.#parts;
+    const secret = () => Buffer.from(random.nextBytes(32)).toString("hex");
+    const complete = payment.isAmp
+      ? {
+          ...payment,
+          hash: secret(),
+          ampRoot: secret(),
+          paymentAddr: payment.paymentAddr || secret(),
+        }
+      : payment;
+    const begun = await this.#change(complete, () => store.begin(complete));
+    this.#start(begun, canceled);
     return begun;
+  }
+
+  /** Begins a payment, and yields each of its states. */
+  send(
+    payment: NewPayment,
+    signal: AbortSignal,
+    isCancelable = false,
+  ): AsyncIterable<PaymentRecord> {
+    return this.#follow(() => this.begin(payment, isCancelable ? signal : undefined), signal);
+  }
+
+  /**
+   * Sends one attempt, and resolves when it has ended. A part joins a payment in flight. A failure ends the payment,
+   * unless it is temporary and `keepsOpen` is set. Rejects with LndError.
+   */
+  async sendOver(
+    payment: NewPayment,
+    planned: PlannedAttempt,
+    keepsOpen: boolean,
+  ): Promise<PaymentAttempt> {
+    const { store, sender, clock } = this.#parts;
+    const isPart = lastHopOf(planned.route).totalMsat !== undefined;
+    const sending = await this.#change(payment, () =>
+      store.attemptManually(payment, { ...planned, startUnixMs: clock.unixNow() }, isPart),
+    );
+    const attempt = sending.attempts.at(-1) as PaymentAttempt;
+    const result = await sender.send(sending, attempt);
+    const isFatal = result.failure !== undefined && !keepsOpen;
+    const reason = result.reason ?? (isFatal ? "FAILURE_REASON_ERROR" : undefined);
+    const ended = await this.#endAttempt(sending, attempt.id, { ...result, reason });
+    return ended.attempts.find(({ id }) => id === attempt.id) ?? attempt;
   }
 
   /**
@@ -54,18 +103,10 @@ export class PaymentRegistry {
    */
   async resume(): Promise<void> {
     for await (const payment of this.list({ offset: 0, isReversed: false })) {
+      for (const attempt of payment.attempts) this.#parts.missionControl.learn(attempt);
       const isOurs = this.#underWay.has(payment.index);
       if (payment.status === "IN_FLIGHT" && !isOurs) this.#start(payment);
     }
-  }
-
-  #start(payment: PaymentRecord): void {
-    this.#underWay.add(payment.index);
-    this.#carryOn(payment)
-      .catch((error) => {
-        if (!this.#parts.signal.aborted) this.#parts.onFault(error);
-      })
-      .finally(() => this.#underWay.delete(payment.index));
   }
 
   find(hash: string): Promise<PaymentRecord | undefined> {
@@ -76,30 +117,14 @@ export class PaymentRegistry {
     return this.#parts.store.list(from);
   }
 
-  delete(hash: string): Promise<boolean> {
-    return this.#parts.store.delete(hash);
+  /** Deletes a payment, or only its failed attempts; false when it does not exist. Rejects for one in flight. */
+  delete(hash: string, isFailedAttemptsOnly = false): Promise<boolean> {
+    return this.#parts.store.delete(hash, isFailedAttemptsOnly);
   }
 
-  /** The current state of a payment and its changes, until it has ended; undefined when it does not exist. */
-  async *track(hash: string, signal: AbortSignal): AsyncIterable<PaymentRecord> {
-    const change = this.#notices.subscribe(signal);
-    try {
-      const present = await this.find(hash);
-      if (present === undefined) return;
-      yield present;
-      if (present.status !== "IN_FLIGHT") return;
-      let last = JSON.stringify(present);
-      for await (const payment of change) {
-        if (payment.hash !== hash) continue;
-        const text = JSON.stringify(payment);
-        if (text === last) continue;
-        last = text;
-        yield payment;
-        if (payment.status !== "IN_FLIGHT") return;
-      }
-    } finally {
-      change.stop();
-    }
+  /** The current state of a payment and its changes, until it has ended; nothing when it does not exist. */
+  track(hash: string, signal: AbortSignal): AsyncIterable<PaymentRecord> {
+    return this.#follow(() => this.find(hash), signal);
   }
 
   /** The changes of every payment from now on, beginning with those in flight. */
@@ -115,149 +140,110 @@ export class PaymentRegistry {
     }
   }
 
-  /**
-   * Sends a payment until its result is known: one that has been sent stays in flight while its payee is away, however
-   * long that takes. One that stops on the way tries another route.
-   */
-  async #carryOn(begun: PaymentRecord): Promise<void> {
-    const { paths, signal, clock } = this.#parts;
-    const excluded = new Set<string>();
-    let payment = begun;
-    while (!signal.aborted) {
-      let { attempt } = payment;
-      if (attempt === undefined || attempt.status !== "IN_FLIGHT") {
-        const found = await paths.find({ ...orderOf(payment), excluded });
-        // A first hop that is excluded has no balance for this payment.
-        if (typeof found === "string") {
-          await this.#end(payment, found);
-          return;
-        }
-        payment = await this.#attempt(payment, found);
-        ({ attempt } = payment);
-        if (attempt === undefined) return;
-      }
-      const reply = await paths.send(payment, attempt, signal);
-      if (signal.aborted) return;
-      if (reply.outcome === "stopped") {
-        excluded.add(reply.direction);
-        payment = await this.#endAttempt(payment, {
-          code: "TEMPORARY_CHANNEL_FAILURE",
-          sourceIndex: reply.sourceIndex,
-          height: this.#parts.blockHeight(),
-        });
-      } else if (reply.outcome !== "lost") {
-        await this.#finish(payment, reply);
-        return;
-      } else await clock.sleep(reconnectMs, signal);
-    }
-  }
-
-  /** Sends a payment over a given route, once. Resolves when the result of the attempt is known. */
-  async sendOver(payment: NewPayment, route: PaymentRoute): Promise<PaymentRecord> {
-    const { store, paths, signal, clock } = this.#parts;
-    const begun = await this.#attempt(await store.begin(payment), route);
-    this.#underWay.add(begun.index);
+  async *#follow(
+    first: () => Promise<PaymentRecord | undefined>,
+    signal: AbortSignal,
+  ): AsyncIterable<PaymentRecord> {
+    const change = this.#notices.subscribe(signal);
     try {
-      if (!(await paths.leadsOn(route))) {
-        const failure = { code: "UNKNOWN_NEXT_PEER", sourceIndex: 0 } as const;
-        const failed = await this.#endAttempt(begun, {
-          ...failure,
-          height: this.#parts.blockHeight(),
-        });
-        return await this.#end(failed, "FAILURE_REASON_NO_ROUTE");
-      }
-      for (;;) {
-        const reply = await paths.send(begun, begun.attempt as PaymentAttempt, signal);
-        signal.throwIfAborted();
-        if (reply.outcome === "stopped") {
-          const { sourceIndex } = reply;
-          const height = this.#parts.blockHeight();
-          const code = "TEMPORARY_CHANNEL_FAILURE";
-          const failed = await this.#endAttempt(begun, { code, sourceIndex, height });
-          return await this.#end(failed, "FAILURE_REASON_NO_ROUTE");
-        }
-        if (reply.outcome !== "lost") return await this.#finish(begun, reply);
-        await clock.sleep(reconnectMs, signal);
+      let last = await first();
+      if (last !== undefined) yield last;
+      if (last?.status !== "IN_FLIGHT") return;
+      for await (const payment of change) {
+        if (payment.index !== last.index) continue;
+        const hasEnded = payment.status !== "IN_FLIGHT";
+        if (!hasEnded && progressOf(payment) <= progressOf(last)) continue;
+        last = payment;
+        yield payment;
+        if (hasEnded) return;
       }
     } finally {
-      this.#underWay.delete(begun.index);
+      change.stop();
     }
   }
 
-  /** Records the attempt before it is sent. */
-  async #attempt(payment: PaymentRecord, route: PaymentRoute): Promise<PaymentRecord> {
+  #start(payment: PaymentRecord, canceled?: AbortSignal): void {
+    this.#underWay.add(payment.index);
+    this.#drive(payment, canceled)
+      .catch((error) => {
+        if (!this.#parts.signal.aborted) this.#parts.onFault(error);
+      })
+      .finally(() => this.#underWay.delete(payment.index));
+  }
+
+  /** Sends attempts until they add up to the amount, and replaces those that fail. */
+  async #drive(begun: PaymentRecord, canceled: AbortSignal | undefined): Promise<void> {
+    const { sender, signal } = this.#parts;
+    const waiting = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
+    let payment = begun;
+    while (payment.status === "IN_FLIGHT" && !signal.aborted) {
+      const unsent = liveAttempts(payment).find(
+        ({ id, status }) => status === "IN_FLIGHT" && !waiting.has(id),
+      );
+      if (unsent !== undefined) {
+        const result = sender.send(payment, unsent);
+        if (result instanceof Promise) {
+          const ending = result.then((late) => [unsent.id, late] as const);
+          // It may reject, when the node stops, before it is awaited.
+          ending.catch(() => {});
+          waiting.set(unsent.id, ending);
+        } else payment = await this.#endAttempt(payment, unsent.id, result);
+      } else if (needsAttempt(payment)) payment = await this.#addAttempt(payment, canceled);
+      else if (waiting.size > 0) {
+        const [id, result] = await Promise.race(waiting.values());
+        waiting.delete(id);
+        payment = await this.#endAttempt(payment, id, result);
+      } else payment = await this.#fail(payment, "FAILURE_REASON_NO_ROUTE");
+    }
+  }
+
+  async #addAttempt(
+    payment: PaymentRecord,
+    canceled: AbortSignal | undefined,
+  ): Promise<PaymentRecord> {
     const { store, clock } = this.#parts;
     const startUnixMs = clock.unixNow();
-    const chanId = route.hops[0]?.chanId ?? "0";
-    const attempting = await store.attempt(payment.hash, { chanId, route, startUnixMs });
-    this.#notices.publish(attempting);
-    return attempting;
+    if (canceled?.aborted) return this.#fail(payment, "FAILURE_REASON_CANCELED");
+    if (startUnixMs - payment.createdUnixMs >= (payment.limits?.timeoutMs ?? Infinity)) {
+      return this.#fail(payment, "FAILURE_REASON_TIMEOUT");
+    }
+    const planned = await planAttempt(payment, this.#parts);
+    if (typeof planned === "string") return this.#fail(payment, planned);
+    try {
+      return await this.#change(payment, () => store.attempt(payment, { ...planned, startUnixMs }));
+    } catch (error) {
+      if (!(error instanceof LndError)) throw error;
+      return this.#fail(payment, "FAILURE_REASON_ERROR");
+    }
   }
 
-  async #endAttempt(payment: PaymentRecord, failure: AttemptFailure): Promise<PaymentRecord> {
-    const { store, clock } = this.#parts;
-    const endUnixMs = clock.unixNow();
-    const ended = await store.update(payment.hash, (now) => ({
-      ...now,
-      ...(now.attempt && { attempt: { ...now.attempt, status: "FAILED", failure, endUnixMs } }),
-    }));
-    this.#notices.publish(ended);
-    return ended;
-  }
-
-  #finish(
+  async #endAttempt(
     payment: PaymentRecord,
-    outcome: Exclude<Reply, { outcome: "lost" }>,
+    id: number,
+    result: AttemptResult,
   ): Promise<PaymentRecord> {
-    if (outcome.outcome === "settled") {
-      return this.#end(payment, "FAILURE_REASON_NONE", outcome.preimage);
-    }
-    if (outcome.outcome === "failed") return this.#end(payment, outcome.reason);
-    return this.#end(payment, "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS");
+    const { store, clock, missionControl } = this.#parts;
+    // lnd reports why a payment fails before it ends the attempt.
+    const doomed = withReason(payment, result.reason);
+    if (doomed !== payment && !payment.isManual) this.#notices.publish(doomed);
+    return this.#change(payment, async () => {
+      const ended = await store.update(payment.hash, (now) =>
+        withResult(now, id, result, clock.unixNow()),
+      );
+      for (const attempt of ended.attempts) if (attempt.id === id) missionControl.learn(attempt);
+      return ended;
+    });
   }
 
-  async #end(payment: PaymentRecord, reason: FailureReason, preimage = ""): Promise<PaymentRecord> {
-    const { store, clock, blockHeight } = this.#parts;
-    const status = preimage === "" ? "FAILED" : "SUCCEEDED";
-    const isRefused = reason === "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
-    // lnd notes why a payment fails before it ends its last attempt.
-    if (status === "FAILED" && payment.attempt?.status === "IN_FLIGHT") {
-      this.#notices.publish({ ...payment, failureReason: reason });
-    }
-    const ended = await store.update(payment.hash, (now) => ({
-      ...now,
-      status,
-      failureReason: reason,
-      preimage,
-      ...(now.attempt?.status === "IN_FLIGHT" && {
-        attempt: {
-          ...now.attempt,
-          status,
-          endUnixMs: clock.unixNow(),
-          ...(isRefused && { failure: refusalOf(now.attempt, blockHeight()) }),
-        },
-      }),
-    }));
-    this.#notices.publish(ended);
-    return ended;
+  #fail(payment: PaymentRecord, reason: FailureReason): Promise<PaymentRecord> {
+    return this.#change(payment, () =>
+      this.#parts.store.update(payment.hash, (now) => withReason(now, reason)),
+    );
   }
-}
 
-function orderOf(payment: PaymentRecord): PathOrder {
-  const { limits } = payment;
-  return {
-    to: payment.destination,
-    amountMsat: BigInt(payment.valueMsat),
-    finalCltvDelta: payment.finalCltvDelta,
-    padding: blockPadding,
-    feeLimitMsat: BigInt(limits?.feeMsat ?? "0"),
-    firstChannels: limits?.firstChannels ?? [],
-    lastHop: limits?.lastHop ?? "",
-  };
-}
-
-/** The payee, at the end of the route, has refused it. */
-function refusalOf({ route }: PaymentAttempt, height: number): AttemptFailure {
-  const sourceIndex = route?.hops.length ?? 1;
-  return { code: "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS", sourceIndex, height };
+  async #change({ hash }: NewPayment, write: () => Promise<PaymentRecord>): Promise<PaymentRecord> {
+    const changed = await this.#queue.run(hash, write);
+    this.#notices.publish(changed);
+    return changed;
+  }
 }

@@ -3,7 +3,11 @@ import type { KeyValueStore } from "../db/key-value-store.ts";
 import { hexName, numberName, readInTurns, readRecord, writeRecord } from "../db/record-names.ts";
 import { LndError } from "../errors.ts";
 import type { ListFrom } from "../invoices/invoice-store.ts";
-import type { NewPayment, PaymentAttempt, PaymentRecord, PaymentRoute } from "./payment-record.ts";
+import type { NewPayment, PaymentAttempt, PaymentRecord } from "./payment-record.ts";
+import { checkAttempt, liveAttempts, progressOf } from "./payment-state.ts";
+import { type StoredPayment, upgradePayment } from "./stored-payment.ts";
+
+type NewAttempt = Pick<PaymentAttempt, "route" | "hash" | "startUnixMs">;
 
 /** lnd's buckets: payments by hash, and hashes by index. */
 const byHash: BucketPath = ["channeldb", "payments-root-bucket"];
@@ -19,84 +23,113 @@ export interface PaymentStore {
   begin(payment: NewPayment): Promise<PaymentRecord>;
   find(hash: string): Promise<PaymentRecord | undefined>;
   update(hash: string, change: (payment: PaymentRecord) => PaymentRecord): Promise<PaymentRecord>;
-  /** Adds an attempt; the one before it is kept. */
-  attempt(
-    hash: string,
-    attempt: Pick<PaymentAttempt, "chanId" | "startUnixMs"> & { readonly route: PaymentRoute },
+  /** Adds an attempt, unless the payment has changed since it was planned. Rejects with LndError when it does not fit. */
+  attempt(planned: PaymentRecord, attempt: NewAttempt): Promise<PaymentRecord>;
+  /** Begins a payment with its first attempt; a part joins the payment in flight. Rejects with LndError. */
+  attemptManually(
+    payment: NewPayment,
+    attempt: NewAttempt,
+    isPart: boolean,
   ): Promise<PaymentRecord>;
-  /** Whether it existed. */
-  delete(hash: string): Promise<boolean>;
+  /** Whether it existed. Rejects with LndError when it is in flight. */
+  delete(hash: string, isFailedAttemptsOnly: boolean): Promise<boolean>;
   /** By index, page by page. */
   list(from: ListFrom): AsyncIterable<PaymentRecord>;
 }
 
-/** The payments in a database. */
-export function createPaymentStore(store: KeyValueStore): PaymentStore {
-  const find = async (tx: Pick<BucketTx, "get">, hash: string) =>
-    readRecord<PaymentRecord>(await tx.get(byHash, hexName(hash)));
-  const put = (tx: BucketTx, payment: PaymentRecord) =>
-    tx.put(byHash, hexName(payment.hash), writeRecord(payment));
+/** The payments in a database. The height completes records of earlier releases. */
+export function createPaymentStore(store: KeyValueStore, blockHeight: () => number): PaymentStore {
+  const find = async (tx: Pick<BucketTx, "get">, hash: string) => {
+    const stored = readRecord<StoredPayment>(await tx.get(byHash, hexName(hash)));
+    return stored && upgradePayment(stored, blockHeight);
+  };
+  const write = (
+    hash: string,
+    change: (tx: BucketTx, before?: PaymentRecord) => Promise<PaymentRecord>,
+  ) => updateBuckets(store, async (tx) => put(tx, await change(tx, await find(tx, hash))));
   return {
-    begin: (payment) =>
-      updateBuckets(store, async (tx) => {
-        const before = await find(tx, payment.hash);
-        if (before?.status === "IN_FLIGHT") throw new LndError("paymentInFlight");
-        if (before?.status === "SUCCEEDED") throw new LndError("alreadyPaid");
-        if (before !== undefined) tx.delete(byIndex, numberName(before.index));
-        const last = await tx.get(counters, "index");
-        const index = (last?.readUInt32BE() ?? 0) + 1;
-        await tx.put(counters, "index", Buffer.from(numberName(index, 4), "latin1"));
-        const begun: PaymentRecord = {
-          ...payment,
-          index,
-          status: "IN_FLIGHT",
-          failureReason: "FAILURE_REASON_NONE",
-          preimage: "",
-        };
-        await put(tx, begun);
-        await tx.put(byIndex, numberName(index), Buffer.from(payment.hash, "hex"));
-        return begun;
-      }),
+    begin: (payment) => write(payment.hash, (tx, before) => begin(tx, payment, before)),
     find: (hash) => viewBuckets(store, (view) => find(view, hash)),
-    update: (hash, change) =>
-      updateBuckets(store, async (tx) => {
-        const before = await find(tx, hash);
-        if (before === undefined) throw new LndError("paymentNotInitiated");
-        const after = change(before);
-        await put(tx, after);
-        return after;
+    update: (hash, change) => write(hash, async (_tx, before) => change(existing(before))),
+    attempt: (planned, attempt) =>
+      write(planned.hash, async (tx, before) => {
+        const now = existing(before);
+        const isSame = now.index === planned.index && progressOf(now) === progressOf(planned);
+        return isSame ? addAttempt(tx, now, attempt) : now;
       }),
-    attempt: (hash, attempt) =>
-      updateBuckets(store, async (tx) => {
-        const before = await find(tx, hash);
-        if (before === undefined) throw new LndError("paymentNotInitiated");
-        // Earlier releases numbered attempts as their payments.
-        const last = (await tx.get(counters, "attempt"))?.readUInt32BE() ?? before.index - 1;
-        await tx.put(counters, "attempt", Buffer.from(numberName(last + 1, 4), "latin1"));
-        const { attempt: former, earlier = [] } = before;
-        const after: PaymentRecord = {
-          ...before,
-          attempt: { id: last + 1, status: "IN_FLIGHT", endUnixMs: 0, ...attempt },
-          ...(former !== undefined && { earlier: [...earlier, former] }),
-        };
-        await put(tx, after);
-        return after;
+    attemptManually: (payment, attempt, isPart) =>
+      write(payment.hash, async (tx, before) => {
+        const joins = isPart && before?.status === "IN_FLIGHT";
+        return addAttempt(tx, joins ? before : await begin(tx, payment, before), attempt);
       }),
-    delete: (hash) =>
+    delete: (hash, isFailedAttemptsOnly) =>
       updateBuckets(store, async (tx) => {
         const before = await find(tx, hash);
         if (before === undefined) return false;
-        tx.delete(byHash, hexName(hash));
-        tx.delete(byIndex, numberName(before.index));
+        if (before.status === "IN_FLIGHT") throw new LndError("deleteInFlight", hash);
+        if (isFailedAttemptsOnly) await put(tx, { ...before, attempts: liveAttempts(before) });
+        else {
+          tx.delete(byHash, hexName(hash));
+          tx.delete(byIndex, numberName(before.index));
+        }
         return true;
       }),
-    list: (from) => listPayments(store, from),
+    list: (from) => listPayments(store, from, blockHeight),
   };
+}
+
+function existing(payment: PaymentRecord | undefined): PaymentRecord {
+  if (payment === undefined) throw new LndError("paymentNotInitiated");
+  return payment;
+}
+
+async function put(tx: BucketTx, payment: PaymentRecord): Promise<PaymentRecord> {
+  await tx.put(byHash, hexName(payment.hash), writeRecord(payment));
+  return payment;
+}
+
+async function begin(
+  tx: BucketTx,
+  payment: NewPayment,
+  before?: PaymentRecord,
+): Promise<PaymentRecord> {
+  if (before?.status === "IN_FLIGHT") throw new LndError("paymentInFlight");
+  if (before?.status === "SUCCEEDED") throw new LndError("alreadyPaid");
+  if (before !== undefined) tx.delete(byIndex, numberName(before.index));
+  const index = await nextOf(tx, "index", 1);
+  await tx.put(byIndex, numberName(index), Buffer.from(payment.hash, "hex"));
+  return {
+    ...payment,
+    index,
+    status: "IN_FLIGHT",
+    failureReason: "FAILURE_REASON_NONE",
+    preimage: "",
+    attempts: [],
+  };
+}
+
+async function addAttempt(
+  tx: BucketTx,
+  payment: PaymentRecord,
+  attempt: NewAttempt,
+): Promise<PaymentRecord> {
+  checkAttempt(payment, attempt.route);
+  // Earlier releases numbered attempts as their payments.
+  const id = await nextOf(tx, "attempt", payment.index);
+  const added = { ...attempt, id, status: "IN_FLIGHT", endUnixMs: 0 } as const;
+  return { ...payment, attempts: [...payment.attempts, added] };
+}
+
+async function nextOf(tx: BucketTx, series: "index" | "attempt", first: number): Promise<number> {
+  const next = ((await tx.get(counters, series))?.readUInt32BE() ?? first - 1) + 1;
+  await tx.put(counters, series, Buffer.from(numberName(next, 4), "latin1"));
+  return next;
 }
 
 async function* listPayments(
   store: KeyValueStore,
   { offset, isReversed }: ListFrom,
+  blockHeight: () => number,
 ): AsyncIterable<PaymentRecord> {
   let from = isReversed ? 0 : offset + 1;
   let to = isReversed && offset > 0 ? offset : lastIndex;
@@ -107,9 +140,9 @@ async function* listPayments(
       return Promise.all(found.map(({ value }) => view.get(byHash, value.toString("latin1"))));
     });
     let last: number | undefined;
-    for await (const record of readInTurns<PaymentRecord>(page)) {
+    for await (const record of readInTurns<StoredPayment>(page)) {
       last = record.index;
-      yield record;
+      yield upgradePayment(record, blockHeight);
     }
     if (page.length < pageSize || last === undefined) return;
     if (isReversed) to = last;

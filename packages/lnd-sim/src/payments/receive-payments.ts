@@ -1,39 +1,47 @@
-import type { HtlcNotice, HtlcRefusal, Ledger } from "@leaderlab/ledger";
-import { sha256 } from "#crypto";
-import type { InvoiceDependencies } from "../invoices/draft-invoice.ts";
-import type { NewInvoice } from "../invoices/invoice-record.ts";
-import type {
-  IncomingPayment,
-  InvoiceRegistry,
-  PaymentOutcome,
-} from "../invoices/invoice-registry.ts";
-import type { NodeStreams } from "../node/node-streams.ts";
-import { keysendType } from "./custom-records.ts";
+import type { Clock } from "@leaderlab/clock";
+import type { HtlcKey, HtlcNotice, Ledger } from "@leaderlab/ledger";
+import { LndError } from "../errors.ts";
+import type { HtlcModifier } from "../invoices/htlc-modifier.ts";
+import { findHtlc } from "../invoices/htlc-sets.ts";
+import {
+  type IncomingPayment,
+  type PaymentOutcome,
+  payeeRefusal,
+} from "../invoices/incoming-payment.ts";
+import type { InvoiceRegistry } from "../invoices/invoice-registry.ts";
+import { type SpontaneousSettings, spontaneousInvoice } from "../invoices/spontaneous-invoice.ts";
 import type { ReceivePayment } from "./lightning-network.ts";
 
 /** What a payee needs. */
-export interface ReceiveParts {
+export interface ReceiveParts extends SpontaneousSettings {
+  readonly identity: string;
   readonly invoices: InvoiceRegistry;
+  readonly modifier: HtlcModifier;
   readonly ledger: Ledger | undefined;
-  readonly streams: NodeStreams;
-  readonly invoiceMaker: InvoiceDependencies;
-  /** `--accept-keysend` */
-  readonly acceptsKeysend: boolean;
+  readonly clock: Pick<Clock, "unixNow">;
+  /** Called for payments that pass no channel of the ledger, which reports the others itself. */
+  readonly onHtlc: (htlc: HtlcNotice) => void;
   readonly onFault: (error: unknown) => void;
 }
-
-/** The delta of a payment without an invoice. */
-const keysendDelta = 19;
 
 /** Accepts payments until the node ends: without a database their result would be unknown. */
 export function receiveUntil(ended: AbortSignal, parts: ReceiveParts): ReceivePayment {
   return async (payment, signal) => {
     const either = AbortSignal.any([signal, ended]);
+    const { chanId: channelId, htlcIndex } = payment.htlc;
+    const key: HtlcKey = { node: parts.identity, channelId, htlcIndex };
+    const payments = parts.ledger?.payments.has(key) ? parts.ledger.payments : undefined;
+    // When a channel of the route closes, the payer gets its money back: the invoice must not count it.
+    const unwatch = payments?.watch(key, () => {
+      parts.invoices.cancelHtlc(payment).catch(parts.onFault);
+    });
     try {
-      await acceptKeysend(payment, parts);
-      const outcome = await parts.invoices.receive(payment, either);
+      const isGone = () => payments?.has(key) === false;
+      const outcome = await judge(payment, parts, either, isGone).finally(unwatch);
       if (either.aborted) return { outcome: "lost" };
-      await conclude(payment, outcome, parts);
+      if (payments === undefined) notifyDirect(payment, outcome, parts);
+      else if (outcome.outcome === "settled") payments.settle(key, outcome.preimage);
+      else payments.fail(key, payeeRefusal(outcome.detail));
       return outcome;
     } catch (error) {
       if (!either.aborted) parts.onFault(error);
@@ -42,58 +50,54 @@ export function receiveUntil(ended: AbortSignal, parts: ReceiveParts): ReceivePa
   };
 }
 
-/** A payment that brings its own preimage makes its invoice. Mirrors: lnd invoices processKeySend. */
-async function acceptKeysend(payment: IncomingPayment, parts: ReceiveParts): Promise<void> {
-  const preimage = payment.records?.[keysendType];
-  if (preimage === undefined || !parts.acceptsKeysend) return;
-  const isRight = sha256(Buffer.from(preimage, "hex")).toString("hex") === payment.hash;
-  if (!isRight || (await parts.invoices.find(payment.hash)) !== undefined) return;
-  const invoice: NewInvoice = {
-    ...{ hash: payment.hash, preimage, paymentAddr: "", paymentRequest: "", memo: "" },
-    ...{ valueMsat: String(payment.amountMsat), amountPaidMsat: "0", settleIndex: 0 },
-    ...{ createdUnixMs: parts.invoiceMaker.clock.unixNow(), settledUnix: 0, expirySeconds: 0 },
-    ...{ finalCltvDelta: keysendDelta, features: [], isHold: false, isKeysend: true },
-    ...{ state: "OPEN", htlcs: [] },
-  };
-  await parts.invoices.add(invoice);
-}
-
-/** The channels on the way, or the node's subscribers, learn of the result. */
-async function conclude(
+/** Passes an HTLC to its invoice, after creating that for a spontaneous payment and asking the modifier. */
+async function judge(
   payment: IncomingPayment,
-  outcome: PaymentOutcome,
-  { invoices, ledger, streams }: ReceiveParts,
-): Promise<void> {
-  const { chanId, htlcIndex, expiryHeight: timeLock } = payment.htlc;
-  const arrived = { channelId: chanId, htlcIndex };
-  const refusal = outcome.outcome === "refused" ? await refusalOf(payment, invoices) : undefined;
-  if (ledger?.payments.has(arrived) === true) {
-    if (refusal !== undefined) ledger.payments.fail(arrived, refusal);
-    else if (outcome.outcome === "settled") ledger.payments.settle(arrived, outcome.preimage);
-    return;
+  parts: ReceiveParts,
+  signal: AbortSignal,
+  isGone: () => boolean,
+): Promise<PaymentOutcome> {
+  const { invoices, modifier } = parts;
+  const spontaneous = spontaneousInvoice(payment, parts, parts.clock.unixNow());
+  if (spontaneous === undefined && !modifier.isConnected) return invoices.receive(payment, signal);
+  const known = await invoices.findFor(payment);
+  // After a failover the same HTLC comes again, and must get the same answer.
+  if (known && findHtlc(known, payment)) return invoices.receive(payment, signal);
+  if (typeof spontaneous === "string") return { outcome: "refused", detail: spontaneous };
+  if (spontaneous && !known) await invoices.add(spontaneous).catch(ignoreDuplicate);
+  const invoice = known ?? (await invoices.findFor(payment));
+  if (invoice === undefined) return { outcome: "refused", detail: "UNKNOWN_INVOICE" };
+  const verdict = await modifier.ask(invoice, payment);
+  if (verdict === "refuse" || signal.aborted || isGone()) {
+    return { outcome: "refused", detail: "EXTERNAL_VALIDATION_FAILED" };
   }
-  const { amountMsat } = payment;
-  const place = {
-    ...{ incomingChannel: chanId, incomingIndex: htlcIndex },
-    ...{ outgoingChannel: "0", outgoingIndex: 0 },
-  };
-  const change: HtlcNotice["change"] =
-    refusal !== undefined
-      ? { kind: "linkFail", incoming: { amountMsat, timeLock }, refusal }
-      : { kind: "settle", preimage: outcome.outcome === "settled" ? outcome.preimage : "" };
-  streams.htlcs.publish({ ...place, type: "RECEIVE", change });
-  const isSettled = refusal === undefined;
-  streams.htlcs.publish({ ...place, type: "UNKNOWN", change: { kind: "final", isSettled } });
+  if (verdict === "cancelSet") return invoices.refuseSet(payment);
+  const totalMsat = payment.totalMsat ?? String(payment.amountMsat);
+  return invoices.receive({ ...payment, totalMsat, amountMsat: verdict }, signal);
 }
 
-async function refusalOf(
-  payment: IncomingPayment,
-  invoices: InvoiceRegistry,
-): Promise<HtlcRefusal> {
-  const invoice = await invoices.find(payment.hash);
-  if (invoice === undefined) return { detail: "UNKNOWN_INVOICE", text: "invoice not found" };
-  if (invoice.state === "CANCELED") return { detail: "INVOICE_CANCELED", text: "canceled" };
-  return payment.amountMsat < BigInt(invoice.valueMsat)
-    ? { detail: "INVOICE_UNDERPAID", text: "underpaid" }
-    : { detail: "INVOICE_NOT_OPEN", text: "invoice no longer open" };
+/** Another part of the same payment was faster. */
+function ignoreDuplicate(error: unknown): void {
+  const reason = error instanceof LndError ? error.reason : undefined;
+  if (reason !== "duplicateInvoice" && reason !== "duplicatePaymentAddr") throw error;
+}
+
+function notifyDirect(
+  { htlc, amountMsat }: IncomingPayment,
+  outcome: PaymentOutcome,
+  { onHtlc }: ReceiveParts,
+): void {
+  const circuit = {
+    incomingChannel: htlc.chanId,
+    incomingIndex: htlc.htlcIndex,
+    outgoingChannel: "0",
+    outgoingIndex: 0,
+  };
+  const isSettled = outcome.outcome === "settled";
+  const incoming = { amountMsat, timeLock: htlc.expiryHeight };
+  const change: HtlcNotice["change"] = isSettled
+    ? { kind: "settle", preimage: outcome.preimage }
+    : { kind: "linkFail", incoming, refusal: payeeRefusal(outcome.detail) };
+  onHtlc({ ...circuit, type: "RECEIVE", change });
+  onHtlc({ ...circuit, type: "UNKNOWN", change: { kind: "final", isSettled } });
 }

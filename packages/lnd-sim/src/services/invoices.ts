@@ -12,9 +12,8 @@ export function createInvoicesService({ served }: LightningParts): Implementatio
     async AddHoldInvoice(request) {
       const hash = readHash(request.hash);
       const { invoices, invoiceMaker } = served();
-      const options = { ...request, is_amp: false, is_blinded: false };
       const readSecret = () => ({ kind: "hash", hash }) as const;
-      const added = await invoices.add(draftInvoice(options, readSecret, invoiceMaker));
+      const added = await invoices.add(draftInvoice(request, readSecret, invoiceMaker));
       return {
         add_index: added.addIndex,
         payment_request: added.paymentRequest,
@@ -36,8 +35,9 @@ export function createInvoicesService({ served }: LightningParts): Implementatio
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoices" : "invoiceNotLocated");
       }
-      return describeInvoice(found, network);
+      return describeInvoice(found, network, shownSet(request));
     },
+    HtlcModifier: (answers, call) => served().htlcModifier.serve(answers, call.signal),
     async *SubscribeSingleInvoice({ r_hash }, call) {
       const { invoices, network } = served();
       for await (const invoice of invoices.follow(readHash(r_hash).toString("hex"), call.signal)) {
@@ -59,9 +59,18 @@ async function findByReference(
     return invoices.find(payment_hash.toString("hex"));
   }
   if (payment_addr !== undefined) return invoices.findByAddress(payment_addr.toString("hex"));
-  // A set belongs to a payment of an AMP invoice, which cannot happen here.
-  if (set_id !== undefined) return undefined;
+  if (set_id !== undefined) return invoices.findBySetId(set_id.toString("hex"));
   throw new LndError("invoiceRefUnset");
+}
+
+/** The AMP payment whose HTLCs are shown: undefined for all, empty for none. */
+function shownSet({
+  lookup_modifier,
+  payment_addr,
+  set_id,
+}: lnd.invoicesrpc.LookupInvoiceMsg): string | undefined {
+  if (lookup_modifier === "HTLC_SET_ONLY") return set_id?.toString("hex");
+  return lookup_modifier === "HTLC_SET_BLANK" && payment_addr !== undefined ? "" : undefined;
 }
 
 function readHash(bytes: Buffer): Buffer {

@@ -1,68 +1,28 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
-import { sha256 } from "#crypto";
 import { ownChannel, pointTextOf } from "../channels/channel-point.ts";
 import { LndError } from "../errors.ts";
-import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
-import { blockPadding } from "../payments/check-limits.ts";
-import { hexByType } from "../payments/custom-records.ts";
+import { defaultCltvDelta } from "../invoices/invoice-terms.ts";
+import type { NodeServices } from "../node/node-services.ts";
+import { readPaymentAddr, readVertex } from "../payments/check-limits.ts";
+import { readRecords } from "../payments/custom-records.ts";
 import { describeAttempt, describeRoute } from "../payments/describe-payment.ts";
-import type { PaymentRoute } from "../payments/payment-record.ts";
+import {
+  lastHopOf,
+  type NewPayment,
+  type PaymentAttempt,
+  type PaymentRoute,
+  withPayload,
+} from "../payments/payment-record.ts";
+import { readRoute } from "../routing/read-route.ts";
+import { estimateRouteFee } from "./estimate-route-fee.ts";
 import type { LightningParts } from "./lightning/lightning-parts.ts";
 
-/** The delta of a payee that names none. */
-const finalCltvDelta = 80;
-/** A question for a route has no limit for fees. */
-const anyFee = 2n ** 62n;
-
 /** Calls about routes: to build one, to ask for its fee, and to send over it. */
-export function routeHandlers({
-  served,
-  facts,
-}: LightningParts): Handlers<lnd.routerrpc.RouterService> {
+export function routeHandlers({ served }: LightningParts): Handlers<lnd.routerrpc.RouterService> {
   return {
-    async BuildRoute(request) {
-      const { paths, ledger } = served();
-      const { amt_msat, hop_pubkeys, final_cltv_delta, outgoing_chan_id, payment_addr } = request;
-      const hops = hop_pubkeys.map((key) => key.toString("hex"));
-      const payee = hops.at(-1);
-      if (payee === undefined) throw new LndError("noHops");
-      const route = await paths.over(hops, {
-        amountMsat: BigInt(amt_msat),
-        finalCltvDelta: final_cltv_delta || finalCltvDelta,
-        firstChannels: outgoing_chan_id === "0" ? [] : [outgoing_chan_id],
-      });
-      if (route === undefined) throw new LndError("noOutgoingChannel", 0);
-      const hasChannels = ledger !== undefined && ledger.channels.length > 0;
-      const isAnnounced = ledger?.channelsOf(payee).some((channel) => channel.isAnnounced);
-      if (payment_addr.length > 0 && hasChannels && isAnnounced !== true) {
-        throw new LndError("cannotAttachAddr");
-      }
-      return { route: describeRoute(route, { paymentAddr: payment_addr.toString("hex") }) };
-    },
-    async SendToRouteV2({ payment_hash, route, first_hop_custom_records }) {
-      if (payment_hash.length !== 32) throw new LndError("hashLength", payment_hash.length);
-      const last = route?.hops.at(-1);
-      if (route === null || last === undefined) throw new LndError("noRoutesProvided");
-      const { payments, invoiceMaker } = served();
-      const stored = readRoute(route);
-      const ended = await payments.sendOver(
-        {
-          hash: payment_hash.toString("hex"),
-          destination: last.pub_key,
-          paymentAddr: last.mpp_record?.payment_addr.toString("hex") ?? "",
-          valueMsat: stored.hops.at(-1)?.forwardMsat ?? "0",
-          paymentRequest: "",
-          finalCltvDelta: last.expiry - facts().tip.height,
-          createdUnixMs: invoiceMaker.clock.unixNow(),
-          firstHopRecords: hexByType(first_hop_custom_records),
-          records: hexByType(last.custom_records),
-        },
-        stored,
-      );
-      if (ended.attempt === undefined) throw new LndError("noRoutesProvided");
-      return describeAttempt(ended, ended.attempt, facts().tip.height);
-    },
+    BuildRoute: async (request) => ({ route: describeRoute(await buildRoute(served(), request)) }),
+    SendToRouteV2: async (request) => describeAttempt(await sendToRoute(served(), request)),
     UpdateChanStatus({ chan_point, action }) {
       const { ledger, identity } = served();
       if (ledger === undefined || chan_point === null) throw new LndError("channelNotFound");
@@ -72,78 +32,54 @@ export function routeHandlers({
       ledger.setPolicy(channel, identity, { ...policy, isDisabled: action === "DISABLE" });
       return {};
     },
-    EstimateRouteFee: (request) =>
-      request.payment_request === "" ? estimateByGraph(request) : probe(request.payment_request),
+    EstimateRouteFee: (request, call) => estimateRouteFee(served(), request, call.signal),
   };
-
-  async function estimateByGraph({
-    dest,
-    amt_sat,
-  }: lnd.routerrpc.RouteFeeRequest): Promise<lnd.routerrpc.RouteFeeResponseInput> {
-    if (dest.length !== 33) throw new LndError("vertexLength", dest.length);
-    const found = await served().paths.find({
-      to: dest.toString("hex"),
-      amountMsat: BigInt(amt_sat) * 1000n,
-      finalCltvDelta,
-      padding: blockPadding,
-      feeLimitMsat: anyFee,
-    });
-    if (typeof found === "string") throw new LndError("noRoute");
-    return describeFee(found);
-  }
-
-  /** Sends a payment that its payee must refuse, since its hash is invented: so the route works. */
-  async function probe(request: string): Promise<lnd.routerrpc.RouteFeeResponseInput> {
-    const { network, paths, payments, invoiceMaker } = served();
-    const { name, requestPrefix: prefix } = network;
-    const decoded = decodePaymentRequest(request, { name, prefix });
-    const amountMsat = decoded.amountMsat ?? 1_000_000n;
-    const destination = decoded.destination.toString("hex");
-    const found = await paths.find({
-      to: destination,
-      amountMsat,
-      finalCltvDelta: decoded.minFinalCltvDelta,
-      padding: blockPadding,
-      feeLimitMsat: anyFee,
-    });
-    if (typeof found === "string") return { failure_reason: found };
-    const ended = await payments.sendOver(
-      {
-        hash: sha256(invoiceMaker.random.nextBytes(32)).toString("hex"),
-        destination,
-        paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
-        valueMsat: String(amountMsat),
-        paymentRequest: "",
-        finalCltvDelta: decoded.minFinalCltvDelta,
-        createdUnixMs: invoiceMaker.clock.unixNow(),
-        firstHopRecords: {},
-      },
-      found,
-    );
-    const { failureReason } = ended;
-    if (failureReason === "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS") return describeFee(found);
-    return { failure_reason: failureReason };
-  }
 }
 
-function describeFee({ hops, totalTimeLock }: PaymentRoute): lnd.routerrpc.RouteFeeResponseInput {
-  const fee = hops.reduce((total, { feeMsat }) => total + BigInt(feeMsat), 0n);
-  return { routing_fee_msat: String(fee), time_lock_delay: totalTimeLock };
+async function buildRoute(
+  { paths, ledger, identity }: NodeServices,
+  request: lnd.routerrpc.BuildRouteRequest,
+): Promise<PaymentRoute> {
+  const { outgoing_chan_id: firstChannel } = request;
+  if (request.hop_pubkeys.length === 0) throw new LndError("noHops");
+  const nodes = request.hop_pubkeys.map(readVertex);
+  // Only checked: in lnd they matter to nothing but custom channels.
+  readRecords(request.first_hop_custom_records, "firstHopRecordType");
+  const route = await paths.through(nodes, {
+    amountMsat: BigInt(request.amt_msat),
+    finalCltvDelta: request.final_cltv_delta & 0xffff || defaultCltvDelta,
+    ...(firstChannel !== "0" && { firstChannels: [firstChannel] }),
+  });
+  if (typeof route === "number") throw new LndError("noOutgoingChannel", route);
+  const paymentAddr = readPaymentAddr(request.payment_addr);
+  if (paymentAddr === "") return route;
+  const { pubKey, forwardMsat } = lastHopOf(route);
+  const isKnown = pubKey === identity || ledger?.channelsOf(pubKey).some((one) => one.isAnnounced);
+  if (ledger?.channels.length && !isKnown) throw new LndError("cannotAttachAddr");
+  return withPayload(route, { paymentAddr, totalMsat: forwardMsat });
 }
 
-/** A route as clients send it back; older ones have only satoshis. */
-function readRoute(route: lnd.Route): PaymentRoute {
-  const msat = (inMsat: string, inSat: string) =>
-    inMsat === "0" ? String(BigInt(inSat) * 1000n) : inMsat;
-  return {
-    totalMsat: msat(route.total_amt_msat, route.total_amt),
-    totalTimeLock: route.total_time_lock,
-    hops: route.hops.map((hop) => ({
-      chanId: hop.chan_id,
-      pubKey: hop.pub_key,
-      forwardMsat: msat(hop.amt_to_forward_msat, hop.amt_to_forward),
-      feeMsat: msat(hop.fee_msat, hop.fee),
-      expiry: hop.expiry,
-    })),
+function sendToRoute(
+  { payments, identity, ledger, invoiceMaker }: NodeServices,
+  request: lnd.routerrpc.SendToRouteRequest,
+): Promise<PaymentAttempt> {
+  const { payment_hash, skip_temp_err } = request;
+  if (request.route === null) throw new LndError("noRoutesProvided");
+  const route = readRoute(request.route, identity, ledger);
+  if (payment_hash.length !== 32) throw new LndError("hashLength", payment_hash.length);
+  const hash = payment_hash.toString("hex");
+  const { pubKey, paymentAddr = "", totalMsat, forwardMsat, amp } = lastHopOf(route);
+  const payment: NewPayment = {
+    hash: amp?.setId ?? hash,
+    destination: pubKey,
+    paymentAddr,
+    valueMsat: totalMsat ?? forwardMsat,
+    paymentRequest: "",
+    finalCltvDelta: 0,
+    createdUnixMs: invoiceMaker.clock.unixNow(),
+    firstHopRecords: readRecords(request.first_hop_custom_records, "firstHopRecordType"),
+    isManual: true,
   };
+  if (skip_temp_err && paymentAddr === "") throw new LndError("skipWithoutParts");
+  return payments.sendOver(payment, { route, hash }, skip_temp_err);
 }

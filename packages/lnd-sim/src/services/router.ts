@@ -12,11 +12,10 @@ import { routeHandlers } from "./route-handlers.ts";
 
 /** lnd's Router service: payments, routes, and what nodes have learnt of them. */
 export function createRouterService(parts: LightningParts): Implementation {
-  const { served, facts } = parts;
-  const describe = (payment: PaymentRecord) => describePayment(payment, facts().tip.height);
+  const { served } = parts;
   async function* describeAll(payments: AsyncIterable<PaymentRecord>, isFinalOnly: boolean) {
     for await (const payment of payments) {
-      if (!isFinalOnly || payment.status !== "IN_FLIGHT") yield describe(payment);
+      if (!isFinalOnly || payment.status !== "IN_FLIGHT") yield describePayment(payment);
     }
   }
   return implement(lnd.router, {
@@ -25,12 +24,10 @@ export function createRouterService(parts: LightningParts): Implementation {
     async *SendPaymentV2(request, call) {
       const { identity, network, invoiceMaker, payments } = served();
       const intent = readIntent(request, { identity, network, clock: invoiceMaker.clock });
-      const begun = await payments.begin(intent);
-      yield* describeAll(
-        from(begun, payments.track(begun.hash, call.signal)),
-        request.no_inflight_updates,
-      );
+      const states = payments.send(intent, call.signal, request.cancelable);
+      yield* describeAll(states, request.no_inflight_updates);
     },
+    HtlcInterceptor: (answers, call) => served().htlcInterceptor.serve(answers, call.signal),
     async *TrackPaymentV2({ payment_hash, no_inflight_updates }, call) {
       if (payment_hash.length !== 32) throw new LndError("hashLength", payment_hash.length);
       const { payments } = served();
@@ -49,14 +46,4 @@ export function createRouterService(parts: LightningParts): Implementation {
       for await (const htlc of notices) yield describeHtlc(htlc, invoiceMaker.clock.unixNow());
     },
   });
-}
-
-/** The payment as it began, then its changes, without repeating the first. */
-async function* from(
-  begun: PaymentRecord,
-  payments: AsyncIterable<PaymentRecord>,
-): AsyncIterable<PaymentRecord> {
-  yield begun;
-  const first = JSON.stringify(begun);
-  for await (const payment of payments) if (JSON.stringify(payment) !== first) yield payment;
 }

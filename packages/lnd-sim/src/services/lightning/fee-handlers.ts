@@ -3,6 +3,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { pointOf } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { openChannels } from "./channel-handlers.ts";
+import { defaultListLength } from "./invoice-handlers.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
 const dayMs = 86_400_000;
@@ -45,21 +46,23 @@ function reportFees(services: NodeServices): lnd.FeeReportResponseInput {
   };
 }
 
-const defaultListLength = 100;
-
 async function listForwardings(
   { ledger, identity, invoiceMaker }: NodeServices,
   request: lnd.ForwardingHistoryRequest,
 ): Promise<lnd.ForwardingHistoryResponseInput> {
   const { index_offset: offset, num_max_events, peer_alias_lookup: hasAliases } = request;
   const nowMs = invoiceMaker.clock.unixNow();
-  // Without any time lnd lists the last day.
-  const isUnset = request.start_time === "0" && request.end_time === "0";
-  const startMs = isUnset ? nowMs - dayMs : Number(request.start_time) * 1000;
+  const startMs = Number(request.start_time) * 1000;
   const endMs = request.end_time === "0" ? nowMs : Number(request.end_time) * 1000;
+  const isAmong = (ids: readonly string[], id: string) => ids.length === 0 || ids.includes(id);
   const all =
     ledger?.payments.forwardings.filter(
-      ({ node, atMs }) => node === identity && atMs >= startMs && atMs <= endMs,
+      ({ node, atMs, incomingChannel, outgoingChannel }) =>
+        node === identity &&
+        atMs >= startMs &&
+        atMs <= endMs &&
+        isAmong(request.incoming_chan_ids, incomingChannel) &&
+        isAmong(request.outgoing_chan_ids, outgoingChannel),
     ) ?? [];
   const shown = all.slice(offset, offset + (num_max_events || defaultListLength));
   const aliasAt = (id: string) =>

@@ -4,14 +4,9 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { describeEdge, describeLedgerNode, isKnown } from "../../channels/describe-graph.ts";
 import { betweennessOf, diameterOf } from "../../channels/graph-metrics.ts";
 import { LndError } from "../../errors.ts";
-import { amountOf } from "../../invoices/invoice-terms.ts";
 import { readHex } from "../../invoices/read-hex.ts";
 import { describeGraphNode } from "../../node/describe-node.ts";
-import { describeRoute } from "../../payments/describe-payment.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
-
-/** The delta of a payee that names none. */
-const finalCltvDelta = 80;
 
 /** Calls about the graph: without a ledger the node is alone in it. */
 export function graphHandlers({ facts, served }: LightningParts): LightningHandlers {
@@ -52,24 +47,6 @@ export function graphHandlers({ facts, served }: LightningParts): LightningHandl
         channels: include_channels ? await mapInTurns(own, describeEdge) : [],
       };
     },
-    async QueryRoutes(request) {
-      const { pub_key, amt, amt_msat, final_cltv_delta, fee_limit, last_hop_pubkey } = request;
-      const { length } = readHex(pub_key);
-      if (length !== 33) throw new LndError("vertexLength", length);
-      const amountMsat = amountOf(amt, amt_msat);
-      const found = await served().paths.find({
-        to: readHex(pub_key).toString("hex"),
-        amountMsat,
-        finalCltvDelta: final_cltv_delta || finalCltvDelta,
-        padding: 0,
-        feeLimitMsat: feeLimitOf(fee_limit, amountMsat),
-        firstChannels: request.outgoing_chan_ids,
-        lastHop: last_hop_pubkey.toString("hex"),
-      });
-      if (found === "FAILURE_REASON_NO_ROUTE") throw new LndError("noRoute");
-      if (typeof found === "string") throw new LndError("insufficientBalance");
-      return { routes: [describeRoute(found)], success_prob: 1 };
-    },
     GetChanInfo({ chan_id, chan_point }) {
       if (chan_id === "0" && chan_point === "") throw new LndError("channelUnspecified");
       const { ledger } = served();
@@ -80,14 +57,6 @@ export function graphHandlers({ facts, served }: LightningParts): LightningHandl
     },
     SubscribeChannelGraph: (_request, call) => served().streams.graph.subscribe(call.signal),
   };
-}
-
-/** What may be paid in fees: by default all of a small amount, and 5 % of a larger one. Mirrors: lnrpc.CalculateFeeLimit. */
-export function feeLimitOf(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
-  if (limit?.fixed_msat !== undefined) return BigInt(limit.fixed_msat);
-  if (limit?.fixed !== undefined) return BigInt(limit.fixed) * 1000n;
-  if (limit?.percent !== undefined) return (amountMsat * BigInt(limit.percent)) / 100n;
-  return amountMsat <= 1_000_000n ? amountMsat : amountMsat / 20n;
 }
 
 /** Mirrors: lnd rpcserver GetNetworkInfo. */

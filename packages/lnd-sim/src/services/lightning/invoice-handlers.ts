@@ -8,7 +8,8 @@ import { readHex } from "../../invoices/read-hex.ts";
 import { describePaymentRequest } from "../../payment-request/describe-payment-request.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
-const defaultListLength = 100;
+/** How many entries a list has, unless its request sets a number. */
+export const defaultListLength = 100;
 
 /** Calls about invoices. */
 export function invoiceHandlers({ served }: LightningParts): LightningHandlers {
@@ -54,8 +55,8 @@ export function invoiceHandlers({ served }: LightningParts): LightningHandlers {
     async *SubscribeInvoices({ add_index, settle_index }, call) {
       const { invoices, network } = served();
       const after = { addIndex: Number(add_index), settleIndex: Number(settle_index) };
-      for await (const invoice of invoices.followAll(after, call.signal)) {
-        yield describeInvoice(invoice, network);
+      for await (const { invoice, setId } of invoices.followAll(after, call.signal)) {
+        yield describeInvoice(invoice, network, setId);
       }
     },
     DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, served().network),

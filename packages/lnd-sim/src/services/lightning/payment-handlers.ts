@@ -2,15 +2,16 @@ import { mapInTurns } from "@leaderlab/clock";
 import { LndError } from "../../errors.ts";
 import { describePayment } from "../../payments/describe-payment.ts";
 import type { PaymentRecord } from "../../payments/payment-record.ts";
-import { checkSpan, listFrom } from "./invoice-handlers.ts";
+import { checkSpan, defaultListLength, listFrom } from "./invoice-handlers.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import { queryRoutes } from "./query-routes.ts";
 
-/** Calls about existing payments; the Router service makes them. */
-export function paymentHandlers({ served, facts }: LightningParts): LightningHandlers {
+/** Calls about routes and existing payments; the Router service sends payments. */
+export function paymentHandlers({ served }: LightningParts): LightningHandlers {
   return {
     async ListPayments(request) {
       checkSpan(request);
-      const most = Number(request.max_payments) || Number.POSITIVE_INFINITY;
+      const most = Number(request.max_payments) || defaultListLength;
       const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
       const found: PaymentRecord[] = [];
       for await (const payment of served().payments.list(listFrom(request))) {
@@ -22,15 +23,19 @@ export function paymentHandlers({ served, facts }: LightningParts): LightningHan
       }
       if (request.reversed) found.reverse();
       return {
-        payments: await mapInTurns(found, (one) => describePayment(one, facts().tip.height)),
+        payments: await mapInTurns(found, (one) => describePayment(one, request.omit_hops)),
         first_index_offset: found.at(0)?.index ?? 0,
         last_index_offset: found.at(-1)?.index ?? 0,
         total_num_payments: request.count_total_payments ? await count(served().payments) : 0,
       };
     },
-    async DeletePayment({ payment_hash }) {
+    QueryRoutes: (request) => queryRoutes(served(), request),
+    async DeletePayment({ payment_hash, failed_htlcs_only }) {
       if (payment_hash.length !== 32) throw new LndError("hashLength", payment_hash.length);
-      const isThere = await served().payments.delete(payment_hash.toString("hex"));
+      const isThere = await served().payments.delete(
+        payment_hash.toString("hex"),
+        failed_htlcs_only,
+      );
       if (!isThere) throw new LndError("nonBucketElement");
       return { status: "payment deleted" };
     },
@@ -41,9 +46,10 @@ export function paymentHandlers({ served, facts }: LightningParts): LightningHan
       if (all_payments && isPartial) throw new LndError("deleteAllAndSome");
       let deleted = 0;
       for await (const payment of served().payments.list({ offset: 0, isReversed: false })) {
-        if (payment.status === "IN_FLIGHT" || failed_htlcs_only) continue;
+        if (payment.status === "IN_FLIGHT") continue;
         if (failed_payments_only && payment.status !== "FAILED") continue;
-        if (await served().payments.delete(payment.hash)) deleted += 1;
+        const isThere = await served().payments.delete(payment.hash, failed_htlcs_only);
+        if (isThere && !failed_htlcs_only) deleted += 1;
       }
       return { status: `${deleted} payments deleted, failed_htlcs_only=${failed_htlcs_only}` };
     },

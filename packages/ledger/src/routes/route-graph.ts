@@ -1,0 +1,75 @@
+import type { Channel } from "../channels/channel.ts";
+import { type ChannelPolicy, defaultPolicy } from "./policy.ts";
+import type { RouteEdge } from "./route.ts";
+
+/** Where routes and payments look channels up. */
+export interface ChannelLookup {
+  channelOf(id: string): Channel | undefined;
+  channelsOf(identity: string): readonly Channel[];
+}
+
+/** A channel from a route hint. It need not exist. */
+export interface HintedChannel extends Pick<RouteEdge, "channelId" | "from" | "to"> {
+  readonly policy: Pick<ChannelPolicy, "baseFeeMsat" | "feeRate" | "timeLockDelta">;
+}
+
+/** What decides which channels a route may take. */
+export interface GraphScope {
+  readonly from: string;
+  readonly to: string;
+  /** The node that looks for the route; default: `from`. */
+  readonly viewer?: string;
+  /** Of the viewer's channels only these may send; default: all. */
+  readonly firstChannels?: readonly string[] | undefined;
+  readonly hints?: readonly HintedChannel[] | undefined;
+}
+
+/** lnd assumes 10 BTC for a hinted channel. */
+const hintedCapacity = 1_000_000_000n;
+
+/** The edges that lead to a node. Of the viewer's own channels, those with the most room come first. */
+export function edgesTo(lookup: ChannelLookup, node: string, scope: GraphScope): RouteEdge[] {
+  const { viewer = scope.from, hints = [] } = scope;
+  const hintsHere = hints.filter(({ from, to }) => to === node && from !== viewer);
+  const hinted = hintsHere.map(({ channelId }) => lookup.channelOf(channelId));
+  const isVisible = (channel: Channel) =>
+    channel.isAnnounced ||
+    channel.has(viewer) ||
+    hinted.includes(channel) ||
+    (node === scope.to && !channel.terms.isPrivate);
+  const roomOf = (channel: Channel) =>
+    channel.has(viewer) ? Number(channel.balanceOf(channel.peerOf(node))) : 0;
+  const known = lookup
+    .channelsOf(node)
+    .filter(isVisible)
+    .sort((one, other) => roomOf(other) - roomOf(one))
+    .flatMap((channel) => edgeOf(channel, channel.peerOf(node), scope) ?? []);
+  const unknown = hintsHere
+    .filter((_hint, index) => hinted[index]?.has(node) !== true)
+    .map((hint) => ({
+      ...hint,
+      policy: { ...defaultPolicy(hintedCapacity, 0), minHtlcMsat: 0n, ...hint.policy },
+      inbound: undefined,
+      capacityMsat: hintedCapacity * 1000n,
+      bandwidthMsat: undefined,
+    }));
+  return [...known, ...unknown];
+}
+
+/** A channel in the direction away from a node; undefined when a route cannot take it. */
+export function edgeOf(channel: Channel, from: string, scope: GraphScope): RouteEdge | undefined {
+  const policy = channel.policies.get(from);
+  if (channel.status !== "open" || !channel.isActive || policy === undefined) return undefined;
+  const isOwn = from === (scope.viewer ?? scope.from);
+  if (isOwn && scope.firstChannels?.includes(channel.id) === false) return undefined;
+  const to = channel.peerOf(from);
+  return {
+    channelId: channel.id,
+    from,
+    to,
+    policy,
+    inbound: channel.policies.get(to),
+    capacityMsat: channel.terms.capacity * 1000n,
+    bandwidthMsat: isOwn ? channel.spendableOf(from) : undefined,
+  };
+}

@@ -1,0 +1,19 @@
+import type { FlagValues } from "./flag-values.ts";
+
+/** How a node receives and forwards payments. */
+export interface PaymentConfig {
+  readonly acceptsAmp: boolean;
+  readonly rejectsForwards: boolean;
+  readonly allowsCircularRoutes: boolean;
+  readonly requiresInterceptor: boolean;
+}
+
+/** Reads the flags about payments. */
+export function readPaymentConfig(values: FlagValues): PaymentConfig {
+  return {
+    acceptsAmp: values.get("accept-amp"),
+    rejectsForwards: values.get("rejecthtlc"),
+    allowsCircularRoutes: values.get("allow-circular-route"),
+    requiresInterceptor: values.get("requireinterceptor"),
+  };
+}

@@ -1,0 +1,101 @@
+import { codedError, goError } from "./error-row.ts";
+
+/** lnd's errors about routes, parts, blinded paths and interceptors. Read in the source, unless noted. */
+export const routingErrors = {
+  // Parts.
+  paymentHasSettled: goError("payment has settled htlcs"),
+  paymentHasFailed: goError("payment has failure reason"),
+  paymentNotInParts: goError("payment has non-MPP attempts"),
+  partWithoutAddress: goError("attempted value doesn't match payment amount"),
+  partAddressMismatch: goError("payment address mismatch"),
+  partTotalMismatch: goError("mp payment total amount mismatch"),
+  partsExceedAmount: goError(
+    (sent: bigint, amount: bigint) =>
+      `attempted value exceeds payment amount: attempted=${sent} mSAT, payment amount=${amount} mSAT`,
+  ),
+  /** Ours: lnd has no such limit. */
+  tooManyAttempts: goError((most: number) => `a simulated payment has at most ${most} attempts`),
+  skipWithoutParts: goError("cannot skip temp error for non-MPP"),
+  ampUnsupported: goError("destination doesn't support AMP payments"),
+  featureMissing: goError((bit: number) => `missing feature dependency: ${bit}`),
+  /** The missing space is lnd's. */
+  deleteInFlight: goError(
+    (hash: string) =>
+      `payment '${hash}' has inflight HTLCsand therefore cannot be deleted: payment is in transition`,
+  ),
+
+  // Routes.
+  emptyRoute: goError("empty route hops provided"),
+  routeFeatureMissing: goError("missing dependent feature"),
+  undecodableHopKey: goError((key: string) => `cannot decode pubkey ${key}`),
+  hopChannelUnknown: goError(
+    (id: string) => `unable to fetch channel edges by channel ID ${id}: edge not found`,
+  ),
+  hopChannelMismatch: goError("channel edge does not match expected node"),
+  mppFieldsMissing: goError((names: string) => `missing ${names}`),
+  mppAddressLength: goError(
+    (length: number) => `unable to parse payment_addr: invalid hash length of ${length}, want 32`,
+  ),
+  ampFieldLength: goError((name: string) => `AMP ${name} must be 32 bytes`),
+  onionTooLarge: goError((bytes: number) => `max routing info size of ${bytes} bytes exceeded`),
+  estimateTarget: goError("specify either a destination or an invoice"),
+  estimateKeyLength: goError("invalid length destination key"),
+  estimateAmount: goError("amount must be greater than 0"),
+  estimateRequestAmount: goError("payment request amount must be greater than 0"),
+
+  // Blinded paths.
+  hintsAndBlindedPaths: goError("can't set both hop hints and add blinded payment paths"),
+  noBlindedPathsWanted: goError("blinded max num paths cannot be 0"),
+  blindedChainTooLong: goError(
+    (least: number, chained: number) =>
+      `minimum number of blinded path hops (${least}) must be greater than or equal to ` +
+      `the number of hops specified on the chained channels (${chained})`,
+  ),
+  blindedHopsTooFew: goError(
+    "the minimum number of real hops in a blinded path must be smaller than or equal to " +
+      "the number of hops expected to be included in each path",
+  ),
+  tooManyBlindedHops: goError(
+    (hops: number, most: number) => `the number of hops, ${hops}, exceeds the maximum of ${most}`,
+  ),
+  blindedChannelUnknown: goError(
+    (id: string, node: string) => `incoming channel ${id} is not seen as owned by node ${node}`,
+  ),
+  emptyBlindedPath: goError("blinded path requires at least one hop got: 0"),
+  encryptedDataMissing: goError(
+    (what: string) => `encrypted data should be present if ${what} is provided`,
+  ),
+  blindedWithTarget: goError(
+    (key: string) => `target pubkey: ${key} should not be set when blinded path is provided`,
+  ),
+  blindedWithHints: goError("route hints and blinded path can't both be set"),
+  blindedWithDelta: goError("final cltv delta should be zero for blinded paths"),
+  selfIntroduction: goError("introduction point as own node not supported"),
+
+  // HtlcInterceptor and HtlcModifier.
+  interceptorExists: goError("interceptor already exists"),
+  modifierExists: goError("cannot register interceptor: interceptor client already connected"),
+  circuitKeyMissing: codedError(
+    "INVALID_ARGUMENT",
+    "CircuitKey missing from ForwardHtlcInterceptResponse",
+  ),
+  unknownForward: goError((channel: bigint, htlc: string) => {
+    const id = `${channel >> 40n}:${(channel >> 16n) & 0xffffffn}:${channel & 0xffffn}`;
+    return `forward does not exist: (Chan ID=${id}, HTLC ID=${htlc})`;
+  }),
+  unknownResolveAction: codedError(
+    "INVALID_ARGUMENT",
+    (action: string) => `unrecognized resolve action ${action}`,
+  ),
+  unsupportedFailureCode: codedError(
+    "INVALID_ARGUMENT",
+    (code: string) => `unsupported failure code: ${code}`,
+  ),
+  interceptorRecordType: codedError(
+    "INVALID_ARGUMENT",
+    (least: number) =>
+      `failed to validate custom records: custom records entry with TLV type below min: ${least}`,
+  ),
+  preimageMissing: goError("missing preimage"),
+  preimageMismatch: goError("preimage does not match hash"),
+} as const;
