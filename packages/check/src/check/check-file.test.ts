@@ -70,3 +70,23 @@ test("a finding points at its text after each kind of YAML escape", async () => 
   const position = findings.find(({ rule }) => rule === "PROBE001")?.position;
   assert.equal(position?.column, line.indexOf("State") + 1);
 });
+
+test("a limit is lnd's own time, plus what the probe's timings need for each change", async () => {
+  const { scenarios } = await checkCommand(serves, settings);
+  const allowances = (scenario: string) => {
+    const { measures = [] } = scenarios.find((one) => one.scenario === scenario) ?? {};
+    const measure = (name: string) => measures.find((one) => one.name === name);
+    return [
+      ["none ready", "none"],
+      ["more than one ready", "two"],
+    ].map(([name = "", own]) =>
+      Math.round(
+        Number(measure(name)?.limit) - Number(measure(`lnd's own: ${own} to send to`)?.value),
+      ),
+    );
+  };
+  // With a period of 10 s and a timeout of 1 s: one success makes a node ready, three failures unready.
+  assert.deepEqual(allowances("kill"), [11_000, 0]);
+  assert.deepEqual(allowances("SIGSTOP"), [22_000, 31_000]);
+  assert.deepEqual(allowances("long wait"), [0, 0]);
+});

@@ -12,4 +12,5 @@ test("a server that loads another's dump still advertises its own address", asyn
     members.map(({ clientURLs }) => clientURLs),
     [[own.etcd.endpoint]],
   );
+  assert.ok(own.etcd.dump().includes(`"${own.etcd.endpoint}"`), "so does its next dump");
 });
