@@ -1,18 +1,20 @@
 import type { Channel, Ledger, Outpoint } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { LndError } from "../errors.ts";
+import { readHex } from "../invoices/read-hex.ts";
 
 /** The bytes of a transaction's id, in the order in which they are hashed. */
 export function readTxid(txid: string): Buffer {
   return Buffer.from(txid, "hex").reverse();
 }
 
-/** The text of a channel's point in a request. */
+/** The text of a channel's point in a request. Throws LndError for an invalid id. */
 export function pointTextOf(point: lnd.ChannelPoint): string {
   const { funding_txid_bytes: bytes, funding_txid_str: text, output_index } = point;
   const txid =
-    bytes === undefined ? (text ?? "").toLowerCase() : Buffer.from(bytes).reverse().toString("hex");
-  return `${txid}:${output_index}`;
+    text === undefined ? Buffer.from(bytes ?? []).reverse() : readHex(text.padStart(64, "0"));
+  if (txid.length !== 32) throw new LndError("hashLength", txid.length);
+  return `${txid.toString("hex")}:${output_index}`;
 }
 
 /** A node's channel at a point, unless it is closed or abandoned. */

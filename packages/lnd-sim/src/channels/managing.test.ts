@@ -169,3 +169,20 @@ test("a backup brings back the coins of an abandoned channel, and leaves the oth
   network.mine(3);
   assert.equal((await alice.call(ln.ClosedChannels, { remote_force: true })).channels.length, 1);
 });
+
+test("a channel can be spent down to its reserve; lnd 0.20 sends no event for that", async (t) => {
+  const old = await startChannelLab({ flags: ["--sim.version=0.20"] });
+  t.after(old.stop);
+  await old.network.openChannel({ from: "alice", to: "bob", capacity: 100_000 });
+  const event = old.alice.stream(ln.SubscribeChannelEvents, {})();
+  const pay = async (value_msat: number) => {
+    const { payment_request } = await old.bob.call(ln.AddInvoice, { value_msat });
+    const request = { payment_request, max_parts: 1, no_inflight_updates: true };
+    return (await old.alice.stream(lnd.router.methods.SendPaymentV2, request)()).status;
+  };
+  const spendableMsat = (98_778 - 1000 - 86) * 1000;
+  assert.equal(await pay(spendableMsat + 1), "FAILED");
+  assert.equal(await pay(spendableMsat), "SUCCEEDED");
+  await old.alice.call(ln.DisconnectPeer, { pub_key: old.bob.key });
+  assert.equal((await event).type, "INACTIVE_CHANNEL");
+});

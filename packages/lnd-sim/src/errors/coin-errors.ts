@@ -24,6 +24,8 @@ export const coinErrors = {
   outputsOverReserve: goError(
     "the outputs to be sent would leave insufficient reserves for anchor channels in the wallet",
   ),
+  coinsToPubkey: goError("cannot send coins to pubkeys"),
+  noOutputsToCreate: goError("must specify at least one output to create"),
   nothingToPublish: goError("must provide a transaction to publish"),
   doubleSpend: goError("transaction rejected: output already spent"),
   reservedLockId: goError("reserved id cannot be used"),
@@ -33,8 +35,10 @@ export const coinErrors = {
   ),
 
   // Partially signed transactions.
+  psbtMagic: goError("Invalid Psbt due to incorrect magic bytes"),
   psbtFormat: goError("Invalid PSBT serialization format"),
   psbtFunds: wrappingError("wallet couldn't fund PSBT"),
+  psbtWithoutCoins: wrappingError("wallet couldn't fund PSBT: error creating funding TX"),
   psbtEmpty: goError("PSBT packet must contain at least one input or output"),
   psbtCoinSelection: wrappingError("error selecting coins"),
   noTemplateOutputs: goError("no outputs specified in template"),

@@ -5,24 +5,45 @@ const otherTypes = [
   "commitment_type=SCRIPT_ENFORCED_LEASE",
   "commitment_type=SIMPLE_TAPROOT_OVERLAY",
 ] as const;
+const alsoInLnd = "lnd ignores it too";
+const inBackup = "the backup itself names its channels";
 
 /** Fields of channels, peers, the graph and the on-chain wallet that no handler reads. */
 export const channelFields = [
   ...fieldRules(lnd.lightning, {
-    OpenChannel: { refused: ["funding_shim.chan_point_shim", ...otherTypes] },
+    OpenChannel: {
+      refused: ["funding_shim.chan_point_shim", ...otherTypes],
+      noEffect: { node_pubkey_string: "as in lnd, only OpenChannelSync reads it" },
+    },
     OpenChannelSync: { refused: ["funding_shim", ...otherTypes] },
     BatchOpenChannel: { refused: otherTypes.map((type) => `channels.${type}` as const) },
     FundingStateStep: { refused: ["shim_register.chan_point_shim"] },
     UpdateChannelPolicy: {
       noEffect: { create_missing_edge: "no open channel is missing from the graph" },
     },
+    SubscribeTransactions: {
+      noEffect: {
+        start_height: alsoInLnd,
+        end_height: alsoInLnd,
+        account: alsoInLnd,
+        index_offset: alsoInLnd,
+        max_transactions: alsoInLnd,
+      },
+    },
+    VerifyChanBackup: {
+      noEffect: {
+        "single_chan_backups.chan_backups.chan_point": inBackup,
+        "multi_chan_backup.chan_points": inBackup,
+      },
+    },
+    RestoreChannelBackups: { noEffect: { "chan_backups.chan_backups.chan_point": inBackup } },
     ConnectPeer: { noEffect: { timeout: "a connection succeeds or fails at once" } },
     ListPeers: { noEffect: { latest_error: "errors of peers are not kept" } },
     DescribeGraph: { refused: ["include_auth_proof"] },
     GetChanInfo: { refused: ["include_auth_proof"] },
   }),
   ...fieldRules(lnd.walletKit, {
-    DeriveNextKey: { noEffect: { key_finger_print: "lnd ignores it too" } },
+    DeriveNextKey: { noEffect: { key_finger_print: alsoInLnd } },
     ListAddresses: {
       noEffect: { show_custom_accounts: "only the default account's addresses are listed" },
     },

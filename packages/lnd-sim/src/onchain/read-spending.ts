@@ -11,6 +11,7 @@ import type { CoinChoice } from "./coins.ts";
 export const oneSatPerVbyte = 250n;
 /** The lowest rate that is relayed, and the estimate for every target. */
 export const floorSatPerKw = 253n;
+const psbtMagic = Buffer.from("psbt\xff", "latin1");
 const maxLabelBytes = 500;
 
 /** The ways in which requests name a fee. */
@@ -103,6 +104,8 @@ export function readOutputs(
 
 /** Throws LndError for invalid bytes. */
 export function readPsbt(bytes: Uint8Array, ledger: Ledger): PsbtParts {
+  if (bytes.length === 0) throw new LndError("refusedValue", "EOF");
+  if (!psbtMagic.equals(bytes.subarray(0, psbtMagic.length))) throw new LndError("psbtMagic");
   try {
     return ledger.psbt.read(bytes);
   } catch {

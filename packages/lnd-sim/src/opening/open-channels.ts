@@ -60,7 +60,7 @@ export async function openBatch(
   return coins.exclusively(async () => {
     const transaction = await coins
       .build({ ...choice, outputs }, newChannels)
-      .catch(rethrowAs("psbtFunds"))
+      .catch(rethrowAs("psbtWithoutCoins"))
       .catch(rethrowAs("batchFunding"));
     for (const { terms } of agreements) checkPeerOnline(ledger, terms);
     ledger.chain.checkSpend(transaction);

@@ -91,7 +91,9 @@ async function fundFromWallet(
   const missing = inputs.findIndex((input) => !available.some((coin) => isSame(coin, input)));
   if (missing >= 0) throw new LndError("psbtInput", missing);
   const sending = { ...choice, outputs, from: inputs, isAll: inputs.length > 0 };
-  return fund(services, sending, { psbt, isSorted: true }).catch(rethrowAs("psbtFunds"));
+  return fund(services, sending, { psbt, isSorted: true }).catch(
+    rethrowAs(sending.isAll ? "psbtFunds" : "psbtWithoutCoins"),
+  );
 }
 
 /** Keeps the template's inputs, which may be another wallet's, and adds coins for what they do not cover. */

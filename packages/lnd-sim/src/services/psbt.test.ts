@@ -25,17 +25,19 @@ describe("partially signed transactions", { timeout }, () => {
   });
 
   test("one that cannot be read, paid or finished is refused with lnd's words", async () => {
-    const garbage = Buffer.from("psbt?");
+    const garbage = Buffer.from("psbt\xff?", "latin1");
     const raw = { outputs: { [address]: 70_000 } };
     const fund = (request: object) =>
       client.unary(methods.FundPsbt, { sat_per_vbyte: 2, ...request }, alice);
     await assert.rejects(fund({ raw }), {
       code: "UNKNOWN",
-      message: "wallet couldn't fund PSBT: insufficient funds available to construct transaction",
+      message:
+        "wallet couldn't fund PSBT: error creating funding TX: insufficient funds available to construct transaction",
     });
     await assert.rejects(fund({ psbt: garbage }), {
       message: "could not parse PSBT: Invalid PSBT serialization format",
     });
+    await assert.rejects(fund({ psbt: Buffer.from("psbt?") }), /incorrect magic bytes/);
     await assert.rejects(fund({}), { message: /^transaction template missing/ });
     await assert.rejects(client.unary(methods.FundPsbt, { raw }, alice), {
       message: /^fee definition missing/,

@@ -29,7 +29,7 @@ export function transactionHandlers({
     },
     async SendOutputs(request) {
       const { coins, channelSettings } = served();
-      if (request.outputs.length === 0) throw new LndError("noOutputs");
+      if (request.outputs.length === 0) throw new LndError("noOutputsToCreate");
       const choice = readCoinChoice(request, channelSettings);
       const outputs = request.outputs.map(({ value, pk_script }) => ({
         amount: BigInt(value),

@@ -10,10 +10,11 @@ import {
 import { describePending } from "../../channels/describe-pending.ts";
 import { LndError } from "../../errors.ts";
 import type { NodeServices } from "../../node/node-services.ts";
+import { isOlder } from "../../versions/lnd-release.ts";
 import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
 /** Calls about the node's channels. Without a ledger there are none. */
-export function channelHandlers({ served }: LightningParts): LightningHandlers {
+export function channelHandlers({ served, release }: LightningParts): LightningHandlers {
   return {
     ChannelBalance: () => describeBalance(served()),
     async ListChannels(request) {
@@ -59,11 +60,19 @@ export function channelHandlers({ served }: LightningParts): LightningHandlers {
         })),
       };
     },
-    SubscribeChannelEvents: (_request, call) => served().streams.channels.subscribe(call.signal),
+    SubscribeChannelEvents(_request, call) {
+      const events = served().streams.channels.subscribe(call.signal);
+      return isOlder(release.api, "0.21") ? withoutUpdates(events) : events;
+    },
     LookupHtlcResolution() {
       throw new LndError("htlcLookupOff");
     },
   };
+}
+
+/** CHANNEL_UPDATE came with lnd 0.21; clients that are older fail on it. */
+async function* withoutUpdates(events: AsyncIterable<lnd.ChannelEventUpdateInput>) {
+  for await (const event of events) if (event.type !== "CHANNEL_UPDATE") yield event;
 }
 
 /** The channels that can be used. */

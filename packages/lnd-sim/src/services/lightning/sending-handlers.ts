@@ -28,6 +28,7 @@ export function sendingHandlers({ served }: LightningParts): LightningHandlers {
       const { coins, network, channelSettings } = served();
       const { addr, amount, send_all, label, outpoints } = request;
       const choice = readCoinChoice(request, channelSettings);
+      if (/^0[23][0-9a-f]{64}$/i.test(addr)) throw new LndError("coinsToPubkey");
       const script = readScript(addr, network);
       if (send_all && amount !== "0") throw new LndError("sendAllAmount");
       const payment = send_all
