@@ -134,6 +134,18 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await page.locator('[data-name="lnd-2"][data-small=leads]').waitFor();
   });
 
+  test("the picture does not answer the question, and a phone shows no service during an outage", async () => {
+    const page = await site.visit("#lesson=documented-probe");
+    await announced(page, "does this probe pass?");
+    assert.doesNotMatch(await page.locator(".stage").innerText(), /no invoice|invoices fail/);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.locator(".small-cluster").waitFor();
+    await button(page, "In none").click();
+    await button(page, "See what happens").click();
+    await announced(page, "Right.");
+    await page.locator(".small-lanes").getByText("leads, invoices fail").waitFor();
+  });
+
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
     const page = await site.visit("#lesson=half-are-left");
     await announced(page, "What happens to a write?");

@@ -18,7 +18,7 @@ export interface PlayerStageOptions {
   readonly isLive?: boolean;
   /** What the timeline shows until the viewer zooms; default: the time around the last action. */
   readonly time?: VisibleTime;
-  /** Hides the countdown of leases, which would answer the question. */
+  /** Hides the countdown of leases and the lines of causes, which would answer the question. */
   readonly isGuessing?: boolean;
   readonly guessMs?: number | undefined;
   /** Undefined when nothing can be broken. */
@@ -128,7 +128,13 @@ export class PlayerStage {
     const isShort =
       document.body.classList.contains("presenting") ||
       (player.presentState.members.length > 0 && innerHeight < leastHeight && innerWidth >= 1100);
-    this.#timeline.draw(player, time, { onJump, guessMs, nodes, isShort, causes: player.causes });
+    this.#timeline.draw(player, time, {
+      onJump,
+      guessMs,
+      nodes,
+      isShort,
+      causes: this.#options.isGuessing ? [] : player.causes,
+    });
     this.#timeline.placeCursor(part("cursor"), player, time);
     const slider = part("lanes");
     slider.setAttribute("aria-valuemax", String(Math.round(player.presentMs / 1000)));

@@ -8,10 +8,11 @@ const leastGap = 70;
 /** A time nearer than this to the cursor would touch the cursor's label. */
 const cursorGap = 56;
 
-/** The times above the lanes, counted from `anchorMs` if there is one, and their lines. */
+/** The times above the lanes, counted from `anchorMs` if there is one, and their lines. None is below the flag. */
 export function drawRuler(
   { x, fromMs, toMs, msPerPixel, bottom }: TimelineScale,
   anchorMs: number | undefined,
+  flagMs?: number,
 ): readonly PageChild[] {
   const stepMs = 1000 * (steps.find((step) => (step * 1000) / msPerPixel >= leastGap) ?? 86_400);
   const zeroMs = anchorMs ?? 0;
@@ -19,7 +20,8 @@ export function drawRuler(
   for (let ms = zeroMs + Math.ceil((fromMs - zeroMs) / stepMs) * stepMs; ms <= toMs; ms += stepMs) {
     const label =
       anchorMs === undefined ? formatMoment(ms, undefined) : formatTick(ms - anchorMs, stepMs);
-    const isCut = x(toMs) - x(ms) < 16;
+    const isCut =
+      x(toMs) - x(ms) < 16 || (flagMs !== undefined && Math.abs(x(flagMs) - x(ms)) < leastGap);
     marks.push(
       make("path", { d: `M${x(ms)} ${lanesTop - 6}V${bottom}`, class: "grid" }),
       !isCut &&

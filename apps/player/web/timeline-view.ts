@@ -89,7 +89,7 @@ export class TimelineView {
       fill(this.#lanes, ...drawLanes(player, lanes, scale, onJump));
       fill(this.#outages, ...listOutages(player.outages, onJump));
     }
-    fill(this.#ruler, ...drawRuler(scale, anchor?.event.atMs));
+    fill(this.#ruler, ...drawRuler(scale, anchor?.event.atMs, guessMs));
     fill(
       this.#marks,
       ...drawCauses(causes, lanes, scale),

@@ -1,4 +1,5 @@
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
+import { measureService } from "@leaderlab/cluster/state";
 import type { PlayedRun } from "../simulation/played-run.ts";
 import { judgeRun } from "../simulation/start-run.ts";
 import { formatSpan } from "../view/format-time.ts";
@@ -17,18 +18,18 @@ export function judgeTask(
     const index = results.findIndex(({ problem }) => problem !== undefined);
     const missed = when[index];
     if (missed === undefined) return { expectation };
-    return { expectation, problem: measured(missed, results[index]?.problem ?? "") };
+    return { expectation, problem: measured(missed, results[index]?.problem ?? "", run) };
   });
   return Promise.all(judged);
 }
 
-function measured(expectation: LessonExpectation, problem: string): string {
+function measured(expectation: LessonExpectation, problem: string, run: PlayedRun): string {
   if ("readyIn" in expectation) return problem;
+  if ("window" in expectation && expectation.window === "noInvoice") {
+    return `none for ${formatSpan(measureService(run.events).longestMs(run.nowMs))}`;
+  }
   const seconds = /([\d.]+) s$/.exec(problem)?.[1];
   if (seconds === undefined) return /\d+ times/.exec(problem)?.[0] ?? "";
   const span = formatSpan(Number(seconds) * 1000);
-  if ("event" in expectation) return `took ${span}`;
-  return "window" in expectation && expectation.window === "noInvoice"
-    ? `none for ${span}`
-    : `lasted ${span}`;
+  return "event" in expectation ? `took ${span}` : `lasted ${span}`;
 }

@@ -77,7 +77,14 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       (await judgeTask(task, of, by)).filter(({ problem }) => problem !== undefined);
     assert.notDeepEqual(await missed(played, scenario), [], "the task is not solved yet");
     const changed = changeScenario(lesson, task.solution);
-    assert.deepEqual(await missed(await run(changed), changed), []);
+    const repaired = await run(changed);
+    assert.deepEqual(await missed(repaired, changed), []);
+    const lastInvoice = repaired.events.findLast(({ kind }) => kind.startsWith("invoice"));
+    assert.notEqual(
+      lastInvoice?.kind,
+      "invoiceFailed",
+      "the repaired run ends with a cluster that serves",
+    );
     const isAboutTimes = Object.keys(task.solution).some((path) => /^(ttl|healthCheck)/.test(path));
     if (isAboutTimes) assert.deepEqual(await rulesAgainst(changed), []);
   });

@@ -30,7 +30,9 @@ export class TimelineRun implements PlayedRun {
     // A recording begins with the start of its programs, which takes as long as the machine needs.
     const startMs = events.find(({ kind }) => kind === "nodeStarted")?.atMs ?? 0;
     this.events = events.map((event) => ({ ...event, atMs: Math.max(0, event.atMs - startMs) }));
-    this.nowMs = this.events.at(-1)?.atMs ?? 0;
+    // It ends with the stop of a node, which is not part of the incident.
+    const stop = this.events.findLast(({ kind }) => kind === "stopping");
+    this.nowMs = stop === undefined ? (this.events.at(-1)?.atMs ?? 0) : stop.atMs - 1;
   }
 
   async runToEnd(): Promise<void> {}

@@ -128,7 +128,7 @@ export function shownNodes(
   const weight = ({ name, look, place, isCut }: NodeView) => {
     if (look !== "waits" && look !== "dead") return 0;
     if (name === selected || isCut) return 1;
-    return look === "dead" ? 100 : 1 + place;
+    return look === "dead" && place === 0 ? 100 : 1 + place;
   };
   const shown = new Set(
     nodes.toSorted((one, other) => weight(one) - weight(other)).slice(0, maxRows),

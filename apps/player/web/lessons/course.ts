@@ -77,6 +77,9 @@ export class Course {
     own: OwnSettings,
   ): Promise<LessonRun> {
     const played = await this.#simulation.ask("lessonRun", { lesson, chosen, own, seed: 1 });
+    const [problem] = played.problems;
+    if (problem !== undefined)
+      throw new Error(`The incident did not play out with these settings (${problem}).`);
     // A repair may prevent the event at which the question was asked.
     const stopMs = played.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
     const ttlMs = parseSpan(String(chosen["ttl"] ?? lesson.scenario.ttl)) ?? 0;

@@ -125,7 +125,11 @@ export class QuestionPlay {
 
   protected show(run: QuestionRun): void {
     this.shown = run;
-    this.player.load(run.events, run.nowMs, run.stopMs);
+    // The player looks ahead to show hanging invoices, which would give the answer away.
+    const past = run.events.filter(({ atMs, kind }) =>
+      kind === "invoiceFailed" ? atMs < run.stopMs : atMs <= run.stopMs,
+    );
+    this.player.load(this.phase === "guess" ? past : run.events, run.nowMs, run.stopMs);
     this.player.countFromPresent();
   }
 

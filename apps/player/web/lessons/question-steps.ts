@@ -62,7 +62,7 @@ export function questionStep(
 function saidWords({ guess = "", prompt }: QuestionPlay): string {
   if (typeof guess === "string" && stepLayout() === "strip")
     return `You said ${prompt.choices.indexOf(guess) + 1}.`;
-  return typeof guess === "number" ? `You said ${guess / 1000}\u00a0s.` : `You said “${guess}”.`;
+  return typeof guess === "number" ? `You said ${guess / 1000} s.` : `You said “${guess}”.`;
 }
 
 function drawVerdict(play: QuestionPlay): readonly PageChild[] {

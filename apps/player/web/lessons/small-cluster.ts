@@ -22,12 +22,12 @@ const looks: Readonly<Record<NodeLook, { readonly words: string; readonly sign: 
 /** The cluster on a phone: a row of nodes, and a row of etcd's members if there are several. */
 export function drawSmallCluster(state: ClusterState): Element {
   const nodes = viewNodes(state);
-  const members = viewMembers(state).map(({ name, look }) => {
+  const members = viewMembers(state).map(({ name, look, cutFrom }) => {
     const words = {
       leads: "leads",
       follows: "follows",
       votes: "votes",
-      cut: "cut off",
+      cut: cutFrom.length > 0 ? "cut off" : "minority",
       frozen: "frozen",
       dead: "down",
     };

@@ -4,6 +4,7 @@ import {
   type TimelineLane,
   visibleMoments,
   visibleSpans,
+  withOutages,
 } from "../../src/view/lanes.ts";
 import { make, type PageChild } from "../elements.ts";
 import type { Player } from "../player.ts";
@@ -16,7 +17,7 @@ const labelWidth = 58;
 const rowHeight = 32;
 const barHeight = 26;
 const flagHeight = 32;
-const letterWidth = 6.4;
+const letterWidth = 6.1;
 const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 
 /**
@@ -91,7 +92,7 @@ function drawRuler(
   zeroMs: number,
   top: number,
 ): Element {
-  const step = rulerSeconds.find((seconds) => (seconds * 1000) / msPerPixel >= 48) ?? 3600;
+  const step = rulerSeconds.find((seconds) => (seconds * 1000) / msPerPixel >= 52) ?? 3600;
   const ruler = make("g");
   for (
     let seconds = step * Math.ceil((fromMs - zeroMs) / 1000 / step);
@@ -123,10 +124,12 @@ function drawInvoices(
     scale,
   );
   return [
-    ...outages.map(({ fromMs, toMs }) => {
+    ...outages.map(({ fromMs, failedMs, toMs }, index) => {
+      // Bars that touch would hide the invoice between them.
+      const startMs = outages[index - 1]?.toMs === fromMs ? failedMs : fromMs;
       const lasted = formatSpan((toMs ?? scale.presentMs) - fromMs);
       return drawBar(
-        { fromMs, toMs },
+        { fromMs: startMs, toMs },
         "outage",
         [`no invoice for ${lasted}`, `none for ${lasted}`, lasted],
         scale,
@@ -154,15 +157,19 @@ function drawPayments({ events }: Player, { x }: TimelineScale): readonly PageCh
 function drawLane(lane: TimelineLane, player: Player, scale: TimelineScale): readonly PageChild[] {
   if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
   if (lane.kind === "payments") return drawPayments(player, scale);
-  return visibleSpans(lane.spans, scale).map((span) => {
-    const words = span.look === "dead" ? "down" : span.words;
-    return drawBar(
-      span,
-      span.look,
-      [words, words.split(/[:,]/)[0] ?? "", words.split("= ")[1] ?? ""],
-      scale,
-    );
-  });
+  return visibleSpans(withOutages(lane.spans, player.outages), scale).map((span) =>
+    drawBar(span, span.look, labelsOf(span), scale),
+  );
+}
+
+/** The words of a span, then ever shorter ones. */
+function labelsOf({ look, words }: LaneSpan): readonly string[] {
+  if (look === "dead") return ["down"];
+  if (look === "keyless") return [words, "still leads", "leads"];
+  if (look === "starting" && words === "") return ["takes over"];
+  if (words.startsWith("ready: ")) return [words, words.replace("ready: ", "")];
+  const withoutKey = words.replace(/ \w+ =|(?<=lock) \w+$/, "");
+  return [words, withoutKey, words.replace(/[:,].*/, ""), words.replace(/.*= /, "")];
 }
 
 /** A bar with the first of these labels that fits. */

@@ -77,6 +77,21 @@ export abstract class StepScreen<Play extends QuestionPlay> implements Screen {
   }
 }
 
+/** Keeps lines from breaking inside "lnd-2" or "90 s". */
+function keepTermsWhole(text: Element): Element {
+  for (const parent of text.querySelectorAll("h1, h2, p, [data-part=result], .moment-link")) {
+    for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
+      const pieces = node.data.split(/(\b[a-z]+-\d+|[\d.]+ s\b)/);
+      node.replaceWith(
+        ...pieces.map((piece, index) =>
+          index % 2 === 0 ? piece : make("span", { class: "term" }, piece),
+        ),
+      );
+    }
+  }
+  return text;
+}
+
 function drawStep({ heading, body, next, other }: LessonStep, phase: string): Element {
   const onsubmit = (event: Event) => {
     event.preventDefault();
@@ -92,7 +107,7 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
     "form",
     { class: "step", "data-key": phase, onsubmit },
     // It may scroll, which a keyboard can only do with the focus in it.
-    make("div", { class: "step-text", tabindex: 0 }, title, ...body),
+    keepTermsWhole(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
     make(
       "div",
       { class: "step-buttons" },

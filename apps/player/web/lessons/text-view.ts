@@ -31,6 +31,6 @@ function drawPiece(piece: Piece, play: LinkedPlay | undefined): PageChild {
     play?.player.seek(event.atMs);
   };
   // A button element would not wrap with the text around it.
-  const words = `${piece.text} at ${formatSpan(event.atMs - stop.atMs).replaceAll(" ", "\u00a0")}`;
+  const words = `${piece.text} at ${formatSpan(event.atMs - stop.atMs)}`;
   return make("span", { class: "moment-link", ...pressed(jump) }, words);
 }
