@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
 import type { Page } from "playwright-core";
 import { openPage } from "../harness/browser.ts";
+import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
 import { needs, parts } from "../harness/required-part.ts";
@@ -43,6 +44,25 @@ async function openLab(...flags: readonly string[]) {
 const looks = (page: Page, node: string, look: string) =>
   page.locator(`[data-node="${node}"][data-look="${look}"]`).waitFor();
 
+const accessTo = (node: PlaceOfNode | undefined) => ({
+  at: { restPort: Number(node?.restAddress.split(":").at(-1)), rpcPort: 0 },
+  macaroon: readFileSync(node?.macaroonPath ?? "").toString("hex"),
+});
+
+/** Lets the first peer pay 2,500 sat to a hold invoice of the cluster. */
+async function holdPayment(ready: Ready): Promise<void> {
+    const [leader, alice] = [ready.nodes[0], ready.peers[0]].map(accessTo);
+    assert.ok(leader !== undefined && alice !== undefined);
+    const hash = createHash("sha256").update("held").digest("base64");
+    const { macaroon } = leader;
+    const held = { method: "POST", macaroon, body: { hash, value: "2500" } };
+    const { payment_request } = JSON.parse((await rest(leader.at, "/v2/invoices/hodl", held)).body);
+    const body = { payment_request, timeout_seconds: 60 };
+    rest(alice.at, "/v2/router/send", { method: "POST", macaroon: alice.macaroon, body }).catch(
+      () => {},
+    );
+}
+
 const deed = (page: Page, name: string) => page.locator(`[data-deed="${name}"]`);
 
 describe("the page of a running cluster in Chromium", options, () => {
@@ -72,28 +92,43 @@ describe("the page of a running cluster in Chromium", options, () => {
     assert.deepEqual(errors, []);
   });
 
+  test("service is measured while the page watches, and leaves no invoice in the wallet", async () => {
+    await using lab = await openLab("--nodes", "1", "--ttl", "60", "--peer");
+    const { page, ready, up } = lab;
+    await up.line(/"kind":"invoiceAdded"/);
+    await deed(page, "cut lnd-1:etcd").click();
+    await looks(page, "lnd-1", "failing");
+    await deed(page, "heal lnd-1:etcd").click();
+    await looks(page, "lnd-1", "leads");
+    const { at, macaroon } = accessTo(ready.nodes[0]);
+    assert.deepEqual(JSON.parse((await rest(at, "/v1/invoices", { macaroon })).body).invoices, []);
+    // Without channels a payment is drawn too.
+    await holdPayment(ready);
+    await page.getByText("pays 2500 sat").waitFor();
+    await page.getByRole("link", { name: "Your cluster" }).click();
+    await up.line(/"kind":"invoicesPaused"/);
+  });
+
   test("a payment that the cluster holds is drawn, and survives a failover", async () => {
-    await using lab = await openLab("--nodes", "2", "--peer");
+    await using lab = await openLab("--nodes", "2", "--peers", "alice", "--channel", "lnd:alice=100000,50000");
     const { page, errors, ready } = lab;
-    const [leader, alice] = [ready.nodes[0], ready.peers[0]].map((node) => ({
-      at: { restPort: Number(node?.restAddress.split(":").at(-1)), rpcPort: 0 },
-      macaroon: readFileSync(node?.macaroonPath ?? "").toString("hex"),
-    }));
-    assert.ok(leader !== undefined && alice !== undefined);
-    const hash = createHash("sha256").update("held").digest("base64");
-    const { macaroon } = leader;
-    const held = { method: "POST", macaroon, body: { hash, value: "2500" } };
-    const { payment_request } = JSON.parse((await rest(leader.at, "/v2/invoices/hodl", held)).body);
-    const body = { payment_request, timeout_seconds: 60 };
-    rest(alice.at, "/v2/router/send", { method: "POST", macaroon: alice.macaroon, body }).catch(
-      () => {},
-    );
+    await holdPayment(ready);
     const payment = page.locator("[data-payment]");
     await payment.waitFor();
-    await page.getByText("pays 2500 sat").waitFor();
+    await page.getByText("2,500 sat are on their way from alice to the cluster.").waitFor();
     await deed(page, "kill lnd-1").click();
     await looks(page, "lnd-2", "leads");
     assert.equal(await payment.count(), 1);
+    assert.equal(await page.locator("[data-wallet]").getAttribute("data-wallet"), "lnd-2");
+    const channels = (await (await fetch(`${ready.webUrl}api/channels`)).json()) as {
+      inFlight: number;
+    }[];
+    assert.deepEqual(
+      channels.map(({ inFlight }) => inFlight),
+      [2500],
+    );
+    await page.getByRole("button", { name: "Pay alice 10,000 sat" }).click();
+    await page.getByText("−10,000 to alice: settled. lnd → alice").waitFor();
     assert.deepEqual(errors, []);
   });
 
@@ -181,6 +216,12 @@ describe("the page of a running cluster in Chromium", options, () => {
     const alert = page.locator(".problem");
     assert.match((await alert.textContent()) ?? "", /npm start/);
     assert.equal(await page.locator("[data-deed]").count(), 0);
+    await inEveryLook(page, async () => {
+      assert.equal(
+        await page.locator("[data-part=title]").textContent(),
+        "The lab does not answer.",
+      );
+    });
     const port = new URL(page.url()).port;
     await using again = leaderlab(["up", "--json", ...freePorts, "--port", port]);
     await again.line(/"kind":"ready"/);

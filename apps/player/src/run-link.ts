@@ -13,8 +13,20 @@ export interface LinkedRun {
   readonly problems: readonly string[];
 }
 
+/** Each peer of a playground has a channel from the one before it. */
+const chain = [
+  { from: "lnd", to: "bob", capacity: 1_000_000, pushed: 200_000 },
+  { from: "bob", to: "carol", capacity: 500_000, pushed: 100_000 },
+];
+
 /** The playground of the page: a cluster with a proxy, probes and a client. */
-export function playgroundScenario(nodes = 3, ttl = "60s", etcdMembers = 1): LessonScenario {
+export function playgroundScenario(
+  nodes = 3,
+  ttl = "60s",
+  etcdMembers = 1,
+  peers = 0,
+): LessonScenario {
+  const channels = chain.slice(0, peers);
   return {
     nodes,
     ttl,
@@ -24,8 +36,8 @@ export function playgroundScenario(nodes = 3, ttl = "60s", etcdMembers = 1): Les
     proxy: true,
     probes: true,
     invoices: "2s",
-    peers: [],
-    channels: [],
+    peers: channels.map(({ to }) => to),
+    channels,
     steps: [],
     expect: [],
   };
@@ -36,6 +48,8 @@ const nodeWords = ["kill", "stop", "start", "pause", "resume"] as const;
 /** What a person can do, as one word and what it is done to. */
 export type Deed =
   | { readonly verb: (typeof nodeWords)[number]; readonly on: string }
+  /** `on` is `FROM:TO:SATOSHIS`. */
+  | { readonly verb: "pay"; readonly on: string }
   | { readonly verb: FaultWord | "heal"; readonly on: string };
 
 /** A deed as a scenario's step. `etcd` alone as a link means etcd's process. */
@@ -46,7 +60,9 @@ export function stepOf({ verb, on }: Deed): TimedStep["step"] {
     return { inject, as: nameOfFault(verb, on) };
   }
   if (verb === "heal") return { undo: on };
-  return { [verb]: on };
+  if (verb !== "pay") return { [verb]: on };
+  const [from = "", to = "", satoshis] = on.split(":");
+  return { pay: { from, to, satoshis: Number(satoshis) } };
 }
 
 /** The part of a link after `#`: `nodes=5&ttl=90s&seed=2&do=66s.kill.lnd-1&at=125s`. Defaults are left out. */
@@ -57,6 +73,7 @@ export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): st
     scenario.nodes !== defaults.nodes && `nodes=${scenario.nodes}`,
     scenario.etcdMembers !== undefined && `members=${scenario.etcdMembers}`,
     scenario.ttl !== defaults.ttl && `ttl=${scenario.ttl}`,
+    scenario.peers.length > 0 && `peers=${scenario.peers.length}`,
     `seed=${seed}`,
     deeds.length > 0 && `do=${deeds.join(",")}`,
     atMs !== undefined && `at=${seconds(atMs)}`,
@@ -73,6 +90,7 @@ function deedOf(step: TimedStep["step"]): string {
   const [first = ""] = step.as?.split(".") ?? [];
   if (step.inject !== undefined) return isFaultWord(first) ? `${step.as}` : `cut.${step.as}`;
   if (step.undo !== undefined) return `heal.${step.undo}`;
+  if (step.pay !== undefined) return `pay.${step.pay.from}:${step.pay.to}:${step.pay.satoshis}`;
   const verb = nodeWords.find((word) => step[word] !== undefined);
   return `${verb}.${verb === undefined ? "" : step[verb]}`;
 }
@@ -81,14 +99,18 @@ function deedOf(step: TimedStep["step"]): string {
 export function readLink(hash: string): LinkedRun {
   const problems: string[] = [];
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
-  const known = new Set(["nodes", "members", "ttl", "seed", "do", "at", "view"]);
+  const known = new Set(["nodes", "members", "peers", "ttl", "seed", "do", "at", "view"]);
   for (const name of fields.keys()) {
     if (!known.has(name)) problems.push(`${name} is not a part of a link`);
   }
   const whole = (name: string, initial: number, most: number) => {
     const text = fields.get(name);
     if (text === null) return initial;
-    if (/^\d+$/.test(text) && Number(text) <= most && (name === "seed" || text !== "0")) {
+    if (
+      /^\d+$/.test(text) &&
+      Number(text) <= most &&
+      (name === "seed" || name === "peers" || text !== "0")
+    ) {
       return Number(text);
     }
     problems.push(`${name}=${text} is not a number up to ${most}`);
@@ -111,7 +133,8 @@ export function readLink(hash: string): LinkedRun {
     const place = on.join(".");
     const isKnown = isFaultWord(verb)
       ? faultOf(verb, place) !== undefined
-      : [...nodeWords, "heal"].includes(verb);
+      : [...nodeWords, "heal"].includes(verb) ||
+        /^pay\.[\w-]+:[\w-]+:[1-9]\d{0,7}$/.test(`${verb}.${place}`);
     if (atMs === undefined || !isKnown || place === "") {
       problems.push(`do=${text} is not understood`);
       return [];
@@ -119,7 +142,7 @@ export function readLink(hash: string): LinkedRun {
     return [{ atMs, step: stepOf({ verb, on: place } as Deed) }];
   });
   const spec = {
-    scenario: playgroundScenario(nodes, ttl, members),
+    scenario: playgroundScenario(nodes, ttl, members, whole("peers", 0, chain.length)),
     seed: whole("seed", 1, 1e9),
     steps,
   };

@@ -6,12 +6,14 @@ import { make, type PageChild } from "./elements.ts";
 const choices = {
   nodes: ["1", "2", "3", "4", "5", "7"],
   members: ["1", "3", "5"],
+  peers: ["0", "1", "2"],
   ttl: ["6s", "30s", "60s", "90s"],
 };
 
-/** Lets the reader choose another cluster, which then starts anew. The address has the choice. */
+/** Lets the reader choose another cluster, which then starts from the beginning. The address has the choice. */
 export function drawClusterForm({ scenario, seed }: RunSpec): PageChild {
   const { nodes, etcdMembers = 1, ttl } = scenario;
+  const peers = scenario.peers.length;
   const start = (...chosen: Parameters<typeof playgroundScenario>) => {
     location.hash = writeLink({ scenario: playgroundScenario(...chosen), seed, steps: [] });
   };
@@ -37,12 +39,15 @@ export function drawClusterForm({ scenario, seed }: RunSpec): PageChild {
       "div",
       { class: "break" },
       field("Nodes", choices.nodes, String(nodes), (value) =>
-        start(Number(value), ttl, etcdMembers),
+        start(Number(value), ttl, etcdMembers, peers),
       ),
       field("Members of etcd", choices.members, String(etcdMembers), (value) =>
-        start(nodes, ttl, Number(value)),
+        start(nodes, ttl, Number(value), peers),
       ),
-      field("A lease lasts", choices.ttl, ttl, (value) => start(nodes, value, etcdMembers)),
+      field("A lease lasts", choices.ttl, ttl, (value) => start(nodes, value, etcdMembers, peers)),
+      field("Peers with channels", choices.peers, String(peers), (value) =>
+        start(nodes, ttl, etcdMembers, Number(value)),
+      ),
     ),
   );
 }

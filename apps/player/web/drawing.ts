@@ -8,15 +8,17 @@ import {
   shownNodes,
   viewNodes,
 } from "../src/view/node-view.ts";
+import { boxHeight, drawBox } from "./draw-box.ts";
 import { fill, make, type PageChild } from "./elements.ts";
 import { drawEtcdLink } from "./etcd-link.ts";
 import { drawKey, type LeaseView } from "./key-drawing.ts";
 import type { Point } from "./link-signs.ts";
 import { drawMembers, drawMembersHeading } from "./member-drawing.ts";
+import { drawMoney, type MoneyOptions } from "./money-drawing.ts";
 import { pressed } from "./press.ts";
 
 /** What the drawing needs beyond the state. */
-export interface DrawingOptions extends LeaseView {
+export interface DrawingOptions extends LeaseView, MoneyOptions {
   readonly selected: string | undefined;
   readonly isFlat: boolean;
   readonly canAct: boolean;
@@ -36,7 +38,9 @@ export function drawCluster(svg: SVGSVGElement, state: ShownState, options: Draw
   const nodes = shownNodes(all, options.selected);
   const more = all.length - nodes.length;
   const { isNarrow } = options;
+  const hasChannels = state.channels.length > 0;
   const layout = layOut({
+    hasChannels,
     memberOfNodes: nodes.map(({ member }) =>
       Math.max(
         0,
@@ -50,9 +54,10 @@ export function drawCluster(svg: SVGSVGElement, state: ShownState, options: Draw
     isFlat: options.isFlat,
   });
   const { rowHeight, members } = layout;
-  const hasPayer = state.payments.length > 0 && !isNarrow;
+  const hasPayer = state.payments.length > 0 && !isNarrow && !hasChannels;
   const payerEnd = hasPayer ? payerY(layout) + boxHeight + 6 : 0;
-  const height = Math.max(layout.height, payerEnd);
+  const money = hasChannels ? drawMoney(state.channels, nodes, layout, options) : undefined;
+  const height = Math.max(layout.height, payerEnd, money?.bottom ?? 0);
   svg.setAttribute("viewBox", `0 0 ${layout.width} ${height}`);
   const rowY = (index: number) => layout.rows[index] ?? 0;
   const keys = { x: layout.keyX, width: layout.keyWidth, height: rowHeight };
@@ -61,7 +66,8 @@ export function drawCluster(svg: SVGSVGElement, state: ShownState, options: Draw
     hatching(),
     members && make("rect", { ...members.ground, rx: 10, class: "etcd-ground" }),
     ...headings(layout, state, isNarrow),
-    ...(isNarrow ? [] : drawPayments(state, nodes, layout, rowY)),
+    money?.element,
+    make("g", {}, ...(hasPayer ? drawPayments(state, nodes, layout, rowY) : [])),
     !isNarrow &&
       make("g", { class: state.outage && "no-service" }, ...drawWay(state, nodes, layout, rowY)),
     ...nodes.flatMap((node, index) => [
@@ -128,8 +134,6 @@ function headings(
   ];
 }
 
-const boxHeight = 66;
-
 function middleOf({ rows, rowHeight }: ClusterLayout): number {
   return rows.length === 0 ? 0 : (Math.min(...rows) + Math.max(...rows) + rowHeight) / 2;
 }
@@ -139,23 +143,7 @@ function payerY(layout: ClusterLayout): number {
   return middleOf(layout) + boxHeight / 2 + 18;
 }
 
-function drawBox(
-  place: { readonly x: number; readonly y: number },
-  width: number,
-  lines: readonly [string, string],
-) {
-  const { x, y } = place;
-  const centre = { x: x + width / 2, "text-anchor": "middle" };
-  return make(
-    "g",
-    {},
-    make("rect", { x, y, width, height: boxHeight, rx: 9, class: "box" }),
-    make("text", { ...centre, y: y + 28, class: "strong" }, lines[0]),
-    make("text", { ...centre, y: y + 50, class: "quiet small" }, lines[1]),
-  );
-}
-
-/** Payments under way: they wait at the cluster, whoever leads it. */
+/** Payments in a lab without channels: they wait at the cluster, whoever leads it. */
 function drawPayments(
   { payments }: ClusterState,
   nodes: readonly NodeView[],
@@ -191,18 +179,21 @@ function drawWay(
 ): readonly PageChild[] {
   const { nodeX, rowHeight, appsWidth, proxyX, proxyWidth } = layout;
   const appsEnd = 8 + appsWidth;
-  const middle = middleOf(layout);
+  const isAbovePeers = state.channels.length > 0 && layout.members === undefined;
+  const middle = isAbovePeers ? rowY(0) + rowHeight / 2 : middleOf(layout);
   const hasProxy = state.proxyTarget !== undefined;
   const serving = nodes.filter(actsAsLeader);
   const targets = hasProxy ? [state.proxyTarget] : (state.ready ?? serving.map(({ name }) => name));
   const startX = hasProxy ? proxyX + proxyWidth : appsEnd;
   const lines = nodes
     .map((node, index) => ({ isUsed: targets.includes(node.name), y: rowY(index) + rowHeight / 2 }))
+    .filter(({ isUsed }) => isUsed || !isAbovePeers)
     .sort((one, other) => Number(one.isUsed) - Number(other.isUsed))
     .map(({ isUsed, y }) => {
       const endX = nodeX - (isUsed ? 16 : 4);
       const bend = (nodeX - startX) * 0.45;
-      const d = `M${startX} ${middle}C${startX + bend} ${middle} ${endX - bend} ${y} ${endX} ${y}`;
+      const curve = `C${startX + bend} ${middle} ${endX - bend} ${y} ${endX} ${y}`;
+      const d = `M${startX} ${middle}${isAbovePeers ? `H${endX - 8}V${y}H${endX}` : curve}`;
       return make(
         "g",
         {},

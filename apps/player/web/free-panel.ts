@@ -8,6 +8,7 @@ import { copyButton } from "./copy-link.ts";
 import { fill, keyCap, make, type PageChild } from "./elements.ts";
 import { EventList } from "./event-list.ts";
 import type { RunSource } from "./free-run.ts";
+import { drawMoneyPanel } from "./money-panel.ts";
 import type { Player } from "./player.ts";
 
 /** The most lines of a story; older ones can be found on the timeline. */
@@ -37,8 +38,14 @@ export class FreePanel {
   ): void {
     fill(
       panel,
-      ...(player.anchor === undefined ? introduction(player) : drawStory(player, actions)),
-      run.problem !== "" && make("p", { class: "problem", role: "alert" }, run.problem),
+      // One element, so that what follows keeps its place, and the focus, when the story grows.
+      make(
+        "div",
+        { class: "opening" },
+        ...(player.anchor === undefined ? introduction(player) : drawStory(player, actions)),
+        run.problem !== "" && make("p", { class: "problem", role: "alert" }, run.problem),
+      ),
+      drawMoneyPanel(player, run.canAct ? actions.onDeed : undefined),
       ...this.drawOffers(player, run, selected, actions),
       ...drawFacts(player, run, selected),
       ...run.drawControls(selected),
@@ -105,13 +112,18 @@ function drawOffer({ deed, words, effect, key }: Offer, onDeed: (deed: Deed) => 
   );
 }
 
-function titleOf({ isPast }: Player, { canAct, name }: RunSource): string {
+function titleOf({ isPast, isOffline }: Player, { canAct, name }: RunSource): string {
+  if (isOffline) return "Nothing can be changed until the lab is back";
   if (canAct) return isPast ? "Try it differently from here" : "Break something";
   return name === "Live" ? "Back to now to break things" : "A recording: nothing can be changed";
 }
 
 function introduction({ state }: Player): readonly PageChild[] {
   if (state.nodes.length === 0) return [];
+  if (state.channels.length > 0)
+    return [
+      make("h2", {}, "The channels belong to the wallet. Whichever node leads can use them."),
+    ];
   return [
     make("h2", {}, "Several Lightning nodes share one wallet. Only one may serve."),
     make("p", { class: "quiet" }, "etcd decides which. Break something, and watch who takes over."),
@@ -153,7 +165,12 @@ function drawStory(player: Player, { onJump }: FreePanelActions): readonly PageC
   ];
 }
 
-function drawFacts({ state }: Player, run: RunSource, selected: string): readonly PageChild[] {
+function drawFacts(
+  { state, isOffline, isPast }: Player,
+  run: RunSource,
+  selected: string,
+): readonly PageChild[] {
+  if (isOffline && !isPast) return [];
   const [first, last] = factsOf(state, selected);
   if (first.length === 0) return [];
   const drawFact = ([name, value]: Fact) => [make("dt", {}, name), make("dd", {}, value)];

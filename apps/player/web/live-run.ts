@@ -1,6 +1,6 @@
 import type { ClusterState, TimelineEvent } from "@leaderlab/cluster/state";
 import { faultOf, isFaultWord, nameOfSpec } from "../src/faults.ts";
-import type { Deed } from "../src/run-link.ts";
+import { type Deed, stepOf } from "../src/run-link.ts";
 import type { PageChild } from "./elements.ts";
 import type { RunSource } from "./free-run.ts";
 import { drawLabControls } from "./lab-controls.ts";
@@ -104,6 +104,7 @@ export class LiveRun implements RunSource {
       );
       return this.#ask("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
     }
+    if (verb === "pay") return this.#ask("POST", "payments", stepOf({ verb, on }).pay);
     if (isFaultWord(verb)) return this.#ask("POST", "faults", faultOf(verb, on));
     return this.#ask("POST", `nodes/${encodeURIComponent(on)}/${verb}`);
   }

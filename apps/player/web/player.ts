@@ -39,6 +39,7 @@ export class Player {
   #knownMs = 0;
   #origin: StoryLine | undefined;
   #isAwaited = false;
+  #chosenChannel: string | undefined;
   isPlaying = false;
   /** Whether a live lab has stopped answering, so that the present is unknown. */
   isOffline = false;
@@ -237,6 +238,16 @@ export class Player {
   reveal(): void {
     this.#bringPresent(this.#knownMs);
     this.#cursorMs = this.#presentMs;
+    this.#changed();
+  }
+
+  /** The point of the channel that the viewer looks at. */
+  get chosenChannel(): string | undefined {
+    return this.#chosenChannel;
+  }
+
+  chooseChannel(channelPoint: string): void {
+    this.#chosenChannel = channelPoint;
     this.#changed();
   }
 

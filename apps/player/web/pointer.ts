@@ -22,7 +22,10 @@ export function followPointer(
   let lastMs = 0;
   const momentOf = ({ clientX }: MouseEvent) => timeAt(clientX);
   lanes.addEventListener("pointerdown", (event) => {
-    if (event.button !== 0 || (event.target as Element).closest(".deed-mark, .outage") !== null)
+    if (
+      event.button !== 0 ||
+      (event.target as Element).closest(".deed-mark, .outage, .payment-mark") !== null
+    )
       return;
     lanes.setPointerCapture(event.pointerId);
     isPanning = event.clientY - svg.getBoundingClientRect().top < rulerHeight;

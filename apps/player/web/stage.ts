@@ -11,6 +11,9 @@ import { laneHeight, type VisibleTime } from "./timeline-scale.ts";
 import { TimelineView } from "./timeline-view.ts";
 import { Zoom } from "./zoom.ts";
 
+/** How long the viewer sees a payment in each channel, in real time. */
+const hopMs = 500;
+
 /** How a screen wants its run to be shown. */
 export interface PlayerStageOptions {
   readonly ttlMs: number;
@@ -103,6 +106,10 @@ export class PlayerStage {
       leaseEnds,
       hidesCountdown: options.isGuessing ?? false,
       isFlat: options.time !== undefined && document.body.classList.contains("presenting"),
+      payments: this.player.lanes.payments,
+      hopMs: hopMs * this.player.speed,
+      chosenChannel: this.player.chosenChannel,
+      onChannel: (channelPoint) => this.player.chooseChannel(channelPoint),
       atMs: cursorMs,
       ttlMs,
       isNarrow: innerWidth <= 640,

@@ -9,6 +9,7 @@ import {
 } from "../src/view/lanes.ts";
 import { make, type PageChild } from "./elements.ts";
 import { drawOutages } from "./outage-bars.ts";
+import { drawPaymentMarks } from "./payment-marks.ts";
 import type { Player } from "./player.ts";
 import { lanesTop, laneTop, type TimelineScale } from "./timeline-scale.ts";
 
@@ -32,6 +33,7 @@ export function drawLanes(
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
   const { x, toMs, presentMs, bottom } = scale;
+  const payments = lanes.findIndex(({ kind }) => kind === "payments");
   const outages = visibleTimes(player.outages, scale);
   return [
     ...drawIncidents(player, outages, lanes, scale),
@@ -45,6 +47,9 @@ export function drawLanes(
     ...lanes.flatMap((lane, index) =>
       drawLane(lane, laneTop(lanes, index), scale, { outages, onJump }),
     ),
+    ...(payments < 0
+      ? []
+      : drawPaymentMarks(player.lanes.payments, laneTop(lanes, payments), scale, onJump)),
     ...drawActions(player.actions, scale, onJump),
   ];
 }

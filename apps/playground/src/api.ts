@@ -106,7 +106,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   });
   router.use(faultRoutes(cluster), timeRoutes(cluster), programRoutes(cluster));
   router.use(storeRoutes(cluster));
-  router.use(chainRoutes(network));
+  router.use(chainRoutes(cluster, clock, network));
   router.use((request) => {
     throw new NotFoundError(`there is no ${request.method} ${request.path} here`);
   });

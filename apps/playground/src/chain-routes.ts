@@ -1,7 +1,12 @@
-import { isLabRefusal, type LabNetwork } from "@leaderlab/cluster";
+import type { Clock } from "@leaderlab/clock";
+import { type Cluster, isLabRefusal, type LabNetwork, ScenarioNetwork } from "@leaderlab/cluster";
+import { nextState } from "@leaderlab/cluster/state";
 import express, { type Router } from "express";
 import { BadRequestError } from "./bad-request-error.ts";
 import { ConflictError } from "./conflict-error.ts";
+
+/** How long a request waits for a payment, in real time. */
+const paymentLimitMs = 20_000;
 
 /**
  * The lab's chain and channels; 409 when it has none:
@@ -10,8 +15,14 @@ import { ConflictError } from "./conflict-error.ts";
  *     POST /chain/mine       { blocks }: finds blocks; the reply is the last one
  *     POST /chain/fund       { to, satoshis }: pays a node or an address
  *     POST /channels         { from, to, capacity, pushed }: opens a channel, with the blocks that it needs
+ *     GET  /channels         the channels with their balances
+ *     POST /payments         { from, to, satoshis }: one node pays a new invoice of another
  */
-export function chainRoutes(network: LabNetwork | undefined): Router {
+export function chainRoutes(
+  cluster: Cluster,
+  clock: Clock,
+  network: LabNetwork | undefined,
+): Router {
   const router = express.Router();
   const json = express.json({ limit: "1kb" });
   const lab = (): LabNetwork => {
@@ -41,6 +52,25 @@ export function chainRoutes(network: LabNetwork | undefined): Router {
     const channel = await asBadRequest(() => lab().openChannel(order));
     const { txid, index } = channel.terms.point;
     response.status(201).json({ channelPoint: `${txid}:${index}`, id: channel.id });
+  });
+  router.get("/channels", (_request, response) => {
+    const { events, before } = cluster.timeline;
+    response.json(events.reduce(nextState, before).channels);
+  });
+  router.post("/payments", json, async (request, response) => {
+    const { from, to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
+    const order = {
+      from: textOf("from", from),
+      to: textOf("to", to),
+      satoshis: numberOf("satoshis", satoshis),
+    };
+    if (order.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
+    const paying = asBadRequest(() => new ScenarioNetwork(cluster, lab()).pay(order));
+    const answered = new AbortController();
+    const late = clock.sleep(paymentLimitMs, answered.signal).then(() => {
+      throw new ConflictError("the payment has no result yet; the timeline will show it");
+    });
+    response.json(await Promise.race([paying, late]).finally(() => answered.abort()));
   });
   return router;
 }

@@ -72,6 +72,7 @@ export type { ProxySettings } from "./proxy/runtime-proxy.ts";
 export type { Cluster } from "./running-cluster.ts";
 export * from "./scenarios/index.ts";
 export { runScenario, type ScenarioOutcome, scenarioCluster } from "./scenarios/run-scenario.ts";
+export { ScenarioNetwork } from "./scenarios/scenario-network.ts";
 export { drawSchedule } from "./simulation/chaos.ts";
 export { type FaultProfile, faultProfiles } from "./simulation/fault-profiles.ts";
 export { type RecordedRun, type ReplayOutcome, recordedRun, replay } from "./simulation/replay.ts";
@@ -119,4 +120,5 @@ export {
   simulateTimings,
   type TimingDistribution,
 } from "./timing/simulate-timings.ts";
+export { watchLedger } from "./watch-ledger.ts";
 export { watchPayments } from "./watch-payments.ts";

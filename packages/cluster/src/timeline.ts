@@ -5,6 +5,7 @@ import type { FaultSpec } from "./faults/fault-table.ts";
 import type { InvariantName } from "./invariants/invariant-table.ts";
 import type { ClosedWindow, WindowName } from "./invariants/window-table.ts";
 import { type ClusterState, initialState, nextState } from "./state/cluster-state.ts";
+import type { MoneyEvent } from "./state/money-event.ts";
 import { Causes } from "./timeline-causes.ts";
 
 /** An event without its time. `node` is a node's name; a lease id is in hexadecimal, as in its election key. */
@@ -85,18 +86,7 @@ export type EventBody =
     } & InvoiceAttempt)
   /** No invoices are tried for now, so service is not measured. */
   | { readonly kind: "invoicesPaused" }
-  /** A payment of a peer is under way, and stays so while its payee holds it: see `watchPayments`. */
-  | {
-      readonly kind: "paymentSent";
-      /** Its hash. */
-      readonly payment: string;
-      readonly from: string;
-      readonly to: string;
-      readonly satoshis: number;
-    }
-  | { readonly kind: "paymentEnded"; readonly payment: string; readonly isSettled: boolean }
-  /** A channel of the network begins to close: a peer's name, or `lnd` for the cluster. */
-  | { readonly kind: "channelClosed"; readonly by: string; readonly isForced: boolean }
+  | MoneyEvent
   /** From the end of one leader to SERVER_ACTIVE on the next. */
   | {
       readonly kind: "failover";

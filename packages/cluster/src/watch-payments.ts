@@ -3,8 +3,11 @@ import { lightning, router } from "@leaderlab/proto/lnd";
 import type { Peer } from "./peer.ts";
 import type { Timeline } from "./timeline.ts";
 
-/** Puts the payments that peers send on the timeline, until the peers end. Never rejects. */
-export async function watchPayments(timeline: Timeline, peers: readonly Peer[]): Promise<void> {
+/**
+ * Puts the payments that peers send while `isWanted` on the timeline, until the peers end. It also sees those in a lab
+ * without channels, which do not pass the ledger. Never rejects.
+ */
+export async function watchPayments(timeline: Timeline, peers: readonly Peer[], isWanted = () => true): Promise<void> {
   const names = new Map<string, string>();
   const watched = peers.map(async (peer) => {
     const client = peer.connect();
@@ -20,7 +23,7 @@ export async function watchPayments(timeline: Timeline, peers: readonly Peer[]):
           const isSettled = status === "SUCCEEDED";
           const isKnown = underWay.delete(payment);
           if (isKnown) timeline.append({ kind: "paymentEnded", payment, isSettled });
-        } else if (route && !underWay.has(payment)) {
+        } else if (route && !underWay.has(payment) && isWanted()) {
           underWay.add(payment);
           // The nodes of the cluster share one identity.
           const to = names.get(route.hops.at(-1)?.pub_key ?? "") ?? clusterName;

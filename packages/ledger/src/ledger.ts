@@ -57,6 +57,9 @@ export class Ledger {
   /** Called with each channel that begins to close. */
   onClosing: (channel: Channel) => void = () => {};
 
+  /** Called with each event for any node, online or not. */
+  onEvent: (event: LedgerEvent) => void = () => {};
+
   /** `unixNow` is the lab's time in Unix milliseconds. */
   constructor(unixNow: () => number) {
     this.#unixNow = unixNow;
@@ -385,10 +388,12 @@ export class Ledger {
 
   #emit(to: string, event: LedgerEvent): void {
     if (event.kind === "channel" && event.channel.abandonedAt.has(to)) return;
+    this.onEvent(event);
     this.#online.get(to)?.onEvent(event);
   }
 
   #emitAll(event: LedgerEvent): void {
+    this.onEvent(event);
     for (const node of this.#online.values()) node.onEvent(event);
   }
 }

@@ -9,6 +9,7 @@ import {
   type Peer,
   startCluster,
   startPeer,
+  watchLedger,
   watchPayments,
 } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
@@ -168,6 +169,8 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     if (failed?.status === "rejected") throw failed.reason;
     const cluster = await starting;
     const network = ledger && networkOf(ledger, cluster, peers);
+    void watchPayments(cluster.timeline, peers, () => !ledger?.channels.length);
+    if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
     if (network !== undefined && plan.channels.length > 0) {
       // A channel needs a wallet, and so a leader that serves.
       await awaitEvent(
@@ -180,7 +183,6 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
       mineEvery(plan.mineEveryMs, network, clock);
     }
     if (options.speed !== 1) cluster.time.setSpeed(options.speed);
-    if (peers.length > 0) void watchPayments(cluster.timeline, peers);
     return { cluster, peers, network };
   } catch (error) {
     await Promise.all(peers.map((peer) => peer.stop()));

@@ -1,4 +1,13 @@
-import type { Choice, Lesson } from "./lesson.ts";
+/** What a task offers: a plain value, or a value with a label. */
+type Choice = string | number | boolean | { readonly says: string; readonly value?: unknown };
+
+/** What choosing needs of a lesson. */
+interface ChangeableLesson {
+  readonly scenario: unknown;
+  readonly task: {
+    readonly change: Record<string, { readonly write: unknown } | { readonly choices: readonly Choice[] }>;
+  };
+}
 
 /** What a choice is called, and its value in the scenario. */
 export function readChoice(choice: Choice): { readonly says: string; readonly value: unknown } {
@@ -7,7 +16,7 @@ export function readChoice(choice: Choice): { readonly says: string; readonly va
 }
 
 /** The label of the value that the scenario has now; empty when no choice has that value. */
-export function presentChoice({ scenario, task }: Lesson, path: string): string {
+export function presentChoice({ scenario, task }: ChangeableLesson, path: string): string {
   const change = task.change[path];
   const present = valueAt(scenario, path.split("."));
   if (change === undefined || "write" in change) return String(present ?? "");

@@ -47,7 +47,7 @@ export async function* studyNight(night: Night, count = tryCount): Study {
 class NightStudy {
   readonly #setup: NightSetup;
   readonly #count: number;
-  /** The tries so far, by their setup; the index is the phase. */
+  /** The tries so far, by their setup and their phase. */
   readonly #played = new Map<string, Map<number, NightTry>>();
 
   constructor(setup: NightSetup, count: number) {
@@ -108,9 +108,13 @@ class NightStudy {
 
   async *#playAll(setup: NightSetup, side: "with" | "without"): Study<readonly NightTry[]> {
     const tries: NightTry[] = [];
-    for (let phase = 0; phase < this.#count; phase++) {
+    // Other incidents are played in every second phase only: the reader is waiting.
+    const stride = describeIncident(setup) === describeIncident(this.#setup) ? 1 : 2;
+    const total = Math.ceil(this.#count / stride);
+    for (let phase = 0; phase < this.#count; phase += stride) {
       const known = this.#triesOf(setup).get(phase);
-      const words = `A line helps. Checking its price if ${describeIncident(setup)}: ${phase + 1} of ${this.#count} ${side} it`;
+      const progress = `${tries.length + 1} of ${total} ${side} it`;
+      const words = `A line helps. Checking its price if ${describeIncident(setup)}: ${progress}`;
       if (known === undefined) yield { kind: "working", words };
       tries.push(known ?? (await this.#play(setup, phase)));
     }

@@ -44,6 +44,8 @@ export interface LayoutOptions {
   /** 0 when etcd has one member. */
   readonly members: number;
   readonly hasProxy: boolean;
+  /** Whether channels are drawn to the left of the nodes. */
+  readonly hasChannels?: boolean;
   readonly isNarrow: boolean;
   /** Low rows, so that the words stay large below a question on a projector. */
   readonly isFlat?: boolean;
@@ -52,6 +54,7 @@ export interface LayoutOptions {
 const flatRow = { height: 56, gap: 10 };
 const apps = { appsWidth: 110, proxyX: 200, proxyWidth: 126 };
 const wide = { ...apps, width: 1060, nodeX: 406, nodeWidth: 290, keyX: 838, keyWidth: 210 };
+const withChannels = { ...wide, nodeX: 526, nodeWidth: 244, keyX: 860, keyWidth: 188 };
 const narrow = { ...apps, width: 440, nodeX: 2, nodeWidth: 250, keyX: 322, keyWidth: 116 };
 const withMembers = { ...wide, nodeX: 250, nodeWidth: 262, keyX: 846, keyWidth: 202 };
 /** A proxy needs room between the apps and the nodes. */
@@ -74,7 +77,8 @@ export function layOut(options: LayoutOptions): ClusterLayout {
   const top = 34;
   const bottom = top + nodes * (rowHeight + gap) + (hasMore ? 26 : 4);
   const rows = Array.from({ length: nodes }, (_, index) => top + index * (rowHeight + gap));
-  const layout = { ...(isNarrow ? narrow : wide), rows, rowHeight, moreY: bottom - 8 };
+  const columns = isNarrow ? narrow : options.hasChannels ? withChannels : wide;
+  const layout = { ...columns, rows, rowHeight, moreY: bottom - 8 };
   if (members === 0) return { ...layout, members: undefined, height: bottom };
   const below = layOutBelow(members, bottom + 2);
   return { ...layout, members: below, height: below.ground.y + below.ground.height };

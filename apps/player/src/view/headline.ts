@@ -1,7 +1,8 @@
-import type { ClusterState } from "@leaderlab/cluster/state";
+import { type ClusterState, formatSatoshis } from "@leaderlab/cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
 import { formatSpan } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
+import { spokenName } from "./money-view.ts";
 import { actsAsLeader, type NodeView, type ShownState, viewNodes } from "./node-view.ts";
 
 /** The sentence above everything: who leads, and what follows from it. */
@@ -41,7 +42,7 @@ export function headlineOf(
     const more = "It is cut off from etcd, and its clients still reach it.";
     return { title: `${leader.name} leads.`, more, isBad: false };
   }
-  const about = aboutMembers(leader, nodes, state);
+  const about = aboutMembers(leader, nodes, state) ?? aboutPayments(state);
   if (about !== undefined) return { title: `${leader.name} leads.`, more: about, isBad: false };
   const [next] = nodes
     .filter(({ look }) => look === "waits")
@@ -78,6 +79,12 @@ function aboutMembers(
   if (stranded === undefined) return undefined;
   const why = problemOfMember(stranded, state) ?? "its key is gone until it is started again";
   return `${stranded.name} cannot take over: ${why}.`;
+}
+
+function aboutPayments({ payments: [first] }: ClusterState): string | undefined {
+  if (first === undefined) return undefined;
+  const { satoshis, from, to } = first;
+  return `${formatSatoshis(satoshis)} sat are on their way from ${spokenName(from)} to ${spokenName(to)}.`;
 }
 
 function describeSeveral(

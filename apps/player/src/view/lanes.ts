@@ -9,6 +9,7 @@ import {
   type WindowState,
 } from "@leaderlab/cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
+import { notePayment, type PaymentView } from "./money-view.ts";
 import { lookOf, type NodeLook } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
@@ -73,6 +74,8 @@ const laneLooks: { readonly [L in NodeLook]: string } = {
 /** The lanes of a run, built event by event. */
 export class Lanes {
   readonly incidents: Incident[] = [];
+  /** What the lane of payments shows, oldest first. */
+  readonly payments: PaymentView[] = [];
   /** By their kind; those of nodes and clients by their name, too. */
   readonly #lanes = new Map<string, TimelineLane>();
   #state: ClusterState = initialState();
@@ -99,6 +102,9 @@ export class Lanes {
       const { marks } = this.#lane("invoices", "invoices");
       if (event.kind === "invoiceAdded") marks.push({ atMs: event.atMs, isGood: true });
     }
+    if (event.kind === "paymentSent" || event.kind === "channelOpened")
+      this.#lane("payments", "payments");
+    notePayment(this.payments, event);
     const request = requestSpan(event);
     if (request !== undefined) {
       this.#turn(request.client, "client", event.atMs, request.look, request.words);
@@ -135,13 +141,6 @@ export class Lanes {
       const { proxyTarget } = state;
       const words = proxyTarget === null ? "to nobody" : `to ${proxyTarget}`;
       this.#turn("proxy", "proxy", atMs, proxyTarget === null ? "none" : "proxy", words);
-    }
-    if (state.payments.length + before.payments.length > 0 && state.payments !== before.payments) {
-      const [first, ...others] = state.payments;
-      const words =
-        others.length === 0 ? `${first?.from} pays` : `${state.payments.length} under way`;
-      const isNone = first === undefined;
-      this.#turn("payments", "payments", atMs, isNone ? "none" : "first", isNone ? "" : words);
     }
     if (state.ready !== before.ready) {
       const ready = state.ready ?? [];

@@ -1,6 +1,13 @@
-import type { ClusterState, FaultSpec, Outage, TimelineEvent } from "@leaderlab/cluster/state";
+import {
+  type ClusterState,
+  type FaultSpec,
+  formatSatoshis,
+  type Outage,
+  type TimelineEvent,
+} from "@leaderlab/cluster/state";
 import { formatSpan } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
+import { spokenName } from "./money-view.ts";
 import { actsAsLeader, isCut, type NodeView, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
@@ -77,6 +84,24 @@ function describe(event: TimelineEvent, state: ClusterState): Described | undefi
       return [`${event.node} ${failedCheck(event.node, state)}, and begins to stop`, "problem"];
     case "exited":
       return [`${event.node} ends`];
+    default:
+      return describeMoney(event);
+  }
+}
+
+function describeMoney(event: TimelineEvent): Described | undefined {
+  switch (event.kind) {
+    case "paymentSent":
+      return [
+        `${formatSatoshis(event.satoshis)} sat leave ${spokenName(event.from)} for ${spokenName(event.to)}`,
+      ];
+    case "paymentEnded":
+      return event.isSettled ? ["The payment is settled"] : ["The payment fails", "problem"];
+    case "channelClosed":
+      return [
+        `A channel is ${event.isForced ? "force-closed" : "closed"} by ${spokenName(event.by)}`,
+        "problem",
+      ];
     default:
       return undefined;
   }

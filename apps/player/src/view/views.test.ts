@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { StateHistory } from "@leaderlab/cluster/state";
+import { initialState, measureService, StateHistory } from "@leaderlab/cluster/state";
 import { playgroundScenario, stepOf } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
-import { formatMoment, formatSpan } from "./format-time.ts";
+import { formatMoment, formatSpan, formatTick } from "./format-time.ts";
 import { headlineOf } from "./headline.ts";
-import { Lanes, visibleSpans } from "./lanes.ts";
-import { ordinal, shownNodes, viewNodes } from "./node-view.ts";
+import { Lanes, visibleSpans, withOutages } from "./lanes.ts";
+import { describeOthers, ordinal, shownNodes, viewNodes } from "./node-view.ts";
 import { storyLine } from "./story.ts";
 
 /** The cut-off leader of the lessons, two minutes after the cut. */
@@ -43,6 +43,11 @@ test("the sentence, the nodes and the lanes tell of a leader that does not know 
     lanes.incidents.map(({ window }) => window),
     ["overlap"],
   );
+  const shown = withOutages(first?.spans ?? [], measureService(events).outages);
+  assert.deepEqual(
+    shown.slice(3, 6).map(({ look }) => look),
+    ["leads", "failing", "keyless"],
+  );
   const story = events.flatMap((event) => storyLine(event, history.at(event.atMs)) ?? []);
   assert.equal(story.find(({ isAction }) => isAction)?.words, "lnd-1 starts");
   assert.ok(story.some(({ words }) => words === "The link lnd-1 – etcd is cut"));
@@ -56,13 +61,10 @@ test("payments have a lane when there is one, from its beginning to its end", ()
   const payment = "ab";
   lanes.add({ kind: "paymentSent", payment, from: "alice", to: "lnd", satoshis: 5, ...at(2) });
   lanes.add({ kind: "paymentEnded", payment, isSettled: true, ...at(3) });
-  const lane = lanes.all.find(({ kind }) => kind === "payments");
+  assert.equal(lanes.all[0]?.kind, "payments");
   assert.deepEqual(
-    lane?.spans.map(({ fromMs, words }) => [fromMs, words]),
-    [
-      [2, "alice pays"],
-      [3, ""],
-    ],
+    lanes.payments.map(({ fromMs, toMs }) => [fromMs, toMs]),
+    [[2, 3]],
   );
 });
 
@@ -106,4 +108,32 @@ test("times are short words", () => {
     [1, 2, 3, 4, 11, 12, 22, 101].map(ordinal).join(" "),
     "1st 2nd 3rd 4th 11th 12th 22nd 101st",
   );
+});
+
+test("a ruler has one unit", () => {
+  assert.deepEqual(
+    [-1_200_000, -600_000, 0].map((ms) => formatTick(ms, 600_000)),
+    ["−20 min", "−10 min", "0 min"],
+  );
+  assert.deepEqual(
+    [formatTick(120_000, 30_000), formatTick(7_200_000, 3_600_000)],
+    ["+120 s", "+2 h"],
+  );
+});
+
+test("dead nodes say how they ended, and are not counted as waiting", () => {
+  const state = initialState(["a", "b", "c"]);
+  const changes = [
+    { status: "exited", exit: { code: 0 } },
+    { status: "exited" },
+    { status: "running", lease: "1" },
+  ] as const;
+  const nodes = state.nodes.map((node, index) => ({ ...node, ...changes[index] }));
+  const views = viewNodes({ ...state, nodes, queue: [{ lease: "1", node: "c" }] });
+  assert.deepEqual(
+    views.map(({ words }) => words),
+    ["Ended with code 0", "Ended with code 1", "Its turn is next"],
+  );
+  assert.equal(describeOthers(views), "and 3 more: 2 down, 1 waiting");
+  assert.equal(describeOthers(views.slice(0, 2)), "and 2 more, down");
 });

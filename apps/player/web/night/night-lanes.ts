@@ -21,7 +21,7 @@ export function drawNightLanes(
   const scaleFor = ({ beginMs, endMs }: NightTry) =>
     scaleOf(
       width,
-      { fromMs: beginMs - 8000, toMs: beginMs + lengthMs },
+      { fromMs: beginMs - Math.min(beginMs, 0.08 * lengthMs), toMs: beginMs + lengthMs },
       { presentMs: endMs, bottom },
     );
   const lanes = tries.flatMap((played, block) =>

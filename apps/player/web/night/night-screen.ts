@@ -97,7 +97,7 @@ export class NightScreen implements Screen {
       make(
         "p",
         { class: "quiet" },
-        "Played as on Kubernetes: a node that exits is restarted, and one invoice a second goes to the nodes whose probe passes. The probe runs every 10 s, and three failures take a node out.",
+        "Played as on Kubernetes: a node that exits is restarted, and an invoice every 2 s goes to the nodes whose probe passes. The probe runs every 10 s, and three failures take a node out.",
       ),
     );
   }

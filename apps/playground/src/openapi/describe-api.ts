@@ -94,6 +94,9 @@ const paths: Paths = {
   },
   "/api/events": {
     get: {
+      parameters: [
+        query("measure", "service: while connected, a dry run of an invoice every second."),
+      ],
       summary: "Server-sent events named timeline (an Event) and snapshot (a Snapshot).",
       responses: {
         200: { description: "Until the client leaves.", content: { "text/event-stream": {} } },
@@ -237,7 +240,17 @@ const paths: Paths = {
       refusals: [400, 409],
     }),
   },
+  "/api/payments": {
+    post: call("Lets one node pay a new invoice of another. The route is on the timeline.", {
+      reply: ref("PaymentResult"),
+      body: ref("PaymentOrder"),
+      refusals: [400, 409],
+    }),
+  },
   "/api/channels": {
+    get: call("The channels that are not closed, with their balances in satoshis.", {
+      reply: listOf(ref("Channel")),
+    }),
     post: call("Opens a channel, with the coins and the blocks that it needs.", {
       reply: {
         type: "object",

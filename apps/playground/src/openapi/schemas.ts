@@ -129,6 +129,22 @@ export const schemas = {
     required: ["action"],
   },
   Block: object({ height: number, hash: text }),
+  Channel: object({
+    channelPoint: text,
+    status: oneOf("pending", "open", "closing"),
+    from: text,
+    to: text,
+    capacity: number,
+    fromBalance: number,
+    toBalance: number,
+    inFlight: number,
+  }),
+  PaymentOrder: object({
+    from: { ...text, description: "A peer, a node, or lnd for whichever node leads." },
+    to: text,
+    satoshis: number,
+  }),
+  PaymentResult: object({ payment: { ...text, description: "Its hash." }, isSettled: truth }),
   ChannelOrder: {
     type: "object",
     properties: {

@@ -39,7 +39,7 @@ export async function playPhase(
   const steps = delayIncident(scenario.steps, warmUpMs + shiftMs);
   const run = await ScenarioRun.start({
     ...options,
-    scenario: { invoices: "1s", ...scenario, steps },
+    scenario: { invoices: "2s", ...scenario, steps },
     isDryRun: scenario.invoices === undefined,
   });
   await run.runToEnd(stepsLimitMs);

@@ -1,9 +1,11 @@
 import { clusterName, type LabNetwork, type LabNode } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
-import type { RpcClient } from "@leaderlab/rpc/client";
+import { askNode } from "../ask-node.ts";
 import { awaitEvent } from "../await-event.ts";
-import { leaderOf, networkOf } from "../lab-network.ts";
+import { NodeStateError } from "../cluster-node.ts";
+import { networkOf } from "../lab-network.ts";
 import type { Cluster } from "../running-cluster.ts";
+import { watchLedger } from "../watch-ledger.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 
 /** How long a payment may take until it fails. */
@@ -17,7 +19,7 @@ export class ScenarioNetwork {
   /** By the names that the steps gave them. */
   readonly #invoices = new Map<string | undefined, lnd.AddInvoiceResponse>();
 
-  private constructor(cluster: Cluster, lab: LabNetwork) {
+  constructor(cluster: Cluster, lab: LabNetwork) {
     this.#cluster = cluster;
     this.#lab = lab;
   }
@@ -36,14 +38,8 @@ export class ScenarioNetwork {
       (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
     );
     const lab = networkOf(ledger, cluster, cluster.peers.nodes);
+    await watchLedger(ledger, cluster, cluster.peers.nodes);
     await lab.openChannels(channels);
-    const names = new Map<string, string>();
-    for (const node of cluster.peers.nodes) names.set(await identityOf(node), node.name);
-    ledger.onClosing = ({ closing }) => {
-      if (closing === undefined) return;
-      const { by, isForced } = closing;
-      timeline.append({ kind: "channelClosed", by: names.get(by) ?? clusterName, isForced });
-    };
     return new ScenarioNetwork(cluster, lab);
   }
 
@@ -57,17 +53,20 @@ export class ScenarioNetwork {
     to,
     satoshis,
     invoice: name,
-  }: NonNullable<ScenarioStep["pay"]>): Promise<void> {
+  }: NonNullable<ScenarioStep["pay"]>): Promise<{
+    readonly payment: string;
+    readonly isSettled: boolean;
+  }> {
     const { timeline } = this.#cluster;
     const invoice =
       this.#invoices.get(name) ??
-      (await asked(this.#node(to), (client, settings) =>
+      (await askNode(this.#node(to), (client, settings) =>
         client.unary(lnd.lightning.methods.AddInvoice, { value: satoshis }, settings),
       ));
     if (name !== undefined) this.#invoices.set(name, invoice);
     const payment = invoice.r_hash.toString("hex");
     timeline.append({ kind: "paymentSent", payment, from, to, satoshis });
-    const status = await asked(this.#node(from), async (client, settings) => {
+    const status = await askNode(this.#node(from), async (client, settings) => {
       const order = {
         payment_request: invoice.payment_request,
         timeout_seconds: paymentSeconds,
@@ -78,35 +77,19 @@ export class ScenarioNetwork {
       for await (const state of states) return state.status;
       return "UNKNOWN";
     }).catch(() => "FAILED");
-    timeline.append({ kind: "paymentEnded", payment, isSettled: status === "SUCCEEDED" });
+    const result = { payment, isSettled: status === "SUCCEEDED" };
+    timeline.append({ kind: "paymentEnded", ...result });
+    return result;
   }
 
   /** A node by its name; `lnd` is whoever leads. */
   #node(name: string): LabNode {
-    const { nodes, peers } = this.#cluster;
-    const all = [...leaderOf({ nodes }), ...nodes, ...peers.nodes];
+    const all = [...this.#lab.nodes, ...this.#cluster.nodes];
     const found = all.find((node) => node.name === name);
     if (found !== undefined) return found;
-    throw new Error(`there is no node ${name}, only ${all.map((node) => node.name).join(", ")}`);
+    if (name === clusterName) throw new NodeStateError("no node of the cluster leads now");
+    throw new TypeError(
+      `there is no node ${name}, only ${all.map((node) => node.name).join(", ")}`,
+    );
   }
 }
-
-type CallSettings = { readonly metadata: { readonly macaroon: string } };
-
-async function asked<T>(
-  node: LabNode,
-  request: (client: RpcClient, settings: CallSettings) => Promise<T>,
-): Promise<T> {
-  const client = node.connect();
-  try {
-    return await request(client, { metadata: { macaroon: node.adminMacaroon } });
-  } finally {
-    client.close();
-  }
-}
-
-const identityOf = (node: LabNode) =>
-  asked(node, async (client, settings) => {
-    const { identity_pubkey } = await client.unary(lnd.lightning.methods.GetInfo, {}, settings);
-    return identity_pubkey;
-  });

@@ -4,6 +4,7 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import type { WindowName } from "../invariants/window-table.ts";
 import type { TimelineEvent } from "../timeline.ts";
 import { type MemberState, nextMembers } from "./member-state.ts";
+import { type ChannelBalances, nextChannels } from "./money-event.ts";
 
 /** A node at one moment. */
 export interface NodeState {
@@ -71,8 +72,10 @@ export interface ClusterState {
   readonly proxyTarget: string | null | undefined;
   /** The nodes that a readiness probe found ready; undefined while nothing probes. */
   readonly ready: readonly string[] | undefined;
-  /** Payments of peers that are under way, the oldest first. */
+  /** Payments that are under way, the oldest first. */
   readonly payments: readonly PaymentState[];
+  /** The channels that are not closed, the oldest first. */
+  readonly channels: readonly ChannelBalances[];
 }
 
 /** The cluster before anything happened, with these nodes. */
@@ -89,6 +92,7 @@ export function initialState(nodes: readonly string[] = []): ClusterState {
     proxyTarget: undefined,
     ready: undefined,
     payments: [],
+    channels: [],
   };
 }
 
@@ -130,12 +134,6 @@ function changesOf(before: ClusterState, event: TimelineEvent): Partial<ClusterS
       const others = (before.ready ?? []).filter((name) => name !== event.node);
       return { ready: event.isReady ? [...others, event.node] : others };
     }
-    case "paymentSent": {
-      const { payment, from, to, satoshis } = event;
-      return { payments: [...before.payments, { payment, from, to, satoshis }] };
-    }
-    case "paymentEnded":
-      return { payments: before.payments.filter(({ payment }) => payment !== event.payment) };
     case "windowOpened": {
       const { window, nodes, atMs: sinceMs } = event;
       return { windows: [...windows, { window, nodes, sinceMs }] };
@@ -165,7 +163,23 @@ function changesOf(before: ClusterState, event: TimelineEvent): Partial<ClusterS
       return { queue: queue.filter(({ lease }) => lease !== node?.lease) };
     }
     default:
-      return "node" in event ? processChange(before, event) : {};
+      return "node" in event ? processChange(before, event) : moneyChange(before, event);
+  }
+}
+
+function moneyChange(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
+  switch (event.kind) {
+    case "paymentSent": {
+      const { payment, from, to, satoshis } = event;
+      return { payments: [...before.payments, { payment, from, to, satoshis }] };
+    }
+    case "paymentEnded":
+      return { payments: before.payments.filter(({ payment }) => payment !== event.payment) };
+    case "channelOpened":
+    case "channelChanged":
+      return { channels: nextChannels(before.channels, event) };
+    default:
+      return {};
   }
 }
 

@@ -2,6 +2,7 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import type { WindowName } from "../invariants/window-table.ts";
 import type { TimelineEvent } from "../timeline.ts";
 import { clientWords } from "./client-words.ts";
+import { moneyWords } from "./money-event.ts";
 
 /** An event in words, and how much it matters. */
 export interface EventWords {
@@ -50,8 +51,6 @@ export function eventWords(
       return event.to === null
         ? say(`the proxy refuses clients: ${event.why}`, "bad")
         : say(`the proxy leads to ${event.to}: ${event.why}`, "lead");
-    case "readinessChanged":
-      return event.isReady ? say("ready, says its probe") : say("not ready, says its probe", "bad");
     case "invoiceAdded":
       return say(
         `${event.isDryRun ? "a dry run of an invoice got" : "an invoice was added"} through ${event.target}`,
@@ -61,11 +60,13 @@ export function eventWords(
     case "invoiceFailed":
       return say(`an invoice failed: ${event.reason}`, "bad");
     case "paymentSent":
-      return say(`${event.from} pays ${event.to} ${event.satoshis} sat`);
+    case "paymentRouted":
     case "paymentEnded":
-      return event.isSettled ? say("a payment is settled", "good") : say("a payment failed", "bad");
+    case "channelOpened":
+    case "channelChanged":
     case "channelClosed":
-      return say(`${event.by} closes a channel${event.isForced ? " by force" : ""}`, "bad");
+    case "blocksMined":
+      return say(...moneyWords(event));
     case "windowOpened":
       return say(windowWords(event), "bad");
     case "windowClosed":
@@ -96,6 +97,8 @@ type NodeEvent = Extract<TimelineEvent, { readonly node: string }>;
 /** What happens to a node's process, and to its key. */
 function describeNode(event: NodeEvent): EventWords | undefined {
   switch (event.kind) {
+    case "readinessChanged":
+      return event.isReady ? say("readiness probe passes") : say("readiness probe fails", "bad");
     case "nodeStarted":
       return say("started");
     case "campaigning":
@@ -121,7 +124,7 @@ function describeNode(event: NodeEvent): EventWords | undefined {
     case "resigned":
       return say("resigned, so the next one takes over at once");
     case "leadershipLost":
-      return say("could not show that it still leads: it stops", "bad");
+      return say("could not confirm leadership; stopping", "bad");
     case "leaseExpired":
       return say("lease expired", "bad");
     case "deposedWrite":

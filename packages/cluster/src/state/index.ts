@@ -24,5 +24,6 @@ export { countFirst } from "./count-first.ts";
 export { type EventTone, type EventWords, eventWords } from "./event-words.ts";
 export { type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
 export { leadingMember, type MemberState } from "./member-state.ts";
+export { type ChannelBalances, formatSatoshis } from "./money-event.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
 export { StateHistory, stateAt } from "./state-history.ts";

@@ -17,9 +17,15 @@ export class CallLimit {
   readonly #options: CallLimitOptions;
   /** Not aborted, and used by no call. */
   readonly #idle: AbortController[] = [];
+  /** All that are not aborted. They share one listener on the options' signal, however many calls time out. */
+  readonly #live = new Set<AbortController>();
 
   constructor(options: CallLimitOptions) {
     this.#options = options;
+    const { signal } = options;
+    signal.addEventListener("abort", () => {
+      for (const ending of this.#live) ending.abort(signal.reason);
+    });
   }
 
   /** Runs a call that fails with DEADLINE_EXCEEDED after the time, or with the reason of the options' signal. */
@@ -33,7 +39,8 @@ export class CallLimit {
       return await call(ending.signal);
     } finally {
       timer.cancel();
-      if (!ending.signal.aborted) this.#idle.push(ending);
+      if (ending.signal.aborted) this.#live.delete(ending);
+      else this.#idle.push(ending);
     }
   }
 
@@ -41,7 +48,7 @@ export class CallLimit {
     const { signal } = this.#options;
     const ending = new AbortController();
     if (signal.aborted) ending.abort(signal.reason);
-    else signal.addEventListener("abort", () => ending.abort(signal.reason), { once: true });
+    else this.#live.add(ending);
     return ending;
   }
 }

@@ -50,6 +50,11 @@ export class LabNetwork {
     this.#nodes = nodes;
   }
 
+  /** The nodes that can be asked now. */
+  get nodes(): readonly LabNode[] {
+    return this.#nodes();
+  }
+
   get height(): number {
     return this.#ledger.chain.tip.height;
   }

@@ -1,0 +1,219 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, afterEach, before, describe, test } from "node:test";
+import type { Page } from "playwright-core";
+import { type BrowserPage, openPage } from "../harness/browser.ts";
+import { drawn, inEveryLook } from "../harness/every-look.ts";
+import { needs, parts } from "../harness/required-part.ts";
+import { type StaticServer, serveFolder } from "../harness/static-server.ts";
+import { root } from "../tidy/source-files.ts";
+
+let site: StaticServer;
+let opened: BrowserPage;
+let page: Page;
+
+const part = (name: string) => page.locator(`[data-part="${name}"]`);
+const textOf = async (selector: string) =>
+  (await page.locator(selector).allTextContents()).join("|");
+const ticks = () => textOf(".tick");
+
+/** Goes to another run in the same page, and waits for something that only this run shows. */
+async function visit(hash: string, selector: string): Promise<void> {
+  await page.goto(`${site.url}#${hash}`);
+  await page.locator(selector).first().waitFor();
+}
+
+async function press(...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+  await drawn(page);
+}
+
+/** The texts of the timeline that touch another one. */
+const overlappingLabels = () =>
+  page.evaluate(`{
+    const labels = [...document.querySelectorAll(".lanes text:not(.covered), .cursor span")];
+    const boxes = labels.map((label) => label.getBoundingClientRect());
+    const touch = (a, b) =>
+      a !== b && a.left < b.right && b.left < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+    labels.filter((_, at) => boxes.some((box) => touch(box, boxes[at]))).map((label) => label.textContent);
+  }`);
+
+describe("what customers feel, on the page", { ...needs(parts.chromium), timeout: 900_000 }, () => {
+  before(async () => {
+    site = await serveFolder(`${root}/dist/site`);
+    opened = await openPage("about:blank");
+    ({ page } = opened);
+  });
+  afterEach(() => assert.deepEqual(opened.errors, []));
+  after(async () => {
+    await opened[Symbol.asyncDispose]();
+    await site[Symbol.asyncDispose]();
+  });
+
+  test("a leader that is cut off serves no customer, and every part of the page says so", async () => {
+    await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
+    assert.equal(await textOf(".outage text"), "no invoice for 57.7 s");
+    assert.match(
+      await textOf(".story"),
+      /gets through again, after 57\.7 s.*lnd-1 cannot reach etcd/,
+    );
+    await page.getByText("All events").click();
+    await page.getByText("failover lnd-1 → lnd-2: no invoice for 57.7 s").waitFor();
+    await page.getByText("All events").click();
+    await inEveryLook(page, async () => {
+      await press("End");
+      await page.locator(".outage").click();
+      await page.locator('[data-node="lnd-1"][data-look=failing]').waitFor();
+      assert.equal(await part("title").textContent(), "lnd-1 leads, but no invoice gets through.");
+      assert.match(await textOf(".story [aria-current]"), /^\+0\.3 sThe first invoice hangs/);
+      assert.equal(await page.locator(".story button:not(.later)").count(), 2);
+      assert.deepEqual(await overlappingLabels(), []);
+    });
+    await press("End");
+    await page.getByRole("button", { name: /No invoice for 57\.7 s/ }).press("Enter");
+    await page.locator("[data-look=failing]").waitFor();
+  });
+
+  test("the wheel zooms with Ctrl, through round steps of one unit", async () => {
+    await visit("nodes=2&seed=1&do=20s.pause.lnd-1&at=40s", "[data-look=frozen]");
+    const steps = new Set<number>();
+    await part("lanes").hover();
+    await page.keyboard.down("Control");
+    for (let turn = 0; turn < 12; turn++) {
+      const [first = 0, second = 0] = (await ticks())
+        .replaceAll("−", "-")
+        .split("|")
+        .map(Number.parseFloat);
+      steps.add(second - first);
+      await page.mouse.wheel(0, -100);
+      await drawn(page);
+    }
+    await page.keyboard.up("Control");
+    assert.deepEqual([...steps], [10, 5, 2, 1]);
+  });
+
+  test("dead and frozen nodes are shown as what they are", async () => {
+    const kills = [3, 4, 5, 6, 7].map((node) => `5s.kill.lnd-${node}`).join();
+    await visit(`nodes=7&seed=1&do=${kills},6s.pause.lnd-1&at=9s`, "text=and 2 more, down");
+    assert.equal(await page.locator('[data-lane^="lnd-"]').count(), 5);
+    await inEveryLook(page, async () => {
+      await page.locator('[data-node="lnd-3"] .body').click({ position: { x: 130, y: 10 } });
+      await page.locator('[data-node="lnd-3"][aria-pressed=true]').waitFor();
+      await page.locator('[data-node="lnd-1"]').click();
+      await page.getByText("no answer: it times out").waitFor();
+      assert.deepEqual(await overlappingLabels(), []);
+    });
+  });
+
+  test("the drawing is narrow exactly where the style sheet is", async () => {
+    await visit("nodes=1&seed=1&at=10s", "text=Nobody waits to take over.");
+    for (const width of [640, 641, 1440]) {
+      await page.setViewportSize({ width, height: 900 });
+      await drawn(page);
+      assert.equal(await page.locator(".apps").count(), width === 640 ? 0 : 1);
+      assert.equal(await part("break").isVisible(), width === 640);
+    }
+  });
+
+  test("keys leave the cluster alone while a dialog is open, and Space after a click pauses", async () => {
+    await visit("seed=2&at=10s", "text=lnd-2 is next in line.");
+    await part("save").click();
+    await press("e", "Escape");
+    assert.equal(await part("saving").isVisible(), false);
+    await page.locator('[data-deed="kill lnd-1"]').click();
+    // The run plays on: what was only computed becomes the present.
+    await page.locator(".outage").waitFor();
+    await press(" ");
+    assert.match(await textOf("[data-part=play]"), /Play/);
+    assert.match(page.url(), /do=10s\.kill\.lnd-1$/);
+  });
+
+  test("a screen reader hears no running number, and one sentence in five seconds", async () => {
+    await visit("seed=1&ttl=6s&do=10s.kill.lnd-1&at=30s", "[data-node=lnd-2][data-look=leads]");
+    await part("spoken").getByText("lnd-2 leads.").waitFor();
+    await page.evaluate(`{
+      const region = document.querySelector("[data-part=spoken]");
+      globalThis.heard = [];
+      new MutationObserver(() => heard.push(performance.now())).observe(region, { childList: true });
+    }`);
+    for (const key of ["Home", "End", "Home"]) await press(key);
+    await part("spoken").getByText("Nobody leads yet.").waitFor();
+    await page.locator(".outage rect").click();
+    await part("spoken").getByText("Nobody serves.", { exact: true }).waitFor();
+    const heard = await page.evaluate<number[]>("heard");
+    assert.ok(
+      heard.slice(1).every((atMs, index) => atMs - (heard[index] ?? 0) > 4000),
+      `${heard}`,
+    );
+  });
+
+  test("a dropped recording without invoices plays as recorded", async () => {
+    const text = readFileSync(`${root}/apps/player/lessons/postgres-election.jsonl`, "utf8");
+    const isLeftToBrowser = await page.evaluate(`{
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([${JSON.stringify(text)}], "old.jsonl"));
+      dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+    }`);
+    assert.equal(isLeftToBrowser, false);
+    await page.locator("[data-lane=invoices]").waitFor({ state: "detached" });
+    await page.locator("[data-look=leads]").waitFor();
+    assert.equal(await page.locator(".outage").count(), 0);
+  });
+
+  test("a payment travels through channels, moves their balances, and leaves a mark", async () => {
+    await visit("peers=2&seed=1&do=10s.pay.lnd:carol:10000&at=17s", "[data-payment]");
+    await inEveryLook(page, async () => {
+      await page.locator('[data-channel="bob:carol"]').click();
+      await part("channel-sum").getByText("110,000").waitFor();
+      await page.getByRole("button", { name: /Channel with bob.* bob 210,001/ }).click();
+      await part("channel-sum").getByText("210,001").waitFor();
+      assert.ok(await page.locator("[data-payment]").isVisible());
+    });
+    await page.getByRole("button", { name: "Let bob pay 5,000 sat" }).click();
+    await part("channel-sum").getByText("205,001").waitFor();
+    await page.locator(".payment-mark circle").first().click();
+    await page.getByText("−10,000 to carol: settled. lnd → bob → carol, fee 1.01 sat.").waitFor();
+  });
+
+  test("your cluster: a mistake is selected, and a night gives figures, a line and a link", async () => {
+    await visit("cluster", "text=What does a bad night cost you?");
+    const conf = page.getByLabel("lnd.conf");
+    await conf.fill("alias=mine\ncluster.ttl=15");
+    await page.getByRole("button", { name: "Play my night" }).click();
+    await page.getByText(/lnd refuses line 2/).waitFor();
+    await page.keyboard.insertText("cluster.leader-session-ttl=30\nhealthcheck.leader.interval=5s");
+    await page.locator("[name=nodes]").selectOption("2");
+    await page.getByLabel("What broke").selectOption("kill");
+    await page.getByLabel("For, in seconds").fill("5");
+    await press("Enter");
+    await part("price").waitFor({ timeout: 600_000 });
+    assert.match(
+      page.url(),
+      /#cluster&conf=cluster\.leader-session-ttl%3D30.*&broke=kill&seconds=5$/,
+    );
+    assert.equal(await textOf("ins"), "+ cluster.leader-session-ttl=10");
+    assert.match(
+      await textOf("[data-part=price]"),
+      /It has a price\. If lnd-1 is cut off .* two nodes lead/,
+    );
+    assert.equal(await textOf("[data-harm=twoLeadersMs]"), "never before and after");
+    const [worst = "?"] = await page.locator("[data-harm=noInvoiceMs] strong").allTextContents();
+    assert.equal(await part("title").textContent(), `Nobody could pay for ${worst}.`);
+    assert.ok((await textOf(".night .outage title")).includes(worst));
+    await inEveryLook(page, async () => assert.equal(await page.locator(".night-try").count(), 20));
+    await page.getByRole("button", { name: /^7th try/ }).click();
+    await page.getByRole("button", { name: /^7th try/, pressed: true }).waitFor();
+
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.getByRole("button", { name: "Copy the line" }).click();
+    await page.getByRole("button", { name: "Copied" }).waitFor();
+    assert.equal(
+      await page.evaluate("navigator.clipboard.readText()"),
+      "cluster.leader-session-ttl=10",
+    );
+    await page.getByRole("button", { name: "Copy the line" }).waitFor();
+    await page.getByRole("link", { name: "Simulation" }).click();
+    await page.locator("[data-look=leads]").waitFor();
+    assert.equal(await page.locator(".night, .night-form").count(), 0);
+  });
+});
