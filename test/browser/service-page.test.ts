@@ -38,7 +38,7 @@ const overlappingLabels = () =>
     labels.filter((_, at) => boxes.some((box) => touch(box, boxes[at]))).map((label) => label.textContent);
   }`);
 
-describe("what customers feel, on the page", { ...needs(parts.chromium), timeout: 900_000 }, () => {
+describe("what customers feel, on the page", { ...needs(parts.chromium), timeout: 600_000 }, () => {
   before(async () => {
     site = await serveFolder(`${root}/dist/site`);
     opened = await openPage("about:blank");
@@ -138,7 +138,7 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
     }`);
     for (const key of ["Home", "End", "Home"]) await press(key);
     await part("spoken").getByText("Nobody leads yet.").waitFor();
-    await page.locator(".outage rect").click();
+    await page.locator(".outage").click();
     await part("spoken").getByText("Nobody serves.", { exact: true }).waitFor();
     const heard = await page.evaluate<number[]>("heard");
     assert.ok(
@@ -176,7 +176,7 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
   });
 
   test("your cluster: a mistake is selected, and a night gives figures, a line and a link", async () => {
-    await visit("cluster", "text=What does a bad night cost you?");
+    await visit("cluster&tries=3", "text=What does a bad night cost you?");
     const conf = page.getByLabel("lnd.conf");
     await conf.fill("alias=mine\ncluster.ttl=15");
     await page.getByRole("button", { name: "Play my night" }).click();
@@ -186,10 +186,10 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
     await page.getByLabel("What broke").selectOption("kill");
     await page.getByLabel("For, in seconds").fill("5");
     await press("Enter");
-    await part("price").waitFor({ timeout: 600_000 });
+    await part("price").waitFor({ timeout: 180_000 });
     assert.match(
       page.url(),
-      /#cluster&conf=cluster\.leader-session-ttl%3D30.*&broke=kill&seconds=5$/,
+      /#cluster&conf=cluster\.leader-session-ttl%3D30.*&broke=kill&seconds=5&tries=3$/,
     );
     assert.equal(await textOf("ins"), "+ cluster.leader-session-ttl=10");
     assert.match(
@@ -200,9 +200,9 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
     const [worst = "?"] = await page.locator("[data-harm=noInvoiceMs] strong").allTextContents();
     assert.equal(await part("title").textContent(), `Nobody could pay for ${worst}.`);
     assert.ok((await textOf(".night .outage title")).includes(worst));
-    await inEveryLook(page, async () => assert.equal(await page.locator(".night-try").count(), 20));
-    await page.getByRole("button", { name: /^7th try/ }).click();
-    await page.getByRole("button", { name: /^7th try/, pressed: true }).waitFor();
+    await inEveryLook(page, async () => assert.equal(await page.locator(".night-try").count(), 3));
+    await page.getByRole("button", { name: /^2nd try/ }).click();
+    await page.getByRole("button", { name: /^2nd try/, pressed: true }).waitFor();
 
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.getByRole("button", { name: "Copy the line" }).click();
@@ -212,6 +212,8 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
       "cluster.leader-session-ttl=10",
     );
     await page.getByRole("button", { name: "Copy the line" }).waitFor();
+    await page.getByRole("button", { name: "Try another" }).click();
+    await page.getByText("Line 1 of 1. No other that was played helps.").waitFor();
     await page.getByRole("link", { name: "Simulation" }).click();
     await page.locator("[data-look=leads]").waitFor();
     assert.equal(await page.locator(".night, .night-form").count(), 0);

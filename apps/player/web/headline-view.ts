@@ -6,14 +6,15 @@ import type { Player } from "./player.ts";
 /** Writes who leads at the cursor above everything, and into the title of the tab. */
 export function drawHeadline(player: Player): void {
   const { isPast, isOffline } = player;
-  showHeadline(headlineAtCursor(player));
+  const latest = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
+  showHeadline(headlineAtCursor(player), latest?.event.kind === "paymentEnded" ? latest.words : undefined);
   part("cluster").classList.toggle("offline", isOffline && !isPast);
   part("past").hidden = !isPast;
 }
 
-/** Shows any headline, and reads its title aloud. */
-export function showHeadline({ title, more, isBad }: Headline): void {
-  announce(title);
+/** Shows any headline, and reads its title or another sentence aloud. */
+export function showHeadline({ title, more, isBad }: Headline, spoken = title): void {
+  announce(spoken);
   setText("title", title);
   setText("more", more);
   part("headline").parentElement?.classList.toggle("bad", isBad);

@@ -64,7 +64,7 @@ function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
     { "data-part": "last-payment" },
     make("strong", {}, `${paymentWords(last)}: ${paymentStatus(last, cursorMs)}. `),
     route.length === 0
-      ? "It took no route."
+      ? "No route is known."
       : `${route.join(" → ")}, fee ${formatSatoshis(feeMsat / 1000)} sat.`,
   );
 }

@@ -21,7 +21,9 @@ export function drawOutages(
     const fitting = (room: number) =>
       [sentence, span].find(({ length }) => length * letterWidth + 12 < room);
     const inside = fitting(x(toMs) - x(failedMs));
-    const behind = fitting(x(outages[index + 1]?.fromMs ?? edgeMs) - x(toMs));
+    // Behind a row of bars, a time would seem to be that of the whole row.
+    const isAlone = outages[index - 1]?.toMs !== fromMs;
+    const behind = isAlone && fitting(x(outages[index + 1]?.fromMs ?? edgeMs) - x(toMs));
     const width = Math.max(3, x(toMs) - x(fromMs));
     const label = (at: number, words: string, look: string) =>
       make("text", { x: at + 8, y: y + 20, class: look }, words);

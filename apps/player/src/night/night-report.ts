@@ -2,9 +2,6 @@ import type { Harm, HarmKind, Outage } from "@leaderlab/cluster/state";
 import type { TimelineLane } from "../view/lanes.ts";
 import type { Night } from "./night.ts";
 
-/** At how many moments an incident is tried. */
-export const tryCount = 20;
-
 /** One run of a night, with what is drawn of it. */
 export interface NightTry {
   /** How much later than in the first try the incident begins. */
@@ -45,8 +42,8 @@ export type NightProgress =
       readonly message: string;
       readonly line: number | undefined;
     }
-  /** `notes` say where the simulation differs from the reader's lnd.conf. */
-  | { readonly kind: "begun"; readonly incident: string; readonly notes: readonly string[] }
+  /** `count` tries follow. `notes` say where the simulation differs from the reader's lnd.conf. */
+  | { readonly kind: "begun"; readonly incident: string; readonly count: number; readonly notes: readonly string[] }
   | { readonly kind: "try"; readonly played: NightTry }
   | { readonly kind: "working"; readonly words: string }
   /** The best line comes first. */

@@ -25,6 +25,8 @@ export interface NightSetup {
   readonly members: number;
   readonly broke: keyof typeof breakdowns;
   readonly seconds: number;
+  /** At how many moments the incident is tried. */
+  readonly tries: number;
 }
 
 /** A field of the form that cannot be played. */
@@ -57,6 +59,7 @@ export async function readNight(night: Night): Promise<NightSetup> {
     nodes: count("nodes", 5),
     members: count("members", 5),
     seconds: count("seconds", 900),
+tries: count("tries", 60),
   };
   if (!Object.hasOwn(breakdowns, night.broke)) throw new NightError("broke", "Choose what broke.");
   if (night.broke === "member" && sizes.members === 1) {

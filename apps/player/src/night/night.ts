@@ -54,7 +54,7 @@ export const breakdowns = {
 
 /** A reader's cluster and what happened to it, as it stands in the form. */
 export type Night = Readonly<
-  Record<"conf" | "probe" | "nodes" | "members" | "broke" | "seconds", string>
+  Record<"conf" | "probe" | "nodes" | "members" | "broke" | "seconds" | "tries", string>
 >;
 
 /** What the form shows at first: lnd's defaults. */
@@ -75,6 +75,7 @@ export const exampleNight: Night = {
   members: "1",
   broke: "etcd",
   seconds: "45",
+  tries: "20",
 };
 
 /** The lines that matter for a run. Others may hold passwords, and never get into a link. */

@@ -8,7 +8,7 @@ import { studyNight } from "./study-night.ts";
 /** A night at one moment, up to its best line. */
 async function study(changes: Partial<Night>) {
   const tries: NightTry[] = [];
-  for await (const progress of studyNight({ ...exampleNight, nodes: "2", ...changes }, 1)) {
+  for await (const progress of studyNight({ ...exampleNight, nodes: "2", tries: "1", ...changes })) {
     if (progress.kind === "try") tries.push(progress.played);
     if (progress.kind !== "remedy") continue;
     return {
@@ -24,7 +24,7 @@ const firstAnswer = async (changes: Partial<Night>) =>
   (await studyNight({ ...exampleNight, ...changes }).next()).value;
 
 test("a shorter lease helps against a crash, at the price of two leaders when a link is cut", async () => {
-  const { newLine, before, after, prices } = await study({ broke: "kill" });
+  const { newLine, before, after, prices } = await study({ broke: "kill", seconds: "5" });
   assert.equal(newLine, "cluster.leader-session-ttl=30");
   assert.ok(before.noInvoiceMs > 60_000 && after.noInvoiceMs < 45_000);
   assert.equal(before.twoLeadersMs, 0);

@@ -8,7 +8,6 @@ import {
   type NightTry,
   type Price,
   type Remedy,
-  tryCount,
 } from "./night-report.ts";
 import {
   changesFor,
@@ -33,11 +32,11 @@ const endlessMs = 86_400_000;
 type Study<Result = void> = AsyncGenerator<NightProgress, Result>;
 
 /** Plays a night, then finds the lines that help, the best first. Yields after each run, so that it can be dropped. */
-export async function* studyNight(night: Night, count = tryCount): Study {
+export async function* studyNight(night: Night): Study {
   try {
     const setup = await readNight(night);
-    yield { kind: "begun", incident: describeIncident(setup), notes: notesOn(night.conf) };
-    yield* new NightStudy(setup, count).run();
+    yield { kind: "begun", incident: describeIncident(setup), count: setup.tries, notes: notesOn(night.conf) };
+    yield* new NightStudy(setup).run();
   } catch (error) {
     if (!(error instanceof NightError)) throw error;
     yield { kind: "refused", field: error.field, message: error.message, line: error.line };
@@ -50,9 +49,9 @@ class NightStudy {
   /** The tries so far, by their setup and their phase. */
   readonly #played = new Map<string, Map<number, NightTry>>();
 
-  constructor(setup: NightSetup, count: number) {
+  constructor(setup: NightSetup) {
     this.#setup = setup;
-    this.#count = count;
+    this.#count = setup.tries;
   }
 
   /**
@@ -122,7 +121,7 @@ class NightStudy {
   }
 
   async #play(setup: NightSetup, phase: number): Promise<NightTry> {
-    const played = await playTry(setup, phase, this.#count);
+    const played = await playTry(setup, phase);
     this.#played.set(JSON.stringify(setup), this.#triesOf(setup).set(phase, played));
     return played;
   }
@@ -165,7 +164,7 @@ function scenarioOf(setup: NightSetup) {
 
 const incidentKinds = ["faultInjected", "killed", "paused", "stopping", "memberStopped"];
 
-async function playTry(setup: NightSetup, phase: number, count: number): Promise<NightTry> {
+async function playTry(setup: NightSetup, phase: number): Promise<NightTry> {
   const { shiftMs, harm, events, verdicts } = await playPhase(
     {
       scenario: scenarioOf(setup),
@@ -173,7 +172,7 @@ async function playTry(setup: NightSetup, phase: number, count: number): Promise
       probes: { readiness: (state) => setup.readyIn.includes(state) },
     },
     phase,
-    count,
+    setup.tries,
   );
   const failed = verdicts.find(({ problem }) => problem !== undefined);
   if (failed !== undefined) throw new Error(`This night cannot be played: ${failed.problem}`);

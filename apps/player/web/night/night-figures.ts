@@ -1,5 +1,5 @@
 import { type HarmKind, harmKinds, harmWords, worstHarm } from "@leaderlab/cluster/state";
-import { type NightTry, type Remedy, tryCount } from "../../src/night/night-report.ts";
+import type { NightTry, Remedy } from "../../src/night/night-report.ts";
 import { formatSpan } from "../../src/view/format-time.ts";
 import { ordinal } from "../../src/view/node-view.ts";
 import { make, type PageChild } from "../elements.ts";
@@ -7,6 +7,8 @@ import { pressed } from "../press.ts";
 
 /** The tries of a night without and with a changed line. */
 export interface Comparison {
+  /** How many there will be. */
+  readonly tryCount: number;
   readonly before: readonly NightTry[];
   readonly after: readonly NightTry[] | undefined;
 }
@@ -77,14 +79,15 @@ export function drawRemedy({ oldLine, newLine, prices, checked }: Remedy): reado
   ];
 }
 
-const [pitch, height] = [28, 110];
+const [width, height] = [560, 110];
 
 /** A bar for each try, and a line where the changed line brings it. */
 export function drawTries(
-  { before, after }: Comparison,
+  { before, after, tryCount }: Comparison,
   shown: NightTry | undefined,
   onChoose: (index: number) => void,
 ): PageChild {
+  const pitch = width / tryCount;
   const outages = [...before, ...(after ?? [])].map(({ harm }) => harm.noInvoiceMs);
   const topMs =
     Math.max(1000, ...outages.filter(Number.isFinite)) * (outages.every(Number.isFinite) ? 1 : 1.5);
@@ -131,7 +134,7 @@ export function drawTries(
     ),
     make(
       "svg",
-      { viewBox: `0 0 ${tryCount * pitch} ${height}`, role: "group", "aria-label": "Tries" },
+      { viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": "Tries" },
       ...bars,
     ),
     row(

@@ -1,5 +1,5 @@
-import { breakdowns, type Night } from "../../src/night/night.ts";
-import { type NightProgress, tryCount } from "../../src/night/night-report.ts";
+import { breakdowns, exampleNight, type Night } from "../../src/night/night.ts";
+import type { NightProgress } from "../../src/night/night-report.ts";
 import { type Attributes, keyCap, make, type PageChild } from "../elements.ts";
 
 type Field = keyof Night;
@@ -39,18 +39,20 @@ export class NightForm {
       count("members", "etcd members"),
       field("What broke", "select", { name: "broke" }, ...choices),
       field("For, in seconds", "input", { name: "seconds", inputmode: "numeric" }),
+      // Only a link sets it, so it shows only when a link has changed it.
+      make("label", { hidden: night.tries === exampleNight.tries }, "Tries", make("input", { name: "tries" })),
       make("button", { type: "submit", class: "main wide" }, "Play my night ", keyCap("Enter")),
       make(
         "p",
         { class: "quiet" },
-        `Played ${tryCount} times, each a little later: it matters when an outage begins. The worst try counts.`,
+        `Played ${night.tries} times, each a little later: it matters when an outage begins. The worst try counts.`,
       ),
     );
     for (const [name, value] of Object.entries(night)) this.#input(name).value = value;
   }
 
   get night(): Night {
-    const names = ["conf", "probe", "nodes", "members", "broke", "seconds"] satisfies Field[];
+    const names = ["conf", "probe", "nodes", "members", "broke", "seconds", "tries"] satisfies Field[];
     return Object.fromEntries(names.map((name) => [name, this.#input(name).value])) as Night;
   }
 

@@ -4,7 +4,6 @@ import {
   type NightProgress,
   type NightTry,
   type Remedy,
-  tryCount,
 } from "../../src/night/night-report.ts";
 import { formatSpan } from "../../src/view/format-time.ts";
 import type { Headline } from "../../src/view/headline.ts";
@@ -20,6 +19,7 @@ import { drawNightLanes } from "./night-lanes.ts";
 /** What is known of a night so far, and what of it is shown. */
 class NightResults {
   incident = "";
+  tryCount = 1;
   notes: readonly string[] = [];
   readonly tries: NightTry[] = [];
   readonly remedies: Remedy[] = [];
@@ -71,7 +71,7 @@ export class NightScreen implements Screen {
   draw(): void {
     const results = this.#results;
     const { incident, notes, tries, remedies, remedyIndex, tryIndex } = results;
-    const comparison = { before: tries, after: remedies[remedyIndex]?.tries };
+    const comparison = { tryCount: results.tryCount, before: tries, after: remedies[remedyIndex]?.tries };
     const [before, after] = [tries, comparison.after ?? []].map((all) =>
       tryIndex === undefined ? worstTry(all) : all[tryIndex],
     );
@@ -180,12 +180,13 @@ export class NightScreen implements Screen {
     switch (progress.kind) {
       case "begun":
         results.incident = progress.incident;
+        results.tryCount = progress.count;
         results.notes = progress.notes;
         history.replaceState(null, "", `#${this.link}`);
         part("headline").scrollIntoView({ block: "center" });
         return results.work;
       case "try":
-        return `Played ${results.tries.push(progress.played)} of ${tryCount}`;
+        return `Played ${results.tries.push(progress.played)} of ${results.tryCount}`;
       case "working":
         return progress.words;
       case "remedy":
@@ -206,7 +207,7 @@ function worstTry(tries: readonly NightTry[]): NightTry | undefined {
   return tries.find(({ harm }) => harm.noInvoiceMs === noInvoiceMs);
 }
 
-function headlineOf({ tries, work, incident }: NightResults): Headline {
+function headlineOf({ tries, tryCount, work, incident }: NightResults): Headline {
   if (tries.length < tryCount) {
     return work === ""
       ? {
