@@ -16,7 +16,9 @@ await using opened = await openPage(`${server.url}#seed=1&do=66s.cut.lnd-1:etcd&
 const { page } = opened;
 await page.locator("[data-look=keyless]").waitFor();
 await page.screenshot({ path: `${folder}player.png` });
-await page.goto(`${server.url}#peers=2&seed=1&do=10s.pay.bob:lnd:5000,35s.pay.lnd:carol:10000&at=42500ms`);
+await page.goto(
+  `${server.url}#peers=2&seed=1&do=10s.pay.bob:lnd:5000,35s.pay.lnd:carol:10000&at=42500ms`,
+);
 await page.locator("[data-payment]").waitFor();
 await page.screenshot({ path: `${folder}money.png` });
 await page.goto(`${server.url}#cluster&broke=etcd`);

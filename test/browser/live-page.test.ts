@@ -51,16 +51,16 @@ const accessTo = (node: PlaceOfNode | undefined) => ({
 
 /** Lets the first peer pay 2,500 sat to a hold invoice of the cluster. */
 async function holdPayment(ready: Ready): Promise<void> {
-    const [leader, alice] = [ready.nodes[0], ready.peers[0]].map(accessTo);
-    assert.ok(leader !== undefined && alice !== undefined);
-    const hash = createHash("sha256").update("held").digest("base64");
-    const { macaroon } = leader;
-    const held = { method: "POST", macaroon, body: { hash, value: "2500" } };
-    const { payment_request } = JSON.parse((await rest(leader.at, "/v2/invoices/hodl", held)).body);
-    const body = { payment_request, timeout_seconds: 60 };
-    rest(alice.at, "/v2/router/send", { method: "POST", macaroon: alice.macaroon, body }).catch(
-      () => {},
-    );
+  const [leader, alice] = [ready.nodes[0], ready.peers[0]].map(accessTo);
+  assert.ok(leader !== undefined && alice !== undefined);
+  const hash = createHash("sha256").update("held").digest("base64");
+  const { macaroon } = leader;
+  const held = { method: "POST", macaroon, body: { hash, value: "2500" } };
+  const { payment_request } = JSON.parse((await rest(leader.at, "/v2/invoices/hodl", held)).body);
+  const body = { payment_request, timeout_seconds: 60 };
+  rest(alice.at, "/v2/router/send", { method: "POST", macaroon: alice.macaroon, body }).catch(
+    () => {},
+  );
 }
 
 const deed = (page: Page, name: string) => page.locator(`[data-deed="${name}"]`);
@@ -110,7 +110,14 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("a payment that the cluster holds is drawn, and survives a failover", async () => {
-    await using lab = await openLab("--nodes", "2", "--peers", "alice", "--channel", "lnd:alice=100000,50000");
+    await using lab = await openLab(
+      "--nodes",
+      "2",
+      "--peers",
+      "alice",
+      "--channel",
+      "lnd:alice=100000,50000",
+    );
     const { page, errors, ready } = lab;
     await holdPayment(ready);
     const payment = page.locator("[data-payment]");

@@ -7,7 +7,10 @@ import type { Player } from "./player.ts";
 export function drawHeadline(player: Player): void {
   const { isPast, isOffline } = player;
   const latest = player.story.findLast(({ event }) => event.atMs <= player.cursorMs);
-  showHeadline(headlineAtCursor(player), latest?.event.kind === "paymentEnded" ? latest.words : undefined);
+  showHeadline(
+    headlineAtCursor(player),
+    latest?.event.kind === "paymentEnded" ? latest.words : undefined,
+  );
   part("cluster").classList.toggle("offline", isOffline && !isPast);
   part("past").hidden = !isPast;
 }

@@ -131,7 +131,8 @@ export class PlayerStage {
     );
     const time = this.#time;
     // The members of etcd need the room; a page that is less wide scrolls.
-    const leastHeight = (player.presentState.channels.length > 0 ? 1000 : 860) + (nodes.size - 3) * laneHeight;
+    const leastHeight =
+      (player.presentState.channels.length > 0 ? 1000 : 860) + (nodes.size - 3) * laneHeight;
     const isShort =
       document.body.classList.contains("presenting") ||
       (player.presentState.members.length > 0 && innerHeight < leastHeight && innerWidth >= 1100);

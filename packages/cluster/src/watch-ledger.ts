@@ -88,7 +88,7 @@ function balancesOf(channel: Channel, nameOf: NameOf): ChannelBalances {
   };
 }
 
-/** The ledger knows attempts; those with one hash are one payment. */
+/** The ledger knows attempts; several can make one payment. */
 function recordPayments(
   { timeline, clock }: Recorder,
   nameOf: NameOf,
@@ -104,12 +104,12 @@ function recordPayments(
     own.delete(payment);
     timeline.append({ kind: "paymentEnded", payment, isSettled });
   };
-  const begin = ({ hash: payment, from, paymentMsat, route: { hops, totalMsat } }: AttemptChange) => {
+  const begin = (payment: string, { from, whole, route: { hops, totalMsat } }: AttemptChange) => {
     const last = hops.at(-1);
     if (last === undefined) return;
     if (!underWay.has(payment)) {
       own.set(payment, { attempts: 0 });
-      const satoshis = satoshisOf(paymentMsat ?? last.forwardMsat);
+      const satoshis = satoshisOf(whole?.amountMsat ?? last.forwardMsat);
       timeline.append({
         kind: "paymentSent",
         payment,
@@ -126,8 +126,9 @@ function recordPayments(
     timeline.append({ kind: "paymentRouted", payment, route, ...amounts });
   };
   return (change) => {
-    const { hash, status } = change;
-    if (status === "sent") begin(change);
+    const { status } = change;
+    const { hash } = change.whole ?? change;
+    if (status === "sent") begin(hash, change);
     const payment = own.get(hash);
     if (payment === undefined) return;
     payment.givingUp?.cancel();

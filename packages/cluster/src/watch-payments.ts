@@ -7,7 +7,11 @@ import type { Timeline } from "./timeline.ts";
  * Puts the payments that peers send while `isWanted` on the timeline, until the peers end. It also sees those in a lab
  * without channels, which do not pass the ledger. Never rejects.
  */
-export async function watchPayments(timeline: Timeline, peers: readonly Peer[], isWanted = () => true): Promise<void> {
+export async function watchPayments(
+  timeline: Timeline,
+  peers: readonly Peer[],
+  isWanted = () => true,
+): Promise<void> {
   const names = new Map<string, string>();
   const watched = peers.map(async (peer) => {
     const client = peer.connect();

@@ -5,7 +5,10 @@ type Choice = string | number | boolean | { readonly says: string; readonly valu
 interface ChangeableLesson {
   readonly scenario: unknown;
   readonly task: {
-    readonly change: Record<string, { readonly write: unknown } | { readonly choices: readonly Choice[] }>;
+    readonly change: Record<
+      string,
+      { readonly write: unknown } | { readonly choices: readonly Choice[] }
+    >;
   };
 }
 

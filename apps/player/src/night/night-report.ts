@@ -43,7 +43,12 @@ export type NightProgress =
       readonly line: number | undefined;
     }
   /** `count` tries follow. `notes` say where the simulation differs from the reader's lnd.conf. */
-  | { readonly kind: "begun"; readonly incident: string; readonly count: number; readonly notes: readonly string[] }
+  | {
+      readonly kind: "begun";
+      readonly incident: string;
+      readonly count: number;
+      readonly notes: readonly string[];
+    }
   | { readonly kind: "try"; readonly played: NightTry }
   | { readonly kind: "working"; readonly words: string }
   /** The best line comes first. */

@@ -59,7 +59,7 @@ export async function readNight(night: Night): Promise<NightSetup> {
     nodes: count("nodes", 5),
     members: count("members", 5),
     seconds: count("seconds", 900),
-tries: count("tries", 60),
+    tries: count("tries", 60),
   };
   if (!Object.hasOwn(breakdowns, night.broke)) throw new NightError("broke", "Choose what broke.");
   if (night.broke === "member" && sizes.members === 1) {
@@ -153,7 +153,7 @@ export function changesFor(setup: NightSetup): readonly LineChange[] {
     ["timeout", awaySeconds],
     ["attempts", settings.attempts === 0 ? 1 : Math.ceil(awaySeconds / (timeout + backoff)) + 1],
     // Up to a third of a lease has passed since its last renewal.
-    ["ttl", roundUp(1.5 * awaySeconds)],
+    ["ttl", Math.max(ttl, roundUp(1.5 * awaySeconds))],
     ["ttl", roundUp(ttl / 3)],
     ["interval", roundUp(Math.min(ttl, interval) / 6)],
   ];

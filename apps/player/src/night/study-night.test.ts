@@ -8,7 +8,12 @@ import { studyNight } from "./study-night.ts";
 /** A night at one moment, up to its best line. */
 async function study(changes: Partial<Night>) {
   const tries: NightTry[] = [];
-  for await (const progress of studyNight({ ...exampleNight, nodes: "2", tries: "1", ...changes })) {
+  for await (const progress of studyNight({
+    ...exampleNight,
+    nodes: "2",
+    tries: "1",
+    ...changes,
+  })) {
     if (progress.kind === "try") tries.push(progress.played);
     if (progress.kind !== "remedy") continue;
     return {

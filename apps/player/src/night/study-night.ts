@@ -3,12 +3,7 @@ import { scenarioSchema } from "@leaderlab/cluster/scenarios";
 import { harmKinds, measureService, worstHarm } from "@leaderlab/cluster/state";
 import { Lanes } from "../view/lanes.ts";
 import { breakdowns, type Night } from "./night.ts";
-import {
-  type NightProgress,
-  type NightTry,
-  type Price,
-  type Remedy,
-} from "./night-report.ts";
+import type { NightProgress, NightTry, Price, Remedy } from "./night-report.ts";
 import {
   changesFor,
   flagsOf,
@@ -35,7 +30,12 @@ type Study<Result = void> = AsyncGenerator<NightProgress, Result>;
 export async function* studyNight(night: Night): Study {
   try {
     const setup = await readNight(night);
-    yield { kind: "begun", incident: describeIncident(setup), count: setup.tries, notes: notesOn(night.conf) };
+    yield {
+      kind: "begun",
+      incident: describeIncident(setup),
+      count: setup.tries,
+      notes: notesOn(night.conf),
+    };
     yield* new NightStudy(setup).run();
   } catch (error) {
     if (!(error instanceof NightError)) throw error;

@@ -40,7 +40,12 @@ export class NightForm {
       field("What broke", "select", { name: "broke" }, ...choices),
       field("For, in seconds", "input", { name: "seconds", inputmode: "numeric" }),
       // Only a link sets it, so it shows only when a link has changed it.
-      make("label", { hidden: night.tries === exampleNight.tries }, "Tries", make("input", { name: "tries" })),
+      make(
+        "label",
+        { hidden: night.tries === exampleNight.tries },
+        "Tries",
+        make("input", { name: "tries" }),
+      ),
       make("button", { type: "submit", class: "main wide" }, "Play my night ", keyCap("Enter")),
       make(
         "p",
@@ -52,7 +57,15 @@ export class NightForm {
   }
 
   get night(): Night {
-    const names = ["conf", "probe", "nodes", "members", "broke", "seconds", "tries"] satisfies Field[];
+    const names = [
+      "conf",
+      "probe",
+      "nodes",
+      "members",
+      "broke",
+      "seconds",
+      "tries",
+    ] satisfies Field[];
     return Object.fromEntries(names.map((name) => [name, this.#input(name).value])) as Night;
   }
 

@@ -1,10 +1,6 @@
 import { worstHarm } from "@leaderlab/cluster/state";
 import { type Night, readNightLink, writeNightLink } from "../../src/night/night.ts";
-import {
-  type NightProgress,
-  type NightTry,
-  type Remedy,
-} from "../../src/night/night-report.ts";
+import type { NightProgress, NightTry, Remedy } from "../../src/night/night-report.ts";
 import { formatSpan } from "../../src/view/format-time.ts";
 import type { Headline } from "../../src/view/headline.ts";
 import { confirmOn } from "../copy-link.ts";
@@ -71,7 +67,11 @@ export class NightScreen implements Screen {
   draw(): void {
     const results = this.#results;
     const { incident, notes, tries, remedies, remedyIndex, tryIndex } = results;
-    const comparison = { tryCount: results.tryCount, before: tries, after: remedies[remedyIndex]?.tries };
+    const comparison = {
+      tryCount: results.tryCount,
+      before: tries,
+      after: remedies[remedyIndex]?.tries,
+    };
     const [before, after] = [tries, comparison.after ?? []].map((all) =>
       tryIndex === undefined ? worstTry(all) : all[tryIndex],
     );

@@ -5,7 +5,14 @@ import { scenarioSchema } from "./scenario.ts";
 
 async function harmOf(step: object, more: object = {}) {
   const cluster = { nodes: 2, ttl: "12s", healthCheck: { interval: "10s" } };
-  const scenario = scenarioSchema.parse({ scenario: "a", title: "a", ...cluster, steps: [step], expect: [], ...more });
+  const scenario = scenarioSchema.parse({
+    scenario: "a",
+    title: "a",
+    ...cluster,
+    steps: [step],
+    expect: [],
+    ...more,
+  });
   return (await playPhase({ scenario, seed: 1 }, 1, 4)).harm;
 }
 

@@ -48,12 +48,7 @@ export class ScenarioNetwork {
   }
 
   /** Pays an invoice of one node from another, and puts the payment on the timeline. Rejects when a node refuses. */
-  async pay({
-    from,
-    to,
-    satoshis,
-    invoice: name,
-  }: NonNullable<ScenarioStep["pay"]>): Promise<{
+  async pay({ from, to, satoshis, invoice: name }: NonNullable<ScenarioStep["pay"]>): Promise<{
     readonly payment: string;
     readonly isSettled: boolean;
   }> {

@@ -9,6 +9,8 @@ export interface SentPayment {
   readonly from: string;
   readonly hash: string;
   readonly route: Route;
+  /** The payment that this is a part of; default: it is the whole payment. */
+  readonly whole?: { readonly hash: string; readonly amountMsat: bigint };
   /** For the first peer, outside the onion. */
   readonly wireRecords?: CustomRecords;
 }

@@ -190,6 +190,7 @@ function sentPayment(from: string, { payment, attempt, route }: Delivery): SentP
   return {
     id: `${from} ${payment.hash} ${attempt.id}`,
     from,
+    whole: { hash: payment.hash, amountMsat: BigInt(payment.valueMsat) },
     hash: attempt.hash,
     route: { hops, totalMsat: BigInt(route.totalMsat), totalTimeLock: route.totalTimeLock },
     wireRecords: payment.firstHopRecords,
