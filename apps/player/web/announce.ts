@@ -1,10 +1,10 @@
-import { make } from "./elements.ts";
+import { make, part } from "./elements.ts";
 
 /** A screen reader hears at most one sentence in this time. */
 const quietMs = 5000;
 
 const region = make("p", { class: "unseen", "aria-live": "polite", "data-part": "spoken" });
-document.querySelector("main")?.append(region);
+part("headline").after(region);
 let latest = "";
 let isQuiet = false;
 

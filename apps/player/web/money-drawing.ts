@@ -129,6 +129,7 @@ function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageCh
   const split = left + (width * farBalance) / Math.max(1, farBalance + nearBalance);
   const [ours, theirs] = [formatSatoshis(nearBalance), formatSatoshis(farBalance)];
   const locked = inFlight > 0 ? `, ${formatSatoshis(inFlight)} on their way` : "";
+  const label = `Channel with ${far}, ${status}: ${spokenName(near)} has ${ours} sat, ${far} ${theirs}${locked}`;
   const own = near === clusterName ? " own" : "";
   // Two long amounts do not fit side by side on a short bar.
   const isTight = (ours.length + theirs.length) * 7 + 14 > width;
@@ -138,8 +139,8 @@ function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageCh
       ...pressed(() => onChannel(channelPoint)),
       class: `channel ${status}`,
       "data-channel": `${near}:${far}`,
-      "aria-label": `Channel with ${far}, ${status}: ${spokenName(near)} has ${ours} sat, ${far} ${theirs}${locked}`,
     },
+    make("title", {}, label),
     make("rect", { x: left, y: y - 30, width, height: 60, class: "target" }),
     make("rect", { x: left, y: y - 6, width, height: 12, class: "balance" }),
     make("rect", { x: split, y: y - 6, width: right - split, height: 12, class: `balance${own}` }),
