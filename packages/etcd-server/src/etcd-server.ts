@@ -70,8 +70,7 @@ async function startAlone(options: EtcdOptions): Promise<EtcdServer> {
   });
   const { store, endpoints, history, faults } = served;
   const { core } = store;
-  const publish = () => core.members.publish(name, options.advertiseClientUrls ?? endpoints);
-  publish();
+  core.members.publish(name, options.advertiseClientUrls ?? endpoints);
   const stop = async (how?: StopOptions) => {
     await served.stop(how);
     await durable?.save();
@@ -79,7 +78,7 @@ async function startAlone(options: EtcdOptions): Promise<EtcdServer> {
   return joined(
     { endpoint: endpoints[0] ?? "", endpoints, history, core, stop, [Symbol.asyncDispose]: stop },
     createInspection(store),
-    createControl({ store, time, faults, onLoad: publish }),
+    createControl({ store, time, faults }),
   );
 }
 

@@ -25,8 +25,10 @@ test("bars are proportional to their time, and have a label only if it fits", ()
   assert.doesNotMatch(svg, />waits<\/text>/);
 });
 
-test("the axis has ticks at round times, from seconds to hours", () => {
-  for (const stepSeconds of [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200]) {
+test("the axis has ticks at round times, at every scale", () => {
+  for (const stepSeconds of [
+    0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200,
+  ]) {
     const ticks = [...draw(5000 * stepSeconds).matchAll(/class="tick" x="(.*?)"/g)].map(([, x]) =>
       Number(x),
     );

@@ -48,12 +48,10 @@ export interface ControlParts {
   readonly store: Pick<Store, "applyAsServer">;
   readonly time: ServerTime;
   readonly faults: Faults;
-  /** Called when another state has been loaded: it names other addresses of the server. */
-  readonly onLoad: () => void;
 }
 
 /** The control of a server with these parts. */
-export function createControl({ store, time, faults, onLoad }: ControlParts): Control {
+export function createControl({ store, time, faults }: ControlParts): Control {
   return {
     get time() {
       return time.mode;
@@ -71,7 +69,6 @@ export function createControl({ store, time, faults, onLoad }: ControlParts): Co
     load(text) {
       const state = parseDump(text);
       store.applyAsServer((core) => core.importState(state));
-      onLoad();
     },
     put: (key, value) =>
       store.applyAsServer((core) => core.put({ key: byteString(key), value: byteString(value) }))

@@ -1,0 +1,99 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Log } from "sarif";
+import { ruleTable } from "../findings/rules/rule-table.ts";
+import { brokenReport, goodReport } from "../testing/sample-reports.ts";
+import type { CheckReport } from "./check-report.ts";
+import { conclusionOf } from "./conclusion.ts";
+import { casesOf, formatReports } from "./index.ts";
+import { spanWord } from "./verdict-words.ts";
+
+const { target, probes, findings, notices, tables, scenarios } = brokenReport;
+const [fixable, unfixable, warning] = [
+  findings.slice(0, 1),
+  findings.slice(1, 2),
+  findings.slice(2),
+];
+const reportWith = (parts: Partial<CheckReport>): CheckReport => ({
+  ...goodReport,
+  target,
+  tables: [],
+  ...parts,
+});
+
+test("the conclusion sums up a report, and names the most useful next step", () => {
+  const conclusions: readonly (readonly [Partial<CheckReport>, RegExp])[] = [
+    [{}, /holds: no rule is broken\.$/],
+    [{ probes, findings: warning }, /holds: 1 probe\. 1 warning above is /],
+    [{ findings: fixable }, /^Broken: PROBE001\. Next: leaderlab fix deploy\/lnd\.yaml$/],
+    [{ findings: fixable, target: "a command" }, /Next: leaderlab explain PROBE001$/],
+    [
+      { findings: unfixable, problems: ["x"] },
+      /, 1 part not judged\. Next: leaderlab explain PROBE003$/,
+    ],
+    [{ tables }, /^Broken: 1 of 13 states wrong\. Next: .* in SERVER_ACTIVE/],
+    [{ scenarios }, /^Broken: 1 of 1 scenario broken\. Next: .* failover by kill/],
+    [{ problems: ["first", "second"] }, /^Could not run: first$/],
+    [{ problems: ["first"], isUnjudged: true }, /^Not judged: first$/],
+    [{ isEmpty: true }, /^Nothing to judge/],
+    [{ isUnrelated: true }, /^Unrelated/],
+  ];
+  for (const [parts, text] of conclusions) assert.match(conclusionOf(reportWith(parts)), text);
+});
+
+test("the formats for people show each part of a report, and no heading without content", () => {
+  const shown: readonly (readonly [Partial<CheckReport>, ...RegExp[]])[] = [
+    [{ findings: unfixable }, /dash has no pipefail/, /pipefail out/, /lnd\.yaml:4:31/],
+    [{ notices }, /not checked/i, /readynessProbe/],
+    [{ tables }, /exit code/, /garbage/],
+    [{ scenarios }, /2 min 3 s/, /never turned ready/],
+    [{ problems: ["no dash", "no jq"] }, /Could not run/, /no dash/, /no jq/],
+  ];
+  for (const format of ["table", "markdown", "html"] as const) {
+    for (const [parts, ...texts] of shown) {
+      for (const text of texts) {
+        assert.match(formatReports([reportWith(parts)], format), text);
+        assert.doesNotMatch(formatReports([reportWith({})], format), text);
+      }
+    }
+  }
+});
+
+test("the table's last line counts several targets, and files unrelated to lnd", () => {
+  const lastLine = (...reports: readonly CheckReport[]) =>
+    formatReports(reports, "table").trimEnd().split("\n").at(-1);
+  assert.equal(lastLine(goodReport), `✓ ${conclusionOf(goodReport)}`);
+  assert.equal(lastLine(goodReport, goodReport), "✓ All 2 hold.");
+  assert.equal(lastLine(goodReport, goodReport, brokenReport), "✗ 1 of 3 targets failed.");
+  assert.equal(
+    lastLine(goodReport, reportWith({ isUnrelated: true })),
+    "1 file has nothing to do with lnd",
+  );
+});
+
+test("a case has its position, and only a subject without findings passes as a whole", () => {
+  const cases = (parts: Partial<CheckReport>) =>
+    casesOf(reportWith(parts)).map(({ outcome, position }) => [outcome, position?.line]);
+  assert.deepEqual(cases({}), []);
+  assert.deepEqual(cases({ probes }), [["passed", undefined]]);
+  assert.deepEqual(cases({ findings: fixable }), [["failed", 4]]);
+  assert.deepEqual(cases({ probes, findings: fixable }), [["failed", 4]]);
+  assert.deepEqual(cases({ notices }), [["skipped", 2]]);
+  assert.deepEqual(
+    cases({ probes, tables }).filter(([outcome]) => outcome === "failed"),
+    [["failed", 2]],
+  );
+});
+
+test("in SARIF the help of a rule is its advice", () => {
+  const { runs }: Log = JSON.parse(formatReports([brokenReport], "sarif"));
+  const rule = runs[0]?.tool.driver.rules?.find(({ id }) => id === "PROBE001");
+  assert.equal(rule?.help?.text, ruleTable.PROBE001.advice);
+});
+
+test("a duration changes its unit where rounding would reach the next one", () => {
+  assert.deepEqual(
+    [999.4, 999.5, 59_949, 59_950, 3_599_000, 3_600_000, 5_400_000, Infinity].map(spanWord),
+    ["999 ms", "1 s", "59.9 s", "1 min", "59 min 59 s", "1 h", "1 h 30 min", "forever"],
+  );
+});
