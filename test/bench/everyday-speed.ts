@@ -22,7 +22,8 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
   const rows = timings.map(([what, ms]) => `| ${what} | ${ms.toFixed(ms < 100 ? 1 : 0)} |`);
   return `## Everyday tasks
 
-Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with Node ${process.versions.node}: medians of 5 runs, and of 300 payments.
+Measured by \`npm run bench -- --everyday\` on ${cpus().length} cores with Node ${process.versions.node}:
+medians of 5 runs, and of 300 payments.
 Calls of lnd go over gRPC with TLS, and include the client's work in the same process.
 
 | task | ms |
