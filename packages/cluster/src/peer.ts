@@ -5,6 +5,7 @@ import {
   type LightningNetwork,
   type LndConfig,
   parseLndConfig,
+  scratchMachine,
   silentLog,
   startLndNodeUntil,
 } from "@leaderlab/lnd-sim";
@@ -68,6 +69,7 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
     clock,
     random,
     lightning,
+    machine: scratchMachine,
     log: silentLog,
     describeEnd: (message) => `${name} ended: ${message}`,
   });

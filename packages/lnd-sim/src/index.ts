@@ -53,7 +53,7 @@ export { ListenError } from "./host/listeners.ts";
 export { createMemoryFiles } from "./host/memory-files.ts";
 export { quickKey } from "./host/quick-key.ts";
 export { createRestHandler } from "./host/rest-handler.ts";
-export { thisMachine } from "./host/this-machine.ts";
+export { scratchMachine, thisMachine } from "./host/this-machine.ts";
 export type { CreateCertificate } from "./host/tls-files.ts";
 export { createTextLog, type Log, type LogLevel, silentLog } from "./log/log.ts";
 export { type HostedNodeParts, type LndNode, startHostedNode } from "./node/lnd-node.ts";

@@ -6,6 +6,7 @@ import type { Log } from "../log/log.ts";
 import { openFileStore } from "./file-store.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import { openPostgresStore } from "./postgres-store.ts";
+import { realDisk, type StoreDisk } from "./store-disk.ts";
 
 /** lnd's `--db.bolt.dbtimeout`. */
 const defaultLockTimeoutMs = 60_000;
@@ -22,6 +23,7 @@ export interface LocalStoreParts {
 export async function openLocalStore(
   config: LndConfig,
   parts: LocalStoreParts,
+  disk: StoreDisk = realDisk,
 ): Promise<KeyValueStore> {
   const { backend, bolt, postgres } = config.db;
   try {
@@ -29,7 +31,7 @@ export async function openLocalStore(
     const { clock, signal, log } = parts;
     const timeoutMs = bolt?.lockTimeoutMs ?? defaultLockTimeoutMs;
     const onNotice = (text: string) => log?.("WRN", "LTND", text);
-    const options = { clock, timeoutMs, signal, onNotice };
+    const options = { clock, timeoutMs, signal, onNotice, disk };
     return await openFileStore(join(config.networkDir, "wallet.db"), options);
   } catch (error) {
     parts.signal.throwIfAborted();

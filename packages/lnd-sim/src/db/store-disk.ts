@@ -1,5 +1,7 @@
+import { writeSync } from "node:fs";
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { readDatabaseFile } from "@leaderlab/files";
 
 /** The files of a store. Every method rejects with what node:fs throws, with its `code`. */
@@ -50,6 +52,28 @@ export const realDisk: StoreDisk = {
     }
   },
 };
+
+/**
+ * The same for files that are removed with their lab. What is written survives the end of a process, but not a power
+ * failure: syncs and trips through the thread pool would take much of the time of a payment.
+ */
+export const scratchDisk: StoreDisk = {
+  ...realDisk,
+  open: async (path) => scratchFile(await open(path, "r+")),
+  create: async (path) => scratchFile(await open(path, "w", 0o600)),
+};
+
+function scratchFile(file: FileHandle): StoreFile {
+  const ordinary = storeFile(file);
+  return {
+    ...ordinary,
+    async write(bytes, offset) {
+      const done = writeSync(file.fd, bytes, 0, bytes.length, offset);
+      if (done < bytes.length) await ordinary.write(bytes.subarray(done), offset + done);
+    },
+    sync: nextTurn,
+  };
+}
 
 function storeFile(file: FileHandle): StoreFile {
   return {

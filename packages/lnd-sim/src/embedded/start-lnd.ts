@@ -12,6 +12,7 @@ import { checkOptions } from "@leaderlab/options";
 import { createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
 import { parseLndConfig } from "../config/config.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
+import { scratchMachine } from "../host/this-machine.ts";
 import { silentLog } from "../log/log.ts";
 import type { OverrideSettings } from "../overrides/override-settings.ts";
 import { createLightningNetwork, type LightningNetwork } from "../payments/lightning-network.ts";
@@ -133,6 +134,7 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       clock,
       random,
       lightning: payments,
+      machine: scratchMachine,
       log: silentLog,
       interceptors: history.interceptors,
       counters: [counter],

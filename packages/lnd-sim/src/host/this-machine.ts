@@ -1,5 +1,6 @@
 import { scryptKey } from "#crypto";
 import { openLocalStore } from "../db/open-local-store.ts";
+import { scratchDisk } from "../db/store-disk.ts";
 import type { Surroundings } from "../deprecated.ts";
 import { diskFiles } from "./disk-files.ts";
 import { connectEtcd } from "./etcd-connection.ts";
@@ -30,4 +31,10 @@ export const thisMachine: HostEnvironment & Surroundings = {
       log,
     });
   },
+};
+
+/** This machine for a node in a temporary folder: its database is written, but not synced to the disk. */
+export const scratchMachine: HostEnvironment = {
+  ...thisMachine,
+  openLocalStore: (config, parts) => openLocalStore(config, parts, scratchDisk),
 };

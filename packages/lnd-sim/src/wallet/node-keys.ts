@@ -1,6 +1,6 @@
 import type { HDKey } from "@scure/bip32";
 import type { SignDigest } from "../payment-request/encode-payment-request.ts";
-import { signDigest } from "../payment-request/public-key.ts";
+import { signAs } from "../payment-request/public-key.ts";
 import type { ExtendedKey } from "../seed/extended-key.ts";
 import { type AccountPath, deriveAccountKey, deriveNodeKey } from "../seed/node-key.ts";
 
@@ -73,7 +73,7 @@ function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
   return {
     coinType,
     identity: publicKey,
-    sign: (digest) => signDigest(privateKey, digest),
+    sign: (digest) => signAs(publicKey, privateKey, digest),
     account: (path) => accountKey(path).toPublic(),
     addressKey: (path, branch, index) => keyOf(path, branch, index).publicKey,
     spendKey: (path, branch, index) => keyOf(path, branch, index).privateKey,
