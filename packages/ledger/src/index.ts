@@ -47,5 +47,5 @@ export type { LedgerNode } from "./ledger-node.ts";
 export type { AttemptChange, Forwarding } from "./payments.ts";
 export type { EdgeProbability, FoundRoute, RouteOrder } from "./routes/find-route.ts";
 export { type ChannelPolicy, feeOf } from "./routes/policy.ts";
-export type { CustomRecords, Route, RouteHop } from "./routes/route.ts";
+export { type CustomRecords, directionOf, type Route, type RouteHop } from "./routes/route.ts";
 export type { HintedChannel } from "./routes/route-graph.ts";

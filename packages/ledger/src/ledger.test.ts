@@ -14,7 +14,6 @@ const hash = "ab".repeat(32);
 const preimage = "cd".repeat(32);
 let sends = 0;
 const refusal = {
-  code: "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS",
   detail: "UNKNOWN_INVOICE",
   text: "invoice not found",
 } as const;
@@ -63,6 +62,37 @@ test("balances are those of real nodes, to the satoshi", () => {
   ledger.payments.settle(arrived, preimage);
   assert.deepEqual(shown(first, alice), [788_776, 210_001, 563, 1116]);
   assert.deepEqual(shown(second, carol), [10_000, 1_988_778, 562, 1116]);
+});
+
+test("HTLCs with the same index in both directions of a channel are resolved separately", () => {
+  const { ledger, alice, bob, first } = threeNodes();
+  const send = (from: TestNode, to: TestNode, amountMsat: bigint) => {
+    const route = routeOf(ledger, from, to, amountMsat);
+    return ledger.payments.send({ id: `${sends++}`, from: from.identity, hash, route }) as Arrived;
+  };
+  const [there, back] = [send(alice, bob, 5_000_000n), send(bob, alice, 3_000_000n)];
+  ledger.payments.settle(there, preimage);
+  ledger.payments.fail(back, refusal);
+  assert.deepEqual([first.balanceOf(bob.identity), first.htlcs], [205_000_000n, []]);
+});
+
+test("a node forwards over another channel to the same peer when the requested one lacks the balance", () => {
+  const { ledger, alice, bob, carol, first } = threeNodes();
+  const sendFromCarol = (route: Route) =>
+    ledger.payments.send({ id: `${sends++}`, from: carol.identity, hash, route });
+  bob.open(carol, 1_000_000n, 500_000n);
+  ledger.mine(6);
+  const route = routeOf(ledger, carol, alice, 300_000_000n);
+  const direction = `${first.id}:${bob.identity}`;
+  assert.deepEqual(sendFromCarol(route), {
+    status: "failed",
+    code: "TEMPORARY_CHANNEL_FAILURE",
+    sourceIndex: 1,
+    direction,
+  });
+  const parallel = bob.open(alice, 500_000n);
+  ledger.mine(6);
+  assert.equal((sendFromCarol(route) as Arrived).channelId, parallel.id);
 });
 
 test("of two processes with one key, the one whose copy of a channel is old loses the channel", () => {

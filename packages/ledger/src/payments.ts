@@ -10,7 +10,7 @@ import type {
   SentPayment,
 } from "./htlcs/htlc-progress.ts";
 import { type HtlcRefusal, plainRefusal, type WireFailure } from "./htlcs/htlc-refusal.ts";
-import type { CustomRecords, RouteHop } from "./routes/route.ts";
+import { type CustomRecords, directionOf, type RouteHop } from "./routes/route.ts";
 import type { ChannelLookup } from "./routes/route-graph.ts";
 
 /** A payment that a node has forwarded, for its history. */
@@ -123,8 +123,9 @@ export class Payments {
     for (const [key, { legs }] of [...this.#waiting]) {
       const sourceIndex = legs.findIndex((leg) => leg.channel === channel);
       if (sourceIndex < 0) continue;
-      const ended = { status: "failed", code: "PERMANENT_CHANNEL_FAILURE", sourceIndex } as const;
-      this.#move(key, (flight) => this.#end(flight, ended));
+      this.#move(key, (flight) =>
+        this.#end(flight, stoppedAt(flight, sourceIndex, "PERMANENT_CHANNEL_FAILURE")),
+      );
     }
   }
 
@@ -159,7 +160,7 @@ export class Payments {
       forwarder: forwarderOf(node),
       height: height(),
     });
-    if ("code" in channel) return this.#refuse(flight, channel, outgoing);
+    if ("detail" in channel) return this.#refuse(flight, channel, outgoing);
     // The onion is encrypted for another node than the channel's peer.
     if (channel.peerOf(node) !== hop.to) return this.#refuse(flight, "INVALID_ONION_HMAC");
     const origin = before && { channelId: before.channel.id, index: before.htlc.index };
@@ -209,11 +210,12 @@ export class Payments {
   }
 
   #refuse(flight: Flight, refusal: HtlcRefusal | WireFailure, outgoing = nothing): Ended {
-    const failed = { status: "failed", sourceIndex: flight.legs.length } as const;
-    if (typeof refusal === "string") return this.#end(flight, { ...failed, code: refusal });
+    const position = flight.legs.length;
+    if (typeof refusal === "string") return this.#end(flight, stoppedAt(flight, position, refusal));
     const incoming = amountOf(flight.legs.at(-1));
-    const change = { kind: "linkFail", incoming, outgoing, refusal } as const;
-    return this.#end(flight, { ...failed, code: refusal.code }, change);
+    const { code = "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS" } = refusal;
+    const change = { kind: "linkFail", incoming, outgoing, refusal: { ...refusal, code } } as const;
+    return this.#end(flight, stoppedAt(flight, position, code), change);
   }
 
   /** Passes the result back to the payer, and removes the HTLCs. */
@@ -283,6 +285,12 @@ function keyText({ node, channelId, htlcIndex }: HtlcKey): string {
 /** Position 0 is the payer. */
 function nodeAt({ from, route }: Flight, position: number): string {
   return route.hops[position - 1]?.to ?? from;
+}
+
+function stoppedAt(flight: Flight, sourceIndex: number, code: WireFailure): Ended {
+  const { outgoingChannel } = circuitAt(flight, sourceIndex);
+  const direction = directionOf(outgoingChannel, nodeAt(flight, sourceIndex));
+  return { status: "failed", code, sourceIndex, direction };
 }
 
 function amountOf(leg: Leg | undefined): HtlcAmount {

@@ -43,6 +43,8 @@ export interface Stopped {
   readonly code: WireFailure;
   /** The position of the node that reported it; 0 is the payer. */
   readonly sourceIndex: number;
+  /** The channel that this node was to use: see `directionOf`. */
+  readonly direction: string;
 }
 
 /** How far an attempt has come. */

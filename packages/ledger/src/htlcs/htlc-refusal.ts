@@ -38,7 +38,8 @@ export type InvoiceRefusal =
 
 /** Why a node refuses an HTLC. Only the code reaches the payer. */
 export interface HtlcRefusal {
-  readonly code: WireFailure;
+  /** Default: INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS. */
+  readonly code?: WireFailure;
   readonly detail:
     | InvoiceRefusal
     | "NO_DETAIL"

@@ -1,5 +1,12 @@
 import { feeOf } from "./policy.ts";
-import { canCarry, prepend, type Route, type RouteEdge, type RouteTail } from "./route.ts";
+import {
+  canCarry,
+  directionOf,
+  prepend,
+  type Route,
+  type RouteEdge,
+  type RouteTail,
+} from "./route.ts";
 import { type ChannelLookup, edgeOf, edgesTo, type GraphScope } from "./route-graph.ts";
 
 /** The chance, from 0 to 1, that an amount gets from one node to the next. */
@@ -18,6 +25,10 @@ export interface RouteOrder extends GraphScope {
   readonly feeLimitMsat: bigint;
   readonly maxHops?: number;
   readonly lastHop?: string | undefined;
+  /** Directions of channels that must not be used: see `directionOf`. */
+  readonly excluded?: ReadonlySet<string>;
+  /** @deprecated Use `buildRoute`. The nodes of the route, the payer first. */
+  readonly through?: readonly string[];
   /** Default: always 1. An edge with 0 is not used. */
   readonly probability?: EdgeProbability | undefined;
   /** From -1 (cheap) to 1 (reliable). */
@@ -50,7 +61,8 @@ export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute 
   let best: Candidate = { node: to, tail, probability: 1, cost: 0 };
   do {
     for (const edge of edgesTo(lookup, best.node, order)) {
-      const next = visited.has(edge.from) ? undefined : extend(best, edge, order);
+      const next =
+        visited.has(edge.from) || !isAllowed(edge, order) ? undefined : extend(best, edge, order);
       const known = waiting.get(edge.from);
       if (next && (known === undefined || next.cost < known.cost)) waiting.set(edge.from, next);
     }
@@ -69,6 +81,11 @@ function lacksBalance(lookup: ChannelLookup, order: RouteOrder): boolean {
   if (from !== viewer) return false;
   const own = lookup.channelsOf(from).map((channel) => edgeOf(channel, from, order));
   return own.reduce((sum, edge) => sum + (edge?.bandwidthMsat ?? 0n), 0n) < order.amountMsat;
+}
+
+function isAllowed({ channelId, from, to }: RouteEdge, { excluded, through }: RouteOrder): boolean {
+  if (excluded?.has(directionOf(channelId, from))) return false;
+  return through === undefined || through[through.lastIndexOf(to) - 1] === from;
 }
 
 /** Undefined when the longer route would break a limit. */

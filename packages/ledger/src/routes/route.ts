@@ -73,3 +73,8 @@ export function canCarry({ policy, bandwidthMsat }: RouteEdge, amountMsat: bigin
   if (amountMsat < policy.minHtlcMsat || amountMsat > policy.maxHtlcMsat) return false;
   return bandwidthMsat === undefined ? !policy.isDisabled : amountMsat <= bandwidthMsat;
 }
+
+/** Names one direction of a channel. */
+export function directionOf(channelId: string, from: string): string {
+  return `${channelId}:${from}`;
+}

@@ -45,7 +45,7 @@ const refusalTexts: Readonly<Record<InvoiceRefusal, string>> = {
 };
 
 /** A payee hides its reason from the payer, unless parts were missing. */
-export function payeeRefusal(detail: InvoiceRefusal = "UNKNOWN_INVOICE"): HtlcRefusal {
+export function payeeRefusal(detail: InvoiceRefusal = "UNKNOWN_INVOICE"): Required<HtlcRefusal> {
   const code =
     detail === "MPP_INVOICE_TIMEOUT" ? "MPP_TIMEOUT" : "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS";
   return { code, detail, text: refusalTexts[detail] };

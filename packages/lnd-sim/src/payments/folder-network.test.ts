@@ -23,6 +23,9 @@ const payment: IncomingPayment = {
   hash: "01".repeat(32),
   paymentAddr: "02".repeat(32),
   amountMsat: 21_000_000_000_000_000_001n,
+  totalMsat: "5",
+  amp: { setId: "04".repeat(32), share: "05".repeat(32), childIndex: 6 },
+  records: { 5482373484: "07" },
   htlc: { chanId: "18446744073709551615", htlcIndex: 1, acceptHeight: 2, expiryHeight: 3 },
 };
 const settled: Reply = { outcome: "settled", preimage: "03".repeat(32) };

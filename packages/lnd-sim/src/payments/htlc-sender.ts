@@ -170,7 +170,7 @@ export class HtlcSender {
   }
 
   #failed(
-    { code, sourceIndex }: Omit<Stopped, "status">,
+    { code, sourceIndex }: Pick<Stopped, "code" | "sourceIndex">,
     { route }: PaymentAttempt,
   ): AttemptResult {
     const { network, blockHeight } = this.#parts;

@@ -10,6 +10,7 @@ import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { MissionControl } from "../routing/mission-control.ts";
 import { Paths } from "../routing/paths.ts";
 import { draftTestInvoice, payeeKeys } from "../testing/draft-test-invoice.ts";
+import { describePayment } from "./describe-payment.ts";
 import { HtlcSender } from "./htlc-sender.ts";
 import { createLightningNetwork } from "./lightning-network.ts";
 import type { NewPayment, PaymentRecord } from "./payment-record.ts";
@@ -40,7 +41,7 @@ function createLab() {
     });
   const payments = startPayer(stopped.signal);
   void lightning.join(payeeIdentity, (payment, signal) => invoices.receive(payment, signal));
-  return { clock, lightning, invoices, payments, stopped, startPayer };
+  return { clock, lightning, invoices, payments, stopped, startPayer, store };
 }
 
 type Lab = ReturnType<typeof createLab>;
@@ -191,4 +192,28 @@ test("payments are listed in the order in which they began, from either end; one
   assert.deepEqual(await indexes(4, true), [3, 2]);
   assert.equal(await lab.payments.delete(failing(2).hash), true);
   assert.deepEqual(await indexes(0, true), [4, 3]);
+});
+
+test("a payment in flight that an earlier release stored is completed, and keeps its failed attempt", async () => {
+  const lab = createLab();
+  const payment = await addInvoice(lab, { kind: "preimage", preimage });
+  const { attempts: _none, ...begun } = await lab.store.begin(payment);
+  const attempt = { id: 2, chanId: "7", status: "IN_FLIGHT", startUnixMs: 1, endUnixMs: 0 };
+  const former = { ...begun, attempt, earlier: [{ ...attempt, id: 1, status: "FAILED" }] };
+  const stored = await lab.store.update(payment.hash, () => former as unknown as PaymentRecord);
+  await lab.payments.resume();
+  await outcomes(lab, stored);
+  const { htlcs = [] } = describePayment((await lab.payments.find(payment.hash)) ?? stored);
+  assert.deepEqual(
+    htlcs.map(({ status }) => status),
+    ["FAILED", "SUCCEEDED"],
+  );
+  assert.deepEqual(htlcs[1]?.preimage, preimage);
+});
+
+test("a canceled payment begins no attempt", async () => {
+  const lab = createLab();
+  const payment = await addInvoice(lab, { kind: "preimage", preimage });
+  const begun = await lab.payments.begin(payment, AbortSignal.abort());
+  assert.equal((await outcomes(lab, begun)).at(-1), "FAILURE_REASON_CANCELED");
 });
