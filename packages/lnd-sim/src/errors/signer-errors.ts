@@ -1,6 +1,9 @@
 import { goError } from "./error-row.ts";
 
-/** Errors of the Signer service. From the source of v0.21, not observed, unless marked as ours. */
+/** lnd wraps these errors twice. */
+const combining = "error combining partial signature: ".repeat(2);
+
+/** Errors of the Signer service. From the source of v0.21, unless marked as ours. */
 export const signerErrors = {
   /** Go's wrapping: `error signing: nonce already used`. */
   inContext: goError((context: string, reason: string) => `${context}: ${reason}`),
@@ -37,7 +40,6 @@ export const signerErrors = {
   ),
   tapTweakGiven: goError("tap tweak must be empty for BIP0086 key spend"),
   tapTweakMissing: goError("tap tweak must be specified for key spend with root hash"),
-  /** This and the next two come from btcd and btcwallet; their texts are not verified. */
   inputIndexRange: goError((index: number, count: number) => `idx ${index} but ${count} txins`),
   taprootSighashType: goError((type: number) => `invalid taproot sighash type: ${type}`),
   signForeignOutput: goError("the passed output does not belong to the wallet"),
@@ -85,9 +87,9 @@ export const signerErrors = {
     (got: number, wanted: number) => `only have ${got} of ${wanted} required nonces`,
   ),
   musigNoCombinedNonce: goError("error getting combined nonce: missing combined nonce"),
-  musigNonceUsed: goError("error signing with local key: nonce already used"),
-  musigHasSignatures: goError("error combining partial signature: already have all sigs"),
-  musigInvalidSignature: goError("error combining partial signature: final signature is invalid"),
+  musigNonceUsed: goError(`${"error signing with local key: ".repeat(2)}nonce already used`),
+  musigHasSignatures: goError(`${combining}already have all sigs`),
+  musigInvalidSignature: goError(`${combining}final signature is invalid`),
   /** Ours, as is the next. */
   musigNotSigned: goError("call MuSig2Sign before the last partial signature is added"),
   musigManySessions: goError(

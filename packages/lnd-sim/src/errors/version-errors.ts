@@ -5,6 +5,7 @@ export const versionErrors = {
   timeoutUnspecified: goError("timeout_seconds must be specified"),
   channelAndChannels: goError("outgoing_chan_id and outgoing_chan_ids are mutually exclusive"),
   partsNeedV2: goError("for multi-part payments, use SendPaymentV2"),
+  legacyAddressLength: goError("invalid payment address length"),
   legacyKeyLength: goError("invalid key length"),
   legacyRouteMissing: goError("unable to send, no route provided"),
 } as const;

@@ -42,6 +42,7 @@ function destinationOf(legacy: lnd.SendRequest): lnd.routerrpc.SendPaymentReques
   const { final_cltv_delta, payment_addr, dest_features } = legacy;
   const dest = legacy.dest.length > 0 ? legacy.dest : readHex(legacy.dest_string);
   if (dest.length !== 33) throw new LndError("legacyKeyLength");
+  if (![0, 32].includes(payment_addr.length)) throw new LndError("legacyAddressLength");
   return { dest, payment_hash: hashOf(legacy), final_cltv_delta, payment_addr, dest_features };
 }
 

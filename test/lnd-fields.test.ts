@@ -1,0 +1,79 @@
+/**
+ * Finds request fields that the simulated lnd silently ignores. It reads source text: a field counts as read when its
+ * name appears in the method's handler, or in a function that the handler reaches by name. So it can miss a field whose
+ * name is used there for something else.
+ */
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { schema } from "@leaderlab/proto";
+import { apiStatus } from "@leaderlab/proto/lnd-history";
+import { rulesOf } from "../packages/lnd-sim/src/fields/refuse-fields.ts";
+import {
+  createLndEndpoints,
+  type LndServicesParts,
+} from "../packages/lnd-sim/src/services/lnd-services.ts";
+import { inactiveServices } from "../packages/lnd-sim/src/services/smaller-services.ts";
+import { hasMethod } from "../packages/lnd-sim/src/versions/as-version.ts";
+
+const folder = new URL("../packages/lnd-sim/src/", import.meta.url);
+const withoutHandlers = /^(fields|errors|config|embedded|testing|versions)|\.test\.ts$|describe-/;
+/** The first line of a function, class, method or handler, and in a lookahead the lines that are indented under it. */
+const declaration =
+  /^( *)(?:export )?(?:async )?(?:(?:function\*?|class) (\w+)|const (\w+)(?=.*(?:=>|= (?:async )?\($))|([A-Z]\w+):|\*?#?(\w+)(?=\((?:.*\{)?$))(?=(.*(?:\n(?:\1[ )}].*)?$)*))/gm;
+
+/** The words in each declaration, by its name. */
+const wordsIn = new Map<string, string[]>();
+for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+  if (!path.endsWith(".ts") || withoutHandlers.test(path)) continue;
+  const text = readFileSync(new URL(path, folder), "utf8").replaceAll(
+    /\/\*.*?\*\/|\/\/ [^\n]*/gs,
+    "",
+  );
+  if (!path.startsWith("services") && !text.includes("@leaderlab/proto")) continue;
+  for (const match of text.matchAll(declaration)) {
+    const name = match.slice(2, -1).join("");
+    wordsIn.set(name, [...(wordsIn.get(name) ?? []), ...(match.at(-1)?.match(/\w+/g) ?? [])]);
+  }
+}
+
+function wordsReachedFrom(name: string): ReadonlySet<string> {
+  const words = new Set([name]);
+  for (const word of words) for (const inner of wordsIn.get(word) ?? []) words.add(inner);
+  return words;
+}
+
+function ignoredFields(
+  type: string,
+  words: ReadonlySet<string>,
+  listed: readonly string[],
+  prefix = "",
+): string[] {
+  return (schema.messages[type] ?? []).flatMap((field) => {
+    const path = prefix + field.name;
+    if (listed.includes(path) || apiStatus(`field ${type}.${field.name}`, "master") === "absent")
+      return [];
+    return words.has(field.name) ? ignoredFields(field.type, words, listed, `${path}.`) : [path];
+  });
+}
+
+test("each field of a served request is read by its handler, or listed in packages/lnd-sim/src/fields", () => {
+  const ignored = createLndEndpoints({} as LndServicesParts).flatMap(
+    ({ service, method, handler }) => {
+      if (handler === undefined || !hasMethod("master", method.path)) return [];
+      if (inactiveServices.some((one) => one.service === service)) return [];
+      const listed = rulesOf(method).flatMap(({ refused = [], noEffect = {} }) => [
+        ...refused,
+        ...Object.keys(noEffect),
+      ]);
+      const fields = ignoredFields(method.requestType, wordsReachedFrom(method.name), listed);
+      return fields.length === 0 ? [] : [`${method.path}: ${fields.join(" ")}`];
+    },
+  );
+  assert.equal(ignored.length, 0, `neither read nor listed:\n${ignored.join("\n")}`);
+});
+
+test("a field is reported when it is missing from the tables", () => {
+  const ignored = ignoredFields("lnrpc.InitWalletRequest", wordsReachedFrom("InitWallet"), []);
+  assert.ok(ignored.includes("watch_only") && !ignored.includes("aezeed_passphrase"));
+});
