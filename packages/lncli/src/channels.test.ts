@@ -42,6 +42,24 @@ test("a channel is opened, used for a route and closed from the command line", a
   assert.equal(reply.channels[0].channel_point, `${opened.reply.funding_txid}:0`);
   const route = await lncli("alice", "queryroutes", key, "1000");
   assert.equal(route.reply.routes[0].hops[0].pub_key, key);
+  const { scid, scid_str, chan_id } = reply.channels[0];
+  assert.equal(scid_str, `${network.height - 5}x1x0`);
+  assert.equal(Buffer.from(chan_id, "hex").reverse().toString("hex"), opened.reply.funding_txid);
+  const built = await lncli("alice", "buildroute", "--amt=5", `--hops=${key}`);
+  assert.equal(built.reply.route.hops[0].chan_id, scid);
+  assert.notEqual(
+    (await lncli("alice", "queryroutes", "--outgoing_chan_id=1", key, "5")).stderr,
+    "",
+  );
+  assert.equal(
+    (await lncli("alice", "estimateroutefee", `--dest=${key}`, "--amt=5")).reply.routing_fee_msat,
+    "0",
+  );
+  assert.deepEqual(
+    (await lncli("alice", "fwdinghistory", "--start_time=-2w")).reply.forwarding_events,
+    [],
+  );
+  assert.match((await lncli("alice", "fwdinghistory", "soon")).stderr, /invalid syntax/);
 
   const closed = await lncli("alice", "closechannel", opened.reply.funding_txid, "0");
   assert.match(closed.reply.closing_txid, /^[0-9a-f]{64}$/);
@@ -56,7 +74,7 @@ test("coins are sent and listed", async () => {
   const sent = await lncli("alice", "sendcoins", "--force", reply.address, "50000");
   assert.match(sent.reply.txid, /^[0-9a-f]{64}$/);
   assert.deepEqual(
-    (await lncli("bob", "listunspent")).reply.utxos.filter(isFrom(sent.reply.txid)),
+    (await lncli("bob", "listunspent", "1")).reply.utxos.filter(isFrom(sent.reply.txid)),
     [],
   );
   network.mine();
@@ -109,3 +127,9 @@ const isFrom =
   (txid: string) =>
   ({ outpoint }: { readonly outpoint: string }) =>
     outpoint.startsWith(txid);
+
+test("deletepayments takes one payment or all, not both", async () => {
+  const hash = `--payment_hash=${"11".repeat(32)}`;
+  assert.match((await lncli("alice", "deletepayments", hash, "--all")).stderr, /not both/);
+  assert.match((await lncli("alice", "deletepayments", hash)).stderr, /rpc error/);
+});

@@ -159,6 +159,10 @@ export const lncliTexts = {
   psbtFee: "either conf_target or sat_per_vbyte should be set, but not both",
   subcommands: (name: string, known: readonly string[]) =>
     `of lncli's ${name} commands, leaderlab simulates: ${known.join(", ")}`,
+  deleteWhich: "either --all or --payment_hash must be set, not both",
+  hopsRequired: "hops required",
+  estimateMissing: "fee estimation arguments missing",
+  destAndRequest: "either dest or pay_req can be set",
   notSimulated: (what: string) => `leaderlab does not simulate lncli's ${what}`,
 } as const;
 

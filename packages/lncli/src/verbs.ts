@@ -6,6 +6,7 @@ import { managingVerbs } from "./tables/managing-verbs.ts";
 import { networkVerbs } from "./tables/network-verbs.ts";
 import { nodeVerbs } from "./tables/node-verbs.ts";
 import { paymentVerbs } from "./tables/payment-verbs.ts";
+import { routeVerbs } from "./tables/route-verbs.ts";
 import { startupVerbs } from "./tables/startup-verbs.ts";
 import { walletVerbs } from "./tables/wallet-verbs.ts";
 import type { Verb } from "./verb.ts";
@@ -18,6 +19,7 @@ export const verbs: readonly Verb[] = [
   ...channelVerbs,
   ...invoiceVerbs,
   ...paymentVerbs,
+  ...routeVerbs,
   ...managingVerbs,
   ...coinVerbs,
   ...networkVerbs,
@@ -27,13 +29,13 @@ export const verbs: readonly Verb[] = [
 /** The real lncli's other commands, which are refused by name. Move one to the table when it becomes simulated. */
 export const verbsNotSimulated: ReadonlySet<string> = new Set(
   (
-    "buildroute closeallchannels " +
+    "autopilot chain closeallchannels " +
     "createwatchonly decryptdebugpackage deletecanceledinvoice deletefwdhistory " +
-    "deletepayments encryptdebugpackage estimateroutefee " +
-    "fish-completion generatemanpage getmccfg " +
+    "encryptdebugpackage " +
+    "fish-completion generatemanpage " +
     "importmc loadmc profile " +
-    "querymc resetmc sendcustom sendonionmessage " +
+    "neutrino sendcustom sendonionmessage " +
     "sendtoroute setmccfg subscribecustom subscribeonionmessages " +
-    "wtclient"
+    "tower wtclient"
   ).split(" "),
 );

@@ -13,7 +13,7 @@ const terms: readonly Flag[] = [
   text("fallback_addr", "an address on the chain, in case that it cannot be paid otherwise"),
   number("integer", "expiry", "for how many seconds it can be paid; 0 means a day"),
   number("unsigned", "cltv_expiry_delta", "the least time lock of the last hop, in blocks"),
-  yes("private", "add hints on how to reach the node; here there are none to add"),
+  yes("private", "add hints for private channels"),
 ];
 const memo = text("memo", "what it is for");
 
@@ -31,7 +31,7 @@ export const invoiceVerbs: readonly Verb[] = [
       ...amounts,
       ...terms,
       yes("amp", "make an AMP invoice"),
-      yes("blind", "hide the node behind blinded paths; a simulated node has none"),
+      yes("blind", "hide the node behind blinded paths"),
       number("unsigned", "min_real_blinded_hops", "only with --blind"),
       number("unsigned", "num_blinded_hops", "only with --blind"),
       number("unsigned", "max_blinded_paths", "only with --blind"),

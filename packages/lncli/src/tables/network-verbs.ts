@@ -1,4 +1,4 @@
-import { number, text, yes } from "../flag.ts";
+import { text, yes } from "../flag.ts";
 import type { Verb } from "../verb.ts";
 import { calls } from "./calls.ts";
 
@@ -27,33 +27,6 @@ export const networkVerbs: readonly Verb[] = [
     flags: [text("node_key", "its public key")],
     needsMacaroon,
     load: async () => (await loadPeers()).runDisconnect,
-  },
-  {
-    name: "fwdinghistory",
-    category: "Payments",
-    usage: "Lists the payments that the node has passed on.",
-    flags: [
-      text("start_time", "from this Unix time on"),
-      text("end_time", "until this Unix time"),
-      number("integer", "index_offset", "skip this many"),
-      number("integer", "max_events", "list at most this many"),
-    ],
-    needsMacaroon,
-    load: async () => (await loadRoutes()).runForwardingHistory,
-  },
-  {
-    name: "queryroutes",
-    category: "Payments",
-    usage: "Shows a route to a node.",
-    takes: "dest amt",
-    flags: [
-      text("dest", "the node's public key"),
-      number("integer", "amt", "the amount in satoshis"),
-      number("integer", "fee_limit", "the highest fee in satoshis"),
-      number("integer", "final_cltv_delta", "the blocks that the payee wants"),
-    ],
-    needsMacaroon,
-    load: async () => (await loadRoutes()).runQueryRoutes,
   },
   {
     name: "getnodeinfo",

@@ -33,7 +33,7 @@ const paymentFlags: readonly Flag[] = [
   yes("json", "print the payment as JSON instead of a table"),
   number("unsigned", "max_shard_size_sat", "the largest part, in satoshis"),
   number("unsigned", "max_shard_size_msat", "the largest part, in thousandths of a satoshi"),
-  yes("amp", "pay by AMP, which a simulated node refuses"),
+  yes("amp", "pay by AMP"),
   { names: ["time_pref"], kind: "float", usage: "cheap (-1) or fast (1)" },
 ];
 
@@ -51,7 +51,7 @@ export const paymentVerbs: readonly Verb[] = [
       text("payment_hash, r", "the hash of the payment, in hexadecimal digits"),
       number("integer", "final_cltv_delta", "the time lock of the last hop, in blocks"),
       text("pay_addr", "the payment address of the invoice, in hexadecimal digits"),
-      yes("keysend", "pay by keysend, which no simulated node takes"),
+      yes("keysend", "pay by keysend, without an invoice"),
       text("route_hints", "hints on how to reach the payee, as JSON"),
     ],
     needsMacaroon,
@@ -97,5 +97,18 @@ export const paymentVerbs: readonly Verb[] = [
     ],
     needsMacaroon,
     load: async () => (await import("../verbs/track-payment.ts")).runListPayments,
+  },
+  {
+    name: "deletepayments",
+    category,
+    usage: "Deletes one payment, or all failed ones.",
+    flags: [
+      yes("all", "all failed payments"),
+      text("payment_hash", "only this payment"),
+      yes("failed_htlcs_only", "only the failed attempts of the payments"),
+      yes("include_non_failed", "with --all: successful payments too"),
+    ],
+    needsMacaroon,
+    load: async () => (await import("../verbs/delete-payments.ts")).runDeletePayments,
   },
 ];

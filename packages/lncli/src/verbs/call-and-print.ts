@@ -10,12 +10,13 @@ import type { RunVerb, VerbCall } from "../verb.ts";
 export function callAndPrint<T extends MethodTypes & { kind: "unary"; response: object }>(
   methodOf: (services: typeof lnd) => MethodDefinition<T>,
   requestOf: (call: VerbCall) => T["requestInput"] | undefined = () => ({}),
+  print = printReply,
 ): RunVerb {
   return async (call) => {
     const method = methodOf(lnd);
     const request = requestOf(call);
     if (request === undefined) return;
     const reply = await call.connection.unary<T>(method, request, call.terminal.cancelOnSignal());
-    printReply(call.terminal, method.responseType, reply);
+    print(call.terminal, method.responseType, reply);
   };
 }

@@ -1,6 +1,7 @@
 import { hexOf } from "../argument.ts";
 import { LncliError, lncliTexts } from "../lncli-texts.ts";
 import { callAndPrint } from "./call-and-print.ts";
+import { printChannels } from "./print-channels.ts";
 
 const publicKeyDigits = 66;
 
@@ -25,6 +26,7 @@ export const runListChannels = callAndPrint(
       peer_alias_lookup: !flags.boolean("skip_peer_alias_lookup"),
     };
   },
+  printChannels,
 );
 
 /** `lncli pendingchannels` */

@@ -6,6 +6,7 @@ import { printJson } from "../print-reply.ts";
 import type { RunVerb } from "../verb.ts";
 import { callAndPrint } from "./call-and-print.ts";
 import { channelPointOf, feeOf, pointOf, txidOf } from "./chain-arguments.ts";
+import { printChannels } from "./print-channels.ts";
 
 const { methods } = lnd.lightning;
 
@@ -50,6 +51,7 @@ export const runClosedChannels = callAndPrint(
     funding_canceled: flags.boolean("funding_canceled"),
     abandoned: flags.boolean("abandoned"),
   }),
+  printChannels,
 );
 
 /** `lncli updatechanstatus` */
