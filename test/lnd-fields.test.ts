@@ -30,15 +30,21 @@ for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     /\/\*.*?\*\/|\/\/ [^\n]*/gs,
     "",
   );
-  if (!path.startsWith("services") && !text.includes("@leaderlab/proto")) continue;
+  if (!/^services|permission\.ts$/.test(path) && !text.includes("@leaderlab/proto")) continue;
   for (const match of text.matchAll(declaration)) {
     const name = match.slice(2, -1).join("");
     wordsIn.set(name, [...(wordsIn.get(name) ?? []), ...(match.at(-1)?.match(/\w+/g) ?? [])]);
   }
 }
 
+/** Methods whose requests are handed on, with a function that reads them later. */
+const readElsewhere: Readonly<Record<string, string>> = {
+  ChannelAcceptor: "acceptChannel",
+  CheckMacaroonPermissions: "formatPermission",
+};
+
 function wordsReachedFrom(name: string): ReadonlySet<string> {
-  const words = new Set([name]);
+  const words = new Set([name, readElsewhere[name] ?? name]);
   for (const word of words) for (const inner of wordsIn.get(word) ?? []) words.add(inner);
   return words;
 }
@@ -53,7 +59,8 @@ function ignoredFields(
     const path = prefix + field.name;
     if (listed.includes(path) || apiStatus(`field ${type}.${field.name}`, "master") === "absent")
       return [];
-    return words.has(field.name) ? ignoredFields(field.type, words, listed, `${path}.`) : [path];
+    const isKnown = words.has(field.name) || listed.some((one) => one.startsWith(`${path}.`));
+    return isKnown ? ignoredFields(field.type, words, listed, `${path}.`) : [path];
   });
 }
 

@@ -120,7 +120,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "wallet",
-    here: "The seed is a real aezeed, and the identity is the one lnd derives from it. Passwords are stored as a scrypt hash at a lower cost than lnd's, so unlocking takes about 50 ms. InitWallet with an extended key or watch-only accounts is refused by name; channel backups are ignored.",
+    here: "The seed is a real aezeed, and the identity is the one lnd derives from it. Passwords are stored as a scrypt hash at a lower cost than lnd's, so unlocking takes about 50 ms. InitWallet with an extended key or watch-only accounts is refused by name, and so are channel backups in InitWallet and UnlockWallet: call RestoreChannelBackups afterwards. A wallet made from an existing seed does not rescan the chain.",
   },
   {
     topic: "timing",
@@ -150,7 +150,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "lncli",
-    here: "The commands for what is simulated (see `lncli --help`) print what the real ones print; other commands are refused by name. The help texts are our own, and so are the errors for invalid JSON and the questions of openchannel --psbt. Ctrl-C at a question ends the command at once. --profile, --socksproxy and the backup flags of create are refused by name.",
+    here: "The commands for what is simulated (see `lncli --help`) print what the real ones print; other commands are refused by name. The help texts are our own, and so are the errors for invalid JSON and the questions of openchannel --psbt. Ctrl-C at a question ends the command at once. --profile, --socksproxy and the backup flags of create are refused by name. The real lncli works with a simulated node, too; that of 0.18 reports every refusal as `Wallet is encrypted`.",
   },
 ];
 

@@ -17,7 +17,10 @@ export const channelFields = [
     },
     OpenChannelSync: { refused: ["funding_shim", ...otherTypes] },
     BatchOpenChannel: { refused: otherTypes.map((type) => `channels.${type}` as const) },
-    FundingStateStep: { refused: ["shim_register.chan_point_shim"] },
+    FundingStateStep: {
+      refused: ["shim_register.chan_point_shim"],
+      noEffect: { "shim_register.psbt_shim": "fails as in lnd; pass it to OpenChannel" },
+    },
     UpdateChannelPolicy: {
       noEffect: { create_missing_edge: "no open channel is missing from the graph" },
     },

@@ -22,7 +22,7 @@ export type FieldPath<Message> = {
 export interface FieldRule<Path extends string = string> {
   /** Not simulated: a request that sets one fails with UNIMPLEMENTED, before its handler runs. */
   readonly refused?: readonly Path[];
-  /** Accepted, because a real lnd in the same situation would answer the same; with the reason, for the docs. */
+  /** Accepted, because lnd would answer the same or clients send it by default; with the reason, for the docs. */
   readonly noEffect?: { readonly [P in Path]?: string };
 }
 

@@ -1,12 +1,44 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
+const backups = [
+  "channel_backups.single_chan_backups.chan_backups",
+  "channel_backups.multi_chan_backup.multi_chan_backup",
+] as const;
+const recovery = {
+  recovery_window: "the chain is not rescanned",
+  "channel_backups.multi_chan_backup.chan_points": "lnd ignores it too",
+};
+const fromAddress = "as in lnd, the output's address determines the key and script";
+
 /** Fields of the wallet unlocker, macaroons, the signer and the smaller services that no handler reads. */
 export const nodeFields = [
   ...fieldRules(lnd.walletUnlocker, {
-    InitWallet: { refused: ["watch_only.accounts"] },
+    InitWallet: {
+      refused: ["watch_only.accounts", ...backups],
+      noEffect: {
+        ...recovery,
+        extended_master_key_birthday_timestamp: "`extended_master_key` is refused",
+        "watch_only.master_key_birthday_timestamp": "only used with accounts",
+        "watch_only.master_key_fingerprint": "only used with accounts",
+      },
+    },
+    UnlockWallet: { refused: backups, noEffect: recovery },
+  }),
+  ...fieldRules(lnd.lightning, {
+    GetDebugInfo: { noEffect: { include_log: "there is no log file" } },
   }),
   ...fieldRules(lnd.signer, {
+    ComputeInputScript: {
+      noEffect: {
+        "sign_descs.key_desc": fromAddress,
+        "sign_descs.single_tweak": fromAddress,
+        "sign_descs.double_tweak": fromAddress,
+        "sign_descs.tap_tweak": fromAddress,
+        "sign_descs.witness_script": fromAddress,
+        "sign_descs.sign_method": fromAddress,
+      },
+    },
     MuSig2CombineKeys: { refused: ["version=MUSIG2_VERSION_V040"] },
     MuSig2CreateSession: { refused: ["version=MUSIG2_VERSION_V040"] },
   }),
