@@ -22,6 +22,7 @@ export class ExtendedKey {
   readonly #parent: ExtendedKey | undefined;
   readonly #index: number;
   #publicKey: Buffer | undefined;
+  #public: HDKey | undefined;
 
   private constructor(mixed: Buffer, number: bigint, parent?: ExtendedKey, index = 0) {
     this.privateKey = Buffer.from(number.toString(16).padStart(64, "0"), "hex");
@@ -57,13 +58,14 @@ export class ExtendedKey {
   /** Its public half, in the form that is written as an xpub. */
   toPublic(): HDKey {
     const parent = this.#parent?.toPublic();
-    return new HDKey({
+    this.#public ??= new HDKey({
       publicKey: this.publicKey,
       chainCode: this.#chainCode,
       depth: parent === undefined ? 0 : parent.depth + 1,
       index: this.#index,
       parentFingerprint: parent?.fingerprint ?? 0,
     });
+    return this.#public;
   }
 }
 

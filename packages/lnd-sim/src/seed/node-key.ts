@@ -28,10 +28,14 @@ export interface AccountPath {
 
 /** The key of an account, derived from a seed's entropy like in lnd: see deriveNodeKey. */
 export function deriveAccountKey(entropy: Uint8Array, path: AccountPath): ExtendedKey {
+  return deriveCoinKey(entropy, path).derive({ number: path.account, isHardened: true });
+}
+
+/** The parent of an account's key. */
+export function deriveCoinKey(entropy: Uint8Array, path: AccountPath): ExtendedKey {
   return ExtendedKey.fromSeed(entropy)
     .derive({ number: path.purpose, isHardened: true })
-    .derive({ number: path.coinType, isHardened: true, isUnpadded: true })
-    .derive({ number: path.account, isHardened: true });
+    .derive({ number: path.coinType, isHardened: true, isUnpadded: true });
 }
 
 /** The node's public key as in GetInfo: 66 hexadecimal digits. */

@@ -2,7 +2,7 @@ import type { HDKey } from "@scure/bip32";
 import type { SignDigest } from "../payment-request/encode-payment-request.ts";
 import { signAs } from "../payment-request/public-key.ts";
 import type { ExtendedKey } from "../seed/extended-key.ts";
-import { type AccountPath, deriveAccountKey, deriveNodeKey } from "../seed/node-key.ts";
+import { type AccountPath, deriveCoinKey, deriveNodeKey } from "../seed/node-key.ts";
 
 /** The keys of an open wallet. They never leave the process. */
 export interface NodeKeys {
@@ -62,7 +62,10 @@ function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
     return key;
   };
   const accountKey = (path: AccountPath) =>
-    keep(`${path.purpose}/${path.coinType}/${path.account}`, () => deriveAccountKey(entropy, path));
+    keep(`${path.purpose}/${path.coinType}`, () => deriveCoinKey(entropy, path)).derive({
+      number: path.account,
+      isHardened: true,
+    });
   const keyOf = (path: AccountPath, branch: 0 | 1, index: number) => {
     const name = `${path.purpose}/${path.coinType}/${path.account}/${branch}`;
     return keep(`${name}/${index}`, () =>
