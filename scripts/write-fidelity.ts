@@ -64,6 +64,9 @@ ${differenceTable(lndDifferences)}
 
 ### lnd methods
 
+A served method can still refuse a rare combination of fields, or a call that needs a chain on a node without one; the
+error then ends in "is not simulated".
+
 ${renderLndMethods()}
 
 ## Flags
