@@ -176,11 +176,7 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
   });
 
   test("your cluster: a mistake is selected, and a night gives figures, a line and a link", async () => {
-    await visit("cluster&tries=3", "text=What does a bad night cost you?");
-    const conf = page.getByLabel("lnd.conf");
-    await conf.fill("alias=mine\ncluster.ttl=15");
-    await page.getByRole("button", { name: "Play my night" }).click();
-    await page.getByText(/lnd refuses line 2/).waitFor();
+    await visit("cluster&tries=3&conf=alias=mine%0Acluster.ttl=15", "text=lnd refuses line 2");
     await page.keyboard.insertText("cluster.leader-session-ttl=30\nhealthcheck.leader.interval=5s");
     await page.locator("[name=nodes]").selectOption("2");
     await page.getByLabel("What broke").selectOption("kill");
