@@ -79,10 +79,10 @@ export const routingErrors = {
     "INVALID_ARGUMENT",
     "CircuitKey missing from ForwardHtlcInterceptResponse",
   ),
-  unknownForward: goError((channel: bigint, htlc: string) => {
-    const id = `${channel >> 40n}:${(channel >> 16n) & 0xffffffn}:${channel & 0xffffn}`;
-    return `forward does not exist: (Chan ID=${id}, HTLC ID=${htlc})`;
-  }),
+  unknownForward: goError(
+    (channel: string, htlc: string) =>
+      `forward does not exist: (Chan ID=${channel}, HTLC ID=${htlc})`,
+  ),
   unknownResolveAction: codedError(
     "INVALID_ARGUMENT",
     (action: string) => `unrecognized resolve action ${action}`,

@@ -14,7 +14,7 @@ const {
   CloseChannel,
   ListChannels,
 } = lnd.lightning.methods;
-const { SendToRouteV2, TrackPaymentV2 } = lnd.router.methods;
+const { SendToRouteV2, SubscribeHtlcEvents, TrackPaymentV2 } = lnd.router.methods;
 const { AddHoldInvoice, SettleInvoice, LookupInvoiceV2, HtlcModifier } = lnd.invoices.methods;
 
 let lab: PaymentLab;
@@ -189,6 +189,19 @@ test("an HtlcModifier cancels a set, or changes what counts as paid", async () =
   assert.equal((await withHtlcs(invoice.r_hash, 2)).amt_paid_sat, "3000");
   modifier.end();
   await serving;
+});
+
+test("a payment has succeeded by the time that its HTLC is reported as settled", async () => {
+  const { payment_request, r_hash } = await lab.dave.call(AddInvoice, { value: 16 });
+  const nextEvent = lab.bob.stream(SubscribeHtlcEvents, {});
+  let event = await nextEvent();
+  const paying = lab.bob.pay({ payment_request, max_shard_size_msat: 1000 });
+  while (!event.settle_event) event = await nextEvent();
+  assert.equal(
+    (await lab.bob.stream(TrackPaymentV2, { payment_hash: r_hash })()).status,
+    "SUCCEEDED",
+  );
+  await paying;
 });
 
 test("ListPayments returns 100 by default", async () => {

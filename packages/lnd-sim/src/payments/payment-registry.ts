@@ -1,4 +1,4 @@
-import type { Clock, Random } from "@leaderlab/clock";
+import type { Clock, Random, Timer } from "@leaderlab/clock";
 import { KeyedQueue } from "../db/keyed-queue.ts";
 import { LndError } from "../errors.ts";
 import type { ListFrom } from "../invoices/invoice-store.ts";
@@ -26,13 +26,15 @@ import { type PlannedAttempt, type PlanParts, planAttempt } from "./plan-attempt
 export interface PaymentRegistryParts extends PlanParts {
   readonly store: PaymentStore;
   readonly sender: HtlcSender;
-  readonly clock: Pick<Clock, "unixNow">;
+  readonly clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly random: Pick<Random, "nextBytes">;
   /** Aborts when the node must stop: waiting payments stay in flight, and the next leader resumes them. */
   readonly signal: AbortSignal;
   /** Called with a payment that could not be continued. */
   readonly onFault: (error: unknown) => void;
 }
+
+const endWaitMs = 1000;
 
 /** The node's payments and their subscribers. Each attempt is stored before it is sent. Mirrors: lnd ControlTower. */
 export class PaymentRegistry {
@@ -125,6 +127,20 @@ export class PaymentRegistry {
   /** The current state of a payment and its changes, until it has ended; nothing when it does not exist. */
   track(hash: string, signal: AbortSignal): AsyncIterable<PaymentRecord> {
     return this.#follow(() => this.find(hash), signal);
+  }
+
+  /** Waits until the end of a payment is stored, but for no more than a second: another part may still be held. */
+  async untilEnded(hash: string, signal: AbortSignal): Promise<void> {
+    const waited = new AbortController();
+    const states = this.track(hash, AbortSignal.any([signal, waited.signal]));
+    let timer: Timer | undefined;
+    await new Promise<void>((resolve) => {
+      timer = this.#parts.clock.setTimer(endWaitMs, resolve);
+      // A database that fails is reported by the payment itself.
+      drain(states).then(resolve, () => resolve());
+    });
+    timer?.cancel();
+    waited.abort();
   }
 
   /** The changes of every payment from now on, beginning with those in flight. */
@@ -246,4 +262,8 @@ export class PaymentRegistry {
     this.#notices.publish(changed);
     return changed;
   }
+}
+
+async function drain(states: AsyncIterable<PaymentRecord>): Promise<void> {
+  for await (const _state of states);
 }

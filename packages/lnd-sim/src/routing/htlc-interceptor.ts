@@ -98,13 +98,19 @@ export class HtlcInterceptor implements Forwarder {
     const held = this.#held.find(
       ({ channelId, htlcIndex }) => channelId === key.chan_id && String(htlcIndex) === key.htlc_id,
     );
-    if (!payments || !held) throw new LndError("unknownForward", BigInt(key.chan_id), key.htlc_id);
+    if (!payments || !held)
+      throw new LndError("unknownForward", channelText(BigInt(key.chan_id)), key.htlc_id);
     if (action === "RESUME") payments.resume(held);
     else if (action === "RESUME_MODIFIED") payments.resume(held, changesOf(answer));
     else if (action === "FAIL") payments.fail(held, failureOf(answer));
     else if (action === "SETTLE") payments.settle(held, preimageOf(answer, held));
     else throw new LndError("unknownResolveAction", action);
   }
+}
+
+/** Block, transaction and output, as in lnd's errors. */
+function channelText(id: bigint): string {
+  return [id >> 40n, (id >> 16n) & 0xffffffn, id & 0xffffn].join(":");
 }
 
 function changesOf(answer: Answer): ForwardChanges {

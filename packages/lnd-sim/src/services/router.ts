@@ -3,6 +3,7 @@ import { type Implementation, implement } from "@leaderlab/rpc";
 import { describeHtlc } from "../channels/describe-htlc.ts";
 import { LndError } from "../errors.ts";
 import { untilStopped } from "../node/until-stopped.ts";
+import { hashOfHex } from "../payments/amp.ts";
 import { describePayment } from "../payments/describe-payment.ts";
 import { readIntent } from "../payments/payment-intent.ts";
 import type { PaymentRecord } from "../payments/payment-record.ts";
@@ -38,12 +39,18 @@ export function createRouterService(parts: LightningParts): Implementation {
     TrackPayments: ({ no_inflight_updates }, call) =>
       describeAll(served().payments.trackAll(call.signal), no_inflight_updates),
     async *SubscribeHtlcEvents(_request, call) {
-      const { streams, stopping, invoiceMaker } = served();
+      const { streams, stopping, invoiceMaker, payments } = served();
       const notices = untilStopped(streams.htlcs, {
         ...{ call: call.signal, stopping, lastWords: "htlc event subscription terminated" },
       });
       yield { subscribed_event: {} };
-      for await (const htlc of notices) yield describeHtlc(htlc, invoiceMaker.clock.unixNow());
+      for await (const htlc of notices) {
+        // Clients look a payment up as soon as its HTLC settles, and expect it to have succeeded.
+        if (htlc.type === "SEND" && htlc.change.kind === "settle") {
+          await payments.untilEnded(hashOfHex(htlc.change.preimage), call.signal);
+        }
+        yield describeHtlc(htlc, invoiceMaker.clock.unixNow());
+      }
     },
   });
 }
