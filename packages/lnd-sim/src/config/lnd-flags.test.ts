@@ -61,7 +61,7 @@ test("the guide's old names lead to flags and are not flags themselves", () => {
 test("the help lists every flag except the hidden ones, and describes those that work here", () => {
   const help = lndHelp(environment);
   for (const row of lndFlagRows) {
-    assert.equal(help.includes(`--${row.name}`), /used|accepted/.test(row.effect), row.name);
+    assert.equal(help.includes(`--${row.name}`), row.effect !== "hidden", row.name);
     assert.equal(row.description !== "", row.effect === "used", row.name);
   }
   const lines = help.split("\n");

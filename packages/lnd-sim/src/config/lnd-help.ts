@@ -14,16 +14,12 @@ const descriptionColumn = 46;
 export function lndHelp(environment: LndEnvironment): string {
   const groups = flatten(lndFlags).map(({ title, rows }) => ({ title, rows }));
   const parts = [...groups, { title: "Help Options", rows: [helpRow] }]
-    .map(({ title, rows }) => ({ title, rows: rows.filter(isListed) }))
+    .map(({ title, rows }) => ({ title, rows: rows.filter((row) => row.effect !== "hidden") }))
     .filter(({ rows }) => rows.length > 0)
     .map(({ title, rows }) =>
       [`${title}:`, ...rows.map((row) => line(row, environment))].join("\n"),
     );
   return [`Usage:\n  ${environment.programName} [OPTIONS]`, ...parts].join("\n\n");
-}
-
-function isListed({ effect }: FlagRow): boolean {
-  return effect === "used" || effect === "accepted";
 }
 
 function line(row: FlagRow, environment: LndEnvironment): string {
@@ -35,6 +31,7 @@ function line(row: FlagRow, environment: LndEnvironment): string {
 }
 
 function describe(row: FlagRow, environment: LndEnvironment): string {
+  if (row.effect === "testBuild") return "Only in test builds of lnd; no effect here";
   const what = row.effect === "used" ? row.description : `No effect here: ${row.type}`;
   const value = resolveDefault(row, environment);
   return value === "" || row.type === "bool" ? what : `${what} (default: ${value})`;
