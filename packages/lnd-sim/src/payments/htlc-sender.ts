@@ -74,7 +74,8 @@ export class HtlcSender {
 
   /** The ledger has the money, so it alone decides the result. */
   async #follow(ledger: Ledger, sent: SentPayment, delivery: Delivery): Promise<AttemptResult> {
-    const { network, signal, clock } = this.#parts;
+    const { network, clock } = this.#parts;
+    const signal = this.#ownSignal();
     for (;;) {
       const receive = await network.find(lastHopOf(delivery.route).pubKey);
       signal.throwIfAborted();
@@ -94,7 +95,8 @@ export class HtlcSender {
   }
 
   async #sendDirectly(delivery: Delivery): Promise<AttemptResult> {
-    const { identity, network, signal, clock, onHtlc } = this.#parts;
+    const { identity, network, clock, onHtlc } = this.#parts;
+    const signal = this.#ownSignal();
     const { payment, attempt, route } = delivery;
     const { chanId: channelId, pubKey, forwardMsat, expiry } = lastHopOf(route);
     // Only a client can have made up another channel.
@@ -131,6 +133,11 @@ export class HtlcSender {
       );
       return this.#resultOfReply(reply, attempt);
     }
+  }
+
+  /** One for each attempt: Node prints a warning when more than ten wait on the same signal. */
+  #ownSignal(): AbortSignal {
+    return AbortSignal.any([this.#parts.signal]);
   }
 
   #incoming(
