@@ -9,10 +9,12 @@ import {
   type Peer,
   startCluster,
   startPeer,
+  type TimelineEvent,
   watchLedger,
   watchPayments,
 } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import { withDeadline } from "@leaderlab/election";
 import {
   createChainNetwork,
   createFolderNetwork,
@@ -39,6 +41,9 @@ import { createStyle } from "./style.ts";
 import { defaultWebPort, type UpOptions } from "./up-options.ts";
 
 const electionPrefix = "cluster-leader";
+const startLimitMs = 30_000;
+const noLeaderText =
+  "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
 
 /** Runs the playground until it is asked to stop, and leaves nothing behind. */
 export async function runPlayground(options: UpOptions, terminal: Terminal): Promise<Ending> {
@@ -171,12 +176,10 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     const network = ledger && networkOf(ledger, cluster, peers);
     void watchPayments(cluster.timeline, peers, () => !ledger?.channels.length);
     if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
+    // Channels need a wallet, and so does a script that reads the macaroon once the network is ready.
+    const isServed = network !== undefined && nodes > 0 && (await servesSoon(cluster));
     if (network !== undefined && plan.channels.length > 0) {
-      // A channel needs a wallet, and so a leader that serves.
-      await awaitEvent(
-        cluster.timeline,
-        (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
-      );
+      if (nodes > 0 && !isServed) throw new InputError(noLeaderText);
       await openPlanned(network, plan);
     }
     if (network !== undefined && plan.mineEveryMs !== undefined) {
@@ -189,6 +192,18 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     await starting.then((cluster) => cluster.stop()).catch(() => {});
     throw error;
   }
+}
+
+/** Waits for a leader that serves. False if there is none in time: a flag holds it, or another cluster leads. */
+function servesSoon({ clock, timeline, sessionTtlSeconds }: Cluster): Promise<boolean> {
+  const isActive = (event: TimelineEvent) =>
+    event.kind === "state" && event.state === "SERVER_ACTIVE";
+  // On an external etcd, the keys of an earlier run may have to expire first.
+  const limitMs = sessionTtlSeconds * 1000 + startLimitMs;
+  return withDeadline(clock, limitMs, (signal) => awaitEvent(timeline, isActive, { signal })).then(
+    () => true,
+    () => false,
+  );
 }
 
 function mineEvery(everyMs: number, network: LabNetwork, clock: Clock): void {
