@@ -9,6 +9,7 @@ import {
   ownPackage,
   targetOf,
 } from "./tidy/imports.ts";
+import { oddIdentifiers, oddWords, wordsOf } from "./tidy/odd-names.ts";
 import {
   packageOf,
   projectFiles,
@@ -24,8 +25,8 @@ const maxLineLength = 120;
 /** Words that say nothing, and words that only this project would understand. */
 const bannedWords = [
   /^(utils?|helpers?|managers?|processors?|common|shared|misc|data|infos?|base|impl)$/,
-  /^(anew|desks?|doors?|doubts?|dress|fabric|knobs?|mend(ing|ed)?|news|nobody|poison(ing)?|rooms?|sieves?|sights?)$/,
-  /^(stretch|surroundings|tells?|told|troubles?|whoever|witness)$/,
+  /^(rooms?|witness)$/,
+  ...oddWords,
 ];
 /** Names from a protocol or a flag, which we did not choose. */
 const foreignNames = new Set<string>([]);
@@ -89,8 +90,6 @@ function functionLengths(text: string): { name: string; lines: number }[] {
 }
 
 test("files and exports have names that mean something to a newcomer", () => {
-  const words = (name: string) =>
-    name.split(/[-_.]|(?<=[a-z0-9])(?=[A-Z])/).map((word) => word.toLowerCase());
   none(
     currentFiles().flatMap((file) => {
       const name = file.path.split("/").at(-1)?.replace(/\.ts$/, "") ?? "";
@@ -104,10 +103,18 @@ test("files and exports have names that mean something to a newcomer", () => {
         .filter(
           (candidate) =>
             !foreignNames.has(candidate) &&
-            words(candidate).some((word) => bannedWords.some((banned) => banned.test(word))),
+            wordsOf(candidate).some((word) => bannedWords.some((banned) => banned.test(word))),
         )
         .map((candidate) => `${file.path}: ${candidate}`);
     }),
+  );
+});
+
+test("fields, locals and parameters have no odd words either", () => {
+  const text = 'const { hiddenKnobs } = read("fabric"); // standings';
+  assert.deepEqual(oddIdentifiers({ path: "example.ts", text }), ["hiddenKnobs"]);
+  none(
+    currentFiles().flatMap((file) => oddIdentifiers(file).map((name) => `${file.path}: ${name}`)),
   );
 });
 
@@ -269,7 +276,7 @@ test("each npm package of weight has one home", () => {
   );
 });
 
-test("no files import each other in a circle", () => {
+test("no files import each other in a circle, not even for types", () => {
   // A package's deprecated.ts only gives names of all its folders their former names.
   const files = shippedFiles().filter(({ path }) => !path.endsWith("/deprecated.ts"));
   none(importCycles(files).map((cycle) => cycle.join(" -> ")));

@@ -7,7 +7,9 @@ import { startNetwork } from "@leaderlab/lnd-sim";
 import { lightning, router } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { leaderlabBin } from "../harness/leaderlab.ts";
+import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
+import { measureFirstQuestion } from "./first-question.ts";
 
 type Timing = readonly [what: string, medianMs: number];
 type Network = Awaited<ReturnType<typeof startNetwork>>;
@@ -18,6 +20,7 @@ export async function measureEveryday(isQuick: boolean): Promise<string> {
     await listInvoices(isQuick ? 1000 : 10_000),
     await payAmongChannels(),
     ...(await checkFiles(isQuick ? 50 : 500)),
+    ...(needs(parts.chromium).skip === false ? [await showQuestion(1), await showQuestion(6)] : []),
   ];
   const rows = timings.map(([what, ms]) => `| ${what} | ${ms.toFixed(ms < 100 ? 1 : 0)} |`);
   return `## Everyday tasks
@@ -81,6 +84,12 @@ async function payAmongChannels(): Promise<Timing> {
     assert.equal(status, "SUCCEEDED");
   });
   return [`pay over two hops among ${channels.length} channels`, ms];
+}
+
+async function showQuestion(slowdown: number): Promise<Timing> {
+  const times = await measureFirstQuestion(slowdown);
+  const how = slowdown === 1 ? "" : `, processor slowed ${slowdown} times`;
+  return [`paint the first question of \`/learn/\`${how}`, times[times.length >> 1] ?? Number.NaN];
 }
 
 async function checkFiles(count: number): Promise<readonly Timing[]> {

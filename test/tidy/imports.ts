@@ -136,13 +136,13 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   express: /^apps\/playground\//,
 };
 
-/** Chains of files that import each other in a circle, each as a list of paths. */
+/** Chains of files that import each other in a circle, if only for types, each as a list of paths. */
 export function importCycles(files: readonly SourceFile[]): readonly (readonly string[])[] {
   const known = new Set(files.map(({ path }) => path));
   const edges = new Map(
     files.map((file) => [
       file.path,
-      importsOf({ ...file, text: withoutTypeImports(file.text) })
+      importsOf(file)
         .map(targetOf)
         .filter((target) => known.has(target) && target !== file.path),
     ]),
@@ -158,11 +158,6 @@ export function importCycles(files: readonly SourceFile[]): readonly (readonly s
   };
   for (const path of edges.keys()) visit(path, []);
   return cycles;
-}
-
-/** Types have no effect at run time, and a table's type may depend on its rows. */
-function withoutTypeImports(text: string): string {
-  return text.replace(/^(import|export) type [^;]*;$/gm, "");
 }
 
 /** The short name of one of our packages (`clock` of `@leaderlab/clock`), or undefined for another's. */

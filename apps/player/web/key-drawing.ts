@@ -108,7 +108,7 @@ function drawLease(
 ): readonly PageChild[] {
   // Between a node and its key are the members, if there are any.
   const isNamed = member !== undefined && !isNarrow;
-  const standing = number === 1 ? "1 leads" : `${number} waits`;
+  const position = number === 1 ? "1 leads" : `${number} waits`;
   const startX = x + (isNarrow ? 12 : 46);
   const fullWidth = width - (startX - x) - 14;
   const bar = { x: startX, y: y + height / 2 + 9, height: 6, rx: 3 };
@@ -119,7 +119,7 @@ function drawLease(
       "text",
       { x: startX, y: y + height / 2 - 3, class: textLook },
       isNamed && make("tspan", { class: "strong" }, look === "ending" ? `${name}: ` : `${name} `),
-      isNarrow && look === "kept" ? standing : words,
+      isNarrow && look === "kept" ? position : words,
     ),
     make("rect", { ...bar, width: fullWidth, class: "bar" }),
     make("rect", { ...bar, width: fullWidth * share, class: `bar left${tone}` }),

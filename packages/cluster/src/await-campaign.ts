@@ -1,7 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import { awaitEvent } from "./await-event.ts";
 import { type DatabaseChoice, hasElection } from "./node-flags.ts";
-import type { Timeline, TimelineEvent } from "./timeline.ts";
+import type { Timeline } from "./timeline.ts";
+import type { TimelineEvent } from "./timeline-event.ts";
 
 /** An etcd that needs longer than this to store a key does not delay the start of the other nodes. */
 const patienceMs = 1000;

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { awaitEvent } from "./await-event.ts";
-import { createTimeline, type TimelineEvent } from "./timeline.ts";
+import { createTimeline } from "./timeline.ts";
+import type { TimelineEvent } from "./timeline-event.ts";
 
 const isKill = (event: TimelineEvent) => event.kind === "killed";
 

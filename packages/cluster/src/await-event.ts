@@ -1,4 +1,5 @@
-import type { Timeline, TimelineEvent } from "./timeline.ts";
+import type { Timeline } from "./timeline.ts";
+import type { TimelineEvent } from "./timeline-event.ts";
 
 /** Where to look for an event, and how long to wait for it. */
 export interface AwaitEventOptions {

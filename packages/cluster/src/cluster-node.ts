@@ -12,10 +12,8 @@ import {
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { Host } from "./cluster-runtime.ts";
 import { type NodeFlagsOptions, nodeFlags } from "./node-flags.ts";
+import type { NodeStatus } from "./node-status.ts";
 import type { Timeline } from "./timeline.ts";
-
-/** The status of a node's process. */
-export type NodeStatus = "running" | "stopping" | "stopped" | "killed" | "exited";
 
 /** What a cluster gives each of its nodes. */
 export interface ClusterNodeParts {

@@ -46,4 +46,4 @@ export type {
 export type {
   /** @deprecated Use `EventBody`. */
   EventBody as Happening,
-} from "./timeline.ts";
+} from "./timeline-event.ts";

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { measureFailovers } from "./failovers.ts";
-import { createTimeline, type EventBody } from "./timeline.ts";
+import { createTimeline } from "./timeline.ts";
+import type { EventBody } from "./timeline-event.ts";
 
 /** The failovers when these events happen between two elections, with a second between all events. */
 async function failoversAfter(...between: readonly EventBody[]) {

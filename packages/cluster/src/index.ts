@@ -22,12 +22,9 @@ export {
   type ReadinessProbesParts,
   startReadinessProbes,
 } from "./clients/readiness-probes.ts";
-export {
-  type ClusterOptions,
-  type SocketsClusterOptions,
-  startCluster,
-} from "./cluster.ts";
-export { type ClusterNode, NodeStateError, type NodeStatus } from "./cluster-node.ts";
+export { type ClusterOptions, startCluster } from "./cluster.ts";
+export { type ClusterNode, NodeStateError } from "./cluster-node.ts";
+export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster-options.ts";
 export type { ClusterProcess } from "./cluster-process.ts";
 export { controlEtcd } from "./control-etcd.ts";
 export * from "./deprecated.ts";
@@ -63,8 +60,9 @@ export {
 } from "./invariants/invariant-table.ts";
 export { type ClosedWindow, type WindowName, windowNames } from "./invariants/window-table.ts";
 export { type NetworkPlan, networkOf, readNetworkPlan } from "./lab-network.ts";
-export { type MemoryClusterOptions, startMemoryCluster } from "./memory/start-memory-cluster.ts";
+export { startMemoryCluster } from "./memory/start-memory-cluster.ts";
 export type { EtcdEndpoint } from "./node-flags.ts";
+export type { NodeStatus } from "./node-status.ts";
 export { type Peer, type PeerOptions, startPeer } from "./peer.ts";
 export type { ProgramLink } from "./program-link.ts";
 export type { ClusterProxy, ProxySnapshot } from "./proxy/cluster-proxy.ts";
@@ -97,8 +95,9 @@ export { walletPassword } from "./start-cluster.ts";
 export type { PostgresOptions } from "./start-database.ts";
 export type { TimeControl, TimeMode } from "./time-control.ts";
 export { TimeError } from "./time-error.ts";
-export type { EventBody, Timeline, TimelineEvent } from "./timeline.ts";
+export type { Timeline } from "./timeline.ts";
 export { causesOf } from "./timeline-causes.ts";
+export type { EventBody, TimelineEvent } from "./timeline-event.ts";
 export {
   parseTimeline,
   readTimeline,

@@ -9,9 +9,9 @@ import {
   silentLog,
   startLndNodeUntil,
 } from "@leaderlab/lnd-sim";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { peerOptionTable } from "./option-tables.ts";
 
 /** How a peer is started. */
 export interface PeerOptions {
@@ -100,3 +100,15 @@ function readFlags(flags: readonly string[]): LndConfig {
   if (outcome.outcome === "config") return outcome.config;
   throw new Error(outcome.stderr.at(-1) ?? "the peer's flags were refused");
 }
+
+/** The options of `startPeer`. */
+const peerOptionTable: OptionTable<PeerOptions> = {
+  flags: true,
+  name: true,
+  clock: true,
+  random: true,
+  folder: true,
+  lightning: true,
+  rpcPort: true,
+  restPort: true,
+};

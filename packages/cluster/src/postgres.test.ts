@@ -9,7 +9,7 @@ import { awaitEvent } from "./await-event.ts";
 import { startCluster } from "./cluster.ts";
 import type { Cluster } from "./running-cluster.ts";
 import type { PostgresOptions } from "./start-database.ts";
-import type { TimelineEvent } from "./timeline.ts";
+import type { TimelineEvent } from "./timeline-event.ts";
 
 /** Without a timeout, a test that waits forever would keep its cluster running. */
 const timeout = 60_000;

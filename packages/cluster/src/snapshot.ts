@@ -1,8 +1,9 @@
 import type { OverrideSettings, WalletState } from "@leaderlab/lnd-sim";
-import type { ClusterNode, NodeStatus } from "./cluster-node.ts";
+import type { ClusterNode } from "./cluster-node.ts";
 import type { OwnMember } from "./cluster-runtime.ts";
 import type { ActiveFault } from "./faults/active-fault.ts";
 import { describeFault, type FaultSpec } from "./faults/fault-table.ts";
+import type { NodeStatus } from "./node-status.ts";
 import type { ProxySnapshot } from "./proxy/cluster-proxy.ts";
 import type { MemberState } from "./state/member-state.ts";
 import type { TimeControl, TimeMode } from "./time-control.ts";

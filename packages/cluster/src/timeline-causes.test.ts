@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createTimeline, type EventBody } from "./timeline.ts";
+import { createTimeline } from "./timeline.ts";
 import { causesOf } from "./timeline-causes.ts";
+import type { EventBody } from "./timeline-event.ts";
 
 /** The chain of causes of the last event, the latest first. */
 function chain(...happenings: readonly EventBody[]): string[] {

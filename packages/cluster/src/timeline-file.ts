@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "./timeline.ts";
+import type { TimelineEvent } from "./timeline-event.ts";
 
 /** The first line of a timeline file: what made the timeline, and everything needed to repeat it. */
 export interface TimelineHeader {

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { StateHistory } from "./state/state-history.ts";
-import { createTimeline, type TimelineEvent } from "./timeline.ts";
+import { createTimeline } from "./timeline.ts";
+import type { TimelineEvent } from "./timeline-event.ts";
 
 test("events are numbered without gaps, with times relative to the timeline's beginning", async () => {
   const clock = createVirtualClock();

@@ -139,12 +139,12 @@ test("each node learns of a payment in the recorded order", () => {
     route,
   }) as Arrived;
   ledger.payments.settle(settled, preimage);
-  const htlcs = (node: TestNode) => node.told().filter((words) => words.includes(" "));
+  const htlcs = (node: TestNode) => node.reported().filter((words) => words.includes(" "));
   assert.deepEqual(htlcs(alice), ["SEND forward", "SEND settle"]);
   assert.deepEqual(htlcs(bob), ["FORWARD forward", "FORWARD settle", "UNKNOWN final"]);
   assert.deepEqual(htlcs(carol), ["RECEIVE settle", "UNKNOWN final"]);
-  assert.equal(alice.told().filter((words) => words === "CHANNEL_UPDATE").length, 2);
-  assert.equal(bob.told().filter((words) => words === "CHANNEL_UPDATE").length, 4);
+  assert.equal(alice.reported().filter((words) => words === "CHANNEL_UPDATE").length, 2);
+  assert.equal(bob.reported().filter((words) => words === "CHANNEL_UPDATE").length, 4);
   for (const node of [alice, bob, carol]) node.events.length = 0;
   const failed = ledger.payments.send({
     id: `${sends++}`,
@@ -161,23 +161,23 @@ test("each node learns of a payment in the recorded order", () => {
 test("a channel opens, is lost with its peer, comes back, and closes, block by block", () => {
   const { ledger, alice, bob, first } = threeNodes();
   const opening = ["PENDING_OPEN_CHANNEL", "OPEN_CHANNEL", "ACTIVE_CHANNEL"];
-  assert.deepEqual(alice.told(), opening);
+  assert.deepEqual(alice.reported(), opening);
   alice.events.length = 0;
   bob.leave();
-  assert.deepEqual(alice.told(), ["INACTIVE_CHANNEL"]);
+  assert.deepEqual(alice.reported(), ["INACTIVE_CHANNEL"]);
   bob.join();
-  assert.deepEqual(alice.told(), ["INACTIVE_CHANNEL", "ACTIVE_CHANNEL"]);
+  assert.deepEqual(alice.reported(), ["INACTIVE_CHANNEL", "ACTIVE_CHANNEL"]);
   alice.events.length = 0;
   const before = alice.funds;
   ledger.closeChannel({ channel: first, by: alice.identity, isForced: false, satPerVbyte: 2n });
-  assert.deepEqual(alice.told(), ["INACTIVE_CHANNEL"]);
+  assert.deepEqual(alice.reported(), ["INACTIVE_CHANNEL"]);
   ledger.mine(1);
-  assert.deepEqual(alice.told(), ["INACTIVE_CHANNEL", "CLOSED_CHANNEL"]);
+  assert.deepEqual(alice.reported(), ["INACTIVE_CHANNEL", "CLOSED_CHANNEL"]);
   ledger.mine(1);
   assert.equal(first.status, "closing");
   ledger.mine(1);
   assert.equal(first.status, "closed");
-  assert.equal(alice.told().at(-1), "FULLY_RESOLVED_CHANNEL");
+  assert.equal(alice.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
   assert.equal(alice.funds - before, 800_000n - 336n);
 });
 
@@ -189,8 +189,8 @@ test("who breaks a channel gets its part after the delay", () => {
   assert.equal(bob.funds, before);
   ledger.mine(2);
   assert.equal(bob.funds - before, 1_998_778n - 122n);
-  assert.equal(bob.told().at(-1), "FULLY_RESOLVED_CHANNEL");
-  assert.equal(carol.told().at(-1), "FULLY_RESOLVED_CHANNEL");
+  assert.equal(bob.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
+  assert.equal(carol.reported().at(-1), "FULLY_RESOLVED_CHANNEL");
 });
 
 /** What a run of random actions can do; numbers choose nodes, channels and amounts. */

@@ -65,7 +65,7 @@ export class TestNode {
   }
 
   /** The channel's changes and HTLC events so far, in order. */
-  told(): readonly string[] {
+  reported(): readonly string[] {
     return this.events.flatMap((event) => {
       if (event.kind === "channel") return [event.change];
       return event.kind === "htlc" ? [`${event.htlc.type} ${event.htlc.change.kind}`] : [];

@@ -24,7 +24,13 @@ export {
   noticesInTime,
 } from "./election-fit.ts";
 export { leaderDefaults, sessionTtlSeconds } from "./leader-defaults.ts";
-export { type LndState, lndStates, stateTable } from "./lnd-states.ts";
+export {
+  type LndState,
+  lndStates,
+  stateTable,
+  type TrafficContract,
+  trafficContracts,
+} from "./lnd-states.ts";
 export {
   type Suggestion,
   suggestSettings,
@@ -40,9 +46,4 @@ export {
   type ProbeSettings,
   type TimingSettings,
 } from "./timing-settings.ts";
-export {
-  getsTraffic,
-  statesWithTraffic,
-  type TrafficContract,
-  trafficContracts,
-} from "./traffic-contract.ts";
+export { getsTraffic, statesWithTraffic } from "./traffic-contract.ts";

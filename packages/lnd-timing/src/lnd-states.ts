@@ -1,5 +1,3 @@
-import type { TrafficContract } from "./traffic-contract.ts";
-
 /** What is true of one state. */
 interface StateRow {
   /** On the wire: lnrpc.WalletState. */
@@ -38,3 +36,12 @@ export type LndState = keyof typeof stateTable;
 
 /** lnd's states. */
 export const lndStates = Object.keys(stateTable) as readonly LndState[];
+
+/** The name of a contract. */
+export type TrafficContract = (typeof trafficContracts)[number];
+
+/**
+ * Which states get traffic. `serving`: only SERVER_ACTIVE, in which every call works. `leader`: everything except
+ * WAITING_TO_START, as lnd's guide means it, so that a leader's wallet can be unlocked through a proxy.
+ */
+export const trafficContracts = ["serving", "leader"] as const;

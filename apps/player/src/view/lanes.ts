@@ -107,7 +107,7 @@ export class Lanes {
     notePayment(this.payments, event);
     const request = requestSpan(event);
     if (request !== undefined) {
-      this.#turn(request.client, "client", event.atMs, request.look, request.words);
+      this.#setLook(request.client, "client", event.atMs, request.look, request.words);
     }
     if (event.kind === "exited" || event.kind === "killed") {
       this.#lane(event.node, "node").marks.push({ atMs: event.atMs, isGood: false });
@@ -125,7 +125,7 @@ export class Lanes {
     if (state.queue !== before.queue || state.isEtcdRunning !== before.isEtcdRunning) {
       const first = state.queue[0]?.node;
       const words = state.isEtcdRunning ? (first ?? "no key") : "etcd is down";
-      this.#turn(
+      this.#setLook(
         "first key",
         "etcd",
         atMs,
@@ -135,18 +135,18 @@ export class Lanes {
     }
     if (state.members.length > 0 && isChanged(state, before, "members", "faults")) {
       const { isBad, words } = etcdStatus(state);
-      this.#turn("etcd", "members", atMs, isBad ? "minority" : "majority", words);
+      this.#setLook("etcd", "members", atMs, isBad ? "minority" : "majority", words);
     }
     if (state.proxyTarget !== before.proxyTarget) {
       const { proxyTarget } = state;
       const words = proxyTarget === null ? "to nobody" : `to ${proxyTarget}`;
-      this.#turn("proxy", "proxy", atMs, proxyTarget === null ? "none" : "proxy", words);
+      this.#setLook("proxy", "proxy", atMs, proxyTarget === null ? "none" : "proxy", words);
     }
     if (state.ready !== before.ready) {
       const ready = state.ready ?? [];
       const words = ready.length === 0 ? "ready: none" : `ready: ${ready.toSorted().join(", ")}`;
       const look = ready.length > 1 ? "several" : ready.length === 1 ? "ready" : "none";
-      this.#turn("probes", "probes", atMs, look, words);
+      this.#setLook("probes", "probes", atMs, look, words);
     }
   }
 
@@ -170,11 +170,11 @@ export class Lanes {
     for (const [index, node] of this.#state.nodes.entries()) {
       if (isQueueSame && node === before.nodes[index]) continue;
       const look = lookOf(node, placeOf(node, this.#state));
-      this.#turn(node.name, "node", atMs, look, laneLooks[look]);
+      this.#setLook(node.name, "node", atMs, look, laneLooks[look]);
     }
   }
 
-  #turn(
+  #setLook(
     name: string,
     kind: TimelineLane["kind"],
     atMs: number,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster } from "../cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { EtcdPrograms } from "./etcd-programs.ts";
 
 type Answered = Extract<TimelineEvent, { kind: "etcdAnswered" }>;

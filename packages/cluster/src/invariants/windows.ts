@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Timeline, TimelineEvent } from "../timeline.ts";
+import type { Timeline } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import type { ClosedWindow, WindowName } from "./window-table.ts";
 
 interface KeptWindow {

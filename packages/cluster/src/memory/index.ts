@@ -3,6 +3,7 @@
 export { readLeaderSettings } from "@leaderlab/lnd-sim";
 export { CrashLoop } from "../clients/crash-loop.ts";
 export { type ProbeAnswer, ProbeWorker } from "../clients/probe-worker.ts";
+export type { MemoryClusterOptions } from "../cluster-options.ts";
 export type { Cluster } from "../running-cluster.ts";
 export { type PlayedPhase, playPhase } from "../scenarios/play-phase.ts";
 export {
@@ -12,4 +13,4 @@ export {
 } from "../scenarios/scenario-run.ts";
 export { drawSchedule } from "../simulation/chaos.ts";
 export { type SimulationOptions, type SimulationResult, simulate } from "../simulation/simulate.ts";
-export { type MemoryClusterOptions, startMemoryCluster } from "./start-memory-cluster.ts";
+export { startMemoryCluster } from "./start-memory-cluster.ts";

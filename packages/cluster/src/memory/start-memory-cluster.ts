@@ -1,22 +1,9 @@
 import { checkOptions } from "@leaderlab/options";
-import { clusterOptionTable } from "../option-tables.ts";
+import { clusterOptionTable, type MemoryClusterOptions } from "../cluster-options.ts";
 import type { PlantedBug } from "../planted-bug.ts";
 import type { Cluster } from "../running-cluster.ts";
-import { type AnyClusterOptions, startClusterOn } from "../start-cluster.ts";
-import type { NetworkSpeed } from "./memory-network.ts";
+import { startClusterOn } from "../start-cluster.ts";
 import { MemoryRuntime } from "./memory-runtime.ts";
-
-/** A simulation: the same seed, options and calls give the same timeline byte for byte. */
-export interface MemoryClusterOptions extends AnyClusterOptions {
-  /** Without it, `startCluster` uses sockets. */
-  readonly runtime?: "memory";
-  /** @deprecated Use `runtime`. */
-  readonly fabric?: "memory";
-  /** A whole number from 0 on. */
-  readonly seed: number;
-  /** The speed of the network without faults. */
-  readonly network?: NetworkSpeed;
-}
 
 /** Starts a simulated cluster. Unlike `startCluster`, this loads nothing that needs sockets or a disk. */
 export async function startMemoryCluster(options: MemoryClusterOptions): Promise<Cluster> {

@@ -4,8 +4,8 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import { startCluster } from "../cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
 import { causesOf } from "../timeline-causes.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { writeTimeline } from "../timeline-file.ts";
 import type { ProxySettings } from "./runtime-proxy.ts";
 

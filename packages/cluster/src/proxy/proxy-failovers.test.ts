@@ -12,7 +12,7 @@ import { awaitEvent } from "../await-event.ts";
 import { startCluster } from "../cluster.ts";
 import type { ClusterNode } from "../cluster-node.ts";
 import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 
 /** What became of one request: who answered, or the error, and between which moments. */
 interface Outcome {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { EventBody } from "../timeline.ts";
+import type { EventBody } from "../timeline-event.ts";
 import { judgeExpectation } from "./judge-expectation.ts";
 import type { Expectation } from "./scenario.ts";
 

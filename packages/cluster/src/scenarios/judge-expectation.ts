@@ -1,7 +1,7 @@
 import type { ClosedWindow } from "../invariants/window-table.ts";
 import { initialState, nextState } from "../state/cluster-state.ts";
 import { measureService } from "../state/service-meter.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { parseSpan } from "./parse-span.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
 

@@ -6,7 +6,7 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import type { Cluster } from "../running-cluster.ts";
 import { supervise } from "../simulation/play-schedule.ts";
 import type { AnyClusterOptions } from "../start-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import {
   describePattern,
   type ExpectationResult,

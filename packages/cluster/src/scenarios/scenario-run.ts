@@ -3,7 +3,7 @@ import type { ActiveFault } from "../faults/active-fault.ts";
 import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
 import { supervise } from "../simulation/play-schedule.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { doSteps, scenarioCluster } from "./run-scenario.ts";
 import type { Expectation, Scenario, ScenarioStep } from "./scenario.ts";

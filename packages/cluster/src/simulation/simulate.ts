@@ -1,13 +1,13 @@
 import { createSha256 } from "@leaderlab/lnd-sim/crypto";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
 import type { InvariantName } from "../invariants/invariant-table.ts";
 import { type WindowName, windowNames } from "../invariants/window-table.ts";
 import { startMemoryClusterWith } from "../memory/start-memory-cluster.ts";
-import { simulationOptionTable } from "../option-tables.ts";
 import type { PlantedBug } from "../planted-bug.ts";
 import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { timelineEventLine } from "../timeline-file.ts";
 import { playSchedule, supervise } from "./play-schedule.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
@@ -199,3 +199,13 @@ class Tally {
 }
 
 const noWindows: WindowTotals = { count: 0, totalMs: 0, longestMs: 0 };
+
+/** The options of `simulate`. */
+const simulationOptionTable: OptionTable<SimulationOptions> = {
+  seed: true,
+  nodes: true,
+  ttlSeconds: true,
+  durationMs: true,
+  hasProxy: true,
+  etcdMembers: true,
+};

@@ -9,7 +9,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { awaitEvent } from "../await-event.ts";
 import { startCluster } from "../cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 
 /** A test that waits for what never comes ends, and its cluster with it. */
 const timeout = 60_000;

@@ -104,7 +104,7 @@ export class SocketsTime implements TimeControl {
   async #quiet(): Promise<void> {
     const { traffic, work } = this.#options;
     let seen = traffic();
-    for (let turn = 0, quiet = 0; turn < maxTurns && quiet < quietTurns; turn++) {
+    for (let round = 0, quiet = 0; round < maxTurns && quiet < quietTurns; round++) {
       await work.settled();
       await new Promise<void>((resolve) => setImmediate(resolve));
       const now = traffic();

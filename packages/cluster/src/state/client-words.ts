@@ -1,5 +1,5 @@
-import type { TimelineEvent } from "../timeline.ts";
-import type { EventWords } from "./event-words.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
+import type { EventWords } from "./event-description.ts";
 
 type ClientEvent = Extract<TimelineEvent, { readonly client: string }>;
 type Asked = Extract<ClientEvent, { kind: "etcdAsked" | "etcdAnswered" }>;

@@ -1,8 +1,8 @@
 import type { WalletState } from "@leaderlab/lnd-sim";
-import type { NodeStatus } from "../cluster-node.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import type { WindowName } from "../invariants/window-table.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { NodeStatus } from "../node-status.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { type MemberState, nextMembers } from "./member-state.ts";
 import { type ChannelBalances, nextChannels } from "./money-event.ts";
 

@@ -1,18 +1,9 @@
 import type { FaultSpec } from "../faults/fault-table.ts";
 import type { WindowName } from "../invariants/window-table.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { clientWords } from "./client-words.ts";
+import type { EventTone, EventWords } from "./event-description.ts";
 import { moneyWords } from "./money-event.ts";
-
-/** An event in words, and how much it matters. */
-export interface EventWords {
-  /** Without the node's name, which stands before it. */
-  readonly words: string;
-  readonly tone: EventTone;
-}
-
-/** `lead` is about who leads, `good` a node that serves, `bad` a fault or harm, `dim` a detail. */
-export type EventTone = "plain" | "lead" | "good" | "bad" | "dim";
 
 /** Any event in a few words. `describeFault` is asked for a fault's effect. */
 export function eventWords(

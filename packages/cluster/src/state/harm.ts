@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { type ClusterState, initialState, nextState, placeOf } from "./cluster-state.ts";
 import { ServiceMeter } from "./service-meter.ts";
 
@@ -27,7 +27,7 @@ export function worstHarm(runs: readonly { readonly harm: Harm }[]): Harm {
   return harmBy((kind) => Math.max(0, ...runs.map(({ harm }) => harm[kind])));
 }
 
-interface Stretch {
+interface Period {
   readonly fromMs: number;
   toMs: number | undefined;
 }
@@ -35,8 +35,8 @@ interface Stretch {
 /** Measures the harm in a timeline, event by event. */
 export class HarmMeter {
   readonly #service = new ServiceMeter();
-  readonly #twoLeaders: Stretch[] = [];
-  readonly #wrongTraffic: Stretch[] = [];
+  readonly #twoLeaders: Period[] = [];
+  readonly #wrongTraffic: Period[] = [];
   #state = initialState();
 
   add(event: TimelineEvent): void {
@@ -59,7 +59,7 @@ export class HarmMeter {
       twoLeadersMs: this.#twoLeaders,
       wrongTrafficMs: this.#wrongTraffic,
     };
-    const lengthOf = ({ fromMs, toMs }: Stretch) => {
+    const lengthOf = ({ fromMs, toMs }: Period) => {
       const isEndless = toMs === undefined && endMs - fromMs >= endlessMs;
       return isEndless ? Number.POSITIVE_INFINITY : Math.round((toMs ?? endMs) - fromMs);
     };
@@ -67,7 +67,7 @@ export class HarmMeter {
   }
 }
 
-function track(stretches: Stretch[], isOn: boolean, atMs: number): void {
+function track(stretches: Period[], isOn: boolean, atMs: number): void {
   const last = stretches.at(-1);
   const wasOn = last !== undefined && last.toMs === undefined;
   if (isOn && !wasOn) stretches.push({ fromMs: atMs, toMs: undefined });

@@ -2,8 +2,8 @@
 
 export type { WalletState } from "@leaderlab/lnd-sim";
 export type { FaultSpec } from "../faults/fault-table.ts";
-export type { TimelineEvent } from "../timeline.ts";
 export { causesOf } from "../timeline-causes.ts";
+export type { TimelineEvent } from "../timeline-event.ts";
 export {
   parseTimeline,
   TimelineFileError,
@@ -21,7 +21,8 @@ export {
   type WindowState,
 } from "./cluster-state.ts";
 export { countFirst } from "./count-first.ts";
-export { type EventTone, type EventWords, eventWords } from "./event-words.ts";
+export type { EventTone, EventWords } from "./event-description.ts";
+export { eventWords } from "./event-words.ts";
 export { type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
 export { leadingMember, type MemberState } from "./member-state.ts";
 export { type ChannelBalances, formatSatoshis } from "./money-event.ts";

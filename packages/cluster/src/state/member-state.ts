@@ -1,4 +1,4 @@
-import type { MemberEvent } from "../timeline.ts";
+import type { MemberEvent } from "../timeline-event.ts";
 
 /** A member of the lab's etcd at one moment. */
 export interface MemberState {

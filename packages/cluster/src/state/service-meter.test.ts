@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeExpectation } from "../scenarios/judge-expectation.ts";
-import type { EventBody, TimelineEvent } from "../timeline.ts";
+import type { EventBody, TimelineEvent } from "../timeline-event.ts";
 import { measureService } from "./service-meter.ts";
 
 const added = { kind: "invoiceAdded", target: "lnd-1" } as const;

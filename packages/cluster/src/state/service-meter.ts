@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { countFirst } from "./count-first.ts";
 
 /** The result of one invoice. */

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 import { type ClusterState, initialState, nextState } from "./cluster-state.ts";
 import { countFirst } from "./count-first.ts";
 

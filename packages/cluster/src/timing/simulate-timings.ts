@@ -13,7 +13,7 @@ import type { ClusterNode } from "../cluster-node.ts";
 import { forkRandom } from "../memory/fork-random.ts";
 import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
 
 /** The simulated times, in the order in which they are listed. */
 export const simulatedTimings = [

@@ -84,7 +84,7 @@ export class Channel {
   isDraining = false;
   closing: Closing | undefined;
   updates = 0;
-  /** The newest state, by `updates`, that each side has told to be in its database. */
+  /** The newest state, by `updates`, that each side has reported to be in its database. */
   readonly saved: Map<string, number> = new Map();
   /** Unix milliseconds. */
   openedAt = 0;

@@ -8,6 +8,7 @@ import {
 } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { durationMs } from "@leaderlab/golang";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
 import { parseLndConfig } from "../config/config.ts";
@@ -21,7 +22,7 @@ import { createRunFolder } from "../run-folder/create-run-folder.ts";
 import { UsageCounter } from "../versions/api-usage.ts";
 import type { WalletState } from "../wallet/wallet-state.ts";
 import { createLndHistory, type LndHistory } from "./lnd-history.ts";
-import { lndOptionTable } from "./option-tables.ts";
+import { nodeOptionTable } from "./option-tables.ts";
 import { type NodePorts, RestartableNode } from "./restartable-node.ts";
 import { type DecidePayment, ScriptedPayments } from "./scripted-payments.ts";
 
@@ -202,3 +203,10 @@ function readFlags(
   const { stderr, hint = "" } = outcome;
   throw new Error(`startLnd: ${stderr.at(-1) ?? "the flags ask for no node"} ${hint}`.trimEnd());
 }
+
+/** The options of `startLnd`. */
+const lndOptionTable: OptionTable<LndOptions> = {
+  ...nodeOptionTable,
+  holdIn: true,
+  lightning: true,
+};

@@ -1,12 +1,13 @@
 import { createScaledClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { durationMs } from "@leaderlab/golang";
+import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { createChainNetwork } from "../payments/lightning-network.ts";
 import type { FailureReason } from "../payments/payment-record.ts";
 import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
-import { networkOptionTable } from "./option-tables.ts";
+import { nodeOptionTable } from "./option-tables.ts";
 import { type Lnd, type LndOptions, startLndWith } from "./start-lnd.ts";
 
 /** What `startNetwork` starts. */
@@ -129,3 +130,10 @@ function checkNames(names: readonly string[]): void {
   const double = names.find((name, index) => names.indexOf(name) !== index);
   if (double !== undefined) throw new TypeError(`startNetwork: there are two nodes ${double}`);
 }
+
+/** The options of `startNetwork`. */
+const networkOptionTable: OptionTable<NetworkOptions> = {
+  ...nodeOptionTable,
+  nodes: true,
+  channels: { from: true, to: true, capacity: true, pushed: true },
+};

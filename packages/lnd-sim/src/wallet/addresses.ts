@@ -56,10 +56,10 @@ export function createAddressBook(
     return { address, kind, branch, index, publicKey, script };
   };
   const reached = new Map<string, number>();
-  let turn: Promise<unknown> = Promise.resolve();
+  let queue: Promise<unknown> = Promise.resolve();
   /** Advances a series by `step` indexes, but at least to the first one; returns the new index. */
   const advance = (series: string, step: 0 | 1): Promise<number> => {
-    const moved = turn.then(async () => {
+    const moved = queue.then(async () => {
       const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${series}`];
       const known = reached.get(series);
       const index = await updateBuckets(store, async (tx) => {
@@ -73,12 +73,12 @@ export function createAddressBook(
       reached.set(series, index);
       return index;
     });
-    turn = moved.catch(() => {});
+    queue = moved.catch(() => {});
     return moved;
   };
   /** The last index of a series; -1: none was handed out. */
   const lastOf = async (series: string): Promise<number> => {
-    await turn;
+    await queue;
     const known = reached.get(series);
     if (known !== undefined) return known;
     const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${series}`];

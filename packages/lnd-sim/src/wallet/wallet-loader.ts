@@ -51,7 +51,7 @@ export interface WalletLoaderParts extends WalletTools {
 export class WalletLoader {
   readonly #parts: WalletLoaderParts;
   readonly #store: Promise<KeyValueStore>;
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   #isOpen = false;
   readonly #opened = new Deferred<Opened>();
 
@@ -73,7 +73,7 @@ export class WalletLoader {
 
   /** Rejects with "wallet already exists" if there is one. */
   create(wallet: NewWallet, options: UnlockOptions): Promise<Buffer> {
-    return this.#inTurn(async (store) => {
+    return this.#enqueue(async (store) => {
       if (await walletExists(store)) throw new LndError("walletExists");
       return this.#pass(await this.#createOrFail(store, wallet), true, options);
     });
@@ -81,14 +81,14 @@ export class WalletLoader {
 
   /** Rejects with "wallet not found" or "invalid passphrase …". */
   unlock(password: Buffer, options: UnlockOptions): Promise<Buffer> {
-    return this.#inTurn(async (store) =>
+    return this.#enqueue(async (store) =>
       this.#pass(await this.#open(store, password), false, options),
     );
   }
 
   /** Opens the wallet with one password and encrypts it with another. */
   changePassword(current: Buffer, next: Buffer, options: PasswordChangeOptions): Promise<Buffer> {
-    return this.#inTurn(async (store) => {
+    return this.#enqueue(async (store) => {
       const wallet = await this.#open(store, current);
       options.beforeChange();
       await changeWalletPassword(store, wallet, next, this.#parts);
@@ -135,12 +135,12 @@ export class WalletLoader {
   }
 
   /** A call that passed the state check before another one opened the wallet is answered like a later one. */
-  #inTurn<T>(work: (store: KeyValueStore) => Promise<T>): Promise<T> {
-    const turn = this.#turn.then(async () => {
+  #enqueue<T>(work: (store: KeyValueStore) => Promise<T>): Promise<T> {
+    const result = this.#queue.then(async () => {
       if (this.#isOpen) throw new LndError("walletUnlocked");
       return work(await this.#store);
     });
-    this.#turn = turn.catch(() => {});
-    return turn;
+    this.#queue = result.catch(() => {});
+    return result;
   }
 }
