@@ -9,7 +9,7 @@ export interface LedgerNode {
   readonly alias: string;
   readonly color: string;
   /** The feature bits of its announcement. */
-  readonly features: readonly number[];
+  readonly features?: readonly number[];
   /** Where peers reach it: `127.0.0.1:9735`. */
   readonly address: string;
   /** Where it gets its part of closed channels, in hexadecimal. */

@@ -33,7 +33,6 @@ export class TestNode {
       identity: this.identity,
       alias: "",
       color: "#3399ff",
-      features: [],
       address: "127.0.0.1:9735",
       payoutScript: this.script,
       ...(stored && { stored }),

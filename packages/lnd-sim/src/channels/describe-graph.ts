@@ -22,7 +22,7 @@ export function describeLedgerNode(
     alias: node.alias,
     color: node.color,
     addresses: describeAddresses(node.addresses),
-    features: describeFeatures(node.features),
+    features: describeFeatures(node.features ?? []),
   };
 }
 

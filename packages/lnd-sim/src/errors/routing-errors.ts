@@ -1,6 +1,6 @@
 import { codedError, goError } from "./error-row.ts";
 
-/** lnd's errors about routes, parts, blinded paths and interceptors. Read in the source, unless noted. */
+/** lnd's errors about routes, parts, blinded paths and interceptors. Not compared with a running lnd. */
 export const routingErrors = {
   // Parts.
   paymentHasSettled: goError("payment has settled htlcs"),

@@ -82,7 +82,7 @@ function findRelays(
       const policy = channel.policies.get(node);
       if (!policy || excluded.includes(node) || amountMsat > channel.terms.capacity * 1000n)
         continue;
-      if (ledger?.nodeOf(node)?.features.includes(25))
+      if (ledger?.nodeOf(node)?.features?.includes(25))
         candidates.push([{ node, channel, policy }, ...relays]);
     }
   }

@@ -21,7 +21,7 @@ export function bothSupport(
   sides: readonly string[],
   feature: keyof typeof bits,
 ): boolean {
-  return sides.every((side) => ledger.nodeOf(side)?.features.includes(bits[feature]));
+  return sides.every((side) => ledger.nodeOf(side)?.features?.includes(bits[feature]));
 }
 
 /** The type that a request asks for; undefined: any. Throws LndError. */
