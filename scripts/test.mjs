@@ -13,6 +13,7 @@ const places = [
   "test/tidy.test.ts",
   "test/fidelity.test.ts",
   "test/rules.test.ts",
+  "test/docs.test.ts",
   "test/package.test.ts",
   "test/conformance",
   "test/simulation",

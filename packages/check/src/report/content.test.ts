@@ -97,3 +97,16 @@ test("a duration changes its unit where rounding would reach the next one", () =
     ["999 ms", "1 s", "59.9 s", "1 min", "59 min 59 s", "1 h", "1 h 30 min", "forever"],
   );
 });
+
+test("SARIF calls a run successful unless the check could not run", () => {
+  const successes = [goodReport, brokenReport, reportWith({ problems: ["x"] })].map((report) => {
+    const { runs }: Log = JSON.parse(formatReports([report], "sarif"));
+    return runs[0]?.invocations?.[0]?.executionSuccessful;
+  });
+  assert.deepEqual(successes, [true, true, false]);
+});
+
+test("TAP numbers the cases of a target from 1", () => {
+  const points = formatReports([reportWith({ findings })], "tap").match(/(?<=^ +)(not )?ok \d+/gm);
+  assert.deepEqual(points, ["not ok 1", "not ok 2", "ok 3"]);
+});

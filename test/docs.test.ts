@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import type { Command } from "../apps/cli/src/command-line/command-line.ts";
+import { commands } from "../apps/cli/src/run-command.ts";
+import { runAt } from "../apps/cli/src/testing/fake-terminal.ts";
+import { referencePages } from "../scripts/write-reference.ts";
+import { temporaryFolder } from "./harness/temporary-folder.ts";
+import { projectFiles, root } from "./tidy/source-files.ts";
+
+const read = (path: string) => readFileSync(join(root, path), "utf8");
+const pages = projectFiles().filter(({ path }) => /^(docs\/.*|[A-Z]+|.*\/README)\.md$/.test(path));
+const withoutCode = (text: string) => text.replace(/^```.*?^```/gms, "");
+
+for (const [page, render] of Object.entries(referencePages)) {
+  test(`${page} matches the code`, async () => {
+    assert.ok(read(page) === (await render()), `${page} is stale: run npm run gen`);
+  });
+}
+
+test("every link leads to a file, and to a heading in it", () => {
+  const anchorsOf = (path: string) =>
+    [...withoutCode(read(path)).matchAll(/^#+ (.*)/gm)].map(([, heading = ""]) =>
+      heading
+        .toLowerCase()
+        .replace(/[^\w -]/g, "")
+        .replaceAll(" ", "-"),
+    );
+  const broken = pages.flatMap(({ path, text }) => {
+    const links = withoutCode(text)
+      .replace(/`.*?`/g, "")
+      .matchAll(/\]\(([^:#)\s]*)(?:#([^)]*))?\)/g);
+    return [...links].flatMap(([link, file, anchor]) => {
+      const target = file ? join(dirname(path), file) : path;
+      const exists =
+        existsSync(join(root, target)) && (!anchor || anchorsOf(target).includes(anchor));
+      return exists ? [] : [`${path}: ${link}`];
+    });
+  });
+  assert.deepEqual(broken, []);
+});
+
+test("the README links to every page of the manual", () => {
+  const manual = pages.map(({ path }) => path).filter((path) => dirname(path) === "docs");
+  assert.ok(manual.includes("docs/install.md"));
+  assert.deepEqual(
+    manual.filter((path) => !read("README.md").includes(`(${path})`)),
+    [],
+  );
+});
+
+test("every flag in a documented command line exists", async () => {
+  const unknown: string[] = [];
+  for (const [name, row] of Object.entries(commands)) {
+    const { line }: Command = await row.load();
+    if (line === undefined) continue;
+    for (const { path, text } of pages) {
+      for (const [call] of text.matchAll(new RegExp(`leaderlab ${name} [^\`'"#|&\n]*`, "g"))) {
+        const flags = call.replace(/ -- .*/, "").match(/(?<= --)[\w-]+/g) ?? [];
+        if (flags.some((flag) => flag !== "help" && !(flag in line.flags)))
+          unknown.push(`${path}: ${call}`);
+      }
+    }
+  }
+  assert.deepEqual(unknown, []);
+});
+
+test("the outage in docs/scenarios.md prints what the page shows, and its fix works", async () => {
+  const blocks = read("docs/scenarios.md").matchAll(/^```\w*\n(.*?)\n```/gms);
+  const [scenario = "", shown = ""] = [...blocks].map(([, text]) => text);
+  using folder = temporaryFolder();
+  const run = (text: string) => {
+    const path = join(folder.path, "last-night.yaml");
+    writeFileSync(path, text);
+    return runAt(["scenario", "run", path]);
+  };
+  const { ending, stdout } = await run(scenario);
+  assert.deepEqual(ending, { code: 1 });
+  for (const part of shown.split(/[\n…]/))
+    assert.ok(stdout.includes(part), `${part}\nis not in\n${stdout}`);
+  const fixed = scenario.replace("ttl: 30s", "ttl: 90s").replace("interval: 1m", "interval: 10s");
+  assert.deepEqual((await run(fixed)).ending, { code: 0 });
+});
