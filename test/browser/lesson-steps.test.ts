@@ -110,7 +110,9 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await button(page, "Try other settings").click();
     await button(page, "Back to the explanation").click();
     await announced(page, "It took");
-    assert.equal(await page.locator(".step-text").innerText(), explanation);
+    await inEveryLook(page, async (look) =>
+      assert.equal(await page.locator(".step-text").innerText(), explanation, look),
+    );
     await button(page, "its own check timed out").click();
     await page.locator('[data-node="lnd-1"][data-look=keyless]').waitFor();
   });

@@ -79,8 +79,12 @@ describe("the page of a running cluster in Chromium", options, () => {
     const { page, errors } = lab;
     const title = page.locator("[data-part=title]");
     assert.equal(await title.textContent(), "lnd-1 leads.");
+    await page.locator("[data-part=save]").click();
+    await page.keyboard.press("e");
+    await page.keyboard.press("Escape");
     await deed(page, "kill lnd-1").click();
     await looks(page, "lnd-1", "dead");
+    assert.doesNotMatch(lab.up.output, /etcdStopped/, "a key in a dialog must not reach the lab");
     await looks(page, "lnd-2", "leads");
     assert.equal(await title.textContent(), "lnd-2 leads.");
     await page.getByText(/An invoice gets through again, after \d+\.\d s/).waitFor();

@@ -118,13 +118,14 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
   test("keys leave the cluster alone while a dialog is open, and Space after a click pauses", async () => {
     await visit("seed=2&at=10s", "text=lnd-2 is next in line.");
     await part("save").click();
-    await press("e", "Escape");
+    await inEveryLook(page, () => press("e"));
+    await press("Escape");
     assert.equal(await part("saving").isVisible(), false);
     await page.locator('[data-deed="kill lnd-1"]').click();
     // The run plays on: what was only computed becomes the present.
     await page.locator(".outage").waitFor();
     await press(" ");
-    assert.match(await textOf("[data-part=play]"), /Play/);
+    await inEveryLook(page, async () => assert.match(await textOf("[data-part=play]"), /Play/));
     assert.match(page.url(), /do=10s\.kill\.lnd-1$/);
   });
 
@@ -136,7 +137,9 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
       globalThis.heard = [];
       new MutationObserver(() => heard.push(performance.now())).observe(region, { childList: true });
     }`);
-    for (const key of ["Home", "End", "Home"]) await press(key);
+    await inEveryLook(page, async () => {
+      for (const key of ["Home", "End", "Home"]) await press(key);
+    });
     await part("spoken").getByText("Nobody leads yet.").waitFor();
     await page.locator(".outage").click();
     await part("spoken").getByText("Nobody serves.", { exact: true }).waitFor();
