@@ -45,6 +45,7 @@ test("a failed expectation says what happened instead", () => {
     [{ event: killed, since: elected }, "there was no elected lnd-2 before it"],
     [{ event: { kind: "windowOpened" }, times: 1 }, "it happened 2 times"],
     [{ never: elected }, "it happened, as event 3"],
+    [{ never: { kind: "exitted" } }, 'unknown event kind "exitted"; did you mean exited?'],
     [{ order: [killed, killed] }, "killed lnd-1 did not follow"],
     [{ window: "overlap", nodes: ["lnd-1", "lnd-2"], lasts: ["1s", "9s"] }, "there was none"],
     [{ state: { "lnd-1": "LOCKED", bob: "down" } }, "lnd-1 is down, bob is not a node"],

@@ -2,6 +2,7 @@ import type { ClosedWindow } from "../invariants/window-table.ts";
 import { initialState, nextState } from "../state/cluster-state.ts";
 import { measureService } from "../state/service-meter.ts";
 import type { TimelineEvent } from "../timeline-event.ts";
+import { describeUnknownKind } from "./event-kinds.ts";
 import { parseSpan } from "./parse-span.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
 
@@ -97,7 +98,8 @@ export function judgeExpectation(
   if ("event" in expectation) return judgeEvent(expectation, record);
   if ("never" in expectation) {
     const found = events.find((event) => matches(event, expectation.never));
-    return found && `it happened, as event ${found.seq}`;
+    if (found === undefined) return describeUnknownKind(expectation.never.kind);
+    return `it happened, as event ${found.seq}`;
   }
   if ("order" in expectation) return judgeOrder(expectation.order, events);
   if ("window" in expectation) return judgeWindow(expectation, record);

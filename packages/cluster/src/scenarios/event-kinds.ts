@@ -1,0 +1,65 @@
+import { nearest } from "@leaderlab/options";
+import type { TimelineEvent } from "../timeline-event.ts";
+
+const eventKinds: Readonly<Record<TimelineEvent["kind"], true>> = {
+  blocksMined: true,
+  campaigning: true,
+  changeSeen: true,
+  channelChanged: true,
+  channelClosed: true,
+  channelOpened: true,
+  clientKilled: true,
+  clientPaused: true,
+  clientResumed: true,
+  deposedWrite: true,
+  elected: true,
+  etcdAnswered: true,
+  etcdAsked: true,
+  etcdStarted: true,
+  etcdStopped: true,
+  exited: true,
+  failover: true,
+  faultInjected: true,
+  faultUndone: true,
+  invoiceAdded: true,
+  invoiceFailed: true,
+  invoicesPaused: true,
+  killed: true,
+  knobsTurned: true,
+  leadershipLost: true,
+  leaseExpired: true,
+  lockLost: true,
+  memberFollows: true,
+  memberPaused: true,
+  memberResumed: true,
+  memberStarted: true,
+  memberStopped: true,
+  nodeStarted: true,
+  paused: true,
+  paymentEnded: true,
+  paymentRouted: true,
+  paymentSent: true,
+  postgresStarted: true,
+  proxyStarted: true,
+  proxyTurned: true,
+  queued: true,
+  readinessChanged: true,
+  resigned: true,
+  resumed: true,
+  state: true,
+  stoodStill: true,
+  stopping: true,
+  timeAdvanced: true,
+  timeChanged: true,
+  violation: true,
+  walletCreated: true,
+  windowClosed: true,
+  windowOpened: true,
+};
+
+/** Why a pattern of this kind can never match; undefined if events of this kind exist. */
+export function describeUnknownKind(kind: string): string | undefined {
+  if (Object.hasOwn(eventKinds, kind)) return undefined;
+  const meant = nearest(kind, Object.keys(eventKinds));
+  return `unknown event kind "${kind}"${meant === undefined ? "" : `; did you mean ${meant}?`}`;
+}
