@@ -1,11 +1,9 @@
 /** A lab's chain, coins and channels. */
 
-export * as musig2 from "@scure/btc-signer/musig2.js";
 export { bytesToHex, hexToBytes } from "./bytes.ts";
 export type { ChainBlock } from "./chain/block.ts";
 export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
-export { type Sighasher, sighasherOf } from "./chain/sighash.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
 export {
   type Outpoint,

@@ -1,4 +1,4 @@
-import type { Sighasher } from "@leaderlab/ledger";
+import type { Sighasher } from "@leaderlab/ledger/signing";
 import type { signrpc } from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { ripemd160 } from "@noble/hashes/legacy.js";
@@ -65,7 +65,7 @@ async function readInputs(request: signrpc.SignReq): Promise<readonly Input[]> {
   const { raw_tx_bytes, sign_descs, prev_outputs: spentOutputs } = request;
   if (raw_tx_bytes.length === 0) throw new LndError("signNoTransaction");
   if (sign_descs.length === 0) throw new LndError("signNoDescriptors");
-  const { sighasherOf } = await import("@leaderlab/ledger");
+  const { sighasherOf } = await import("@leaderlab/ledger/signing");
   const tx = inContext("unable to decode tx", () => sighasherOf(raw_tx_bytes));
   if (![0, tx.inputsLength].includes(spentOutputs.length)) throw new LndError("prevOutputCount");
   return sign_descs.map(({ output, ...descriptor }) => {

@@ -1,4 +1,4 @@
-import type { musig2 } from "@leaderlab/ledger";
+import type { musig2 } from "@leaderlab/ledger/signing";
 import type { signrpc } from "@leaderlab/proto/lnd";
 import { schnorr } from "@noble/curves/secp256k1.js";
 import { LndError } from "../errors.ts";
@@ -27,7 +27,7 @@ export async function combineKeys(request: signrpc.MuSig2CombineKeysRequest): Pr
     parseSigners(request.all_signer_pubkeys),
   );
   if (request.tweaks.some(({ tweak }) => tweak.length === 0)) throw new LndError("musigEmptyTweak");
-  const { musig2: library } = await import("@leaderlab/ledger");
+  const { musig2: library } = await import("@leaderlab/ledger/signing");
   const internalKey = library.keyAggExport(library.keyAggregate(signers));
   const applied = taproot === null ? request.tweaks : [taprootTweak(internalKey, taproot)];
   const tweaks = applied.map(({ tweak }) => Buffer.concat([tweak], 32));

@@ -1,4 +1,4 @@
-import type { musig2 } from "@leaderlab/ledger";
+import type { musig2 } from "@leaderlab/ledger/signing";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "#crypto";
 import { LndError } from "../errors.ts";
