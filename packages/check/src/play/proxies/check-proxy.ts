@@ -60,7 +60,10 @@ export interface CheckProxiesOptions {
 
 /** How long a supervisor takes to restart a node. */
 const restartMs = 2000;
-/** How many scenarios run at the same time: they mostly wait, but nodes of one process share its processor. */
+/**
+ * How many scenarios of one proxy run at the same time. All nodes and clients share this process, and each further proxy
+ * brings its own clients: a leader that is too busy to answer health checks would be blamed on the proxy.
+ */
 const maxAtOnce = 3;
 /** The time limit of a scenario. */
 const settleMs = 10_000;
@@ -86,7 +89,9 @@ export async function checkProxies(
   // Only the program that starts a proxy can shorten its times.
   const all = labScenarioNames.filter((name) => !(isRunning && name === "idle"));
   const { scenarios = all } = options;
-  const limit = new ConcurrencyLimit(isRunning ? 1 : maxAtOnce);
+  const limit = new ConcurrencyLimit(
+    isRunning ? 1 : Math.ceil(maxAtOnce / Math.max(1, proxies.length)),
+  );
   const settled = await Promise.allSettled(
     scenarios.map((name) => limit.take(() => runOne(name, proxies, options))),
   );
