@@ -52,6 +52,7 @@ const keptNames: Readonly<Record<string, readonly string[]>> = {
     "lnd-node",
     "node-lifecycle",
   ],
+  knobsTurned: ["event-kinds"],
   mended: ["fix-files", "with-fixes", "fix-file"],
   onTurn: ["readiness-probes"],
   poison: ["fault-board", "relay"],
