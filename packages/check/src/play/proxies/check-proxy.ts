@@ -61,8 +61,8 @@ export interface CheckProxiesOptions {
 /** How long a supervisor takes to restart a node. */
 const restartMs = 2000;
 /**
- * How many scenarios of one proxy run at the same time. All nodes and clients share this process, and each further proxy
- * brings its own clients: a leader that is too busy to answer health checks would be blamed on the proxy.
+ * How many scenarios of one proxy run at the same time. All nodes and clients share this process, and each further
+ * proxy brings its own clients: a leader that is too busy to answer health checks would be blamed on the proxy.
  */
 const maxAtOnce = 3;
 /** The time limit of a scenario. */
