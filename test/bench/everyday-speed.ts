@@ -92,6 +92,18 @@ async function showQuestion(slowdown: number): Promise<Timing> {
   return [`paint the first question of \`/learn/\`${how}`, times[times.length >> 1] ?? Number.NaN];
 }
 
+const otherManifest = (name: string) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec:
+      containers:
+        - { name: web, image: nginx, readinessProbe: { httpGet: { path: /, port: 80 } } }
+`;
+
 async function checkFiles(count: number): Promise<readonly Timing[]> {
   const run = (...args: string[]) => {
     const ended = spawnSync(process.execPath, [leaderlabBin, ...args], { maxBuffer: 2 ** 26 });
@@ -99,16 +111,15 @@ async function checkFiles(count: number): Promise<readonly Timing[]> {
     return ended.stdout.toString();
   };
   using folder = temporaryFolder();
-  const manifest = run("generate", "kubernetes");
-  for (let index = 0; index < count; index++) {
-    const own = manifest.replaceAll(/^metadata:$/gm, `metadata:\n  namespace: team-${index}`);
-    writeFileSync(join(folder.path, `lnd-${index}.yaml`), own);
+  writeFileSync(join(folder.path, "lnd.yaml"), run("generate", "kubernetes"));
+  for (let index = 1; index < count; index++) {
+    writeFileSync(join(folder.path, `web-${index}.yaml`), otherManifest(`web-${index}`));
   }
   const probe = "lncli state | grep -q SERVER_ACTIVE";
   return [
     ["`check` one probe", await medianMs(5, () => run("check", "--command", probe))],
     [
-      `\`check\` ${count} manifests, each a whole cluster of lnd`,
+      `\`check\` ${count} manifests, one of them a cluster of lnd`,
       await medianMs(5, () => run("check", folder.path)),
     ],
   ];
