@@ -95,7 +95,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     const page = await site.visit("#lesson=two-leaders");
     await button(page, "Show me without a guess").click();
     await announced(page, "It took");
-    const explanation = await page.locator(".step-text").innerText();
+    const explanation = await page.locator(".step-text").textContent();
     await button(page, "Now repair it").click();
     await page.getByText("With your own settings").click();
     await page.getByLabel("Lines of your lnd.conf").fill("alias=bob");
@@ -111,7 +111,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await button(page, "Back to the explanation").click();
     await announced(page, "It took");
     await inEveryLook(page, async (look) =>
-      assert.equal(await page.locator(".step-text").innerText(), explanation, look),
+      assert.equal(await page.locator(".step-text").textContent(), explanation, look),
     );
     await button(page, "its own check timed out").click();
     await page.locator('[data-node="lnd-1"][data-look=keyless]').waitFor();
