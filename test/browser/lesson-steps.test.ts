@@ -110,8 +110,14 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await button(page, "Try other settings").click();
     await button(page, "Back to the explanation").click();
     await announced(page, "It took");
+    assert.equal(await page.locator(".step-text").textContent(), explanation);
+    // A phone draws its small timeline between the heading and the text.
     await inEveryLook(page, async (look) =>
-      assert.equal(await page.locator(".step-text").textContent(), explanation, look),
+      assert.match(
+        (await page.locator(".step-text").textContent()) ?? "",
+        /took 40\.0\ss.*timed out at 5\.0\ss/s,
+        look,
+      ),
     );
     await button(page, "its own check timed out").click();
     await page.locator('[data-node="lnd-1"][data-look=keyless]').waitFor();
