@@ -52,7 +52,7 @@ export const breakdowns = {
   },
 } as const satisfies Record<string, Breakdown>;
 
-/** A reader's cluster and what happened to it, as it stands in the form. */
+/** A reader's cluster and what happened to it, as entered in the form. */
 export type Night = Readonly<
   Record<"conf" | "probe" | "nodes" | "members" | "broke" | "seconds" | "tries", string>
 >;
