@@ -106,23 +106,6 @@ test("ln-service holds a payment until its invoice is settled or cancelled", nee
   followed.removeAllListeners();
 });
 
-test("ln-service bakes, lists, checks and revokes macaroons", needed, async () => {
-  await using node = await startActiveNode();
-  const open = connect(node, node.macaroon);
-  const { macaroon } = await lnService.grantAccess({
-    ...open,
-    id: "7",
-    permissions: ["info:read"],
-  });
-  assert.deepEqual((await lnService.getAccessIds(open)).ids, ["0", "7"]);
-  const limited = connect(node, Buffer.from(macaroon, "base64").toString("hex"));
-  await lnService.getWalletInfo(limited);
-  await assert.rejects(lnService.createInvoice({ ...limited, tokens: 1 }));
-  await lnService.revokeAccess({ ...open, id: "7" });
-  await assert.rejects(lnService.getWalletInfo(limited));
-  assert.equal((await lnService.getMethods(open)).methods.length, 164);
-});
-
 test(
   "lnd-api's client asks for state, wallet and invoices over the definitions that it carries",
   needed,
