@@ -70,6 +70,7 @@ function readLessons(readLesson) {
       .filter(({ name }) => name.endsWith(".md"))
       .map(({ name, text }) => readLesson(text, name)),
     recordings: files.filter(({ name }) => name.endsWith(".jsonl")),
+    openingRun: JSON.parse(readFileSync(join(player, "gen", "opening-run.json"), "utf8")),
   };
 }
 

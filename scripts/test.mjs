@@ -14,13 +14,13 @@ const places = [
   "test/fidelity.test.ts",
   "test/rules.test.ts",
   "test/docs.test.ts",
+  "test/opening-run.test.ts",
   "test/package.test.ts",
   "test/conformance",
   "test/simulation",
   "test/embedding",
   "test/linearizability",
   "test/compatibility",
-  "test/embedding",
   "test/e2e/npm-start.test.ts",
 ];
 /** Files in these places that take long. `npm run test:wide` runs them, and `npm test` with LEADERLAB_THOROUGH=1, as in .ci/run. */

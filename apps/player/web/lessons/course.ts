@@ -1,5 +1,6 @@
 import { parseSpan } from "@leaderlab/cluster/scenarios";
 import type { Lesson } from "../../src/lessons/lesson.ts";
+import { openingLesson } from "../../src/lessons/opening-lesson.ts";
 import type { OwnSettings } from "../../src/lessons/own-settings.ts";
 import type { QuestionRun } from "../../src/lessons/prompt.ts";
 import type { PlayedLesson } from "../../src/simulation/worker-messages.ts";
@@ -19,7 +20,12 @@ interface LessonsFile {
   readonly lessons: readonly Lesson[];
   /** The recordings that lessons play, each with the name of its file. */
   readonly recordings: readonly { readonly name: string; readonly text: string }[];
+  /** The first run of the opening lesson. */
+  readonly openingRun: PlayedLesson;
 }
+
+/** The settings that were chosen in a task, by their paths. */
+type Chosen = Readonly<Record<string, string | number>>;
 
 /** A lesson's run, judged. */
 export type LessonRun = PlayedLesson & QuestionRun;
@@ -43,6 +49,8 @@ export class Course {
       const signal = AbortSignal.any([left, AbortSignal.timeout(loadTimeoutMs)]);
       const file = (await (await fetch("lessons.json", { signal })).json()) as LessonsFile;
       this.lessons = file.lessons;
+      const opening = this.#withTimes(this.lessonNamed(openingLesson), {}, file.openingRun);
+      this.#firstRuns.set(openingLesson, opening);
       // A simulation that does not load is reported by the first run.
       for (const one of file.recordings) this.#simulation.ask("recording", one).catch(() => {});
     } catch {
@@ -71,15 +79,15 @@ export class Course {
   }
 
   /** A run with what was chosen in the task. */
-  async run(
-    lesson: Lesson,
-    chosen: Readonly<Record<string, string | number>>,
-    own: OwnSettings,
-  ): Promise<LessonRun> {
+  async run(lesson: Lesson, chosen: Chosen, own: OwnSettings): Promise<LessonRun> {
     const played = await this.#simulation.ask("lessonRun", { lesson, chosen, own, seed: 1 });
     const [problem] = played.problems;
     if (problem !== undefined)
       throw new Error(`The incident did not play out with these settings (${problem}).`);
+    return this.#withTimes(lesson, chosen, played);
+  }
+
+  #withTimes(lesson: Lesson, chosen: Chosen, played: PlayedLesson): LessonRun {
     // A repair may prevent the event at which the question was asked.
     const stopMs = played.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
     const ttlMs = parseSpan(String(chosen["ttl"] ?? lesson.scenario.ttl)) ?? 0;

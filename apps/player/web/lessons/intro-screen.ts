@@ -1,3 +1,4 @@
+import { openingLesson } from "../../src/lessons/opening-lesson.ts";
 import { type GuessValue, isRightGuess, promptOf } from "../../src/lessons/prompt.ts";
 import { fill, make, part, setText } from "../elements.ts";
 import type { Screen } from "../screen.ts";
@@ -5,15 +6,13 @@ import type { Course } from "./course.ts";
 import type { LessonOptions } from "./lesson-screen.ts";
 import { prefersStillness } from "./question-play.ts";
 
-/** The lesson whose question index.html asks. */
-const lessonName = "two-leaders";
 /** The time that the lanes of index.html show after "now". */
 const shownMs = 60_000;
 const fillMs = 3000;
 const moveMs = 600;
 const unanswered = part("intro").cloneNode(true);
 
-/** The first visit. Its question is plain HTML; the run that answers it loads while the question is read. */
+/** The first visit. Its question is plain HTML; the recording that answers it loads while the question is read. */
 export class IntroScreen implements Screen {
   readonly name = "Lessons";
   readonly layout = "intro";
@@ -36,7 +35,7 @@ export class IntroScreen implements Screen {
         button.classList.remove("picked");
     });
     await this.#course.load(left);
-    const { answer } = await this.#course.firstRun(this.#course.lessonNamed(lessonName));
+    const { answer } = await this.#course.firstRun(this.#course.lessonNamed(openingLesson));
     this.#answerMs = Number(answer);
   }
 
@@ -52,11 +51,11 @@ export class IntroScreen implements Screen {
   }
 
   #answer(key: string): void {
-    const prompt = promptOf(this.#course.lessonNamed(lessonName));
+    const prompt = promptOf(this.#course.lessonNamed(openingLesson));
     this.#guess = prompt.choices[Number(key) - 1];
     if (this.#guess === undefined && key !== "N") return;
     const isRight = isRightGuess(prompt, this.#guess, this.#answerMs);
-    if (this.#guess !== undefined) this.#course.progress.markGuessed(lessonName, isRight);
+    if (this.#guess !== undefined) this.#course.progress.markGuessed(openingLesson, isRight);
     const future = part("intro-future");
     future.style.setProperty("--overlap", `${(100 * this.#answerMs) / shownMs}%`);
     part("intro").classList.add("playing");
@@ -89,7 +88,7 @@ export class IntroScreen implements Screen {
       return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
     };
     const places = [...document.querySelectorAll(".claimant")].map(placeOf);
-    await this.#openLesson({ name: lessonName, answered: { guess: this.#guess } });
+    await this.#openLesson({ name: openingLesson, answered: { guess: this.#guess } });
     if (prefersStillness()) return;
     for (const [index, place] of places.entries()) {
       const name = `lnd-${index + 1}`;

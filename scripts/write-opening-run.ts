@@ -1,0 +1,32 @@
+/**
+ * Records the run that answers the first question of /learn/. `npm run gen` runs it; test/opening-run.test.ts fails when
+ * the lesson or the simulation has changed since.
+ */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { readLesson } from "../apps/player/src/lessons/lesson.ts";
+import { openingLesson } from "../apps/player/src/lessons/opening-lesson.ts";
+import { Simulation } from "../apps/player/src/simulation/simulation.ts";
+
+const lessons = new URL("../apps/player/lessons/", import.meta.url);
+
+/** The recording, which the site's lessons.json includes. */
+export const openingRunFile = new URL("../apps/player/gen/opening-run.json", import.meta.url);
+
+/** The run as JSON, with a line for each event. */
+export async function renderOpeningRun(): Promise<string> {
+  const file = readdirSync(lessons).find((name) => name.endsWith(`-${openingLesson}.md`));
+  if (file === undefined) throw new Error(`there is no lesson ${openingLesson}`);
+  const played = await new Simulation().answer({
+    ask: "lessonRun",
+    lesson: readLesson(readFileSync(new URL(file, lessons), "utf8"), file),
+    chosen: {},
+    own: { conf: "", probe: "" },
+    seed: 1,
+  });
+  return `${JSON.stringify(played).replaceAll("},{", "},\n{")}\n`;
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  writeFileSync(openingRunFile, await renderOpeningRun());
+}
