@@ -6,6 +6,8 @@ import type { PosedQuestion, QuestionRun } from "./prompt.ts";
 export const maxSentenceLength = 200;
 /** The answer must come this soon after the question. */
 export const answerWithinMs = 600_000;
+/** How much virtual time is played before each look for the answer. */
+const stepMs = 25_000;
 
 interface Topic {
   readonly ask: string;
@@ -76,6 +78,22 @@ export function poseQuestion(
   }
   const time = { closeMs: Math.max(1000, tookMs / 5) };
   return { prompt: { ask, choices: [], time }, run: { ...run, events, nowMs, answer: tookMs } };
+}
+
+/** Like `poseQuestion`, but plays the run only as far as needed. `playTo` resolves with the events since its last call. */
+export async function playToAnswer(
+  question: OwnQuestion,
+  times: Pick<QuestionRun, "stopMs" | "ttlMs">,
+  playTo: (untilMs: number) => Promise<readonly TimelineEvent[]>,
+): Promise<PosedQuestion | undefined> {
+  let events: readonly TimelineEvent[] = [];
+  for (let aheadMs = stepMs; ; aheadMs += stepMs) {
+    const nowMs = times.stopMs + aheadMs;
+    events = events.concat(await playTo(nowMs));
+    const posed = poseQuestion(question, { ...times, events, nowMs });
+    const isComplete = posed !== undefined && posed.run.nowMs < nowMs;
+    if (isComplete || aheadMs >= answerWithinMs) return posed;
+  }
 }
 
 /** Adds a question to the link of a run. */

@@ -1,9 +1,8 @@
 import { parseSpan } from "@leaderlab/cluster/scenarios";
 import { readText } from "../../src/lessons/lesson-text.ts";
 import {
-  answerWithinMs,
   type OwnQuestion,
-  poseQuestion,
+  playToAnswer,
   questionTopics,
   writeQuestionLink,
 } from "../../src/lessons/own-question.ts";
@@ -35,15 +34,14 @@ export function linkedQuestionScreen(
       ? problems
       : [`ask must be one of ${[...questionTopics.keys()].join(", ")}`];
     if (problem !== undefined) throw new Error(`The link was not understood: ${problem}.`);
-    const { events, nowMs } = await simulation.ask("run", {
-      spec,
-      untilMs: stopMs + answerWithinMs,
-    });
-    const posed = poseQuestion(question, {
-      events,
-      nowMs,
-      stopMs,
-      ttlMs: parseSpan(spec.scenario.ttl) ?? 0,
+    const times = { stopMs, ttlMs: parseSpan(spec.scenario.ttl) ?? 0 };
+    let isStarted = false;
+    const posed = await playToAnswer(question, times, async (untilMs) => {
+      const part = isStarted
+        ? await simulation.ask("extend", { untilMs })
+        : await simulation.ask("run", { spec, untilMs });
+      isStarted = true;
+      return part.events;
     });
     if (posed === undefined)
       throw new Error("The run in this link does not answer its question. Was the link cut short?");
