@@ -164,6 +164,7 @@ export function drawLane(
   const thin = new Map<LaneSpan["look"], string>();
   const spans = visible.map((span) => {
     const endMs = Math.min(presentMs, span.toMs ?? presentMs, toMs);
+    if (endMs < scale.fromMs) return undefined;
     const startX = x(span.fromMs);
     const width = Math.max(minWidth, x(endMs) - startX);
     if (visible.length < manySpans || width >= thinWidth) return drawSpan(span, startX, y, width);
