@@ -1,34 +1,35 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { afterEach, describe, test } from "node:test";
+import { afterEach, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
 import { announced, button, holdBack, isOnScreen, useLessonPage } from "../harness/lesson-page.ts";
-import { needs, parts } from "../harness/required-part.ts";
+import { describeInLooks } from "../harness/looks.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
-describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 }, () => {
-  const site = useLessonPage();
+describeInLooks("learning on the page", (look) => {
+  const site = useLessonPage(look);
   afterEach(() => assert.deepEqual(site.errors, []));
 
   /** In every look, the step's heading and its one black button are on the screen. */
   const checkStep = (next: string) =>
-    inEveryLook(site.page, async (look) => {
-      assert.ok(await isOnScreen(site.page.locator("[data-part=step-heading]")), look);
-      assert.ok(await isOnScreen(site.page.locator(".step .main", { hasText: next })), look);
-      assert.equal(await button(site.page, "Break …").count(), 0, look);
+    inEveryLook(site.page, async (name) => {
+      assert.ok(await isOnScreen(site.page.locator("[data-part=step-heading]")), name);
+      assert.ok(await isOnScreen(site.page.locator(".step .main", { hasText: next })), name);
+      assert.equal(await button(site.page, "Break …").count(), 0, name);
     });
 
-  test("the first question needs no page.js, keeps an early click, and leads into its lesson", async () => {
+  test("the first question needs no page.js, keeps an early click, and is explained without the simulator", async () => {
+    await site.page.route("**/simulation.js", () => {});
     const release = await holdBack(site.page, "page.js");
     const page = await site.visit("");
     await page.getByRole("heading", { name: "Both think that they lead. For how long?" }).waitFor();
-    await inEveryLook(page, async (look) =>
-      assert.ok(await isOnScreen(button(page, "About 40 seconds")), look),
+    await inEveryLook(page, async (name) =>
+      assert.ok(await isOnScreen(button(page, "About 40 seconds")), name),
     );
     await button(page, "About 10 seconds").click();
     await page.getByRole("progressbar", { name: "Loading" }).waitFor();
-    await release();
+    release();
     await announced(page, "For 40 seconds. You said 10.");
     await inEveryLook(page);
     await button(page, "Why?").click();
@@ -41,6 +42,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await announced(page, "You were right.");
     await page.keyboard.press("n");
     await announced(page, "Right: it took");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
   test("the newest address wins over a slower one, and keys pressed meanwhile count", async () => {
@@ -51,10 +53,11 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await site.visit("#lesson=which-price");
     await page.getByRole("heading", { name: "The shop asks etcd-3" }).waitFor();
     await inEveryLook(page, () => page.getByRole("progressbar", { name: "Loading" }).waitFor());
-    await page.keyboard.press("2");
-    await release();
+    // On a phone a choice is confirmed.
+    await page.keyboard.type(look.isPhone ? "2n" : "2");
+    release();
     await announced(page, "You said “An error”. The answer: 10, the old price.");
-    assert.equal(await page.locator("[data-node]").count(), 2);
+    assert.equal(await page.locator(look.isPhone ? "[data-name]" : "[data-node]").count(), 2);
   });
 
   test("a key breaks a cluster that was still loading when it was pressed", async () => {
@@ -63,7 +66,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     const page = await site.visit("#seed=1");
     await page.getByRole("progressbar").waitFor();
     await page.keyboard.press("k");
-    await release();
+    release();
     await page.locator('[data-node="lnd-1"][data-look=dead]').waitFor();
   });
 
@@ -74,7 +77,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     assert.ok(await button(page, "See what happens").isDisabled());
     await checkStep("See what happens");
     await page.getByLabel("Your guess in seconds").fill("90");
-    await button(page, "▶ Play").click();
+    await button(page, look.isPhone ? "See what happens" : "▶ Play").click();
     await announced(page, /You said 90\ss\. Right/);
     await checkStep("Now repair it");
     await button(page, "Now repair it").click();
@@ -112,15 +115,17 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await announced(page, "It took");
     assert.equal(await page.locator(".step-text").textContent(), explanation);
     // A phone draws its small timeline between the heading and the text.
-    await inEveryLook(page, async (look) =>
+    await inEveryLook(page, async (name) =>
       assert.match(
         (await page.locator(".step-text").textContent()) ?? "",
         /took 40\.0\ss.*timed out at 5\.0\ss/s,
-        look,
+        name,
       ),
     );
     await button(page, "its own check timed out").click();
-    await page.locator('[data-node="lnd-1"][data-look=keyless]').waitFor();
+    const keyless =
+      '[data-node="lnd-1"][data-look=keyless], [data-name="lnd-1"][data-small=keyless]';
+    await page.locator(keyless).filter({ visible: true }).waitFor();
   });
 
   test("on a phone the small timeline takes the guess and pauses the run", async () => {
@@ -145,7 +150,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
   test("the picture does not answer the question, and a phone shows no service during an outage", async () => {
     const page = await site.visit("#lesson=documented-probe");
     await announced(page, "does this probe pass?");
-    assert.doesNotMatch(await page.locator(".stage").innerText(), /no invoice|invoices fail/);
+    assert.doesNotMatch(await page.locator("main:visible").innerText(), /no invoice|invoices fail/);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.locator(".small-cluster").waitFor();
     await button(page, "In none").click();
@@ -157,10 +162,14 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
   test("Present shows question, choices and verdict, and digits and N lead through a lesson", async () => {
     const page = await site.visit("#lesson=half-are-left");
     await announced(page, "What happens to a write?");
-    await button(page, "Present").click();
-    await inEveryLook(page, async (look) =>
-      assert.ok(await isOnScreen(button(page, "It hangs for 7 s")), look),
+    // A phone has no button for it, but may get a keyboard and a projector.
+    if (look.isPhone) await page.keyboard.press("p");
+    else await button(page, "Present").click();
+    await inEveryLook(page, async (name) =>
+      assert.ok(await isOnScreen(button(page, "It hangs for 7 s")), name),
     );
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await drawn(page);
     const drawingTop = async () => (await page.locator(".cluster").boundingBox())?.y;
     const top = await drawingTop();
     await page.keyboard.press("1");
@@ -202,7 +211,7 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await passDays(6);
     assert.equal(await again.count(), 0);
     await passDays(1);
-    await inEveryLook(page, async (look) => assert.ok(await isOnScreen(again), look));
+    await inEveryLook(page, async (name) => assert.ok(await isOnScreen(again), name));
     await again.getByRole("link", { name: "A write during an election" }).click();
     await guess("7");
     assert.equal(await again.count(), 0);
@@ -228,7 +237,11 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
     await page.keyboard.press("Escape");
 
     const sentence = "A cut </script><b>cable</b> & 100%.";
-    await button(page, "Make this a question").click();
+    if (look.isPhone) await button(page, /^Save$/).click();
+    await button(
+      page,
+      look.isPhone ? "A question about this moment" : "Make this a question",
+    ).click();
     await page.getByLabel("What has happened").fill(sentence);
     await inEveryLook(page);
     await button(page, "Copy the link anyway").click();
@@ -242,7 +255,10 @@ describe("learning on the page", { ...needs(parts.chromium), timeout: 900_000 },
 
     await page.goto(pathToFileURL(file).href);
     await announced(page, `${sentence} Which node leads next?`);
-    await page.locator('[data-node="lnd-3"]').click();
+    if (look.isPhone) {
+      await button(page, "lnd-3").click();
+      await button(page, "See what happens").click();
+    } else await page.locator('[data-node="lnd-3"]').click();
     await announced(page, "You said “lnd-3”. The answer: lnd-2.");
 
     await page.goto(link);

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { describe, test } from "node:test";
+import { test } from "node:test";
 import { readLesson } from "../../apps/player/src/lessons/lesson.ts";
 import { promptOf } from "../../apps/player/src/lessons/prompt.ts";
 import { announced, button, useLessonPage } from "../harness/lesson-page.ts";
-import { needs, parts } from "../harness/required-part.ts";
+import { describeInLooks } from "../harness/looks.ts";
 import { root } from "../tidy/source-files.ts";
 
 const folder = `${root}/apps/player/lessons`;
@@ -12,8 +12,8 @@ const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));
 
-describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_000 }, () => {
-  const site = useLessonPage();
+describeInLooks("the lessons in a browser", (look) => {
+  const site = useLessonPage(look);
 
   for (const lesson of lessons) {
     test(`${lesson.lesson}: of all guesses exactly one is right, and the idea comes only with the repair`, async () => {
@@ -30,8 +30,8 @@ describe("the lessons in a browser", { ...needs(parts.chromium), timeout: 1_200_
         await assertNoSpoiler();
         const isTime = typeof choice === "number";
         if (isTime) await page.getByLabel("Your guess in seconds").fill(String(choice / 1000));
-        if (isTime) await button(page, "See what happens").click();
         else await page.keyboard.press(String(index + 1));
+        if (isTime || look.isPhone) await button(page, "See what happens").click();
         const verdict = await announced(page, /Right|It took|The answer/);
         assert.ok(
           verdict.startsWith(`You said ${isTime ? `${choice / 1000} s` : `“${choice}”`}.`),

@@ -7,6 +7,7 @@ import { openPage } from "../harness/browser.ts";
 import { inEveryLook } from "../harness/every-look.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { rest } from "../harness/lnd-peer.ts";
+import { describeInLooks, type Look, laptop } from "../harness/looks.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 const options = { ...needs(parts.chromium), timeout: 240_000 };
@@ -24,10 +25,10 @@ interface Ready {
 }
 
 /** The page of a new playground, once its first leader serves. */
-async function openLab(...flags: readonly string[]) {
+async function openLab(look: Look, ...flags: readonly string[]) {
   const up = leaderlab(["up", "--json", ...freePorts, ...flags]);
   const ready = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
-  const opened = await openPage(ready.webUrl);
+  const opened = await openPage(ready.webUrl, look);
   await looks(opened.page, "lnd-1", "leads");
   return {
     ...opened,
@@ -65,17 +66,9 @@ async function holdPayment(ready: Ready): Promise<void> {
 
 const deed = (page: Page, name: string) => page.locator(`[data-deed="${name}"]`);
 
-describe("the page of a running cluster in Chromium", options, () => {
-  test("a lab without nodes says so", async () => {
-    await using up = leaderlab(["up", "--json", "--nodes", "0", ...freePorts]);
-    const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
-    await using opened = await openPage(webUrl);
-    await opened.page.getByText("There are no nodes.").first().waitFor();
-    assert.deepEqual(opened.errors, []);
-  });
-
+describeInLooks("service in a running cluster", (look) => {
   test("a leader is killed and started again: the page says how long no node served", async () => {
-    await using lab = await openLab();
+    await using lab = await openLab(look);
     const { page, errors } = lab;
     const title = page.locator("[data-part=title]");
     assert.equal(await title.textContent(), "lnd-1 leads.");
@@ -97,7 +90,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("service is measured while the page watches, and leaves no invoice in the wallet", async () => {
-    await using lab = await openLab("--nodes", "1", "--ttl", "60", "--peer");
+    await using lab = await openLab(look, "--nodes", "1", "--ttl", "60", "--peer");
     const { page, ready, up } = lab;
     await up.line(/"kind":"invoiceAdded"/);
     await deed(page, "cut lnd-1:etcd").click();
@@ -106,15 +99,29 @@ describe("the page of a running cluster in Chromium", options, () => {
     await looks(page, "lnd-1", "leads");
     const { at, macaroon } = accessTo(ready.nodes[0]);
     assert.deepEqual(JSON.parse((await rest(at, "/v1/invoices", { macaroon })).body).invoices, []);
-    // Without channels a payment is drawn too.
+    // Without channels a payment is drawn too; a phone has room for it only on the timeline.
     await holdPayment(ready);
-    await page.getByText("pays 2500 sat").waitFor();
-    await page.getByRole("link", { name: "Your cluster" }).click();
+    await (look.isPhone
+      ? page.locator(".payment-mark")
+      : page.getByText("pays 2500 sat")
+    ).waitFor();
+    await page.evaluate('location.hash = "#cluster"');
     await up.line(/"kind":"invoicesPaused"/);
+  });
+});
+
+describe("the page of a running cluster in Chromium", options, () => {
+  test("a lab without nodes says so", async () => {
+    await using up = leaderlab(["up", "--json", "--nodes", "0", ...freePorts]);
+    const { webUrl } = JSON.parse(await up.line(/"kind":"ready"/)) as Ready;
+    await using opened = await openPage(webUrl);
+    await opened.page.getByText("There are no nodes.").first().waitFor();
+    assert.deepEqual(opened.errors, []);
   });
 
   test("a payment that the cluster holds is drawn, and survives a failover", async () => {
     await using lab = await openLab(
+      laptop,
       "--nodes",
       "2",
       "--peers",
@@ -144,7 +151,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("a link is cut and healed in the drawing; another fault is chosen, and undone from the list", async () => {
-    await using lab = await openLab("--ttl", "60", "--nodes", "2");
+    await using lab = await openLab(laptop, "--ttl", "60", "--nodes", "2");
     const { page, errors } = lab;
     await page.locator('[data-link="lnd-2:etcd"]').click();
     const faults = page.locator("[data-part=faults] li");
@@ -170,7 +177,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("members of etcd are drawn: one is selected and killed, and a link between two is cut and healed", async () => {
-    await using lab = await openLab("--ttl", "60", "--etcd-members", "3");
+    await using lab = await openLab(laptop, "--ttl", "60", "--etcd-members", "3");
     const { page, errors } = lab;
     const member = (name: string) => page.locator(`[data-member="${name}"]`);
     await page.getByText("3 of 3 members agree.").waitFor();
@@ -203,7 +210,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("time is stopped and moved on; a node is frozen, and one is held in a state", async () => {
-    await using lab = await openLab("--nodes", "2");
+    await using lab = await openLab(laptop, "--nodes", "2");
     const { page, errors } = lab;
     await page.getByRole("button", { name: "Stop time" }).click();
     await page.getByRole("button", { name: "+ 60 s" }).click();
@@ -221,7 +228,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("a lab that stops is named, and the page goes on when it is back", async () => {
-    await using lab = await openLab();
+    await using lab = await openLab(laptop);
     const { page, up } = lab;
     await up.kill("SIGINT");
     const alert = page.locator(".problem");
@@ -241,7 +248,7 @@ describe("the page of a running cluster in Chromium", options, () => {
   });
 
   test("on a phone, what can be broken is within reach", async () => {
-    await using lab = await openLab();
+    await using lab = await openLab(laptop);
     const { page } = lab;
     await page.setViewportSize({ width: 390, height: 844 });
     await page.getByRole("button", { name: "Break …" }).click();

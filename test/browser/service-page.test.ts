@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, afterEach, before, describe, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { type BrowserPage, openPage } from "../harness/browser.ts";
 import { drawn, inEveryLook } from "../harness/every-look.ts";
-import { needs, parts } from "../harness/required-part.ts";
+import { describeInLooks } from "../harness/looks.ts";
 import { type StaticServer, serveFolder } from "../harness/static-server.ts";
 import { root } from "../tidy/source-files.ts";
 
@@ -38,10 +38,10 @@ const overlappingLabels = () =>
     labels.filter((_, at) => boxes.some((box) => touch(box, boxes[at]))).map((label) => label.textContent);
   }`);
 
-describe("what customers feel, on the page", { ...needs(parts.chromium), timeout: 600_000 }, () => {
+describeInLooks("what customers feel, on the page", (look) => {
   before(async () => {
     site = await serveFolder(`${root}/dist/site`);
-    opened = await openPage("about:blank");
+    opened = await openPage("about:blank", look);
     ({ page } = opened);
   });
   afterEach(() => assert.deepEqual(opened.errors, []));
@@ -52,7 +52,7 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
 
   test("a leader that is cut off serves no customer, and every part of the page says so", async () => {
     await visit("seed=1&do=66s.cut.lnd-1:etcd&at=170s", ".outage");
-    assert.equal(await textOf(".outage text"), "no invoice for 57.7 s");
+    assert.equal(await textOf(".outage text"), look.isPhone ? "57.7 s" : "no invoice for 57.7 s");
     assert.match(
       await textOf(".story"),
       /gets through again, after 57\.7 s.*lnd-1 cannot reach etcd/,
@@ -74,22 +74,24 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
     await page.locator("[data-look=failing]").waitFor();
   });
 
-  test("the wheel zooms with Ctrl, through round steps of one unit", async () => {
+  test("the wheel zooms with Ctrl, through round steps of one unit, and the future stays empty", async () => {
     await visit("nodes=2&seed=1&do=20s.pause.lnd-1&at=40s", "[data-look=frozen]");
     const steps = new Set<number>();
-    await part("lanes").hover();
+    const { width = 0 } = (await part("lanes").boundingBox()) ?? {};
+    await part("lanes").hover({ position: { x: width - 30, y: 70 } });
     await page.keyboard.down("Control");
     for (let turn = 0; turn < 12; turn++) {
-      const [first = 0, second = 0] = (await ticks())
+      const [first = 0, second] = (await ticks())
         .replaceAll("−", "-")
         .split("|")
         .map(Number.parseFloat);
-      steps.add(second - first);
+      if (second !== undefined) steps.add(second - first);
       await page.mouse.wheel(0, -100);
       await drawn(page);
     }
     await page.keyboard.up("Control");
-    assert.deepEqual([...steps], [10, 5, 2, 1]);
+    assert.deepEqual([...steps], look.isPhone ? [30, 20, 10, 5] : [10, 5, 2, 1]);
+    assert.equal(await page.locator(".span").count(), 0);
   });
 
   test("dead and frozen nodes are shown as what they are", async () => {
@@ -113,6 +115,7 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
       assert.equal(await page.locator(".apps").count(), width === 640 ? 0 : 1);
       assert.equal(await part("break").isVisible(), width === 640);
     }
+    await page.setViewportSize(look.viewport);
   });
 
   test("keys leave the cluster alone while a dialog is open, and Space after a click pauses", async () => {
@@ -213,7 +216,7 @@ describe("what customers feel, on the page", { ...needs(parts.chromium), timeout
     await page.getByRole("button", { name: "Copy the line" }).waitFor();
     await page.getByRole("button", { name: "Try another" }).click();
     await page.getByText("Line 1 of 1. No other that was played helps.").waitFor();
-    await page.getByRole("link", { name: "Simulation" }).click();
+    await page.getByRole("link", { name: look.isPhone ? "leaderlab" : "Simulation" }).click();
     await page.locator("[data-look=leads]").waitFor();
     assert.equal(await page.locator(".night, .night-form").count(), 0);
   });

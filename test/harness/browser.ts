@@ -1,4 +1,5 @@
 import { type Browser, chromium, type Page } from "playwright-core";
+import { type Look, laptop } from "./looks.ts";
 import { parts } from "./required-part.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
@@ -21,14 +22,18 @@ export interface BrowserPage extends AsyncDisposable {
 }
 
 /** Opens an address in a fresh browser. */
-export async function openPage(url: string): Promise<BrowserPage> {
+export async function openPage(url: string, look: Look = laptop): Promise<BrowserPage> {
   const folder = temporaryFolder();
   const browser: Browser = await chromium.launch({
     executablePath: `/usr/bin/${parts.chromium.program}`,
     args: flags,
     env: { ...process.env, HOME: folder.path },
   });
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  const page = await browser.newPage({
+    viewport: look.viewport,
+    colorScheme: look.colorScheme,
+    hasTouch: look.isPhone,
+  });
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(String(error)));
   page.on("console", (message) => {

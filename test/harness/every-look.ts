@@ -2,12 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Page } from "playwright-core";
+import { looks } from "./looks.ts";
 
 const axePath = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
-const sizes = [
-  { width: 390, height: 844 },
-  { width: 1440, height: 900 },
-];
 
 /** Waits until the page has noticed its size, and has drawn what changed. */
 export async function drawn(page: Page): Promise<void> {
@@ -18,7 +15,7 @@ export async function drawn(page: Page): Promise<void> {
 
 /**
  * Shows a loaded page on a phone and a laptop, dark and light. Each time `check` must pass, axe must find nothing, and
- * nothing may be wider than the screen. The page is left light, on the laptop.
+ * nothing may be wider than the screen. Afterwards the page looks as before.
  */
 export async function inEveryLook(
   page: Page,
@@ -26,22 +23,24 @@ export async function inEveryLook(
 ): Promise<void> {
   if (await page.evaluate("typeof axe === 'undefined'"))
     await page.evaluate(readFileSync(axePath, "utf8"));
-  for (const size of sizes) {
-    await page.setViewportSize(size);
-    for (const colorScheme of ["dark", "light"] as const) {
-      const look = `${size.width}-${colorScheme}`;
-      await page.emulateMedia({ colorScheme });
-      await drawn(page);
-      await check(look);
-      assert.equal(await page.evaluate("document.documentElement.scrollWidth"), size.width, look);
-      // The schemes differ in nothing but colours.
-      const rules = colorScheme === "dark" ? { runOnly: ["cat.color"] } : {};
-      const found = await page.evaluate(async (options) => {
-        const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };
-        const { violations } = await axe.run({ ...options, resultTypes: ["violations"] });
-        return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join()}`);
-      }, rules);
-      assert.deepEqual(found, [], look);
-    }
+  const size = page.viewportSize();
+  const isDark = await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches');
+  for (const { name, viewport, colorScheme } of looks) {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
+    await drawn(page);
+    await check(name);
+    assert.equal(await page.evaluate("document.documentElement.scrollWidth"), viewport.width, name);
+    // The schemes differ in nothing but colours.
+    const rules = colorScheme === "dark" ? { runOnly: ["cat.color"] } : {};
+    const found = await page.evaluate(async (options) => {
+      const { axe } = globalThis as unknown as { readonly axe: typeof import("axe-core") };
+      const { violations } = await axe.run({ ...options, resultTypes: ["violations"] });
+      return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join()}`);
+    }, rules);
+    assert.deepEqual(found, [], name);
   }
+  if (size !== null) await page.setViewportSize(size);
+  await page.emulateMedia({ colorScheme: isDark ? "dark" : "light" });
+  await drawn(page);
 }

@@ -2,15 +2,16 @@ import { after, before } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { root } from "../tidy/source-files.ts";
 import { type BrowserPage, openPage } from "./browser.ts";
+import type { Look } from "./looks.ts";
 import { type StaticServer, serveFolder } from "./static-server.ts";
 
 /** The built site in one browser tab that the tests of a suite share. Call it in `describe`. */
-export function useLessonPage() {
+export function useLessonPage(look: Look) {
   let site: StaticServer;
   let opened: BrowserPage;
   before(async () => {
     site = await serveFolder(`${root}/dist/site`);
-    opened = await openPage("about:blank");
+    opened = await openPage("about:blank", look);
   });
   after(async () => {
     await opened[Symbol.asyncDispose]();
@@ -23,10 +24,10 @@ export function useLessonPage() {
     get errors(): readonly string[] {
       return opened.errors;
     },
-    /** Goes to the part after `#`, on a laptop without animations. It does not wait for the page's script. */
+    /** Goes to the part after `#`, without animations. It does not wait for the page's script. */
     async visit(hash: string): Promise<Page> {
       const { page } = opened;
-      await page.setViewportSize({ width: 1440, height: 900 });
+      await page.setViewportSize(look.viewport);
       await page.emulateMedia({ reducedMotion: "reduce" });
       await page.goto(`${site.url}${hash}`, { waitUntil: "commit" });
       return page;
@@ -53,7 +54,7 @@ export async function isOnScreen(element: Locator): Promise<boolean> {
 }
 
 /** Holds the requests for a file back until the returned function is called. */
-export async function holdBack(page: Page, file: string): Promise<() => Promise<void>> {
+export async function holdBack(page: Page, file: string): Promise<() => void> {
   let release = () => {};
   const released = new Promise<void>((resolve) => {
     release = resolve;
@@ -62,8 +63,5 @@ export async function holdBack(page: Page, file: string): Promise<() => Promise<
     await released;
     await route.continue();
   });
-  return () => {
-    release();
-    return page.unrouteAll({ behavior: "wait" });
-  };
+  return release;
 }
