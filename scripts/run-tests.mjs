@@ -1,5 +1,6 @@
-// Runs test files with node:test from sources, each in a process of its own, and says how many tests passed and failed.
+// Runs test files with node:test from sources, and says how many tests passed and failed.
 //   node scripts/run-tests.mjs FOLDER|FILE ...
+// Files of one package share a process. If that fails, each of them runs again in a process of its own, which decides.
 // A file is ended when none of its tests has had a result for LEADERLAB_TIMEOUT_SECONDS, default 300. Two files run at a
 // time, and a third when it is one that starts processes and mostly waits for them and for leases. LEADERLAB_CONCURRENCY=N
 // lets N of any kind run at a time. With LEADERLAB_THOROUGH=1 tests try in full what they else try in part.
@@ -13,6 +14,7 @@ import { appendFileSync } from "node:fs";
 import { compileTests } from "./tests/compile-tests.mjs";
 import { testFiles } from "./tests/find-files.mjs";
 import { describeFailures, hasFailed, printCostliest, printRun } from "./tests/print-run.mjs";
+import { batchesOf, runBatch } from "./tests/run-batch.mjs";
 import { notRun, runFile } from "./tests/run-file.mjs";
 import { sourcePositions } from "./tests/source-positions.mjs";
 
@@ -41,8 +43,8 @@ const isRandom = ({ file, results }) =>
   results.some(({ error }) => error?.includes("Property failed"));
 const runs = [];
 const some = Number(LEADERLAB_CONCURRENCY ?? 0);
-const working = files.filter((file) => !isWaiting(file));
-const waiting = files.filter(isWaiting);
+const working = batchesOf(files.filter((file) => !isWaiting(file)));
+const waiting = batchesOf(files.filter(isWaiting));
 await Promise.all([
   ...Array.from({ length: some || 2 }, () => runEach([working, waiting])),
   ...Array.from({ length: some ? 0 : 1 }, () => runEach([waiting])),
@@ -63,21 +65,34 @@ if (LEADERLAB_TALLY) {
 }
 process.exit(passed > 0 && !runs.some(hasFailed) ? 0 : 1);
 
-/** Runs one file after the other, from the first list that is not empty. */
+/** Runs one batch after the other, from the first list that is not empty. */
 async function runEach(lists) {
   for (;;) {
-    const file = lists.find((list) => list.length > 0)?.shift();
-    if (file === undefined) return;
-    runs.push(await runOne(file));
+    const batch = lists.find((list) => list.length > 0)?.shift();
+    if (batch === undefined) return;
+    const canShare = batch.length > 1 && !batch.some((file) => problems.has(file));
+    const shared = canShare ? await runBatch(batch, folder, timeoutMs) : {};
+    const ended = shared.runs?.map(report) ?? [];
+    for (const file of batch.slice(ended.length)) ended.push(await runOne(file));
+    if (shared.failed && !ended.some(hasFailed)) ended[0].firstTry = withSources(shared.failed);
+    runs.push(...ended);
   }
 }
 
 async function runOne(file) {
   const problem = problems.get(file);
-  const run = problem ? notRun(file, problem) : await runFile(file, folder, timeoutMs);
+  return report(problem ? notRun(file, problem) : await runFile(file, folder, timeoutMs));
+}
+
+function report(run) {
+  printRun(withSources(run));
+  return run;
+}
+
+/** Replaces positions in compiled files with those in the sources. */
+function withSources(run) {
   run.output = toSources(run.output);
   for (const result of run.results) if (result.error) result.error = toSources(result.error);
-  printRun(run);
   return run;
 }
 

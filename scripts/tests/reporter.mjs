@@ -13,10 +13,13 @@ let end;
 
 const send = (message) => writeSync(3, `${JSON.stringify(message)}\n`);
 
-process.on("exit", () => {
-  const { userCPUTime, systemCPUTime } = process.resourceUsage();
-  send({ type: "end", cpuSeconds: (userCPUTime + systemCPUTime) / 1e6, unfinished: waiting });
-});
+process.on("exit", () => send({ type: "end", cpuSeconds: cpuSeconds(), unfinished: waiting }));
+
+/** The processor time of this process so far. */
+function cpuSeconds() {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
 
 // biome-ignore lint/style/noDefaultExport: node:test takes the default export
 export default async function* report(events) {
@@ -53,6 +56,7 @@ function resultOf(isPassed, { name, nesting, skip, todo, details }) {
     isSkipped: skip !== undefined || todo !== undefined,
     reason: typeof skip === "string" ? skip : undefined,
     ms: details.duration_ms,
+    cpuSeconds: cpuSeconds(),
     error: isPassed ? undefined : describe(details.error),
   };
 }

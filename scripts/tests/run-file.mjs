@@ -18,15 +18,16 @@ export function notRun(file, problem) {
  * Resolves when the process has ended, on its own or because no test had a result for too long, with the results of its
  * tests, its output, and the reason for a failure that no test reports.
  */
-export async function runFile(file, folder, timeoutMs, variables = {}) {
+export function runFile(file, folder, timeoutMs, variables = {}) {
+  return runProcess(file, [join(folder, compiledName(file))], timeoutMs, variables);
+}
+
+/** The same for any script with its arguments; `file` is its name in the output. */
+export async function runProcess(file, script, timeoutMs, variables = {}) {
   const began = performance.now();
   const child = spawn(
     process.execPath,
-    [
-      `--test-reporter=${reporter}`,
-      "--test-reporter-destination=stdout",
-      join(folder, compiledName(file)),
-    ],
+    [`--test-reporter=${reporter}`, "--test-reporter-destination=stdout", ...script],
     {
       cwd: root,
       env: { ...process.env, ...variables },
