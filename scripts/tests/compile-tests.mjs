@@ -74,13 +74,13 @@ const workspaceOnly = (replaced) => ({
         ? undefined
         : { external: true },
     );
-    onLoad({ filter: /\.ts$/ }, ({ path }) => ({
-      loader: "ts",
-      contents: (replaced.get(path) ?? readFileSync(path, "utf8")).replaceAll(
-        "import.meta.url",
-        JSON.stringify(pathToFileURL(path).href),
-      ),
-    }));
+    onLoad({ filter: /\.ts$/ }, ({ path }) => {
+      const text = replaced.get(path) ?? readFileSync(path, "utf8");
+      // esbuild reads an unchanged file faster than it receives it.
+      if (!replaced.has(path) && !text.includes("import.meta.url")) return undefined;
+      const url = JSON.stringify(pathToFileURL(path).href);
+      return { loader: "ts", contents: text.replaceAll("import.meta.url", url) };
+    });
   },
 });
 

@@ -1,0 +1,15 @@
+// `npm run dev -- COMMAND`: runs leaderlab from its sources, without a build. Compiling them at once, as for tests, is
+// quicker than loading a thousand files one by one.
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { stop } from "esbuild";
+import { compiledName, compileTests } from "./tests/compile-tests.mjs";
+
+const main = "apps/cli/src/main.ts";
+const { folder, problems } = await compileTests([main]);
+await stop();
+if (problems.has(main)) {
+  console.error(`leaderlab ${problems.get(main)}`);
+  process.exit(1);
+}
+await import(pathToFileURL(join(folder, compiledName(main))).href);
