@@ -55,6 +55,11 @@ export class RequestStream implements AsyncIterableIterator<unknown> {
           throw new RpcError("INTERNAL", "unexpected EOF");
         });
       }
+      // What is held is only the start of a message, however long: its rest has to be read.
+      if (stream.isPaused) {
+        stream.resume();
+        continue;
+      }
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
