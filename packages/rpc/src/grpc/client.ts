@@ -13,6 +13,7 @@ import type {
   ChannelOptions,
   ClientDuplexStream,
   ClientOptions,
+  ClientUnaryCall,
   Metadata,
   ServiceError,
 } from "@grpc/grpc-js";
@@ -99,7 +100,7 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
           callOptions(settings),
           (error, response) => (error ? reject(rpcError(error)) : resolve(response)),
         );
-        settings.signal?.addEventListener("abort", () => call.cancel(), { once: true });
+        cancelOnAbort(call, settings);
       }),
     async *serverStream(method, request, settings = {}) {
       const call = client.makeServerStreamRequest(
@@ -110,7 +111,7 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
         metadataOf(settings),
         callOptions(settings),
       );
-      settings.signal?.addEventListener("abort", () => call.cancel(), { once: true });
+      cancelOnAbort(call, settings);
       try {
         yield* call;
       } catch (error) {
@@ -127,11 +128,20 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
         metadataOf(settings),
         callOptions(settings),
       );
-      settings.signal?.addEventListener("abort", () => call.cancel(), { once: true });
+      cancelOnAbort(call, settings);
       return bidiCall(call);
     },
     close: () => client.close(),
   };
+}
+
+/** The signal may have aborted already, and may outlive many calls. */
+function cancelOnAbort(call: ClientUnaryCall, { signal }: CallSettings): void {
+  if (signal === undefined) return;
+  const cancel = () => call.cancel();
+  signal.addEventListener("abort", cancel);
+  call.once("status", () => signal.removeEventListener("abort", cancel));
+  if (signal.aborted) cancel();
 }
 
 /** grpc-js reports a failure by one event, which may come before the stream is read: so it is kept. */
