@@ -47,3 +47,10 @@ test("each certificate has its own key, and contains what was requested", async 
   assert.equal(first.subject, second.subject);
   assert.deepEqual(first.keyUsage, second.keyUsage);
 });
+
+test("key usage and basic constraints are critical extensions, as in Go's certificates", async () => {
+  const hex = (await create({ keyUsage: ["keyEncipherment", "crlSign"] })).raw.toString("hex");
+  // RFC 5280, section 4.2.1: the extension's id, TRUE for critical, and its value.
+  assert.match(hex, /0603551d0f0101ff040403020122/, "bits 2 and 6");
+  assert.match(hex, /0603551d130101ff040530030101ff/, "an authority");
+});

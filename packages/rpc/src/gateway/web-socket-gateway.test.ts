@@ -12,7 +12,7 @@ type Handle = WebSocketOptions["handle"];
 
 /** Sends a request to an HTTP listener over a connection in memory, and waits for the first reply or the end. */
 async function request(lines: readonly string[], handle: Handle, upgrade?: UpgradeHandler) {
-  const socket = Object.assign(new MemorySocket(), { setTimeout() {} });
+  const socket = new MemorySocket();
   const faults: unknown[] = [];
   createHttpListener(handle, (error) => faults.push(error), upgrade).accept(
     socket as unknown as Socket,

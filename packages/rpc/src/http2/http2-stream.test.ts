@@ -162,6 +162,9 @@ test("unread data returns its credit when it is discarded, or its stream is rese
   await client.send(bodyFrames(5, zeros(30)), bodyFrames(5, zeros(30)));
   assert.deepEqual(await client.send(cancel(5)), ["WINDOW_UPDATE +60"]);
   assert.deepEqual(events, ["5 closed"]);
+  await open(7);
+  await client.send(body(7, "x"), cancel(7));
+  assert.deepEqual(await client.send(body(9, "x")), ["WINDOW_UPDATE +2"]);
 });
 
 test("a byte beyond the connection's window ends it, one beyond a stream's window resets the stream", async () => {
