@@ -1,4 +1,4 @@
-import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { createRpcClient, type RpcClient, type RpcError } from "@leaderlab/rpc/client";
 import type { EtcdOptions } from "../etcd-options.ts";
 import { type EtcdServer, startEtcd } from "../etcd-server.ts";
 
@@ -24,4 +24,12 @@ export async function eventually(condition: () => boolean): Promise<void> {
     if (turn > 100_000) throw new Error(`never: ${condition}`);
     await new Promise((resolve) => setImmediate(resolve));
   }
+}
+
+/** `OK`, or the code and the text with which a call is refused. */
+export function outcomeOf(call: Promise<unknown>): Promise<string> {
+  return call.then(
+    () => "OK",
+    (error: RpcError) => `${error.code} ${error.message}`,
+  );
 }
