@@ -54,3 +54,24 @@ test("the tokens of one user end together, those of others stay valid", () => {
   tokens.endLogins(undefined);
   assert.equal(bearer(other), undefined);
 });
+
+test("a login ends no token that is in its last moment", async () => {
+  const { clock, login, bearer } = lab(10);
+  const token = login("alice");
+  await clock.advance(10_000);
+  login("bob");
+  assert.ok(bearer(token));
+});
+
+test("beyond 100,000 tokens the one that has been unused the longest ends", () => {
+  const { tokens, login, bearer } = lab();
+  const [used, unused, next] = [login("alice"), login("bob"), login("carol")];
+  bearer(used);
+  for (let raftIndex = 3; raftIndex <= 100_000; raftIndex += 1) {
+    tokens.assign({ userName: "dave", authRevision: 3, raftIndex, secret: "" });
+  }
+  assert.deepEqual(
+    [used, unused, next].map((token) => bearer(token)?.userName),
+    ["alice", undefined, "carol"],
+  );
+});

@@ -118,3 +118,22 @@ test("a folder without a database is refused by name", async () => {
     message: /member is a real etcd's, and its database cannot be read: ENOENT.*choose another/,
   });
 });
+
+test("the last entry may end with its file, with or without padding before it", async () => {
+  const wal = join(dataDir, "member", "wal");
+  const sized = (index: bigint, bytes: number) =>
+    frame(
+      2n,
+      encodeFields([
+        [3, index],
+        [4, Buffer.alloc(bytes)],
+      ]),
+    );
+  // With 6 bytes of data a record has 16, and needs no padding.
+  for (const bytes of [5, 6, 7]) {
+    writeLog("0000000000000000-0000000000000000.wal", sized(1n, bytes), sized(2n, 6));
+    assert.equal(await lastLogIndex(wal), 2n);
+  }
+  writeLog("0000000000000000-0000000000000000.wal", emptyRest, entry(1n));
+  assert.equal(await lastLogIndex(wal), 0n, "zeros end the log");
+});

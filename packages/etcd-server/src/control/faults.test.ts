@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import type { MethodDefinition } from "@leaderlab/proto";
 import * as etcd from "@leaderlab/proto/etcd";
 import { embeddedEtcd, eventually } from "../testing/embedded-etcd.ts";
+import { type Fault, faultProblem } from "./fault.ts";
+import { createFaults } from "./faults.ts";
 
 const { Put, Range } = etcd.kv.methods;
 const { LeaseKeepAlive } = etcd.lease.methods;
@@ -147,4 +151,55 @@ test("an invalid fault is refused with the reason", async () => {
   for (const rate of [0, 1.1, Number.NaN]) assert.throws(inject({ hang: true, rate }), /rate/);
   for (const count of [0, 1.5]) assert.throws(inject({ hang: true, count }), /count/);
   assert.throws(inject({ delayMs: -1 }), /delayMs/);
+});
+
+test("a fault's numbers are valid up to their limits", () => {
+  const valid: readonly Fault[] = [
+    { delayMs: 0 },
+    { drop: true, rate: 1, count: 1 },
+    { hang: true, delayMs: 1 },
+  ];
+  for (const fault of valid) assert.equal(faultProblem(fault), undefined);
+  const invalid: readonly Fault[] = [
+    { delayMs: -1 },
+    { delayMs: Number.NaN },
+    { code: "OK" },
+    { code: "NOPE" as never },
+    { drop: true, text: "a" },
+    ...[0, 1.5].flatMap((number) => [
+      { drop: true, rate: number },
+      { drop: true, count: number },
+    ]),
+  ];
+  for (const fault of invalid) assert.ok(faultProblem(fault), JSON.stringify(fault));
+});
+
+test("a client that leaves withdraws its held or delayed message", async () => {
+  for (const fault of [{ hang: true }, { delayMs: 1 }]) {
+    for (const isGoneBefore of [true, false]) {
+      const method = Put as MethodDefinition;
+      const faults = createFaults({
+        clock: createVirtualClock(),
+        random: createSeededRandom(1),
+        methods: [method],
+      });
+      const injected = faults.inject({ ...fault, count: 1 });
+      const leaving = new AbortController();
+      if (isGoneBefore) leaving.abort();
+      const call = {
+        method,
+        transport: "grpc",
+        peer: "",
+        signal: leaving.signal,
+        metadata: () => [],
+      } as const;
+      const outcome = faults.interceptor(call)?.request?.({});
+      leaving.abort();
+      await assert.rejects(Promise.resolve(outcome), { code: "CANCELLED" });
+      assert.deepEqual(
+        [injected.active, faults.active, faults.interceptor(call)],
+        [false, [], undefined],
+      );
+    }
+  }
 });

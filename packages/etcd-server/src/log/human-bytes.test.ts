@@ -14,3 +14,8 @@ test("sizes are written as in etcd's log", () => {
   ] as const;
   for (const [bytes, text] of reported) assert.equal(humanBytes(bytes), text);
 });
+
+test("sizes have one decimal below 10, and above it a half is rounded to the even number", () => {
+  const texts = [9, 10, 9949, 9950, 10_500, 11_500, 10_600].map(humanBytes);
+  assert.deepEqual(texts, ["9 B", "10 B", "9.9 kB", "10 kB", "10 kB", "12 kB", "11 kB"]);
+});

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type MetricFamily, renderMetrics, singleMetric } from "@leaderlab/golang";
+import { kv } from "@leaderlab/proto/etcd";
+import type { Call } from "@leaderlab/rpc";
+import { GrpcMetrics } from "./grpc-metrics.ts";
 import { exponentialBounds, Histogram, LabelledCounter, LabelledHistogram } from "./instruments.ts";
 
 const lines = (...families: MetricFamily[]) => renderMetrics(families).trimEnd().split("\n");
@@ -71,4 +74,35 @@ test("a histogram with labels has buckets for each set of them", () => {
     'h_sum{op="Put"} 1',
     'h_count{op="Put"} 1',
   ]);
+});
+
+test("an instrument keeps 10,000 sets of labels, and still counts those", () => {
+  const [counter, histogram] = [new LabelledCounter(), new LabelledHistogram([1])];
+  for (let count = 0; count <= 10_000; count += 1) {
+    counter.add({ n: String(count) });
+    histogram.at({ n: String(count) });
+  }
+  counter.add({ n: "0" });
+  assert.deepEqual([counter.samples.length, counter.samples[0]?.value], [10_000, 2]);
+  assert.deepEqual(
+    [histogram.distributions.length, histogram.distributions[0]?.counts],
+    [10_000, [0, 0]],
+  );
+});
+
+test("100 client versions are counted by name, and further ones as unknown", () => {
+  const metrics = new GrpcMetrics();
+  for (const version of [...Array(102).keys(), 0]) {
+    metrics.interceptor({
+      method: kv.methods.Put,
+      metadata: () => [`v${version}`],
+    } as unknown as Call);
+  }
+  const counts = lines(...metrics.families()).flatMap(
+    (line) => /client_api_version="(\w+)".* (\d+)/.exec(line)?.slice(1).join() ?? [],
+  );
+  assert.deepEqual(
+    [counts.length, counts.filter((count) => !count.endsWith(",1"))],
+    [101, ["unknown,2", "v0,2"]],
+  );
 });

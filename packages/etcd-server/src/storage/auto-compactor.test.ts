@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createEtcd, type Etcd } from "@leaderlab/etcd-core";
+import { createEtcd, type Etcd, EtcdError } from "@leaderlab/etcd-core";
 import { type AutoCompaction, startAutoCompactor } from "./auto-compactor.ts";
 import type { Store } from "./store.ts";
 
@@ -20,7 +20,7 @@ function lab(how: AutoCompaction) {
   };
   const log = (_level: string, message: string) => said.push(message);
   const compactor = startAutoCompactor(how, { store, clock, log });
-  return { clock, core, said, compactor };
+  return { clock, core, said, compactor, store };
 }
 
 /** Puts `count` times, one revision each. */
@@ -101,4 +101,24 @@ test("with fewer revisions nothing is compacted, and a stopped compactor does no
   write(core, 50);
   await clock.advance(hourMs);
   assert.equal(core.compactRevision, -1);
+});
+
+test("a compaction that fails is logged, and tried again at the next check", async () => {
+  for (const [how, checkMs] of [
+    [{ mode: "revision", revisions: 1 }, 5 * minuteMs],
+    [{ mode: "periodic", periodMs: 5 * minuteMs }, minuteMs / 2],
+  ] as const) {
+    const { clock, core, said, store } = lab(how);
+    const { writeAsServer } = store;
+    write(core, 1);
+    store.writeAsServer = () => Promise.reject(new EtcdError("noLeader"));
+    await clock.advance(5 * minuteMs);
+    store.writeAsServer = writeAsServer;
+    await clock.advance(checkMs);
+    const steps = ["starting", "failed", "starting", "completed"];
+    assert.deepEqual(
+      said,
+      steps.map((step) => `${step} auto ${how.mode} compaction`),
+    );
+  }
 });

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import * as etcd from "@leaderlab/proto/etcd";
 import { startEtcd } from "../etcd-server.ts";
 import { embeddedEtcd, eventually } from "../testing/embedded-etcd.ts";
+import { checkDump } from "./check-dump.ts";
 
 const { LeaseGrant, LeaseTimeToLive } = etcd.lease.methods;
 const { Put } = etcd.kv.methods;
@@ -84,4 +85,8 @@ test("no state can be loaded while there is a watcher", async () => {
   }
   await eventually(() => lab.etcd.core.counts.watchStreams === 0);
   lab.etcd.load(text);
+});
+
+test("a dump can be checked without a server", () => {
+  assert.throws(() => checkDump("{}"), /line 1 is not the head/);
 });

@@ -26,3 +26,10 @@ test("a state that does not fit is refused, with the heap that it needs", () => 
     },
   );
 });
+
+test("content gets 70 % of the heap beyond 64 MiB, and a restored state a tenth more", () => {
+  assert.equal(maxContentBytes(64 * mebibyte + 100_000_000), 70_000_000);
+  // Each record takes 150 bytes besides its own.
+  requireHeapFor([400, 400], 1000);
+  assert.throws(() => requireHeapFor([400, 401], 1000), HeapLimitError);
+});
