@@ -161,6 +161,17 @@ test("a removed member ends by itself, and cannot be started again", async () =>
   await assert.rejects(removed.start(), /was removed from the cluster/);
 });
 
+test("a member that was removed while it was down cannot be started again", async () => {
+  await using cluster = await startThree();
+  await cluster.advance("6s");
+  const removed = followerOf(cluster);
+  await removed.kill();
+  await withClient(cluster.leader ?? removed, (client) =>
+    client.unary(membership.methods.MemberRemove, { ID: removed.id.toString() }),
+  );
+  await assert.rejects(removed.start(), /was removed from the cluster/);
+});
+
 test("a member that was removed while it was frozen ends when it continues", async () => {
   await using cluster = await startThree();
   await cluster.advance("6s");

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -74,4 +74,21 @@ test("lower levels are left out, and /dev/null discards everything", () => {
   const silent = lab({ "log-outputs": ["/dev/null", "stderr"] });
   silent.log("fatal", "not logged");
   assert.equal(silent.said.err, "");
+});
+
+test("closing the log closes its files, and later lines go to stderr", () => {
+  const file = join(folder, "closed.log");
+  // The system hands out the lowest free descriptor.
+  const freeDescriptor = () => {
+    const descriptor = openSync(file, "a");
+    closeSync(descriptor);
+    return descriptor;
+  };
+  const before = freeDescriptor();
+  const { log, said, close } = lab({ "log-outputs": [file] });
+  close();
+  close();
+  assert.equal(freeDescriptor(), before);
+  log("info", "late");
+  assert.match(said.err, /late/);
 });

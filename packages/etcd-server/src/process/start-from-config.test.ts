@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -108,15 +108,17 @@ test("--snapshot-on-exit writes the state, and a file that cannot be written or 
   const folder = folderOf(t);
   const args = [`--data-dir=${folder}`, "--snapshot-on-exit"];
   const file = stateFileIn(folder);
-  const saved = await run(args);
-  assert.deepEqual(
-    [existsSync(file), saved.lines.filter(({ path }) => path === file).length > 0],
-    [true, true],
-  );
+  const aboutSnapshot = (messages: readonly string[]) =>
+    messages.filter((text) => text.includes("snapshot"));
+  assert.deepEqual(aboutSnapshot((await run(args)).messages), [
+    "no snapshot yet: starting empty",
+    "wrote the snapshot for the next run",
+  ]);
   const lost = await run(args, {}, () => {
     rmSync(file);
     mkdirSync(join(file, "in the way"), { recursive: true });
   });
+  assert.deepEqual(aboutSnapshot(lost.messages), ["restored the snapshot of the last run"]);
   assert.deepEqual([lost.exit, lost.messages.at(-1)], [{ code: 1 }, "the state is lost"]);
   rmSync(file, { recursive: true });
   writeFileSync(file, "damaged");
