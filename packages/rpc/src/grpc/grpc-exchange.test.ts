@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { answerEach } from "../routing/conversation.ts";
+import type { Call } from "../routing/handler.ts";
 import { untilAborted } from "../routing/interceptor.ts";
 import { RpcError } from "../routing/status.ts";
 import { bodyFrames, frame, settingFrame, word } from "../testing/frame-client.ts";
@@ -374,4 +375,16 @@ test("a drain ends when the last connection has closed, and leaves no timer", as
   await client.send();
   assert.deepEqual([isDrained, clock.pending], [true, 0]);
   await listener.drain(1000);
+});
+
+test("a waiting client continues when 64 KiB of its requests are left unread", async () => {
+  const Join = async (requests: AsyncIterable<TextMessage>, { signal }: Call) => {
+    await requests[Symbol.asyncIterator]().next();
+    return untilAborted(signal).then(() => ({ text: "" }));
+  };
+  const { client } = await connectToTexts({ handlers: { Join } });
+  await client.send(begin(1, "Say"), bodyFrames(1, messages(flood).subarray(0, 450_000)));
+  const requests = bodyFrames(3, messages("a", "x".repeat(65_536 - 5)));
+  const sent = await client.send(begin(3, "Join"), requests, bodyFrames(3, Buffer.alloc(16_000)));
+  assert.ok(sent.some(isCredit), "the last frame was read, and filled half a window");
 });
