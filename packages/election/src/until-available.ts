@@ -1,10 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import { EtcdClientError } from "./errors.ts";
 
-const firstDelayMs = 25;
-const longestDelayMs = 500;
-
-/** Waits between attempts: 25 ms, doubled each time up to 500 ms. */
+/** Waits between attempts, twice as long each time up to a limit. */
 export interface Backoff {
   /** Rejects with the signal's reason when it aborts. */
   wait(): Promise<void>;
@@ -15,18 +12,22 @@ export interface Backoff {
 }
 
 /** Go waits 25 ms and leaves the rest to its connection's own, much longer backoff: see DialBackoff. */
-export function createBackoff(clock: Clock, signal?: AbortSignal): Backoff {
-  let delayMs = firstDelayMs;
+export function createBackoff(
+  clock: Clock,
+  signal?: AbortSignal,
+  { firstMs = 25, longestMs = 500 } = {},
+): Backoff {
+  let delayMs = firstMs;
   const next = () => {
-    const nowMs = delayMs;
-    delayMs = Math.min(longestDelayMs, delayMs * 2);
+    const nowMs = Math.min(delayMs, longestMs);
+    delayMs = nowMs * 2;
     return nowMs;
   };
   return {
     wait: () => clock.sleep(next(), signal),
     next,
     reset() {
-      delayMs = firstDelayMs;
+      delayMs = firstMs;
     },
   };
 }

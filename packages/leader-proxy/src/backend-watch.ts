@@ -3,10 +3,9 @@ import { getsTraffic, type TrafficContract } from "@leaderlab/lnd-timing";
 import type { WalletState } from "@leaderlab/proto/lnd";
 import type { Backend } from "./backend.ts";
 import type { ActivationWindow, BackendStatus } from "./choose-leader.ts";
-import { ReconnectBackoff } from "./reconnect-backoff.ts";
 import { StateSession } from "./state-session.ts";
 import type { StateSource } from "./state-source.ts";
-import type { TrackerTimings } from "./tracker-timings.ts";
+import { reconnectBackoff, type TrackerTimings } from "./tracker-timings.ts";
 
 export interface BackendWatchParts {
   readonly backend: Backend;
@@ -55,7 +54,7 @@ export class BackendWatch {
   async run(): Promise<void> {
     const { clock, timings } = this.#parts;
     const { signal } = this.#stopping;
-    const backoff = new ReconnectBackoff(clock, timings.longestBackoffMs);
+    const backoff = reconnectBackoff(clock, timings, signal);
     while (!signal.aborted) {
       if (this.#session?.phase !== "answering") this.#open();
       await this.#until(() => !this.#isOpening);
@@ -63,7 +62,7 @@ export class BackendWatch {
         backoff.reset();
         await this.#until(() => this.#session?.phase !== "answering");
       }
-      await backoff.wait(signal).catch(() => {});
+      await backoff.wait().catch(() => {});
     }
   }
 

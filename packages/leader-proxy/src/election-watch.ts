@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import {
+  type Backoff,
   contenderPrefix,
   type EtcdClient,
   type KeyValue,
@@ -7,8 +8,7 @@ import {
   resumeWatch,
 } from "@leaderlab/election";
 import type { ElectionView } from "./choose-leader.ts";
-import { ReconnectBackoff } from "./reconnect-backoff.ts";
-import type { TrackerTimings } from "./tracker-timings.ts";
+import { reconnectBackoff, type TrackerTimings } from "./tracker-timings.ts";
 
 export interface ElectionWatchParts {
   readonly client: EtcdClient;
@@ -43,7 +43,7 @@ export class ElectionWatch {
   async run(): Promise<void> {
     const { clock, timings, onChange } = this.#parts;
     const { signal } = this.#stopping;
-    const backoff = new ReconnectBackoff(clock, timings.longestBackoffMs);
+    const backoff = reconnectBackoff(clock, timings, signal);
     while (!signal.aborted) {
       const round = new AbortController();
       const onStop = () => round.abort(signal.reason);
@@ -59,7 +59,7 @@ export class ElectionWatch {
       if (signal.aborted) return;
       this.#isLive = false;
       onChange();
-      await backoff.wait(signal).catch(() => {});
+      await backoff.wait().catch(() => {});
     }
   }
 
@@ -67,7 +67,7 @@ export class ElectionWatch {
     this.#stopping.abort(new Error("the proxy stops"));
   }
 
-  async #follow(round: AbortController, backoff: ReconnectBackoff): Promise<void> {
+  async #follow(round: AbortController, backoff: Backoff): Promise<void> {
     const { client, clock, onChange } = this.#parts;
     const key = contenderPrefix(this.#parts.prefix);
     const range = { key, rangeEnd: prefixEnd(key) };

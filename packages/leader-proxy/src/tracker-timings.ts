@@ -1,3 +1,6 @@
+import type { Clock } from "@leaderlab/clock";
+import { type Backoff, createBackoff } from "@leaderlab/election";
+
 /** How closely backends and etcd are watched, in milliseconds. */
 export interface TrackerTimings {
   /** The interval between two requests that show whether a backend, or etcd, still answers. Default 1000. */
@@ -14,3 +17,12 @@ export const defaultTimings: TrackerTimings = {
   checkTimeoutMs: 2000,
   longestBackoffMs: 2000,
 };
+
+/** The waits between attempts to reach a backend or etcd. */
+export function reconnectBackoff(
+  clock: Clock,
+  timings: TrackerTimings,
+  signal: AbortSignal,
+): Backoff {
+  return createBackoff(clock, signal, { firstMs: 100, longestMs: timings.longestBackoffMs });
+}

@@ -79,12 +79,12 @@ interface CertificateWords {
 }
 
 /** That of the last certificate: the nodes of a process differ only in their keys, and encoding is most of the work. */
-let refusalReply: { readonly key: string; readonly words: CertificateWords } | undefined;
+let lastDescribed: { readonly key: string; readonly words: CertificateWords } | undefined;
 
 function wordsOf(request: CertificateRequest, x509: typeof X509): CertificateWords {
   const { name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses } = request;
   const key = JSON.stringify([name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses]);
-  if (refusalReply?.key === key) return refusalReply.words;
+  if (lastDescribed?.key === key) return lastDescribed.words;
   const usage = keyUsage.reduce((bits, word) => bits | usages[word], 0);
   const words = {
     name: new x509.Name(name.map(nameAttribute)),
@@ -99,7 +99,7 @@ function wordsOf(request: CertificateRequest, x509: typeof X509): CertificateWor
       ],
     },
   };
-  refusalReply = { key, words };
+  lastDescribed = { key, words };
   return words;
 }
 
