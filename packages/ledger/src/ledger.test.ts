@@ -7,7 +7,7 @@ import { channelPoint } from "./channels/closings.ts";
 import type { Arrived } from "./htlcs/htlc-progress.ts";
 import { Ledger } from "./ledger.ts";
 import type { Route } from "./routes/route.ts";
-import { TestNode } from "./testing.ts";
+import { TestNode } from "./testing/test-node.ts";
 
 const startMs = 1_766_000_000_000;
 const hash = "ab".repeat(32);

@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Ledger } from "../ledger.ts";
 import { defaultPolicy } from "../routes/policy.ts";
-import { TestNode } from "../testing.ts";
+import { demanding } from "../testing/test-network.ts";
+import { TestNode } from "../testing/test-node.ts";
 import { Channel } from "./channel.ts";
-import { defaultLimits } from "./channel-terms.ts";
+import { type ChannelTerms, defaultLimits } from "./channel-terms.ts";
 
 function twoNodes() {
   const ledger = new Ledger(() => 1_766_000_000_000);
@@ -65,4 +66,100 @@ test("a channel that is missing from a node's database is restored once", () => 
   assert.ok(ledger.restoreChannel(channel, alice.identity));
   assert.equal(channel.closing?.by, bob.identity);
   assert.ok(!ledger.restoreChannel(channel, alice.identity));
+});
+
+/** alice has funded 1,000,000 satoshis, and pushed 200,000 to bob. */
+function channelWith(terms: Partial<ChannelTerms> = {}): Channel {
+  return new Channel({
+    point: { txid: "ab", index: 0 },
+    capacity: 1_000_000n,
+    funder: "alice",
+    fundee: "bob",
+    pushed: 200_000n,
+    isPrivate: false,
+    memo: "",
+    pendingId: "01",
+    confirmations: 1,
+    ...terms,
+  });
+}
+
+const offer = (channel: Channel, from: string, amountMsat: bigint) =>
+  channel.addHtlc({ from, amountMsat, hash: "", expiry: 0, origin: undefined });
+
+test("the default limits are those of real nodes, within lnd's bounds", () => {
+  assert.deepEqual(defaultLimits(2_000_000n), {
+    delay: 240,
+    reserve: 20_000n,
+    maxInFlightMsat: 1_980_000_000n,
+    minHtlcMsat: 1n,
+    maxHtlcs: 483,
+  });
+  assert.deepEqual(
+    [20_000n, 35_500n, 16_777_214n, 16_777_215n, 10n ** 9n]
+      .map(defaultLimits)
+      .map(({ delay, reserve }) => [delay, reserve]),
+    [
+      [144, 354n],
+      [144, 355n],
+      [2015, 167_772n],
+      [2016, 167_772n],
+      [2016, 10_000_000n],
+    ],
+  );
+});
+
+test("the funder pays for the commitment and its anchors, by the commitment's type", () => {
+  for (const [commitment, fee, anchors, weight] of [
+    ["ANCHORS", 562n, 660n, 1116n],
+    ["STATIC_REMOTE_KEY", 362n, 0n, 772n],
+    ["SIMPLE_TAPROOT", 484n, 660n, 1116n],
+    ["TAPROOT", 484n, 660n, 1116n],
+  ] as const) {
+    assert.deepEqual(channelWith({ commitment }).viewOf("bob"), {
+      localMsat: 200_000_000n,
+      remoteMsat: (800_000n - fee - anchors) * 1000n,
+      unsettledMsat: 0n,
+      commitFee: fee,
+      commitWeight: weight,
+    });
+  }
+  assert.equal(channelWith({ pushed: 999_000n }).balanceOf("alice"), 0n);
+});
+
+test("a balance or an HTLC below 354 satoshis has no output, and goes to the miner", () => {
+  const shown = (pushed: bigint, htlcMsat?: bigint) => {
+    const channel = channelWith({ pushed });
+    if (htlcMsat !== undefined) offer(channel, "alice", htlcMsat);
+    const { commitFee, commitWeight } = channel.viewOf("alice");
+    return [commitFee, commitWeight];
+  };
+  assert.deepEqual(shown(354n), [562n, 1116n]);
+  assert.deepEqual(shown(353n), [562n + 353n + 330n, 772n]);
+  assert.deepEqual(shown(354n, 353_999n), [562n + 354n, 1116n]);
+  assert.deepEqual(shown(0n, 354_000n), [562n + 86n, 1116n], "an HTLC needs both anchors");
+});
+
+test("a side can spend all but its reserve, and the funder keeps the fee of one more HTLC", () => {
+  const channel = channelWith({ sides: new Map([["bob", demanding({ reserve: 50_000n })]]) });
+  assert.equal(channel.reserve, 50_000n);
+  assert.equal(channel.spendableOf("alice"), (798_778n - 50_000n - 86n) * 1000n);
+  assert.equal(channel.spendableOf("bob"), 190_000_000n);
+  offer(channel, "bob", 189_999_999n);
+  assert.equal(channel.spendableOf("bob"), 1n);
+  channel.isDraining = true;
+  assert.equal(channel.spendableOf("alice"), 0n);
+  assert.equal(channelWith({ pushed: 0n }).spendableOf("bob"), 0n);
+});
+
+test("each side numbers its own HTLCs, and only settled ones count as sent, once", () => {
+  const channel = channelWith();
+  const htlcs = ["bob", "alice", "bob", "bob"].map((from) => offer(channel, from, 1000n));
+  assert.deepEqual(
+    htlcs.map(({ index }) => index),
+    [0, 0, 1, 2],
+  );
+  for (const htlc of [...htlcs, ...htlcs]) channel.removeHtlc(htlc, htlc.index < 2);
+  assert.deepEqual(Object.fromEntries(channel.sentMsat), { alice: 1000n, bob: 2000n });
+  assert.deepEqual([channel.balanceOf("bob"), channel.updates], [199_999_000n, 8]);
 });

@@ -2,12 +2,12 @@ import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { p2wpkh } from "@scure/btc-signer";
-import { bytesToHex } from "./bytes.ts";
-import { spend } from "./chain/spend.ts";
-import type { Channel } from "./channels/channel.ts";
-import type { LedgerEvent } from "./events.ts";
-import type { Ledger } from "./ledger.ts";
-import type { LedgerNode } from "./ledger-node.ts";
+import { bytesToHex } from "../bytes.ts";
+import { spend } from "../chain/spend.ts";
+import type { Channel } from "../channels/channel.ts";
+import type { LedgerEvent } from "../events.ts";
+import type { Ledger } from "../ledger.ts";
+import type { LedgerNode } from "../ledger-node.ts";
 
 /** A node for tests: one key, and everything that it learns. */
 export class TestNode {

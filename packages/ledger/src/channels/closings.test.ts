@@ -1,0 +1,267 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { test } from "node:test";
+import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
+import { RawTx } from "@scure/btc-signer";
+import { bytesToHex, hexToBytes } from "../bytes.ts";
+import { sighasherOf } from "../chain/sighash.ts";
+import { demanding, scriptOf, TestNetwork } from "../testing/test-network.ts";
+import type { Channel } from "./channel.ts";
+import { anchorOutputs, channelKeys, spendFunding, sweepDelayed } from "./channel-transactions.ts";
+import { type CloseOrder, channelPoint } from "./closings.ts";
+import type { OpenOrder } from "./openings.ts";
+
+/** An announced channel at height 106. After a force close alice waits for 5 blocks, and bob for 4. */
+function opened(order: Partial<OpenOrder> = {}) {
+  const network = new TestNetwork();
+  const { ledger } = network;
+  const sides = new Map([
+    ["alice", demanding({ delay: 4 })],
+    ["bob", demanding({ delay: 5 })],
+  ]);
+  const channel = network.open("alice", "bob", { pushed: 200_000n, sides, ...order });
+  ledger.mine(6);
+  const close = (by: string, more: Partial<CloseOrder> = {}) =>
+    ledger.closeChannel({ channel, by, isForced: false, satPerVbyte: 2n, ...more });
+  const mine = (count: number) =>
+    Array.from({ length: count }, () => network.during(() => ledger.mine(1)));
+  return { network, ledger, channel, close, mine };
+}
+
+const closed = ["bob CLOSED_CHANNEL", "alice CLOSED_CHANNEL", "bob backup", "alice backup"];
+const leftGraph = ["alice closed at 107", "bob closed at 107"];
+const p2wsh = (script: string) => `0020${createHash("sha256").update(script, "hex").digest("hex")}`;
+const keyOf = (secret: Uint8Array) => bytesToHex(secp256k1.getPublicKey(secret));
+const point = { txid: "ab".repeat(32), index: 1 };
+
+test("a cooperative close is reported at its first confirmation, and resolved at its third", () => {
+  const { network, ledger, channel, close, mine } = opened();
+  const closing: Channel[] = [];
+  ledger.onClosing = (one) => closing.push(one);
+  assert.deepEqual(
+    network.during(() => close("bob")),
+    ["bob INACTIVE_CHANNEL", "alice INACTIVE_CHANNEL"],
+  );
+  assert.deepEqual(
+    [closing, ledger.channelsIn(channel.closing?.txid ?? "")],
+    [[channel], [channel]],
+  );
+  assert.deepEqual([channel.isActive, channel.closing?.isSwept], [false, true]);
+  assert.deepEqual(mine(4), [
+    [...leftGraph, ...closed],
+    [],
+    ["bob FULLY_RESOLVED_CHANNEL", "alice FULLY_RESOLVED_CHANNEL"],
+    [],
+  ]);
+  assert.deepEqual([channel.closing?.height, channel.closing?.maturity], [107, undefined]);
+  assert.deepEqual([network.coinsOf("alice"), network.coinsOf("bob")], [[799_664n], [200_000n]]);
+});
+
+test("a close whose transaction is not in a block has no confirmations", () => {
+  const { ledger, channel, close, mine } = opened();
+  ledger.chain.evict(close("alice").txid);
+  assert.deepEqual([mine(3).flat(), channel.status], [[], "closing"]);
+});
+
+test("a cooperative close pays to an upfront script, else where the closing side asks", () => {
+  const paidTo = (by: string, order: Partial<OpenOrder> = {}) =>
+    opened(order)
+      .close(by, { deliverTo: scriptOf("asked") })
+      .outputs.map(({ script }) => script);
+  const sides = new Map([["bob", demanding({}, { closeScript: scriptOf("upfront") })]]);
+  assert.deepEqual(paidTo("alice"), ["asked", "bob"].map(scriptOf));
+  assert.deepEqual(paidTo("bob", { sides }), ["alice", "upfront"].map(scriptOf));
+});
+
+test("a part below 354 satoshis is not paid out", () => {
+  for (const [pushed, count] of [
+    [353n, 1],
+    [354n, 2],
+  ] as const) {
+    assert.equal(opened({ pushed }).close("alice").outputs.length, count);
+    const forced = opened({ pushed, commitment: "STATIC_REMOTE_KEY" });
+    assert.equal(forced.close("bob", { isForced: true }).outputs.length, count);
+  }
+});
+
+test("the fee of a cooperative close may take all that the funder has, but no more", () => {
+  const short = opened({ pushed: 1_000_000n - 1679n });
+  assert.throws(() => short.close("bob", { satPerVbyte: 10n }), {
+    message: "the coins are worth 1679 satoshis, and 1680 are needed",
+  });
+  assert.deepEqual([short.channel.status, short.channel.isActive], ["open", true]);
+  const { outputs } = opened({ pushed: 998_320n }).close("bob", { satPerVbyte: 10n });
+  assert.deepEqual(outputs, [{ amount: 998_320n, script: scriptOf("bob") }]);
+});
+
+test("a force close pays the peer at once, and the closing side after its own delay", () => {
+  const { network, ledger, channel, close, mine } = opened();
+  const { txid, outputs } = close("bob", { isForced: true });
+  assert.deepEqual(
+    outputs.map(({ amount }) => amount),
+    [200_000n, 798_778n, 330n, 330n],
+  );
+  assert.deepEqual(mine(4), [leftGraph, [], [...closed, "alice FULLY_RESOLVED_CHANNEL"], []]);
+  assert.deepEqual([network.coinsOf("alice"), network.coinsOf("bob")], [[798_778n], []]);
+  assert.equal(channel.closing?.maturity, 111);
+  assert.deepEqual(mine(2), [["bob FULLY_RESOLVED_CHANNEL"], []]);
+  assert.deepEqual(network.coinsOf("bob"), [200_000n - 122n]);
+  const sweep = ledger.chain.spenderOf({ txid, index: 0 }) ?? assert.fail();
+  assert.deepEqual(
+    ["alice", "bob"].map((name) => ledger.labelOf(name, sweep.txid)),
+    ["", "0:sweep"],
+  );
+  const { inputs, witnesses } = RawTx.decode(sweep.raw);
+  assert.equal(inputs[0]?.sequence, 4);
+  assert.equal(p2wsh(bytesToHex(witnesses?.[0]?.[2] ?? assert.fail())), outputs[0]?.script);
+});
+
+test("a delayed output is swept only when the close is final, and when it is worth its fee", () => {
+  for (const [pushed, coins] of [
+    [475n, []],
+    [476n, [354n]],
+  ] as const) {
+    const sides = new Map([["alice", demanding({ delay: 1 })]]);
+    const { network, close, mine } = opened({ pushed, sides });
+    close("bob", { isForced: true });
+    assert.deepEqual(
+      mine(3).map((events) => events.includes("bob FULLY_RESOLVED_CHANNEL")),
+      [false, false, true],
+    );
+    assert.deepEqual(network.coinsOf("bob"), coins);
+  }
+});
+
+test("a channel that is force closed while pending never opens", () => {
+  const network = new TestNetwork();
+  const channel = network.open("alice", "bob");
+  const events = network.during(() => {
+    network.ledger.closeChannel({ channel, by: "alice", isForced: true, satPerVbyte: 1n });
+    network.ledger.mine(1);
+  });
+  assert.deepEqual(events, ["alice closed at 101", "bob closed at 101"]);
+});
+
+test("a funding output is BOLT 3's 2-of-2 with sorted keys, and both keys sign its spend", () => {
+  for (const pendingId of ["01", "02", "03", "04"]) {
+    const keys = channelKeys({ pendingId });
+    const sorted = keys.secrets.map(keyOf).sort();
+    const script = `5221${sorted[0]}21${sorted[1]}52ae`;
+    assert.equal(keys.fundingScript, p2wsh(script));
+    const { raw, inputs } = spendFunding(keys, point, 5000n, [{ amount: 1n, script: "4c" }]);
+    assert.deepEqual(inputs, [point]);
+    const digest = sighasherOf(raw).preimageWitnessV0(0, hexToBytes(script), 1, 5000n);
+    for (const [at, key] of sorted.entries()) {
+      const signature = RawTx.decode(raw).witnesses?.[0]?.[at + 1]?.slice(0, -1) ?? assert.fail();
+      const format = { prehash: false, format: "der" } as const;
+      assert.ok(secp256k1.verify(signature, digest, hexToBytes(key), format));
+    }
+  }
+});
+
+test("only taproot channels are funded to a taproot key, whose spend has one signature", () => {
+  assert.match(
+    channelKeys({ pendingId: "01", commitment: "STATIC_REMOTE_KEY" }).fundingScript,
+    /^00/,
+  );
+  for (const commitment of ["SIMPLE_TAPROOT", "TAPROOT"] as const) {
+    const keys = channelKeys({ pendingId: "01", commitment });
+    const script = hexToBytes(keys.fundingScript);
+    const { raw } = spendFunding(keys, point, 5000n, [{ amount: 1n, script: scriptOf("bob") }]);
+    const [signature = assert.fail(), ...rest] = RawTx.decode(raw).witnesses?.[0] ?? [];
+    const digest = sighasherOf(raw).preimageWitnessV1(0, [script], 0, [5000n]);
+    assert.deepEqual([keys.fundingScript.slice(0, 4), rest], ["5120", []]);
+    assert.ok(schnorr.verify(signature, digest, script.subarray(2)));
+  }
+});
+
+test("anchors and the delayed output have the scripts of BOLT 3", () => {
+  const keys = channelKeys({ pendingId: "01" });
+  const [own, other] = keys.secrets.map(keyOf);
+  assert.deepEqual(
+    anchorOutputs(keys, 330n),
+    [own, other].map((key) => ({ amount: 330n, script: p2wsh(`21${key}ac736460b268`) })),
+  );
+  const { raw } = sweepDelayed(keys, 144, { ...point, amount: 9n }, { amount: 1n, script: "51" });
+  const [signature, branch, script] = RawTx.decode(raw).witnesses?.[0]?.map(bytesToHex) ?? [];
+  assert.deepEqual(
+    [signature?.slice(-2), branch, script],
+    ["01", "", `6321${other}67029000b27521${own}68ac`],
+  );
+});
+
+test("a side that abandons a channel hears no more of it, and its peer keeps it inactive", () => {
+  const { network, ledger, channel, close } = opened();
+  assert.deepEqual(
+    network.during(() => ledger.abandonChannel(channel, "alice")),
+    ["alice INACTIVE_CHANNEL", "bob INACTIVE_CHANNEL", "alice CLOSED_CHANNEL", "alice backup"],
+  );
+  assert.deepEqual([ledger.channelsOf("alice"), ledger.channelsOf("bob")], [[], [channel]]);
+  assert.equal(channel.abandonedAt.get("alice"), 106);
+  network.join("bob");
+  assert.equal(channel.isActive, false);
+  close("bob");
+  assert.deepEqual(
+    network.during(() => ledger.mine(3)).filter((words) => words.endsWith("_CHANNEL")),
+    ["bob CLOSED_CHANNEL", "bob FULLY_RESOLVED_CHANNEL"],
+  );
+  const { closing } = channel;
+  assert.ok(ledger.restoreChannel(channel, "alice"));
+  assert.equal(channel.closing, closing, "it is not closed a second time");
+});
+
+test("restoring an abandoned channel makes the peer force close it, if it was ever funded", () => {
+  for (const isWithheld of [false, true]) {
+    const { network, ledger, channel } = opened({ isWithheld });
+    const other = network.open("alice", "carol");
+    ledger.abandonChannel(channel, "alice");
+    assert.ok(ledger.restoreChannel(channel, "alice"));
+    assert.deepEqual(ledger.channelsOf("alice"), [other, channel]);
+    assert.deepEqual(
+      [channel.closing?.by, channel.closing?.isForced],
+      isWithheld ? [undefined, undefined] : ["bob", true],
+    );
+  }
+});
+
+test("a database is outdated only when it lacks a state that the node once saved", () => {
+  for (const [saved, stored, status, isLost] of [
+    [[], undefined, "open", false],
+    [[], 0, "open", false],
+    [[0], undefined, "open", true],
+    [[1], undefined, "closing", true],
+    [[2], 2, "open", false],
+    [[2, 1], 1, "closing", false],
+  ] as const) {
+    const { network, ledger, channel } = opened();
+    for (const updates of saved) ledger.noteSaved("alice", channel, updates);
+    const entries = stored === undefined ? [] : [[channelPoint(channel), stored] as const];
+    network.join("alice", { stored: new Map(entries) });
+    assert.deepEqual([channel.status, channel.lostBy.has("alice")], [status, isLost]);
+    const { closing } = channel;
+    network.join("alice", { stored: new Map(entries) });
+    assert.equal(channel.closing, closing);
+  }
+});
+
+test("an outdated channel whose funding was never broadcast cannot be closed", () => {
+  const { network, ledger, channel } = opened({ isWithheld: true, confirmations: 0 });
+  ledger.noteSaved("alice", channel, 1);
+  network.join("alice", { stored: new Map() });
+  assert.equal(channel.status, "open");
+});
+
+test("a replaced process is judged by its own copy of a channel once, then by its database", () => {
+  const { network, ledger, channel } = opened();
+  const stored = new Map<string, number>();
+  const first = network.join("alice", { stored });
+  ledger.noteSaved("alice", channel, 0);
+  network.join("alice");
+  const leave = ledger.join(first);
+  assert.deepEqual([channel.status, channel.lostBy.size], ["open", 0]);
+  channel.updates += 1;
+  stored.set(channelPoint(channel), 1);
+  leave();
+  ledger.join(first);
+  assert.equal(channel.status, "open");
+});
