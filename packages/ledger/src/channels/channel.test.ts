@@ -125,6 +125,9 @@ test("the funder pays for the commitment and its anchors, by the commitment's ty
     });
   }
   assert.equal(channelWith({ pushed: 999_000n }).balanceOf("alice"), 0n);
+  const drained = channelWith({ pushed: 998_777n });
+  offer(drained, "alice", 999n);
+  assert.equal(drained.balanceOf("alice"), 1n);
 });
 
 test("a balance or an HTLC below 354 satoshis has no output, and goes to the miner", () => {

@@ -107,7 +107,7 @@ test("a failed attempt is worth 100 satoshis and 0.1 %, more to a payer in a hur
     [1, 2_090_000n],
     [-1, 5789n],
   ] as const) {
-    const against = (moreMsat: bigint) =>
+    const against = (moreMsat: bigint): string | number =>
       graphOf({ ...diamond, cd: { baseFeeMsat: 1000n + moreMsat } }).found("d", {
         probability,
         timePreference,
