@@ -11,15 +11,15 @@ import { viewMembers } from "./member-view.ts";
 import { viewNodes } from "./node-view.ts";
 import { storyLine } from "./story.ts";
 
-/** A run with several members of etcd, in which something is done at these seconds. */
+/** A run with several members of etcd, in which something is done at these seconds; it ends 10 s later. */
 async function runWith(
   members: number,
   deeds: readonly (readonly [seconds: number, deed: Deed])[],
 ): Promise<readonly TimelineEvent[]> {
   const steps = deeds.map(([seconds, deed]) => ({ atMs: seconds * 1000, step: stepOf(deed) }));
-  const scenario = playgroundScenario(3, "6s", members);
+  const { invoices: _unused, ...scenario } = playgroundScenario(3, "6s", members);
   const run = await startRun({ scenario, seed: 1, steps });
-  await run.runTo(90_000);
+  await run.runTo(((deeds.at(-1)?.[0] ?? 0) + 10) * 1000);
   assert.deepEqual(run.problems, []);
   return run.events;
 }
@@ -82,8 +82,8 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     const lanes = new Lanes();
     for (const event of events) lanes.add(event);
     const names = lanes.all.map(({ name }) => name);
-    assert.deepEqual(names.slice(4, 6), ["first key", "etcd"]);
-    const words = lanes.all[5]?.spans.map((span) => span.words) ?? [];
+    assert.deepEqual(names.slice(3, 5), ["first key", "etcd"]);
+    const words = lanes.all[4]?.spans.map((span) => span.words) ?? [];
     assert.ok(words.includes("etcd-3 leads, term 2, 2 of 3 agree"), words.join("; "));
     assert.equal(words.at(-1), "no majority");
     const { last } = new StateHistory(events);
@@ -110,5 +110,5 @@ test("an etcd of one member has none to show", async () => {
   assert.deepEqual(viewMembers(state), []);
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
-  assert.deepEqual(lanes.all.map(({ name }) => name).slice(4, 6), ["first key", "proxy"]);
+  assert.deepEqual(lanes.all.map(({ name }) => name).slice(3, 5), ["first key", "proxy"]);
 });

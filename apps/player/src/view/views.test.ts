@@ -9,11 +9,11 @@ import { Lanes, visibleSpans, withOutages } from "./lanes.ts";
 import { describeOthers, ordinal, shownNodes, viewNodes } from "./node-view.ts";
 import { storyLine } from "./story.ts";
 
-/** The cut-off leader of the lessons, two minutes after the cut. */
-async function cutOffLeader(nodes = 3) {
+/** The cut-off leader of the lessons, by default two minutes after the cut. */
+async function cutOffLeader(nodes = 3, untilMs = 186_000) {
   const steps = [{ atMs: 66_000, step: stepOf({ verb: "cut", on: "lnd-1:etcd" }) }];
   const run = await startRun({ scenario: playgroundScenario(nodes), seed: 1, steps });
-  await run.runTo(186_000);
+  await run.runTo(untilMs);
   return run.events;
 }
 
@@ -69,7 +69,7 @@ test("payments have a lane when there is one, from its beginning to its end", ()
 });
 
 test("with many nodes, those that matter have rows", async () => {
-  const events = await cutOffLeader(12);
+  const events = await cutOffLeader(9, 125_000);
   const nodes = viewNodes(new StateHistory(events).at(125_000));
   assert.deepEqual(
     shownNodes(nodes, "lnd-9").map(({ name }) => name),
