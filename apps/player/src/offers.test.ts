@@ -4,6 +4,7 @@ import { startCluster } from "@leaderlab/cluster";
 import { StateHistory } from "@leaderlab/cluster/state";
 import { faultOf, isFaultWord } from "./faults.ts";
 import { offersFor } from "./offers.ts";
+import { cut, leads, members, type Script, stateOf, waits } from "./testing/timelines.ts";
 
 test("a member of etcd is cut off and reconnected, frozen, killed and started with the keys of a node", async () => {
   await using cluster = await startCluster({
@@ -36,4 +37,23 @@ test("a member of etcd is cut off and reconnected, frozen, killed and started wi
     offers().map(({ words }) => words),
     ["Start etcd-2"],
   );
+});
+
+const deedsFor = (name: string, ...script: Script) =>
+  offersFor(stateOf(members(3), waits("b"), leads("a"), ...script), name)
+    .map(({ key, deed }) => `${key} ${deed.verb} ${deed.on}`)
+    .join(", ");
+
+test("each key undoes what it did to a node, and a frozen node cannot be stopped", () => {
+  assert.equal(deedsFor("a"), "K kill a, S stop a, C cut a:etcd, F pause a");
+  assert.equal(deedsFor("a", cut("a:etcd")), "K kill a, S stop a, C heal a:etcd, F pause a");
+  assert.equal(deedsFor("a", { kind: "paused", node: "a" }), "K kill a, C cut a:etcd, F resume a");
+  assert.equal(deedsFor("a", { kind: "killed", node: "a" }), "K start a");
+  assert.equal(deedsFor("unknown"), "");
+});
+
+test("killing the member that leads etcd is announced as an election", () => {
+  const effectOn = (name: string) => offersFor(stateOf(members(3)), name)[0]?.effect;
+  assert.deepEqual(["etcd-1", "etcd-2"].map(effectOn), ["the others vote", "like a power cut"]);
+  assert.equal(deedsFor("etcd-1"), "K kill etcd-1, C cut *:etcd-1, F pause etcd-1");
 });

@@ -43,3 +43,66 @@ test("what a link does not mean is named, and the rest counts", () => {
   ]);
   assert.deepEqual(spec.steps, [{ atMs: 6000, step: { kill: "lnd-1" } }]);
 });
+
+test("an empty link is three nodes behind a proxy, with probes, invoices and no supervisor", () => {
+  const scenario = {
+    ...{ nodes: 3, ttl: "60s", startsNodes: true, supervised: false, proxy: true, probes: true },
+    ...{ invoices: "2s", peers: [], channels: [], steps: [], expect: [] },
+  };
+  assert.deepEqual(readLink(""), {
+    spec: { scenario, seed: 1, steps: [] },
+    atMs: undefined,
+    problems: [],
+  });
+});
+
+test("each number of a link has its bounds", () => {
+  for (const [name, least, most] of [
+    ["nodes", 1, 12],
+    ["members", 1, 7],
+    ["peers", 0, 2],
+    ["seed", 0, 1e9],
+  ] as const) {
+    for (const value of [least, most]) assert.deepEqual(readLink(`${name}=${value}`).problems, []);
+    for (const value of [least - 1, most + 1, 1.5]) {
+      assert.deepEqual(readLink(`${name}=${value}`), {
+        ...readLink(""),
+        problems: [`${name}=${value} is not a number up to ${most}`],
+      });
+    }
+  }
+});
+
+test("a TTL becomes whole seconds from 2 to 600", () => {
+  assert.deepEqual(
+    ["1s", "2499ms", "2500ms", "599500ms", "1h", "long"].map(
+      (ttl) => readLink(`ttl=${ttl}`).spec.scenario.ttl,
+    ),
+    ["2s", "2s", "3s", "600s", "600s", "60s"],
+  );
+});
+
+test("a link is written as it was read", () => {
+  for (const link of [
+    "members=2&peers=1&seed=0&at=0s",
+    "seed=1&do=1s.stop.lnd-1,2s.start.lnd-1,3s.pause.lnd-2,4s.resume.lnd-2",
+    "seed=1&do=1s.cut.etcd,1001ms.slow.etcd.500,3s.pay.lnd:bob:99999999",
+  ]) {
+    const { spec, atMs } = readLink(link);
+    assert.equal(writeLink(spec, atMs), link);
+  }
+});
+
+test("a deed needs a time, a place where it can happen, and an amount that can be paid", () => {
+  for (const deed of [
+    "soon.kill.lnd-1",
+    "1s.kill",
+    "1s.mute.etcd",
+    "1s.pay.a:b:0",
+    "1s.pay.a:b:100000000",
+  ]) {
+    const { spec, problems } = readLink(`do=${deed}`);
+    assert.deepEqual([spec.steps, problems], [[], [`do=${deed} is not understood`]]);
+  }
+  assert.throws(() => stepOf({ verb: "mute", on: "etcd" }), /mute cannot happen to etcd/);
+});

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { worstHarm } from "@leaderlab/cluster/state";
 import { exampleNight, type Night, readNightLink, writeNightLink } from "./night.ts";
-import type { NightTry } from "./night-report.ts";
+import type { NightProgress, NightTry } from "./night-report.ts";
+import { notesOn } from "./night-setup.ts";
 import { studyNight } from "./study-night.ts";
 
 /** A night at one moment, up to its best line. */
@@ -29,8 +30,10 @@ const firstAnswer = async (changes: Partial<Night>) =>
   (await studyNight({ ...exampleNight, ...changes }).next()).value;
 
 test("a shorter lease helps against a crash, at the price of two leaders when a link is cut", async () => {
-  const { newLine, before, after, prices } = await study({ broke: "kill", seconds: "5" });
+  const { newLine, before, after, prices, checked } = await study({ broke: "kill", seconds: "5" });
   assert.equal(newLine, "cluster.leader-session-ttl=30");
+  assert.deepEqual(checked, ["lnd-1 is cut off from etcd for 180 s", "etcd is away for 20 s"]);
+  assert.ok(prices.every(({ beforeMs, afterMs }) => afterMs > beforeMs + 4000));
   assert.ok(before.noInvoiceMs > 60_000 && after.noInvoiceMs < 45_000);
   assert.equal(before.twoLeadersMs, 0);
   assert.ok(
@@ -81,4 +84,48 @@ test("a link has the settings, and no other line of lnd.conf", () => {
   };
   const link = writeNightLink({ ...night, conf: `db.etcd.pass=secret\r\n${night.conf}\r\n` });
   assert.deepEqual(readNightLink(`#${link}`), night);
+});
+
+test("a study reports each try, then each line that it tries and each incident that it checks", async () => {
+  const conf =
+    "cluster.leader-session-ttl=5\nhealthcheck.leader.interval=2s\nhealthcheck.leader.timeout=1s";
+  const night = {
+    ...exampleNight,
+    conf,
+    probe: "",
+    nodes: "2",
+    broke: "kill",
+    seconds: "3",
+    tries: "2",
+  };
+  const all: NightProgress[] = [];
+  for await (const progress of studyNight(night)) {
+    all.push(progress);
+    if (progress.kind === "working" && progress.words.includes("cut off")) break;
+  }
+  const incident = "lnd-1 has no power for 3 s";
+  assert.deepEqual(all[0], { kind: "begun", incident, count: 2, notes: notesOn(conf) });
+  const tries = all.flatMap((progress) => (progress.kind === "try" ? [progress.played] : []));
+  assert.deepEqual(
+    tries.map(({ shiftMs }) => shiftMs),
+    [0, 1000],
+  );
+  for (const { beginMs, settledMs, endMs, lanes, outages } of tries) {
+    assert.deepEqual(
+      lanes.map(({ name }) => name),
+      ["invoices", "lnd-1", "lnd-2"],
+    );
+    assert.equal(beginMs, lanes[1]?.marks[0]?.atMs, "the incident begins with the kill");
+    assert.ok(beginMs + 3000 <= settledMs && settledMs < endMs && outages.length > 0);
+    assert.equal(endMs, lanes[0]?.marks.at(-1)?.atMs);
+  }
+  const words = all.flatMap((progress) => (progress.kind === "working" ? [progress.words] : []));
+  assert.deepEqual(
+    words.filter((line) => line.includes("lncli")),
+    [1, 2].map((count) => `Trying ${exampleNight.probe}: ${count} of 2`),
+  );
+  assert.equal(
+    words.at(-1),
+    "A line helps. Checking its price if lnd-1 is cut off from etcd for 180 s: 1 of 1 without it",
+  );
 });

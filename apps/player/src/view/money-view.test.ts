@@ -44,6 +44,10 @@ test("the timeline has channels, blocks, and each payment once with its route an
       ["carol", 110_000, 0],
     ],
   );
+  assert.deepEqual(
+    channels.map(({ capacity }) => capacity),
+    [1_000_000, 500_000],
+  );
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
   assert.deepEqual(

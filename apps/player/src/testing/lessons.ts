@@ -1,0 +1,46 @@
+import { timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster/state";
+import { type Lesson, readLesson } from "../lessons/lesson.ts";
+import { type Script, timelineOf } from "./timelines.ts";
+
+/** A small valid lesson, in which a node is killed. */
+export const lessonHeader = {
+  lesson: "small",
+  title: "T",
+  idea: "I",
+  scenario: {
+    nodes: 2,
+    steps: [{ after: "2s", kill: "lnd-1" }, { await: { kind: "elected", node: "lnd-2" } }],
+    expect: [],
+  },
+  question: { stopAt: { kind: "killed" }, ask: "?", click: { kind: "elected" } },
+  task: {
+    ask: "!",
+    change: {
+      ttl: { label: "L", choices: ["3s", { says: "long", value: "9s" }] },
+      "healthCheck.attempts": { label: "A", choices: [1, 2] },
+      readiness: { label: "R", write: "a command" },
+    },
+    pass: [
+      { says: "G", when: [{ event: { kind: "elected", node: "lnd-2" }, within: ["0s", "6s"] }] },
+    ],
+    solution: {},
+  },
+};
+
+/** That lesson with other fields. JSON is YAML. */
+export function lessonWith(changes: object = {}, text = ""): Lesson {
+  return readLesson(
+    `---\n${JSON.stringify({ ...lessonHeader, ...changes })}\n---\n${text}`,
+    "x.md",
+  );
+}
+
+/** The timeline file of a script. */
+export function fileOf(script: Script, options?: Readonly<Record<string, unknown>>): string {
+  return (
+    timelineHeaderLine(options && { options }) +
+    timelineOf(...script)
+      .map(timelineEventLine)
+      .join("")
+  );
+}

@@ -1,0 +1,213 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { FaultSpec } from "@leaderlab/cluster/state";
+import {
+  cut,
+  elected,
+  etcdStops,
+  eventOf,
+  expires,
+  type Happening,
+  inject,
+  invoiceAdded,
+  invoiceFails,
+  leads,
+  members,
+  outageOf,
+  type Script,
+  stateOf,
+  waits,
+} from "../testing/timelines.ts";
+import { formatMoment, formatSpan, formatTick } from "./format-time.ts";
+import { requestSpan } from "./request-span.ts";
+import { describeFault, outageLine, recoveryLine, storyLine } from "./story.ts";
+
+/** An event's line after a script; `>` marks an action, and `!` a problem. */
+function lineOf(happening: Happening, ...before: Script): string | undefined {
+  const line = storyLine(eventOf(happening), stateOf(...before, happening));
+  return line && `${line.isAction ? "> " : ""}${line.isBad ? "! " : ""}${line.words}`;
+}
+
+const [node, member, client] = ["lnd-1", "etcd-2", "app"];
+const asked = { client, member, call: 1, key: "k" };
+const answered = { ...asked, kind: "etcdAnswered", code: "OK", tookMs: 1 } as const;
+
+test("the story separates what the user did from what followed, and marks what is bad", () => {
+  const payment = { payment: "", from: "bob", to: "lnd", satoshis: 1234 };
+  const cases: readonly (readonly [Happening, string | undefined])[] = [
+    [{ kind: "killed", node }, "> lnd-1 is killed"],
+    [{ kind: "stopping", node }, "> lnd-1 is stopped"],
+    [{ kind: "paused", node }, "> lnd-1 is frozen"],
+    [{ kind: "resumed", node }, "> lnd-1 wakes up"],
+    [{ kind: "nodeStarted", node }, "> lnd-1 starts"],
+    [{ kind: "nodeStarted", node, cause: 1 }, "lnd-1 starts"],
+    [{ kind: "exited", node, code: 1 }, "lnd-1 ends"],
+    [{ kind: "faultUndone", fault: "" }, "> That is repaired"],
+    [{ kind: "memberStopped", member }, "> etcd-2 is down"],
+    [{ kind: "memberPaused", member }, "> etcd-2 is frozen"],
+    [{ kind: "memberResumed", member }, "> etcd-2 wakes up"],
+    [{ kind: "memberStarted", member, endpoint: "" }, "etcd-2 starts"],
+    [
+      { kind: "memberFollows", member, leader: member, term: 2 },
+      "The members elect etcd-2: it leads etcd",
+    ],
+    [{ kind: "memberFollows", member, leader: "etcd-1", term: 2 }, undefined],
+    [{ ...asked, kind: "etcdAsked", request: "get" }, "> app reads k"],
+    [{ ...answered, request: "lock" }, "app has the lock k"],
+    [
+      { ...answered, request: "get", code: "UNAVAILABLE", message: "no leader" },
+      "! app gets an error: no leader",
+    ],
+    [{ kind: "clientPaused", client }, "> app is frozen"],
+    [{ kind: "clientResumed", client }, "> app wakes up"],
+    [{ kind: "clientKilled", client }, "> app is killed"],
+    [expires(node), "! lnd-1's lease ends, and etcd deletes its key"],
+    [elected(node), "lnd-1's key is first: it is elected"],
+    [{ kind: "state", node, state: "RPC_ACTIVE" }, undefined],
+    [{ kind: "paymentSent", ...payment }, "1,234 sat leave bob for the cluster"],
+    [{ kind: "paymentEnded", payment: "", isSettled: true }, "The payment is settled"],
+    [{ kind: "paymentEnded", payment: "", isSettled: false }, "! The payment fails"],
+    [{ kind: "channelClosed", by: "bob", isForced: true }, "! A channel is force-closed by bob"],
+    [{ kind: "channelClosed", by: "lnd", isForced: false }, "! A channel is closed by the cluster"],
+    [invoiceAdded, undefined],
+  ];
+  for (const [happening, expected] of cases) assert.equal(lineOf(happening), expected);
+});
+
+test("a node that comes up beside a leader is a second leader", () => {
+  const active = { kind: "state", node, state: "SERVER_ACTIVE" } as const;
+  assert.equal(lineOf(active, waits("lnd-2")), "lnd-1 is up and leads");
+  assert.equal(lineOf(active, leads("lnd-2")), "! lnd-1 leads too: two leaders");
+});
+
+test("a leader learns that it lost only when etcd can answer it", () => {
+  const slow = inject({ kind: "rpcDelay", method: "*", delayMs: 9000 });
+  for (const [script, why] of [
+    [[leads(node), etcdStops], "cannot reach etcd"],
+    [[leads(node), cut("lnd-1:etcd")], "cannot reach etcd"],
+    [[members(3), leads(node, member), cut("*:etcd-2")], "gets no answer from etcd-2"],
+    [[members(3), leads(node, member), expires(node)], "learns that it no longer leads"],
+    [[waits("lnd-2"), leads(node), expires(node)], "learns that it no longer leads"],
+    [[leads(node), expires(node), slow], "cannot confirm that it leads"],
+    [[leads(node)], "cannot confirm that it leads"],
+  ] as const) {
+    assert.equal(
+      lineOf({ kind: "leadershipLost", node }, ...script),
+      `! lnd-1 ${why}, and begins to stop`,
+    );
+  }
+});
+
+test("the first failed invoice of an outage is explained by the node that it was sent to", () => {
+  for (const [script, why] of [
+    [[leads("lnd-2")], ": there is no node to take it"],
+    [[leads(node), { kind: "killed", node }], ": lnd-1 is down"],
+    [[leads(node), { kind: "paused", node }], ": lnd-1 is frozen"],
+    [[waits(node)], ": lnd-1 does not lead"],
+    [[leads(node), cut("lnd-1:etcd")], ": lnd-1 cannot save it in etcd"],
+    [[leads(node), etcdStops], ": lnd-1 cannot save it in etcd"],
+    [[leads(node)], " on lnd-1"],
+  ] as const) {
+    assert.equal(
+      outageLine(outageOf(5000), stateOf(...script)).words,
+      `The first invoice fails${why}`,
+    );
+  }
+});
+
+test("an outage begins where a hanging invoice was sent, and ends with the time since the last success", () => {
+  const first = { ...invoiceFails, target: "proxy", hungMs: 4000, seq: 1, atMs: 9000, unixMs: 0 };
+  const outage = { ...outageOf(5000), first };
+  const state = stateOf(leads("lnd-2"), { kind: "proxyTurned", from: null, to: "lnd-2", why: "" });
+  assert.deepEqual(outageLine(outage, state), {
+    event: { ...first, atMs: 5000 },
+    words: "The first invoice hangs on lnd-2",
+    isAction: false,
+    isBad: true,
+  });
+  const event = eventOf(invoiceAdded, 16_000);
+  assert.deepEqual(recoveryLine(event, outage), {
+    event,
+    words: "An invoice gets through again, after 12.0 s",
+    isAction: false,
+    isBad: false,
+  });
+});
+
+test("a fault is described with its place and its amount", () => {
+  const link = "lnd-1:etcd";
+  const drift = { kind: "clockDrift", node, partsPerMillion: 0 } as const;
+  const cases: readonly (readonly [FaultSpec, string])[] = [
+    [{ kind: "etcdDown" }, "etcd stops"],
+    [{ kind: "rpcDelay", method: "*", delayMs: 2000 }, "etcd answers 2.0 s late"],
+    [{ kind: "rpcError", method: "Txn", code: "UNAVAILABLE" }, "etcd refuses Txn (UNAVAILABLE)"],
+    [{ ...drift, skewMs: 1 }, "lnd-1's clock jumps ahead"],
+    [{ ...drift, skewMs: -1 }, "lnd-1's clock jumps back"],
+    [drift, "lnd-1: clockDrift"],
+    [{ kind: "blackhole", link: "*:etcd" }, "Every link to etcd is cut"],
+    [{ kind: "blackhole", link: "*:etcd-2" }, "etcd-2 is cut off from the other members"],
+    [{ kind: "blackhole", link: "etcd-1:etcd-2" }, "The link etcd-1 – etcd-2 is cut"],
+    [{ kind: "reset", link: "*:etcd-2" }, "Every link to etcd-2 resets its connections"],
+    [{ kind: "latency", link, latencyMs: 250 }, "The link lnd-1 – etcd is 0.25 s late"],
+    [{ kind: "bandwidth", link, bytesPerSecond: 9 }, "The link lnd-1 – etcd carries 9 bytes/s"],
+    [{ kind: "dropKeepAlives", link }, "The link lnd-1 – etcd loses keep-alives"],
+    [{ kind: "dropWatchEvents", link }, "The link lnd-1 – etcd loses watch events"],
+    [{ kind: "loss", link, rate: 1 }, "The link lnd-1 – etcd: loss"],
+  ];
+  for (const [spec, expected] of cases) assert.equal(describeFault(spec), expected);
+});
+
+test("a client's lane shows what it asks of etcd, and what comes of it", () => {
+  const seen = { kind: "changeSeen", client, member, key: "k" } as const;
+  const cases: readonly (readonly [Happening, string])[] = [
+    [{ ...asked, kind: "etcdAsked", request: "put", value: "1" }, "starting: writes k = 1"],
+    [{ ...asked, kind: "etcdAsked", request: "watch" }, "starting: watches k"],
+    [{ ...asked, kind: "etcdAsked", request: "lock" }, "starting: wants the lock k"],
+    [{ ...answered, request: "put", value: "1" }, "ready: wrote k = 1"],
+    [{ ...answered, request: "put", code: "UNAVAILABLE" }, "several: error"],
+    [{ ...answered, request: "put", isFencedOff: true }, "ready: is refused: its lock is gone"],
+    [{ ...answered, request: "put", found: "2" }, "ready: not written: k is 2"],
+    [{ ...answered, request: "get", value: "1" }, "ready: k = 1"],
+    [{ ...answered, request: "get", value: null }, "ready: no k"],
+    [{ ...seen, value: "1" }, "ready: k = 1"],
+    [{ kind: "lockLost", client, key: "k" }, "several: lost k"],
+    [{ kind: "clientPaused", client }, "none: frozen"],
+    [{ kind: "clientResumed", client }, "ready: awake"],
+    [{ kind: "clientKilled", client }, "none: dead"],
+  ];
+  for (const [happening, expected] of cases) {
+    const span = requestSpan(eventOf(happening));
+    assert.equal(`${span?.client} ${span?.look}: ${span?.words}`, `app ${expected}`);
+  }
+});
+
+test("a duration changes its unit at one second, two minutes and two hours", () => {
+  assert.deepEqual([-5, 1000, 119_900, 120_000, 7_199_000, 7_200_000, 10_799_000].map(formatSpan), [
+    "0.00 s",
+    "1.0 s",
+    "119.9 s",
+    "2 min 0 s",
+    "119 min 59 s",
+    "2 h 0 min",
+    "2 h 59 min",
+  ]);
+  assert.deepEqual(
+    [-5, 3_599_999, 3_600_000].map((ms) => formatMoment(ms, undefined)),
+    ["0:00", "59:59", "1:00:00"],
+  );
+  assert.deepEqual(
+    [0, 999_900, 1_000_000, -1_000_000].map((ms) => formatMoment(ms, 0)),
+    ["+0.0 s", "+999.9 s", "+16 min 40 s", "−16 min 40 s"],
+  );
+});
+
+test("a ruler counts in minutes from steps of a minute on, and in hours from steps of an hour on", () => {
+  assert.deepEqual(
+    [59_999, 60_000, 3_599_999, 3_600_000].map((stepMs) => formatTick(3_600_000, stepMs)),
+    ["+3600 s", "+60 min", "+60 min", "+1 h"],
+  );
+  assert.deepEqual(
+    [formatTick(-1000, 1000), formatTick(29_999, 60_000), formatTick(30_000, 60_000)],
+    ["−1 s", "0 min", "+1 min"],
+  );
+});
