@@ -21,7 +21,7 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
       return { client, look: "ready", words: resultWords(event) };
     }
     case "changeSeen":
-      return { client: event.client, look: "ready", words: `${event.key} = ${event.value}` };
+      return { client: event.client, look: "ready", words: valueWords(event.key, event.value) };
     case "lockLost":
       return { client: event.client, look: "several", words: `lost ${event.key}` };
     case "clientPaused":
@@ -40,8 +40,13 @@ const verbs = { get: "reads", watch: "watches", lock: "wants the lock" } as cons
 function resultWords(event: Extract<TimelineEvent, { kind: "etcdAnswered" }>): string {
   const { request, key, value, found } = event;
   if (event.isFencedOff) return "is refused: its lock is gone";
+  if (found === null) return `not written: no ${key}`;
   if (found !== undefined) return `not written: ${key} is ${found}`;
   if (request === "lock") return `has the lock ${key}`;
   if (request === "put") return `wrote ${key} = ${value}`;
+  return valueWords(key, value);
+}
+
+function valueWords(key: string, value: string | null | undefined): string {
   return value === null ? `no ${key}` : `${key} = ${value}`;
 }
