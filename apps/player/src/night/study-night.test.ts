@@ -129,3 +129,22 @@ test("a study reports each try, then each line that it tries and each incident t
     "A line helps. Checking its price if lnd-1 is cut off from etcd for 180 s: 1 of 1 without it",
   );
 });
+
+test("a node that gives up the lead is restarted, as on Kubernetes", async () => {
+  const conf = "cluster.leader-session-ttl=5\nhealthcheck.leader.interval=2s";
+  const night = { ...exampleNight, conf, nodes: "2", broke: "freeze", seconds: "10", tries: "1" };
+  const steps = studyNight(night);
+  await steps.next();
+  const { value } = await steps.next();
+  assert.ok(value?.kind === "try");
+  const { marks, spans } = value.played.lanes[1] ?? assert.fail();
+  assert.deepEqual([marks.length, spans.at(-1)?.look], [1, "waits"]);
+});
+
+test("an incident that does no harm needs no other line", async () => {
+  const conf = "cluster.leader-session-ttl=15";
+  const night = { ...exampleNight, conf, nodes: "1", broke: "cut", seconds: "1", tries: "1" };
+  const kinds: string[] = [];
+  for await (const { kind } of studyNight(night)) kinds.push(kind);
+  assert.deepEqual(kinds, ["begun", "try"]);
+});
