@@ -163,3 +163,12 @@ test("on a phone members are centred in rows of three, and the drawing ends with
     assert.equal(members.ground.y + members.ground.height, height);
   }
 });
+
+test("beside members the gap between rows shrinks from the sixth row on", () => {
+  const [four, five = 0, six = 0, seven] = [4, 5, 6, 7].map((count) => {
+    const { rows, rowHeight } = nodesOnly(count, { members: 1 });
+    return (rows[1] ?? 0) - (rows[0] ?? 0) - rowHeight;
+  });
+  assert.deepEqual([four, seven], [five, six]);
+  assert.ok(six < five);
+});
