@@ -22,6 +22,6 @@ export interface LedgerNode {
   readonly stored?: ReadonlyMap<string, number>;
   /** Default: it forwards whatever its policies allow. */
   readonly forwarder?: Forwarder;
-  /** Called at once with each event; what it throws is lost. */
+  /** Called with each event while the ledger changes, so it must not throw. */
   onEvent(event: LedgerEvent): void;
 }
