@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { root } from "./install.mjs";
 
-const player = join(root, "apps", "player");
+const page = join(root, "apps", "playground-page");
 const site = join(root, "dist", "site");
 /** Reads lessons while the site is built. */
 const lessonReader = join(root, "dist", "lesson-reader.mjs");
@@ -12,7 +12,7 @@ const lessonReader = join(root, "dist", "lesson-reader.mjs");
 /** Builds the site. Rejects with esbuild's error, which it has printed. */
 export async function buildSite() {
   const { build, stop } = await import("esbuild");
-  const shared = { absWorkingDir: player, bundle: true, format: "esm", conditions: ["source"] };
+  const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
   rmSync(site, { recursive: true, force: true });
   mkdirSync(site, { recursive: true });
   const inBrowser = {
@@ -52,7 +52,7 @@ export async function buildSite() {
   // `npm start` continues in this process, without the compiler.
   await stop();
   for (const file of ["index.html", "icon.svg"]) {
-    copyFileSync(join(player, "web", file), join(site, file));
+    copyFileSync(join(page, "web", file), join(site, file));
   }
   const { readLesson } = await import(lessonReader);
   rmSync(lessonReader);
@@ -61,7 +61,7 @@ export async function buildSite() {
 
 /** The lessons, and the recordings that they play. Throws an Error that names each mistake of a lesson. */
 function readLessons(readLesson) {
-  const folder = join(player, "lessons");
+  const folder = join(page, "lessons");
   const files = readdirSync(folder)
     .sort()
     .map((name) => ({ name, text: readFileSync(join(folder, name), "utf8") }));
@@ -70,7 +70,7 @@ function readLessons(readLesson) {
       .filter(({ name }) => name.endsWith(".md"))
       .map(({ name, text }) => readLesson(text, name)),
     recordings: files.filter(({ name }) => name.endsWith(".jsonl")),
-    openingRun: JSON.parse(readFileSync(join(player, "gen", "opening-run.json"), "utf8")),
+    openingRun: JSON.parse(readFileSync(join(page, "gen", "opening-run.json"), "utf8")),
   };
 }
 
@@ -80,7 +80,7 @@ const withoutNode = {
   setup({ onResolve }) {
     onResolve({ filter: /^node:/ }, ({ path }) =>
       /^node:(buffer|zlib)$/.test(path)
-        ? { path: join(player, "web", `${path.replace(":", "-")}.ts`) }
+        ? { path: join(page, "web", `${path.replace(":", "-")}.ts`) }
         : { path, external: true, sideEffects: false },
     );
   },

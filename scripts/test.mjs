@@ -82,7 +82,7 @@ await build();
 const asked = process.argv.slice(2);
 if (asked.length === 0) {
   check("style", "@biomejs/biome", "bin/biome", ["check", "--error-on-warnings", "."]);
-  for (const project of ["tsconfig.json", "apps/player/tsconfig.web.json"]) {
+  for (const project of ["tsconfig.json", "apps/playground-page/tsconfig.web.json"]) {
     check("types", "typescript", "bin/tsc", ["--checkers", "1", "-p", project]);
   }
 }

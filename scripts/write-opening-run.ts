@@ -4,14 +4,17 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { readLesson } from "../apps/player/src/lessons/lesson.ts";
-import { openingLesson } from "../apps/player/src/lessons/opening-lesson.ts";
-import { Simulation } from "../apps/player/src/simulation/simulation.ts";
+import { readLesson } from "../apps/playground-page/src/lessons/lesson.ts";
+import { openingLesson } from "../apps/playground-page/src/lessons/opening-lesson.ts";
+import { Simulation } from "../apps/playground-page/src/simulation/simulation.ts";
 
-const lessons = new URL("../apps/player/lessons/", import.meta.url);
+const lessons = new URL("../apps/playground-page/lessons/", import.meta.url);
 
 /** The recording, which the site's lessons.json includes. */
-export const openingRunFile = new URL("../apps/player/gen/opening-run.json", import.meta.url);
+export const openingRunFile = new URL(
+  "../apps/playground-page/gen/opening-run.json",
+  import.meta.url,
+);
 
 /** The run as JSON, with a line for each event. */
 export async function renderOpeningRun(): Promise<string> {

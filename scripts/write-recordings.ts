@@ -8,7 +8,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { startCluster, writeTimeline } from "@leaderlab/cluster";
 import { temporaryFolder } from "../test/harness/temporary-folder.ts";
 
-const lessons = new URL("../apps/player/lessons/", import.meta.url);
+const lessons = new URL("../apps/playground-page/lessons/", import.meta.url);
 const clock = createRealClock();
 
 for (const hasElection of [false, true]) {

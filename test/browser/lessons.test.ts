@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { readLesson } from "../../apps/player/src/lessons/lesson.ts";
-import { promptOf } from "../../apps/player/src/lessons/prompt.ts";
+import { readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
+import { promptOf } from "../../apps/playground-page/src/lessons/prompt.ts";
 import { announced, button, useLessonPage } from "../harness/lesson-page.ts";
 import { describeInLooks } from "../harness/looks.ts";
 import { root } from "../tidy/source-files.ts";
 
-const folder = `${root}/apps/player/lessons`;
+const folder = `${root}/apps/playground-page/lessons`;
 const lessons = readdirSync(folder)
   .filter((file) => file.endsWith(".md"))
   .map((file) => readLesson(readFileSync(`${folder}/${file}`, "utf8"), file));

@@ -154,7 +154,10 @@ describeInLooks("what customers feel, on the page", (look) => {
   });
 
   test("a dropped recording without invoices plays as recorded", async () => {
-    const text = readFileSync(`${root}/apps/player/lessons/postgres-election.jsonl`, "utf8");
+    const text = readFileSync(
+      `${root}/apps/playground-page/lessons/postgres-election.jsonl`,
+      "utf8",
+    );
     const isLeftToBrowser = await page.evaluate(`{
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([${JSON.stringify(text)}], "old.jsonl"));

@@ -8,8 +8,8 @@ import { startLnd } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
-import { readLink } from "../../apps/player/src/run-link.ts";
 import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
+import { readLink } from "../../apps/playground-page/src/run-link.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 import {
   missingFields,

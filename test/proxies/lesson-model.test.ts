@@ -5,13 +5,13 @@ import { fixFile } from "@leaderlab/check";
 import { checkProxies } from "@leaderlab/check/proxy-contract";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { changeScenario, readLesson } from "../../apps/player/src/lessons/lesson.ts";
-import { startRun } from "../../apps/player/src/simulation/start-run.ts";
+import { changeScenario, readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
+import { startRun } from "../../apps/playground-page/src/simulation/start-run.ts";
 import { needs, parts } from "../harness/required-part.ts";
 
 /** The lesson's proxy: an HAProxy that looks at the status alone. */
 const config = readFileSync(new URL("configurations/status-only.cfg", import.meta.url), "utf8");
-const lessonFile = new URL("../../apps/player/lessons/25-proxy-lies.md", import.meta.url);
+const lessonFile = new URL("../../apps/playground-page/lessons/25-proxy-lies.md", import.meta.url);
 
 /** The share of requests that a real HAProxy sends to followers, while nothing happens. */
 async function shareOfHaproxy(text: string): Promise<number> {

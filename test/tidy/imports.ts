@@ -91,7 +91,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   race: ["clock", "cluster", "options"],
   lint: ["check"],
   contract: ["check"],
-  player: ["cluster", "check", "lnd-timing"],
+  "playground-page": ["cluster", "check", "lnd-timing"],
   playground: ["clock", "golang", "cluster", "ledger"],
   cli: [
     "clock",
@@ -132,7 +132,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   diff: /^packages\/check\/src\/findings\/fix\/fix-file\.ts$/,
   "@noble/ciphers":
     /^packages\/lnd-sim\/src\/(backup\/channel-backup|crypto\/portable-crypto)\.ts$/,
-  zod: /^packages\/(cluster|check)\/|^apps\/player\/|\/describe-api\.test\.ts$/,
+  zod: /^packages\/(cluster|check)\/|^apps\/playground-page\/|\/describe-api\.test\.ts$/,
   express: /^apps\/playground\//,
 };
 
