@@ -57,8 +57,9 @@ export function pointOf(text: string): lnd.ChannelPointInput {
 /** A channel's point, as flags or as arguments. Mirrors: lncli parseChannelPoint. */
 export function channelPointOf(flags: FlagValues, rest: readonly string[]) {
   const whole = flags.isSet("chan_point") ? flags.string("chan_point").split(":") : undefined;
-  const txid = flags.isSet("funding_txid") ? flags.string("funding_txid") : rest[0];
-  const [funding_txid_str = txid, index = rest[1] ?? "0"] = whole ?? [];
+  const left = [...rest];
+  const txid = flags.isSet("funding_txid") ? flags.string("funding_txid") : left.shift();
+  const [funding_txid_str = txid, index = left.shift() ?? "0"] = whole ?? [];
   if (funding_txid_str === undefined) throw new LncliError(lncliTexts.missing("funding txid"));
   const output_index = flags.isSet("output_index")
     ? flags.integer("output_index")

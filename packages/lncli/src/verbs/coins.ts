@@ -52,11 +52,10 @@ const typeNumbers: { readonly [name: string]: number } = {
 
 /** `lncli listunspent`, whose outpoints are text. */
 export const runListUnspent: RunVerb = async ({ flags, rest, connection, terminal }) => {
-  const [least = "1", most = "9999999"] = flags.boolean("unconfirmed_only") ? ["0", "0"] : rest;
-  const request = {
-    min_confs: Number(flags.isSet("min_confs") ? flags.integer("min_confs") : integerOf(least)),
-    max_confs: Number(flags.isSet("max_confs") ? flags.integer("max_confs") : integerOf(most)),
-  };
+  const left = flags.boolean("unconfirmed_only") ? ["0", "0"] : [...rest];
+  const count = (name: string, initial: string) =>
+    Number(flags.isSet(name) ? flags.integer(name) : integerOf(left.shift() ?? initial));
+  const request = { min_confs: count("min_confs", "1"), max_confs: count("max_confs", "9999999") };
   const { ListUnspent } = lightning.methods;
   const { utxos } = await connection.unary(ListUnspent, request, terminal.cancelOnSignal());
   const shown = utxos.map((utxo) => ({
