@@ -147,6 +147,7 @@ export const lncliTexts = {
   noLocalAmount: "either local_amt or fundmax must be specified",
   notWithFundMax: (what: string) =>
     `${what} cannot be set if attempting to commit the maximum amount out of the wallet`,
+  amountWithSweep: "amount cannot be set if attempting to sweep all coins out of the wallet",
   channelType: (type: string) => `unsupported channel type ${type}`,
   noPublishAlone: "the --no_publish flag can only be used in combination with the --psbt flag",
   outpointForm: "outpoint should be of the form txid:index",

@@ -16,9 +16,11 @@ export const runSendCoins = callAndPrint(
     const amount = flags.isSet("amt") ? String(flags.integer("amt")) : left.shift();
     const isAll = flags.boolean("sweepall");
     if (amount === undefined && !isAll) throw new LncliError(lncliTexts.missing("Amount"));
+    const satoshis = integerOf(amount ?? "0", lncliTexts.undecodableAmount);
+    if (isAll && satoshis !== 0n) throw new LncliError(lncliTexts.amountWithSweep);
     return {
       addr,
-      amount: isAll ? 0 : String(integerOf(amount ?? "0", lncliTexts.undecodableAmount)),
+      amount: String(satoshis),
       send_all: isAll,
       outpoints: flags.list("utxo").map(outpointOf),
       ...spendingOf(flags),
