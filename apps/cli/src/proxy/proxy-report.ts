@@ -1,5 +1,6 @@
 import type { LeaderChange, LeaderProxy, LeaderTracker } from "@leaderlab/leader-proxy";
 import type { Terminal } from "../terminal/terminal.ts";
+import { timeOfDay } from "../terminal/time-of-day.ts";
 import { createStyle } from "../up/style.ts";
 import { version } from "../version.ts";
 import type { ProxyOptions } from "./proxy-options.ts";
@@ -100,11 +101,4 @@ function banner(proxy: LeaderProxy, options: ProxyOptions, terminal: Terminal): 
 
 function times({ clock }: Terminal) {
   return { unixMs: Math.round(clock.unixNow()) };
-}
-
-function timeOfDay(unixMs: number): string {
-  const local = new Date(unixMs);
-  const two = (value: number) => String(value).padStart(2, "0");
-  const time = [local.getHours(), local.getMinutes(), local.getSeconds()].map(two).join(":");
-  return `${time}.${String(local.getMilliseconds()).padStart(3, "0")}`;
 }

@@ -1,5 +1,6 @@
 import { describeFault, type TimelineEvent } from "@leaderlab/cluster";
 import { type EventTone, eventWords } from "@leaderlab/cluster/state";
+import { timeOfDay } from "../terminal/time-of-day.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
 import type { Style } from "./style.ts";
 
@@ -14,11 +15,4 @@ export function renderEvent(happened: TimelineEvent, style: Style): string {
 function paint(words: string, tone: EventTone, style: Style): string {
   if (tone === "plain") return words;
   return tone === "lead" ? style.bold(words) : style[tone](words);
-}
-
-function timeOfDay(unixMs: number): string {
-  const local = new Date(unixMs);
-  const two = (value: number) => String(value).padStart(2, "0");
-  const time = [local.getHours(), local.getMinutes(), local.getSeconds()].map(two).join(":");
-  return `${time}.${String(local.getMilliseconds()).padStart(3, "0")}`;
 }
