@@ -89,9 +89,10 @@ function placesOfStates(
   rpc: string | undefined,
 ): readonly RequestedNode[] {
   const names = states.split(",");
+  const highestFirst = highestPort - names.length + 1;
   const first = {
-    rest: rest === undefined ? 0 : wholeNumber("rest-port", rest, 1, highestPort - names.length),
-    rpc: rpc === undefined ? 0 : wholeNumber("rpc-port", rpc, 1, highestPort - names.length),
+    rest: rest === undefined ? 0 : wholeNumber("rest-port", rest, 1, highestFirst),
+    rpc: rpc === undefined ? 0 : wholeNumber("rpc-port", rpc, 1, highestFirst),
   };
   return names.map((name, index) => ({
     name: `lnd-${index + 1}`,
