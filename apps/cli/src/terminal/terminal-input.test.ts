@@ -29,6 +29,14 @@ function fakeTerminal() {
 
 const text = async (line: Promise<Buffer | undefined>) => (await line)?.toString();
 
+// Read before the first test: from then on node:test tracks every promise, and this line takes millions of them.
+const overlong = fakeTerminal();
+overlong.type("x".repeat(1024 * 1024 + 1));
+const overlongReads = [
+  await overlong.input.readLine().catch(String),
+  await overlong.input.readHiddenLine().catch(String),
+];
+
 test("lines are read one at a time, however they arrive", async () => {
   const { input, type, hangUp } = fakeTerminal();
   type("one\ntw");
@@ -56,6 +64,7 @@ test("a hidden line can be edited like every line of a terminal", async () => {
     ["aé\u007f\bc\n", "c"],
     ["\u007fwrong\u0015right\n", "right"],
     ["two words \u0017drops\n", "two drops"],
+    ["a b\u0017c\n", "a c"],
     ["one\u0017\u0017\n", ""],
     ["\u0004not the end\n", "not the end"],
   ] as const;
@@ -100,11 +109,8 @@ test("a signal ends the waiting for a line, and the next line is read all the sa
   assert.equal(await text(input.readLine()), "next\n");
 });
 
-test("a line of more than a mebibyte is refused", async () => {
-  const { input, type } = fakeTerminal();
-  type("x".repeat(1024 * 1024 + 1));
-  await assert.rejects(input.readLine(), /too long/);
-  await assert.rejects(input.readHiddenLine(), /too long/);
+test("a line of more than a mebibyte is refused", () => {
+  assert.deepEqual(overlongReads, Array(2).fill("Error: the line is too long"));
 });
 
 test("a stream is not opened before something is read", async () => {
@@ -130,4 +136,17 @@ test("an error of the input rejects the pending read", async () => {
   ).readLine();
   stream.destroy(new Error("read EIO"));
   await assert.rejects(line, /read EIO/);
+});
+
+test("the stream is paused whenever no line is awaited", async () => {
+  const stream = new PassThrough();
+  const input = createTerminalInput(
+    () => stream as unknown as InputStream,
+    () => {},
+  );
+  assert.deepEqual([input.isTerminal, stream.isPaused()], [false, true]);
+  stream.write("\na\r\n");
+  assert.equal(await text(input.readLine()), "\n");
+  assert.equal(await text(input.readLine()), "a\r\n");
+  assert.equal(stream.isPaused(), true);
 });

@@ -56,6 +56,13 @@ async function suggestedBy(...argv: string[]): Promise<readonly string[] | undef
 
 test("check finds nothing wrong with the times that timing suggests", async () => {
   await inFolder(async (folder) => {
+    const rulesFor = async (name: string, text: string) => {
+      writeFileSync(join(folder, name), text);
+      return (await run(runCheck, "--lint-only", join(folder, name))).out.match(/TIME\d+/g);
+    };
+    for (const [name, textOf] of Object.entries(files)) {
+      assert.notEqual(await rulesFor(name, textOf(["cluster.leader-session-ttl=30"])), null, name);
+    }
     for (const wish of [
       ["--max-outage=8s"],
       ["--max-outage=20s"],
@@ -74,13 +81,7 @@ test("check finds nothing wrong with the times that timing suggests", async () =
       );
       const options = [...given, ...((await suggestedBy(...wish)) ?? [])];
       for (const [name, textOf] of Object.entries(files)) {
-        const path = join(folder, name);
-        const rulesFor = async (given: readonly string[]) => {
-          writeFileSync(path, textOf(given));
-          return (await run(runCheck, "--lint-only", path)).out.match(/TIME\d+/g);
-        };
-        assert.equal(await rulesFor(options), null, `${name}: ${options.join(" ")}`);
-        assert.notEqual(await rulesFor(["cluster.leader-session-ttl=30"]), null, name);
+        assert.equal(await rulesFor(name, textOf(options)), null, `${name}: ${options.join(" ")}`);
       }
     }
   });
