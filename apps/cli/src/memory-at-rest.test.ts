@@ -31,3 +31,19 @@ test("V8 is asked for memory for some seconds after work, and not while there is
   assert.deepEqual(await during(20, 900), []);
   assert.deepEqual(await during(20, 0), []);
 });
+
+test("200 ms of processor time in 2 s is work, after which memory is saved for 10 s", async () => {
+  const changesAfter = async (workMs: number) => {
+    const clock = createVirtualClock();
+    const changes: [number, string][] = [];
+    const cpuMs = () => (clock.now() === 0 ? 0 : workMs);
+    saveMemoryAtRest({ clock, cpuMs, setFlag: (flag) => changes.push([clock.now(), flag]) });
+    await clock.advance(30_000);
+    return changes;
+  };
+  assert.deepEqual(await changesAfter(199), []);
+  assert.deepEqual(await changesAfter(200), [
+    [4000, on],
+    [14_000, off],
+  ]);
+});

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Command, readCommandLine } from "./command-line/command-line.ts";
-import { commands } from "./run-command.ts";
-import { runAt } from "./testing/fake-terminal.ts";
+import { commands, failureCodeOf } from "./run-command.ts";
+import { createFakeTerminal, runAt, startAt } from "./testing/fake-terminal.ts";
+import { describeUnexpected } from "./unexpected-error.ts";
+import { version } from "./version.ts";
 
 test("a mistyped command or flag is refused with the one that was probably meant", async () => {
   const refused = {
@@ -69,5 +71,66 @@ test("every example in a command's help is a command line that it takes", async 
       const words = [...own.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
       assert.notEqual(readCommandLine(line, words), "help", `${name} ${example}`);
     }
+  }
+});
+
+test("each spelling of --version and --help exits with 0; a missing command with 2", async () => {
+  for (const flag of ["--version", "-V", "-v"]) {
+    const { stdout, ending } = await runAt([flag]);
+    assert.deepEqual([stdout, ending], [`leaderlab ${version}\n`, { code: 0 }]);
+  }
+  for (const flag of ["--help", "-h", "help"]) {
+    const { stdout, ending } = await runAt([flag]);
+    assert.match(stdout, /^Usage: leaderlab <command> \[flags\]\n\n {2}up {10}The playground/);
+    assert.deepEqual(ending, { code: 0 });
+  }
+  assert.deepEqual((await runAt([])).ending, { code: 2 });
+});
+
+test("a command that could not run exits with 2 where 1 is a result, and otherwise with 1", () => {
+  assert.deepEqual(["check", "sim", "up", "lnd"].map(failureCodeOf), [2, 2, 1, 1]);
+});
+
+test("a bug is called unexpected, a file's error is not, and LEADERLAB_STACK shows the stack", () => {
+  const bug = new Error("a\nb");
+  const described = (error: unknown, env = {}) => describeUnexpected("up", error, env);
+  assert.equal(described(bug), "leaderlab up: unexpected: a\\nb (LEADERLAB_STACK=1 shows where)\n");
+  assert.equal(described(bug, { LEADERLAB_STACK: "1" }), `leaderlab up: ${bug.stack}\n`);
+  assert.equal(
+    described(Object.assign(new Error("full"), { syscall: "write" })),
+    "leaderlab up: full\n",
+  );
+});
+
+test("a patch keeps its control characters for a program, but not for a terminal", async () => {
+  const typed = [
+    "# \u0007",
+    "curl -sk https://localhost:8080/v1/state | jq .State | grep SERVER_ACTIVE",
+  ];
+  for (const isOutRead of [false, true]) {
+    const { input } = createFakeTerminal({ typed });
+    const { terminal, ended } = startAt(["fix", "--kind=script", "-"], { input, isOutRead });
+    await ended;
+    assert.ok(terminal.stdout.includes(isOutRead ? "# \\x07" : "# \u0007"), terminal.seen);
+  }
+});
+
+test("generate prints a configuration for the given nodes", async () => {
+  const { stdout, ending } = await runAt(["generate", "haproxy", "--node=a=one", "--node=b=two"]);
+  assert.match(stdout, /server a one:10009.*server b two:10009/s);
+  assert.deepEqual(ending, { code: 0 });
+});
+
+test("the script for fish has each flag with its values and the first sentence of its help", async () => {
+  const lines = (await runAt(["completion", "fish"])).stdout.split("\n");
+  const of = (command: string) =>
+    `complete -c leaderlab -n '__fish_seen_subcommand_from ${command}'`;
+  for (const line of [
+    "complete -c leaderlab -n __fish_use_subcommand -f -a kill",
+    `${of("up")} -l db -x -a 'etcd postgres' -d 'etcd or postgres: where the nodes store their state.'`,
+    `${of("upgrade")} -l quiet -s q -d 'Hide the program\\'s output, which otherwise goes to stderr.'`,
+    `${of("sim")} -l seed -r -d 'The seed.'`,
+  ]) {
+    assert.ok(lines.includes(line), line);
   }
 });

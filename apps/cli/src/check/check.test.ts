@@ -1,9 +1,29 @@
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { type FakeTerminalOptions, runAt } from "../testing/fake-terminal.ts";
+import tls from "node:tls";
+import { createRunFolder } from "@leaderlab/cluster/run-folder";
+import {
+  createFakeTerminal,
+  type FakeTerminalOptions,
+  runAt,
+  startAt,
+} from "../testing/fake-terminal.ts";
+import { folderOf } from "../testing/test-parts.ts";
+import { filesBeside } from "./files-beside.ts";
+import { filesIn } from "./files-in.ts";
+import { probePlanLines } from "./probe-plan-lines.ts";
+import { createProgress } from "./progress.ts";
 
 const script = `curl -s -k https://localhost:8080/v1/state | jq .'State' | grep -E 'SERVER_ACTIVE'`;
 const manifest = (command: string) => `apiVersion: v1
@@ -201,4 +221,106 @@ test("a wrong --kind gives a sentence, also for what looks like an lnd.conf in p
     assert.ok("code" in ending, seen);
     assert.doesNotMatch(seen, /^\s+at /m);
   }
+});
+
+test("Ctrl-C while a check waits for its input ends it by that signal, without a report", async () => {
+  const { input } = createFakeTerminal({ waits: true });
+  const readLine: typeof input.readLine = (signal) => {
+    const line = input.readLine(signal);
+    check.terminal.signal("SIGINT");
+    return line;
+  };
+  const check = startAt(["check", "--lint-only", "-"], { input: { ...input, readLine } });
+  assert.deepEqual([await check.ended, check.terminal.seen], [{ signal: "SIGINT" }, ""]);
+  assert.match(tls.DEFAULT_ECDH_CURVE, /^X25519:/);
+});
+
+test("--role and --kind decide how a script is judged", async () => {
+  const restartsLocked = "lncli state | grep -q SERVER_ACTIVE";
+  assert.match((await lint(["--command", restartsLocked, "--role=liveness"])).stdout, /PROBE\d+/);
+  assert.doesNotMatch((await lint(["--command", restartsLocked])).stdout, /PROBE\d+/);
+  const { stdout } = await lint(["--kind=kubernetes", "-"], { typed: [script] });
+  assert.doesNotMatch(stdout, /PROBE001/);
+});
+
+test("with several commands, no source line is shown", async () => {
+  const { stdout } = await lint(["--command", script, "--command", "true"]);
+  assert.match(stdout, /PROBE001/);
+  assert.doesNotMatch(stdout, /\^+\n/);
+});
+
+test("a check is quiet about running commands on this machine unless it does, for a program", async (t) => {
+  const path = join(folderOf(t), "other.yaml");
+  writeFileSync(path, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n");
+  for (const [flags, isWarned] of Object.entries({
+    "--shell=dash --format=json": true,
+    "--shell=dash --format=json --lint-only": false,
+    "--shell=dash": false,
+    "--format=json": false,
+  })) {
+    const { stderr } = await runAt(["check", path, ...flags.split(" ")]);
+    assert.equal(stderr.includes("are run on this machine"), isWarned, flags);
+  }
+});
+
+test("standard input is read up to 4 MiB", async () => {
+  const { stdout } = await lint(["-"], { typed: ["#".repeat(4 * 1024 * 1024)] });
+  assert.match(stdout, /standard input is larger than 4 MiB/);
+});
+
+test("a folder's files are found in order, and the files beside one only by relative paths", (t) => {
+  const folder = folderOf(t);
+  mkdirSync(join(folder, "b"));
+  const files = ["a.sh", "b/lnd.yaml", "c.conf"].map((name) => join(folder, name));
+  for (const path of [...files, join(folder, ".env"), join(folder, "d.md")])
+    writeFileSync(path, "x");
+  writeFileSync(join(folder, "large.md"), Buffer.alloc(4 * 1024 * 1024 + 1));
+  assert.deepEqual(filesIn(folder), { files, isFolder: true });
+  assert.deepEqual(filesIn("-"), { files: ["-"], isFolder: false });
+  const read = filesBeside(join(folder, "a.sh"));
+  assert.deepEqual([read(".env"), read("b/lnd.yaml")], ["x", "x"]);
+  for (const path of ["/c.conf", "b", "none", "large.md"])
+    assert.equal(read(path), undefined, path);
+  assert.equal(filesBeside("-")("package.json"), undefined);
+});
+
+test("commands that are about to run are listed with their first 21 lines", () => {
+  const listed = (count: number) =>
+    probePlanLines([Array.from({ length: count }, (_, index) => index + 1).join("\n")]);
+  assert.match(listed(21), /^About to run on this machine.*:\n {2}1\n {4}2\n.* {4}21\n\n$/s);
+  assert.match(listed(22), / {4}21\n {4}… and 1 more lines\n\n$/);
+});
+
+test("progress is one line of at most 78 columns, and only on a terminal", () => {
+  const shown = (isErrRead: boolean) => {
+    const texts: string[] = [];
+    const progress = createProgress({ isErrRead, err: (text) => texts.push(text) });
+    for (const doing of ["a\nb", "x".repeat(78), "x".repeat(79)]) progress.show(doing);
+    progress.clear();
+    return texts;
+  };
+  const lines = ["a b", "x".repeat(78), `${"x".repeat(77)}…`, ""];
+  assert.deepEqual(
+    shown(true),
+    lines.map((line) => `\r\u001b[K${line}`),
+  );
+  assert.deepEqual(shown(false), []);
+});
+
+test("a full check uses its seed and timeout, clears its progress line, and leaves no folder", async () => {
+  const checked = async (seed: number) => {
+    const flags = [`--seed=${seed}`, "--timeout=3s", "--format=json"];
+    const argv = ["check", "--command=lncli state | grep -q SERVER_ACTIVE", ...flags];
+    const { terminal, ended, exit } = startAt(argv, { isErrRead: true });
+    assert.deepEqual(await ended, { code: 0 });
+    const [before, step, ...later] = terminal.stderr.split("\r\u001b[K");
+    assert.deepEqual([before, step !== "", later.at(-1)], ["", true, ""]);
+    const folder = createRunFolder();
+    exit();
+    assert.equal(existsSync(folder), false);
+    return JSON.parse(terminal.stdout).reports[0];
+  };
+  const [one, other] = [await checked(0), await checked(2)];
+  assert.equal(one.probes[0].timings.timeoutMs, 3000);
+  assert.notDeepEqual(one.scenarios, other.scenarios);
 });

@@ -76,3 +76,15 @@ Exit code 0.
 `,
   );
 });
+
+test("the help wraps at 100 columns, and keeps indented lines and flags that just fit", () => {
+  const [fits, indented] = ["x".repeat(98), `  ${"x ".repeat(60)}x`];
+  const help = helpOf({
+    ...line,
+    about: `${fits} y\n${fits} yz\n${indented}`,
+    flags: { ["a".repeat(15)]: toggle("Fits."), ["b".repeat(16)]: toggle("Below.") },
+    read: () => ({}),
+  });
+  assert.ok(help.includes(`\n${fits} y\n${fits}\nyz\n${indented}\n`), help);
+  assert.match(help, /\n {2}--a{15} {2}Fits\.\n {2}--b{16}\n {21}Below\.\n/);
+});

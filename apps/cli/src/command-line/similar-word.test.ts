@@ -9,6 +9,8 @@ test("a mistyped word is recognized by few wrong, missing or swapped letters, or
     Check: "check",
     scenarios: "scenario",
     scen: "scenario",
+    sce: "scenario",
+    sc: undefined,
     servelab: "serve-lab",
     fualt: "fault",
     pu: "up",

@@ -4,7 +4,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
+import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
+import { takenPort } from "../testing/test-parts.ts";
 import { runLink } from "./link.ts";
 
 test("a link prints its addresses as JSON, forwards until a fault is injected, and stops on Ctrl-C", async (t) => {
@@ -34,4 +35,19 @@ test("a link prints its addresses as JSON, forwards until a fault is injected, a
   assert.equal(await get(), "hello");
   terminal.signal("SIGINT");
   assert.deepEqual(await ended, { code: 0 });
+});
+
+test("a link prints one line for people, and exits with 1 when its port is taken", async (t) => {
+  const port = await takenPort(t);
+  const argv = ["link", `--to=127.0.0.1:${port}`, "--control=0"];
+  const { terminal, shows, interrupt } = startAt([...argv, "--listen=127.0.0.1:0"]);
+  await shows("\n");
+  assert.match(
+    terminal.stdout,
+    /^link client:server: [\d.:]+ → [\d.:]+; faults are set at http:\S+\n$/,
+  );
+  await interrupt();
+  const { stderr, ending } = await runAt([...argv, `--listen=127.0.0.1:${port}`]);
+  const message = `leaderlab link: cannot listen on port ${port} (EADDRINUSE)\n`;
+  assert.deepEqual([stderr, ending], [message, { code: 1 }]);
 });

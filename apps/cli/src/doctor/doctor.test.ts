@@ -1,29 +1,55 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:net";
-import { test } from "node:test";
+import { EventEmitter } from "node:events";
+import { writeFileSync } from "node:fs";
+import net from "node:net";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
 import { runAt } from "../testing/fake-terminal.ts";
-import { diagnose } from "./diagnoses.ts";
+import { folderOf, replaceBuiltin } from "../testing/test-parts.ts";
 
-test("a taken port is a problem, with a flag that avoids it", async () => {
-  const server = createServer().listen(10_010, "127.0.0.1");
-  // Another program's port does as well.
-  await Promise.race([once(server, "listening"), once(server, "error")]);
+/** Replaces this machine's ports: those in `refusals` fail with their code. Returns the ports that are open. */
+function replacePorts(t: TestContext, refusals: Record<number, string>): ReadonlySet<number> {
+  const open = new Set<number>();
+  const listen = (port: number) => {
+    const server = new EventEmitter();
+    const code = refusals[port];
+    if (code === undefined) open.add(port);
+    process.nextTick(() => server.emit(code === undefined ? "listening" : "error", { code }));
+    const close = () => process.nextTick(() => open.delete(port) && server.emit("close"));
+    return Object.assign(server, { close });
+  };
+  replaceBuiltin(t, net, "createServer", () => ({ listen }));
+  return open;
+}
+
+test("a port that cannot be opened is a problem, with a flag that avoids it", async (t) => {
+  const open = replacePorts(t, { 2379: "EACCES", 10010: "EADDRINUSE", 10011: "EADDRINUSE" });
   const { stdout, ending } = await runAt(["doctor"]);
-  server.close();
-  assert.deepEqual(ending, { code: 1 });
-  assert.match(stdout, /^ok +Node \d+\.\d+/m);
-  assert.match(stdout, /^problem +port .*\b10010\b.*in use\n +leaderlab up --rpc-port 0 /m);
+  assert.deepEqual(stdout.split("\n").slice(0, 8), [
+    `ok       Node ${process.versions.node}`,
+    "ok       port 5170, the page",
+    "problem  port 2379, etcd: EACCES",
+    "         leaderlab up --etcd-port 0 picks a free one",
+    "ok       ports 8080 to 8082, REST of the nodes",
+    "problem  port 10010, 10011, gRPC of the nodes: in use",
+    "         leaderlab up --rpc-port 0 picks a free one",
+    "ok       programs that `check` can run: none",
+  ]);
+  assert.deepEqual([ending, open.size], [{ code: 1 }, 0]);
 });
 
-test("a missing program is named with how to get it", async () => {
-  const found = await diagnose("/nowhere");
+test("a missing program is named with how to get it, and is not a problem", async (t) => {
+  replacePorts(t, {});
+  const PATH = folderOf(t);
+  writeFileSync(join(PATH, "curl"), "", { mode: 0o755 });
+  const { stdout, ending } = await runAt(["doctor", "--json"], { env: { PATH } });
+  const { version, diagnoses } = JSON.parse(stdout);
+  assert.deepEqual([version, ending], [1, { code: 0 }]);
   assert.deepEqual(
-    found.find(({ what }) => what.startsWith("jq")),
-    {
-      result: "missing",
-      what: "jq, for probes that call it",
-      advice: "apt-get install jq",
-    },
+    diagnoses.filter(({ what }: { what: string }) => /^jq| curl/.test(what)),
+    [
+      { result: "ok", what: "programs that `check` can run: curl" },
+      { result: "missing", what: "jq, for probes that call it", advice: "apt-get install jq" },
+    ],
   );
 });

@@ -38,3 +38,20 @@ test("a text is decoded by its byte order mark", () => {
   assert.equal(decodeText(Buffer.from(utf16).swap16()), text);
   assert.throws(() => [...readLines(file(utf16), mib)], /is in UTF-16: save it as UTF-8/);
 });
+
+test("a last line of one byte counts, and a line may be exactly as long as its limit", () => {
+  assert.deepEqual([...readLines(file("a\nb"), 1)], ["a", "b"]);
+  assert.throws(() => [...readLines(file("a\nbc"), 1)], /too large/);
+  assert.deepEqual([...readLines(file(""), 1)], []);
+});
+
+test("half a byte order mark is not UTF-16", () => {
+  for (const bytes of [
+    [0xff, 0x61],
+    [0xfe, 0x61],
+    [0x61, 0xff],
+    [0x61, 0xfe],
+  ]) {
+    assert.equal(decodeText(Buffer.from(bytes)).replace("\ufffd", ""), "a");
+  }
+});

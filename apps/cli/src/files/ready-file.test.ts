@@ -29,3 +29,19 @@ test("a node removes only the file that it has written itself", () => {
   ready.remove();
   assert.equal(existsSync(path), true);
 });
+
+test("a ready file that another server has replaced stays", () => {
+  const path = join(folder, "replaced.json");
+  const ready = new ReadyFile(path);
+  ready.write({ state: "LOCKED" });
+  writeFileSync(path, '{"version":1,"pid":8}\n');
+  ready.remove();
+  assert.equal(existsSync(path), true);
+});
+
+test("a path that cannot be written is refused at the start, and so is a file of more than 1 MiB", () => {
+  assert.throws(() => new ReadyFile(join(folder, "none", "ready.json")), /ENOENT/);
+  const path = join(folder, "large.json");
+  writeFileSync(path, '{"version":1,"pid":7'.padEnd(1024 * 1024 + 1));
+  assert.throws(() => new ReadyFile(path), /is not a ready file/);
+});

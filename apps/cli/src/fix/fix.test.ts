@@ -103,3 +103,20 @@ test("explain lists all rules, describes one in full, and suggests similar ids",
   assert.match(none.err, /did you mean TIME001, TIME002\?/);
   assert.equal((await run(runExplain, "?")).code, 2);
 });
+
+test("fix exits with the worst code of its files, and does not touch one in UTF-16", async () => {
+  await inFolder(async (path, folder) => {
+    const wide = join(folder, "wide.yaml");
+    writeFileSync(wide, Buffer.from(`\ufeff${manifest}`, "utf16le"));
+    const { code, err } = await run(runFix, wide, path);
+    assert.equal(code, 2);
+    assert.match(err, /^leaderlab fix: \S+wide\.yaml is UTF-16: save it as UTF-8 first\nfixed /);
+  });
+});
+
+test("explain lists the ids when none is similar, and ends its list with exit code 0", async () => {
+  const { err } = await run(runExplain, "?");
+  assert.match(err, /^leaderlab explain: there is no rule "\?"; the rules:\n.*PROBE001 /);
+  assert.match((await run(runExplain, "time9")).err, /^[^\n]*\?\n$/);
+  assert.equal((await run(runExplain)).code, 0);
+});

@@ -1,12 +1,14 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
+import { Server } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
+import type { LeaderChange, LeaderProxy } from "@leaderlab/leader-proxy";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { runProxy } from "../commands/proxy.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
+import { takenPort } from "../testing/test-parts.ts";
 import { proxyLine } from "./proxy-options.ts";
+import { createProxyReport } from "./proxy-report.ts";
 
 const refused: readonly (readonly [argv: readonly string[], words: RegExp])[] = [
   [[], /at least one node is required, such as --backend lnd-1=/],
@@ -52,24 +54,94 @@ test("a backend's default name is its gRPC address, and a port without a host me
   assert.equal(options.rest, undefined, "one of them has no REST");
 });
 
-test("it prints its addresses and the leader, and exits with 0 on a signal", async () => {
+test("it prints its addresses and the leader, and exits with 0 on a signal", async (t) => {
   const terminal = createFakeTerminal({ clock: createRealClock() });
-  const argv = ["--backend", "lnd-1=127.0.0.1:1", "--grpc", "0", "--admin", "0"];
+  const argv = [
+    "--backend",
+    `lnd-1=127.0.0.1:${await takenPort(t)}`,
+    "--grpc",
+    "0",
+    "--admin",
+    "0",
+  ];
   const ended = runProxy(argv, terminal);
   await terminal.shows("Ctrl-C stops it.");
   await terminal.shows("lnd-1: unreachable");
+  const closed = t.mock.method(Server.prototype, "close");
   terminal.signal("SIGINT");
   assert.deepEqual(await ended, { code: 0 });
   assert.match(terminal.stdout, /gRPC {4}127\.0\.0\.1:\d+ {2}to the node that leads/);
+  assert.ok(closed.mock.callCount() >= 2, "both ports are closed");
+  assert.match(terminal.stdout, /stopping …\n$/);
 });
 
-test("a taken port is reported with the flag that chooses another one, and exit code 1", async () => {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  const terminal = createFakeTerminal({ clock: createRealClock() });
-  const argv = ["--backend", "127.0.0.1:1", "--grpc", "0", "--admin", String(port)];
-  assert.deepEqual(await runProxy(argv, terminal), { code: 1 });
-  assert.match(terminal.stderr, new RegExp(`127.0.0.1:${port} is in use; choose .* --admin`));
-  server.close();
+test("a taken port is reported with the flag that chooses another one, and exit code 1", async (t) => {
+  const port = await takenPort(t);
+  const address = `127.0.0.1:${port}`;
+  for (const flag of ["--grpc", "--rest", "--admin"]) {
+    const terminal = createFakeTerminal();
+    const argv = [`--backend=${address},${address}`, "--grpc=0", "--rest=0", "--admin=0"];
+    assert.deepEqual(await runProxy([...argv, `${flag}=${port}`], terminal), { code: 1 });
+    const message = `leaderlab proxy: ${address} is in use; choose another one with ${flag}\n`;
+    assert.equal(terminal.stderr, message);
+  }
+});
+
+/** The lines of a proxy whose node is heard twice, leads, is lost, and changes again after the report has ended. */
+function reportOf(...flags: readonly string[]): readonly string[] {
+  const options = readCommandLine(proxyLine, ["--backend=a=a:1,a:2", "--backend=b=b:1", ...flags]);
+  assert.ok(options !== "help");
+  const [a, b] = options.backends;
+  const status = { backend: a, isHeard: true, state: "LOCKED" as string | undefined };
+  let observe = () => {};
+  let change = (_change: LeaderChange) => {};
+  const tracker = {
+    statuses: [status, { backend: b, isHeard: false }],
+    onObservation: (listener: typeof observe) => (observe = listener),
+    onChange: (listener: typeof change) => (change = listener),
+  };
+  const terminal = createFakeTerminal();
+  const report = createProxyReport(options, terminal);
+  report.begin({ tracker, grpcAddress: "p:1", restAddress: "p:2" } as unknown as LeaderProxy);
+  observe();
+  observe();
+  change({ from: undefined, to: a, why: "it serves" });
+  status.state = undefined;
+  observe();
+  change({ from: a, to: undefined, why: "it is gone" });
+  report.end();
+  change({ from: undefined, to: b, why: "too late" });
+  return terminal.stdout.split("\n").filter((line) => line !== "");
+}
+
+test("the proxy prints its open ports, then each change of a state or of the leader once", () => {
+  const lines = reportOf("--etcd=e:1").map((line) => line.replace(/\d\d:[\d:.]{9}/, "TIME"));
+  assert.deepEqual(lines.slice(1), [
+    "  ➜  gRPC    p:1  to the node that leads and is SERVER_ACTIVE",
+    "  ➜  REST    https://p:2  the same; TLS is the node's own",
+    "  ➜  etcd    e:1  the election under /leader//",
+    "  a  a:1  a:2",
+    "  b  b:1",
+    "  Ctrl-C stops it.",
+    "  TIME  a: LOCKED",
+    "  TIME  a leads: it serves",
+    "  TIME  a: unreachable",
+    "  TIME  no node leads, no more a: it is gone",
+    "  stopping …",
+  ]);
+});
+
+test("with --json each of the proxy's lines is an object with its time", () => {
+  const [ready, ...changes] = reportOf("--json").map((line) => JSON.parse(line));
+  const places = { kind: "ready", grpc: "p:1", rest: "p:2", admin: null, etcd: null };
+  assert.deepEqual(ready, { ...ready, ...places });
+  assert.deepEqual(
+    changes,
+    [
+      { kind: "backend", backend: "a", state: "LOCKED", was: null },
+      { kind: "turn", from: null, to: "a", why: "it serves" },
+      { kind: "backend", backend: "a", state: null, was: "LOCKED" },
+      { kind: "turn", from: "a", to: null, why: "it is gone" },
+    ].map((change) => ({ ...change, unixMs: Date.UTC(2026, 0, 1) })),
+  );
 });

@@ -31,10 +31,12 @@ test("a recording is shown as it was at a moment", async () => {
     before.out,
     /lnd-1 {2}SERVER_ACTIVE, key 1 of 2\n {2}lnd-2 {2}WAITING_TO_START, key 2 of 2\n$/,
   );
+  assert.match(before.out, /^After 4 s, \d+ of \d+ events:\n/);
   const during = await replay("--at", "5500ms", file);
   assert.match(during.out, /lnd-1 {2}killed, key 1 of 2/);
   assert.match(during.out, /lnd-2:etcd takes 20 ms longer/);
   assert.match(during.out, /noLeader for 0\.50 s/);
+  assert.match((await replay("--at", "15s", file)).out, /lnd-1 {2}killed, no key in etcd/);
 });
 
 test("an invalid moment and a file that is not a recording are refused", async () => {

@@ -105,3 +105,49 @@ test("--phases refuses a scenario in which nothing breaks", async () => {
   assert.match(err, /phases need a step that breaks something/);
   assert.deepEqual(ending, { code: 2 });
 });
+
+test("the same seed gives the same events, and another seed others", async () => {
+  const linesOf = async (seed: number) =>
+    (await run("run", file(mine), "--json", `--seed=${seed}`)).out.trim().split("\n");
+  const lines = await linesOf(0);
+  assert.deepEqual(await linesOf(0), lines);
+  assert.notDeepEqual(await linesOf(1), lines);
+  const objects = lines.map((line) => JSON.parse(line));
+  assert.equal(objects.pop().holds, true);
+  assert.deepEqual(
+    objects.map(({ seq }) => seq),
+    objects.map((_, index) => index + 1),
+  );
+});
+
+test("phases are a table with one heading, and end with 0 when every expectation holds in each", async () => {
+  const { ending, out } = await run("run", file(mine), "--phases=2");
+  const [title, heading, first, second, worst, ...rest] = out.split("\n");
+  assert.equal(title, "A leader that is killed");
+  assert.equal(heading, "   begins      no invoice     two leaders   wrong traffic");
+  for (const row of [first, second, worst]) {
+    assert.match(
+      row ?? "",
+      /^(?=.{9} {11}\d) +(\+\d+\.\d s|worst) {11}\d\.\d s {11}never {7}no probes$/,
+    );
+  }
+  assert.deepEqual(
+    [rest, ending],
+    [["", "Every expectation held in every phase.", ""], { code: 0 }],
+  );
+  const refused = await run("run", file(`${mine}lnd: { lnd-1: [--nonsense] }\n`), "--phases=2");
+  assert.match(refused.err, /^leaderlab scenario: mine: failed to load config/);
+});
+
+test("a scenario for one runtime is refused on the other, and a mistyped name gets a hint", async () => {
+  const { err } = await run("run", file(`${mine}fabrics: [sockets]\n`));
+  assert.match(err, /^leaderlab scenario: mine is for sockets only\n/);
+  assert.match((await run("run", "killed-leadr")).err, /; did you mean killed-leader\?\n$/);
+  assert.match((await run("run", "nothing")).err, /; `leaderlab scenario list` shows all\n$/);
+});
+
+test("list and schema exit with 0, and the schema is indented", async () => {
+  const [list, schema] = [await run("list"), await run("schema")];
+  assert.deepEqual([list.ending, schema.ending], [{ code: 0 }, { code: 0 }]);
+  assert.match(schema.out, /^\{\n {2}"/);
+});

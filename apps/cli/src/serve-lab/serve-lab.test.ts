@@ -69,7 +69,8 @@ test("nodes are held in the given states at the given ports, and can be changed 
   assert.match((await stateOf(second)).stdout, /"RPC_ACTIVE"/);
   assert.match(terminal.stdout, /\{"kind":"state","name":"second","state":"RPC_ACTIVE"/);
   const listed = await call(`${control}/places`);
-  assert.deepEqual(listed.body, [first, moved.body]);
+  assert.deepEqual(listed, { status: 200, body: [first, moved.body] });
+  assert.deepEqual(await call(`${control}/places/first`), { status: 200, body: first });
 
   const refusals = [
     [["/places/third"], 404, /there is no third; there are first, second/],
@@ -82,7 +83,10 @@ test("nodes are held in the given states at the given ports, and can be changed 
       /no state "SLEEPING"; states: WAITING/,
     ],
     [["/places/first", "POST", "{}"], 400, /expected a body such as/],
-    [["/places/first", "POST", "x".repeat(5000)], 400, /too large/],
+    [["/places/first", "POST", "null"], 400, /expected a body such as/],
+    [["/places/first", "POST", "7"], 400, /expected a body such as/],
+    [["/places/first", "POST", "x".repeat(4096)], 400, /JSON/],
+    [["/places/first", "POST", "x".repeat(4097)], 400, /too large/],
   ] as const;
   for (const [[path, ...rest], status, message] of refusals) {
     const refused = await call(control + path, ...rest);
@@ -99,6 +103,7 @@ test("without a list every state is served, as a table", async () => {
   const lines = terminal.stdout.split("\n");
   assert.match(lines[0] ?? "", /^name +state +REST +gRPC +lnd's folder$/);
   assert.match(lines[13] ?? "", /^lnd-13 +slow +127\.0\.0\.1:\d+ +127\.0\.0\.1:\d+ +\//);
+  assert.equal(lines[1]?.indexOf("127.0.0.1"), lines[0]?.indexOf("REST"));
   assert.match(lines[14] ?? "", /^lnd-14 +syncing /);
   assert.match(
     lines[15] ?? "",

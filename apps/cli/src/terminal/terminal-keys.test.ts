@@ -58,3 +58,13 @@ test("Ctrl-C and Ctrl-Z are signals; a job in the background does not touch the 
   proceed(true);
   assert.deepEqual(did, ["raw", "resume"]);
 });
+
+test("a job that stops listening in the background does not take the terminal back later", () => {
+  const { listen, did, continue: proceed } = keyboard();
+  const end = listen();
+  proceed(false);
+  did.length = 0;
+  end();
+  proceed(true);
+  assert.deepEqual(did, []);
+});

@@ -53,3 +53,21 @@ test("a full disk is reported once, a reader that has gone is not", () => {
     assert.ok(isDone, "nothing is waited for any more");
   }
 });
+
+test("text is written while up to 64 MiB wait, and each time of dropping is counted apart", () => {
+  const stream = new HeldStream();
+  const problems: string[] = [];
+  const output = createTextOutput(stream, (problem) => problems.push(problem));
+  for (let round = 0; round < 2; round++) {
+    stream.writableLength = 64 * 1024 * 1024;
+    for (const text of ["a", "b"]) output.write(text);
+    stream.read();
+  }
+  assert.deepEqual(
+    [stream.written, problems.map((text) => text[0])],
+    [
+      ["a", "a"],
+      ["1", "1"],
+    ],
+  );
+});

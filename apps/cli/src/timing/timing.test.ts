@@ -3,8 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { createVirtualClock } from "@leaderlab/clock";
+import { readCommandLine } from "../command-line/command-line.ts";
 import { runTiming } from "../commands/timing.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
+import { createStyle } from "../up/style.ts";
+import { timingLine } from "./timing-options.ts";
+import { renderSuggestion } from "./timing-table.ts";
 
 async function run(...argv: string[]) {
   const terminal = createFakeTerminal();
@@ -24,8 +29,10 @@ test("each formula comes with the results of a few simulations, also in JSON", a
   const { out } = await run("--ttl=5", "--simulate=1");
   const figures = "min [\\d.]+ s · p50 [\\d.]+ s · p99 [\\d.]+ s · max [\\d.]+ s";
   assert.match(out, new RegExp(`after a crash.*\n.*= TTL.*\n +simulated, 1 seed: ${figures}`));
-  const [{ simulated, timings }] = JSON.parse((await run("--ttl=5", "--simulate=2", "--json")).out);
-  assert.equal(simulated.seeds, 2);
+  const [{ version, simulated, timings, suggestion }] = JSON.parse(
+    (await run("--ttl=5", "--simulate=2", "--json")).out,
+  );
+  assert.deepEqual([version, simulated.seeds, suggestion.isMet], [1, 2, true]);
   assert.equal(simulated.distributions.length, 7);
   for (const { name, count, minMs, maxMs } of simulated.distributions) {
     const formula = timings.find((timing: { name: string }) => timing.name === name);
@@ -90,4 +97,29 @@ test("an invalid duration, file or flag is refused with what to write instead", 
 test("settings that already meet the target are left alone", async () => {
   const { stdout } = await runAt(["timing", "--max-outage=10m", "--simulate=0"]);
   assert.match(stdout, /The target holds with these settings/);
+});
+
+test("without --simulate, no further seed begins after 3 s", async () => {
+  let looks = 0;
+  const clock = { ...createVirtualClock(), now: () => [0, 3000][looks++] ?? 3001 };
+  const times = ["--ttl=5", "--healthcheck.leader.interval=1m", "--json"];
+  const { stdout } = await runAt(["timing", ...times], { clock });
+  assert.equal(JSON.parse(stdout)[0].simulated.seeds, 2);
+});
+
+test("a suggestion names a conflict and each change, and wraps its notes", () => {
+  const rendered = (flags: string[], changes: string[], remarks: string[], isMet = true) => {
+    const options = readCommandLine(timingLine, flags);
+    const [node] = options === "help" ? [] : options.nodes;
+    assert.ok(node !== undefined);
+    const suggestion = { changes, remarks, isMet, settings: node.settings };
+    return renderSuggestion(node, suggestion, createStyle(false));
+  };
+  assert.equal(rendered([], ["--a=1"], []), "Set this instead:\n  --a=1\n");
+  assert.match(rendered(["--ttl=5"], ["--a=1"], []), /^These settings conflict: .*\nSet this/s);
+  const fits = "x".repeat(95);
+  assert.equal(
+    rendered([], [], [`${fits} y`, `${fits} yz`], false),
+    `No settings meet both limits.\n  Note: ${fits} y.\n  Note: ${fits}\n    yz.\n`,
+  );
 });

@@ -46,4 +46,15 @@ test("the banner mentions a feature only when the playground has it", async () =
     assert.doesNotMatch(renderBanner(plain, style), text);
     assert.match(renderBanner({ ...plain, ...facts }, style), text);
   }
+  const banner = renderBanner({ ...plain, peers: [bob] }, style);
+  assert.match(
+    banner,
+    /\n {2}➜ {2}etcd {4}\S+ {2}in memory.*\n {2}➜ {2}TTL {5}\d+ s .*\n.*Time {4}real /,
+  );
+  assert.match(banner, /\n {2}Macaroons are in data\/chain\/bitcoin\/regtest below it/);
+  assert.match(banner, /\n {4}curl -X POST http:\/\/127\.0\.0\.1:5170\/api\/nodes\/lnd-1\/kill\n/);
+  const rows = banner.split("\n").filter((line) => /^ {2}(node|lnd-1|bob) /.test(line));
+  const starts = rows.map((row) => [...row.matchAll(/ {2}(?=\S)/g)].map(({ index }) => index));
+  assert.deepEqual(starts, Array(3).fill(starts[0]), "the columns are aligned");
+  assert.match(renderBanner({ ...plain, snapshot: withProxy }, style), /➜ {2}Proxy {3}https:/);
 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ApiUse } from "@leaderlab/lnd-sim";
 import { runAt } from "../testing/fake-terminal.ts";
-import { compareRuns } from "./upgrade-report.ts";
+import { compareRuns, renderUpgrade } from "./upgrade-report.ts";
 
 const use = (versions: ApiUse["versions"]): ApiUse => ({
   kind: "field",
@@ -50,4 +50,52 @@ test("bad usage exits with 2 and says what to write", async () => {
     assert.deepEqual(ending, { code: 2 });
     assert.match(stderr, message);
   }
+});
+
+test("a program that fails only on the new version is broken by it; one that only then passes works", () => {
+  assert.equal(compareRuns(run("0.20", []), run("0.21", [], "x")).verdict, "breaks");
+  assert.equal(compareRuns(run("0.20", [], "x"), run("0.21", [])).verdict, "works");
+  const once = compareRuns(run("0.20", []), { ...run("0.21", []), nodes: [] });
+  assert.equal(once.verdict, "works");
+});
+
+test("the report lists findings by change and name, each with its counts and what to do", () => {
+  const uses: readonly ApiUse[] = [
+    { ...use({ added: "0.19" }), name: "new" },
+    { ...use({ deprecated: "0.17" }), name: "c" },
+    { ...use({ deprecated: "0.19", removed: "0.21" }), name: "a", replacement: "z" },
+    { ...use({ deprecated: "0.19" }), name: "b", count: 2 },
+    { ...use({ changed: "0.20" }), name: "fee", note: "it is higher" },
+    { ...use({ changed: "0.18" }), name: "known" },
+  ];
+  const node = { calls: 2, uses };
+  const report = compareRuns(run("0.18", uses, "exit code 1"), {
+    ...run("0.20", []),
+    nodes: [node, node],
+  });
+  assert.equal(
+    renderUpgrade(report),
+    `
+lnd 0.18: failed (exit code 1), 1 call
+lnd 0.20: passed, 4 calls
+
+Changed
+  fee  (1× on 0.18, 2× on 0.20)
+    since 0.20: it is higher
+
+Deprecated
+  a  (1× on 0.18, 2× on 0.20)
+    removed in 0.21; use z
+  b  (2× on 0.18, 4× on 0.20)
+    leave it out
+  c  (1× on 0.18, 2× on 0.20)
+    leave it out
+
+New
+  new  (1× on 0.18, 2× on 0.20)
+    requires 0.19 or later
+
+The program works on lnd 0.20, as far as this run exercised it.
+`,
+  );
 });

@@ -1,0 +1,176 @@
+import assert from "node:assert/strict";
+import { mock, test } from "node:test";
+import { runAt } from "../testing/fake-terminal.ts";
+
+let respond: () => Response;
+const requests: string[] = [];
+// No request leaves this process.
+mock.method(globalThis, "fetch", async (url: string, { method, body, headers }: RequestInit) => {
+  assert.deepEqual(headers, body ? { "Content-Type": "application/json" } : undefined);
+  requests.push(`${method} ${url.replace("http://lab/api/", "")} ${body ?? ""}`.trim());
+  return respond();
+});
+
+/** Runs a command for a playground that answers every request with this JSON, or as this function does. */
+async function lab(line: string, reply: object = {}, api: string | null = "http://lab/") {
+  respond = typeof reply === "function" ? () => reply() : () => Response.json(reply);
+  const env = api === null ? {} : { LEADERLAB_API: api };
+  return { ...(await runAt(line.split(" "), { env })), requests: requests.splice(0) };
+}
+
+async function assertExchange(line: string, request: string, reply: object, printed: string) {
+  const { requests, seen, ending } = await lab(line, reply);
+  assert.deepEqual([requests.join("; "), seen, ending], [request, `${printed}\n`, { code: 0 }]);
+}
+
+test("the playground is at --api, or else at LEADERLAB_API, or else at the default port", async () => {
+  assert.deepEqual((await lab("faults --api http://b", [])).requests, ["GET http://b/api/faults"]);
+  const byDefault = await lab("faults", [], null);
+  assert.deepEqual(byDefault.requests, ["GET http://127.0.0.1:5170/api/faults"]);
+});
+
+test("a refusal, another server and no server are each reported, with exit code 1", async () => {
+  const failing = (error: unknown) => () => {
+    throw error;
+  };
+  const none = (reason: string) =>
+    `no playground answers at http://lab (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`;
+  const cases = [
+    [() => Response.json({ error: "no such\nnode" }, { status: 404 }), "no such\\nnode"],
+    [() => Response.json({}, { status: 500 }), "it answered 500"],
+    [() => new Response("<html>"), "http://lab is not a leaderlab playground: it answered 200"],
+    [failing(new Error("failed", { cause: { code: "ECONNREFUSED" } })), none("ECONNREFUSED")],
+    [failing(new Error("bad URL")), none("bad URL")],
+  ] as const;
+  for (const [response, message] of cases) {
+    const { stderr, ending } = await lab("faults", response);
+    assert.deepEqual([stderr, ending], [`leaderlab faults: ${message}\n`, { code: 1 }]);
+  }
+});
+
+test("an action on a node prints the node's status and the leader", async () => {
+  const other = { name: "lnd-2", status: "running", state: "LOCKED", isPaused: false };
+  const cases = [
+    [{ status: "killed", state: null }, null, "lnd-1 is killed; no node leads"],
+    [{ status: "running", state: "LOCKED" }, "lnd-2", "lnd-1 is running, LOCKED; lnd-2 leads"],
+    [{ status: "running", isPaused: true }, "lnd-1", "lnd-1 is paused; lnd-1 leads"],
+  ] as const;
+  for (const [facts, leader, printed] of cases) {
+    const node = { name: "lnd-1", ...facts };
+    const snapshot = { nodes: [other, node], members: [{ name: "etcd-1" }], leader };
+    await assertExchange("kill lnd-1", "POST nodes/lnd-1/kill", snapshot, printed);
+    assert.deepEqual(JSON.parse((await lab("pause lnd-1 --json", snapshot)).stdout), node);
+  }
+});
+
+test("an action on a member of etcd prints its status and etcd's leader", async () => {
+  const cases = [
+    [{ isRunning: true, leader: "etcd-1" }, "etcd-1 is running; etcd-1 leads etcd"],
+    [{ isRunning: true, isPaused: true }, "etcd-1 is paused; no member leads etcd"],
+    [{ isRunning: false }, "etcd-1 is down; no member leads etcd"],
+  ] as const;
+  for (const [facts, printed] of cases) {
+    const snapshot = { nodes: [], members: [{ name: "etcd-1", ...facts }] };
+    await assertExchange("stop etcd-1", "POST nodes/etcd-1/stop", snapshot, printed);
+  }
+  const etcd = (isEtcdRunning: boolean) => ({ isEtcdRunning, etcdEndpoints: ["a", "b"] });
+  await assertExchange("etcd-stop", "POST etcd/stop", etcd(false), "etcd at a, b is down");
+  await assertExchange("etcd-start", "POST etcd/start", etcd(true), "etcd at a, b runs");
+});
+
+test("a fault's flags become its fields, and times may be durations", async () => {
+  const fault = { id: "fault-1", words: "slow", remainingMs: 1_000_250 };
+  const line = "fault latency --link lnd-1:etcd --latency-ms 1.5s --jitter-ms 20 --for 1m";
+  const { requests, stdout } = await lab(line, fault);
+  const body = JSON.parse(requests[0]?.replace("POST faults ", "") ?? "");
+  const fields = { link: "lnd-1:etcd", latencyMs: 1500, jitterMs: 20, forMs: 60_000 };
+  assert.deepEqual(body, { ...body, kind: "latency", ...fields });
+  assert.equal(stdout, "fault-1  slow (for 1000.3 s more)\n");
+  const help = (await lab("fault --help")).stdout;
+  assert.match(help, /^ {2}latency --link … .*--latency-ms … \[--jitter-ms …\]/m);
+  assert.match(help, /^ {2}--link FROM:TO +lnd-1:etcd.*\n {2}--direction TEXT +both/m);
+  assert.doesNotMatch(help, /--latency-ms N/);
+});
+
+test("faults are listed, and healed by id or all at once", async () => {
+  const left = [{ id: "fault-3", words: "a\nb", remainingMs: null }];
+  await assertExchange("faults", "GET faults", left, "fault-3  a\\nb");
+  await assertExchange("faults --json", "GET faults", left, JSON.stringify(left));
+  await assertExchange("heal --all", "DELETE faults", [], "no active faults");
+  await assertExchange("heal a", "DELETE faults/a", [], "no active faults");
+  await assertExchange(
+    "heal a b/c",
+    "DELETE faults/a; DELETE faults/b%2Fc",
+    [],
+    "no active faults",
+  );
+});
+
+test("time is shown, stopped, advanced and sped up", async () => {
+  await assertExchange("time", "GET time", { speed: 1 }, "real time");
+  for (const [words, body, speed, printed] of [
+    ["pause", '{"action":"pause"}', 0, "time is stopped"],
+    ["advance 1m", '{"action":"advance","ms":60000}', 0, "time is stopped"],
+    ["advance 0s", '{"action":"advance","ms":0}', 0, "time is stopped"],
+    ["speed 2.5", '{"action":"speed","speed":2.5}', 2.5, "2.5 × real time"],
+  ] as const) {
+    await assertExchange(`time ${words}`, `POST time ${body}`, { speed }, printed);
+  }
+});
+
+test("blocks are mined, and amounts in bitcoin are converted without losing a satoshi", async () => {
+  const block = { height: 7, hash: "ab" };
+  await assertExchange("mine", 'POST chain/mine {"blocks":1}', block, "block 7, ab");
+  await assertExchange("mine 6", 'POST chain/mine {"blocks":6}', block, "block 7, ab");
+  const amounts = { 5: 5, "5sat": 5, "1BTC": 1e8, "0.29btc": 29e6, "1.00000001btc": 1e8 + 1 };
+  for (const [amount, satoshis] of Object.entries(amounts)) {
+    const request = `POST chain/fund {"to":"bob","satoshis":${satoshis}}`;
+    const printed = `bob got ${satoshis} satoshis: ab`;
+    await assertExchange(`fund bob ${amount}`, request, { txid: "ab" }, printed);
+  }
+});
+
+test("invariants are listed with their violations, and windows with their durations", async () => {
+  const invariants = [
+    { name: "a", says: "A", holds: true, violations: [] },
+    { name: "b", says: "B", holds: false, violations: [{ seq: 4, message: "two leaders" }] },
+    { name: "c", says: "C", holds: null, violations: [] },
+  ];
+  const times = { count: 2, totalMs: 900_000, longestMs: 1500 };
+  const windows = [
+    { window: "overlap", ...times, open: [] },
+    { window: "noLeader", ...times, open: [{ durationMs: 200 }] },
+  ];
+  const printed = `holds    a: A
+broken   b: B
+           event 4: two leaders
+unknown  c: C
+
+overlap: 2, the longest 1.5 s, together 900.0 s
+noLeader: 2, the longest 1.5 s, together 900.0 s; open now for 0.2 s`;
+  await assertExchange("invariants", "GET invariants", { invariants, windows }, printed);
+});
+
+test("bad arguments are refused with exit code 2, before any request", async () => {
+  const refused: readonly (readonly [RegExp, ...string[]])[] = [
+    [/expected one node/, "kill", "kill a b"],
+    [/unexpected argument "a"/, "etcd-stop a", "faults a"],
+    [/takes no arguments/, "invariants a"],
+    [/expected one kind of fault: .*blackhole/, "fault", "fault reset loss"],
+    [/\. Its flags: --link, /, "fault loss"],
+    [/--rate takes a number, not "1s"/, "fault loss --rate 1s"],
+    [/expected fault ids/, "heal", "heal a --all"],
+    [/expected pause, resume/, "time x", "time speed", "time pause 1", "time speed 1 2"],
+    [/speed takes a number/, "time speed fast"],
+    [/expected a number of blocks/, "mine x", "mine 1 2", "mine 10000"],
+    [/expected a node and an amount/, "fund", "fund bob", "fund bob 1 2"],
+    [/expected an amount such as/, "fund bob 1.5", "fund bob btc", "fund bob 0.000000001btc"],
+  ];
+  for (const [message, ...lines] of refused) {
+    for (const line of lines) {
+      const { stderr, ending, requests } = await lab(line);
+      assert.match(stderr, message, line);
+      assert.deepEqual([ending, requests], [{ code: 2 }, []], line);
+    }
+  }
+});
