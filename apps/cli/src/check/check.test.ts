@@ -24,6 +24,7 @@ import { filesBeside } from "./files-beside.ts";
 import { filesIn } from "./files-in.ts";
 import { probePlanLines } from "./probe-plan-lines.ts";
 import { createProgress } from "./progress.ts";
+import { readStdin } from "./read-stdin.ts";
 
 const script = `curl -s -k https://localhost:8080/v1/state | jq .'State' | grep -E 'SERVER_ACTIVE'`;
 const manifest = (command: string) => `apiVersion: v1
@@ -266,6 +267,8 @@ test("a check is quiet about running commands on this machine unless it does, fo
 test("standard input is read up to 4 MiB", async () => {
   const { stdout } = await lint(["-"], { typed: ["#".repeat(4 * 1024 * 1024)] });
   assert.match(stdout, /standard input is larger than 4 MiB/);
+  const { input } = createFakeTerminal({ typed: ["#".repeat(4 * 1024 * 1024 - 1)] });
+  assert.equal((await readStdin(input)).length, 4 * 1024 * 1024);
 });
 
 test("a folder's files are found in order, and the files beside one only by relative paths", (t) => {

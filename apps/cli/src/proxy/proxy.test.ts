@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
-import { Server } from "node:net";
+import { once } from "node:events";
+import { createServer } from "node:http2";
+import { type AddressInfo, Server } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { LeaderChange, LeaderProxy } from "@leaderlab/leader-proxy";
@@ -144,4 +146,21 @@ test("with --json each of the proxy's lines is an object with its time", () => {
       { kind: "turn", from: "a", to: null, why: "it is gone" },
     ].map((change) => ({ ...change, unixMs: Date.UTC(2026, 0, 1) })),
   );
+});
+
+test("a proxy that watches etcd closes its connection when it stops", async (t) => {
+  const etcd = createServer().listen(0, "127.0.0.1");
+  await once(etcd, "listening");
+  t.after(() => etcd.close());
+  const terminal = createFakeTerminal();
+  const flags = [
+    `--backend=a=127.0.0.1:${await takenPort(t)}`,
+    `--etcd=127.0.0.1:${(etcd.address() as AddressInfo).port}`,
+  ];
+  const ended = runProxy([...flags, "--grpc=0", "--admin=off"], terminal);
+  const [stream] = await once(etcd, "stream");
+  const closed = once(stream.on("error", () => {}).session, "close");
+  terminal.signal("SIGINT");
+  assert.deepEqual(await ended, { code: 0 });
+  await closed;
 });
