@@ -16,9 +16,11 @@ export const runSendCoins = callAndPrint(
     const amount = flags.isSet("amt") ? String(flags.integer("amt")) : left.shift();
     const isAll = flags.boolean("sweepall");
     if (amount === undefined && !isAll) throw new LncliError(lncliTexts.missing("Amount"));
+    const satoshis = integerOf(amount ?? "0", lncliTexts.undecodableAmount);
+    if (isAll && satoshis !== 0n) throw new LncliError(lncliTexts.amountWithSweep);
     return {
       addr,
-      amount: isAll ? 0 : String(integerOf(amount ?? "0", lncliTexts.undecodableAmount)),
+      amount: String(satoshis),
       send_all: isAll,
       outpoints: flags.list("utxo").map(outpointOf),
       ...spendingOf(flags),
@@ -52,11 +54,10 @@ const typeNumbers: { readonly [name: string]: number } = {
 
 /** `lncli listunspent`, whose outpoints are text. */
 export const runListUnspent: RunVerb = async ({ flags, rest, connection, terminal }) => {
-  const [least = "1", most = "9999999"] = flags.boolean("unconfirmed_only") ? ["0", "0"] : rest;
-  const request = {
-    min_confs: Number(flags.isSet("min_confs") ? flags.integer("min_confs") : integerOf(least)),
-    max_confs: Number(flags.isSet("max_confs") ? flags.integer("max_confs") : integerOf(most)),
-  };
+  const left = flags.boolean("unconfirmed_only") ? ["0", "0"] : [...rest];
+  const count = (name: string, initial: string) =>
+    Number(flags.isSet(name) ? flags.integer(name) : integerOf(left.shift() ?? initial));
+  const request = { min_confs: count("min_confs", "1"), max_confs: count("max_confs", "9999999") };
   const { ListUnspent } = lightning.methods;
   const { utxos } = await connection.unary(ListUnspent, request, terminal.cancelOnSignal());
   const shown = utxos.map((utxo) => ({
