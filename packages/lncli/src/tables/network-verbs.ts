@@ -15,7 +15,10 @@ export const networkVerbs: readonly Verb[] = [
     category: peers,
     usage: "Connects to a node.",
     takes: "<pubkey>@host",
-    flags: [yes("perm", "again after each start"), text("timeout", "how long to try")],
+    flags: [
+      yes("perm", "again after each start"),
+      { names: ["timeout"], kind: "duration", usage: "how long to try", initial: 0n },
+    ],
     needsMacaroon,
     load: async () => (await loadPeers()).runConnect,
   },

@@ -250,6 +250,7 @@ test("a backup to verify or restore is hexadecimal digits or a file", async () =
 test("peers are connected by key and address, and disconnected by key", async () => {
   const addr = { pubkey: "02", host: "bob:1" };
   await assertSends("connect 02@bob:1 --perm", ConnectPeer, { addr, perm: true });
+  await assertSends("connect 02@bob:1 --timeout 2m", ConnectPeer, { addr, timeout: 120 });
   for (const given of ["02", "--node_key 02"]) {
     await assertSends(`disconnect ${given}`, methods.DisconnectPeer, { pub_key: "02" });
   }

@@ -53,11 +53,14 @@ const typeNumbers: { readonly [name: string]: number } = {
 };
 
 /** `lncli listunspent`, whose outpoints are text. */
-export const runListUnspent: RunVerb = async ({ flags, rest, connection, terminal }) => {
-  const left = flags.boolean("unconfirmed_only") ? ["0", "0"] : [...rest];
-  const count = (name: string, initial: string) =>
-    Number(flags.isSet(name) ? flags.integer(name) : integerOf(left.shift() ?? initial));
-  const request = { min_confs: count("min_confs", "1"), max_confs: count("max_confs", "9999999") };
+export const runListUnspent: RunVerb = async ({ flags, rest, connection, terminal, showHelp }) => {
+  const left = [...rest];
+  const count = (name: string) =>
+    Number(flags.isSet(name) ? flags.integer(name) : integerOf(left.shift() ?? "0"));
+  const [min_confs, most] = [count("min_confs"), count("max_confs")];
+  const isUnconfirmed = flags.boolean("unconfirmed_only");
+  if (isUnconfirmed && (min_confs !== 0 || most !== 0)) return showHelp();
+  const request = { min_confs, max_confs: most === 0 && !isUnconfirmed ? 2 ** 31 - 1 : most };
   const { ListUnspent } = lightning.methods;
   const { utxos } = await connection.unary(ListUnspent, request, terminal.cancelOnSignal());
   const shown = utxos.map((utxo) => ({

@@ -60,7 +60,10 @@ test("listunspent asks for a range of confirmations, and prints address types as
   for (const given of ["2 7", "--min_confs 2 --max_confs 7", "--min_confs 2 7"]) {
     await assertSends(`listunspent ${given}`, methods.ListUnspent, { min_confs: 2, max_confs: 7 });
   }
+  await assertSends("listunspent", methods.ListUnspent, { max_confs: 2 ** 31 - 1 });
+  await assertSends("listunspent 3", methods.ListUnspent, { min_confs: 3, max_confs: 2 ** 31 - 1 });
   await assertSends("listunspent --unconfirmed_only", methods.ListUnspent, {});
+  assert.match((await runScripted("listunspent --unconfirmed_only 1")).stdout, /USAGE/);
   const types = [
     ["WITNESS_PUBKEY_HASH", 0],
     ["NESTED_PUBKEY_HASH", 1],

@@ -9,7 +9,8 @@ export const runConnect = callAndPrint(
     if (pubkey === undefined || host === undefined || more.length > 0) {
       throw new LncliError(lncliTexts.peerAddress);
     }
-    return { addr: { pubkey, host }, perm: flags.boolean("perm") };
+    const timeout = String(flags.duration("timeout") / 1_000_000_000n);
+    return { addr: { pubkey, host }, perm: flags.boolean("perm"), timeout };
   },
 );
 
