@@ -1,14 +1,12 @@
 import {
-  computeTimings,
   grantedTtlMs,
   type Suggestion,
   seconds,
   suggestSettings,
   type TimingSettings,
   type TimingTarget,
-  timingOf,
 } from "@leaderlab/lnd-timing";
-import { longestMs, simulateWorstCase } from "./simulate-timings.ts";
+import { canSimulate, simulateWorstCase } from "./simulate-timings.ts";
 
 /** Finds settings that meet a target, and returns them only if they also hold in a simulation of the worst moments. */
 export async function simulateSuggestion(
@@ -17,8 +15,7 @@ export async function simulateSuggestion(
 ): Promise<Suggestion> {
   const suggestion = suggestSettings(present, target);
   const { settings, changes, remarks } = suggestion;
-  const longest = timingOf(computeTimings(settings), "outageAfterCrash").maxMs;
-  if (changes.length === 0 || longest > longestMs) return suggestion;
+  if (changes.length === 0 || !canSimulate(settings, "outageAfterCrash")) return suggestion;
   const worst = await simulateWorstCase(settings);
   const { outageAfterCrash = Infinity, detectCut = Infinity, overlapCut = Infinity } = worst;
   const tenths = (ms: number) => seconds(Math.round(ms / 100) * 100);

@@ -56,7 +56,9 @@ export interface SimulateTimingsOptions {
 }
 
 /** Longer waits are not simulated. */
-export const longestMs = 86_400_000;
+const longestMs = 86_400_000;
+/** Nor are settings with more checks of the leader than this during one failover. */
+const mostChecks = 10_000;
 /** Enough for a started node to queue, and for a cluster to settle after a fault. */
 const restMs = 10_000;
 const slackMs = 2000;
@@ -85,7 +87,7 @@ export async function simulateTimings(
     times.push(Math.max(0, ms));
   };
   let seed = 0;
-  if (maxOf(settings, "leaseEnd") <= longestMs) {
+  if (canSimulate(settings, "leaseEnd")) {
     while (seed < seeds && (seed === 0 || !isOver())) {
       seed += 1;
       await measure(settings, seed, note);
@@ -99,6 +101,13 @@ export async function simulateTimings(
 }
 
 type Note = (name: SimulatedName, ms: number | undefined) => void;
+
+/** Whether this time is short enough, and has few enough checks of the leader, to be simulated in seconds. */
+export function canSimulate(settings: TimingSettings, name: TimingName): boolean {
+  const ms = maxOf(settings, name);
+  const { attempts, intervalMs } = settings.leaderCheck;
+  return ms <= longestMs && (attempts === 0 || (ms + restMs) / intervalMs <= mostChecks);
+}
 
 function maxOf(settings: TimingSettings, name: TimingName): number {
   return timingOf(computeTimings(settings), name).maxMs;
