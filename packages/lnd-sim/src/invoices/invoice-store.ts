@@ -14,7 +14,8 @@ const counters: BucketPath = ["channeldb", "invoices", "counters"];
 
 /** How many invoices are read at once. */
 const pageSize = 1000;
-const lastNumber = 2 ** 31;
+/** Sorts before the names of the nested buckets, which would otherwise take places in a page. */
+const lastNumber = 2 ** 30;
 
 /** The start and direction of a list. */
 export interface ListFrom {
