@@ -3,7 +3,8 @@ import { partsInTurns } from "@leaderlab/clock";
 /** A number as a name of eight (or four) bytes, so that names are sorted numerically. */
 export function numberName(value: number, bytes: 4 | 8 = 8): string {
   const name = Buffer.alloc(bytes);
-  if (bytes === 8) name.writeBigUInt64BE(BigInt(value));
+  // A client's largest offset is 2^64 as a number, which does not fit.
+  if (bytes === 8) name.writeBigUInt64BE(BigInt(Math.min(value, Number.MAX_SAFE_INTEGER)));
   else name.writeUInt32BE(value);
   return name.toString("latin1");
 }
