@@ -104,7 +104,8 @@ export class InvoiceRegistry {
 
   /** Settles a hold invoice that has been paid; has no effect on a settled one. Rejects with LndError. */
   async settle(hash: string, preimage: string): Promise<void> {
-    const found = await this.#update(hash, (invoice) => {
+    const found = await this.#update(hash, (stored) => {
+      const invoice = atTime(stored, this.#clock.unixNow());
       if (invoice.state === "OPEN") throw new LndError("invoiceStillOpen");
       if (invoice.state === "CANCELED") throw new LndError("invoiceCanceled");
       return isPending(invoice)
