@@ -36,12 +36,12 @@ export function peerHandlers(parts: LightningParts): LightningHandlers {
     DisconnectPeer({ pub_key }) {
       started(parts);
       const bytes = wrapError("undecodablePeer", () => readHex(pub_key));
-      wrapError("unparsablePeer", () => parsePublicKey(bytes));
+      const peer = wrapError("unparsablePeer", () => parsePublicKey(bytes)).toString("hex");
       const { ledger, identity } = served();
-      if (ledger?.peers.has(identity, pub_key) !== true) {
-        throw new LndError("peerNotConnected", pub_key);
+      if (ledger?.peers.has(identity, peer) !== true) {
+        throw new LndError("peerNotConnected", peer);
       }
-      ledger.disconnect(identity, pub_key);
+      ledger.disconnect(identity, peer);
       return { status: "disconnect initiated" };
     },
     SendCustomMessage({ peer, type, data }) {
