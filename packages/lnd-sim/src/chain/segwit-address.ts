@@ -41,7 +41,8 @@ export function readSegwitAddress(text: string): SegwitAddress {
   if (length !== 20 && length !== 32) {
     throw invalid(`unsupported witness program length: ${length}`);
   }
-  return { version, program, prefix };
+  // btcutil takes any program of 20 bytes for P2WPKH.
+  return { version: length === 20 ? 0 : version, program, prefix };
 }
 
 function readBech32(text: string) {

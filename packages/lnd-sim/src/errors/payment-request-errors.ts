@@ -36,6 +36,8 @@ export const paymentRequestErrors = {
   descriptionNotText: goError("description is not valid UTF-8"),
   emptyFallback: goError("empty fallback address field"),
   fallbackProgramLength: goError((length: number) => `unknown witness program length ${length}`),
+  fallbackTaprootLength: goError("witness program must be 32 bytes for p2tr"),
+  fallbackHashLength: goError((name: string) => `${name} must be 20 bytes`),
   hopHintLength: goError("length is not a multiple of hop hint length"),
   emptyRouteHint: goError("route hint field contains no hop data"),
   /** This and the next two: observed. */

@@ -117,6 +117,10 @@ function readFallback(words: readonly number[]): FallbackAddress | undefined {
   if (version === 0 && program.length !== 20 && program.length !== 32) {
     throw new LndError("fallbackProgramLength", program.length);
   }
+  if (version === 1 && program.length !== 32) throw new LndError("fallbackTaprootLength");
+  if (version > 1 && program.length !== 20) {
+    throw new LndError("fallbackHashLength", version === 17 ? "pkHash" : "scriptHash");
+  }
   return { version, program };
 }
 
