@@ -165,7 +165,8 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       release: () => node.override({ holdIn: null }),
       override: (changes) => node.override(changes),
       payInvoice: (request, amountMsat) => {
-        const paid = { request, chain: network, amountMsat, blockHeight: 1 };
+        const blockHeight = lightning.ledger?.chain.tip.height ?? 1;
+        const paid = { request, chain: network, amountMsat, blockHeight };
         return payFromOutside(lightning, { ...paid, htlcIndex: htlcIndex++ }, ended.signal);
       },
       decidePayments: (decide) => payments.decideWith(decide),

@@ -71,6 +71,22 @@ test("a held payment fails when blocks come near its end, and its invoice is can
   }
   assert.deepEqual(states, ["OPEN", "ACCEPTED", "CANCELED"]);
   assert.equal(await paying, "FAILED");
+
+  // One that is paid from outside has its blocks too.
+  const outside = { ...hold, hash: randomBytes(32) };
+  const added = await bob.client.unary(AddHoldInvoice, outside, bob.settings);
+  const refused = assert.rejects(network.node("bob").payInvoice(added.payment_request), /refused/);
+  const single = { r_hash: outside.hash };
+  for await (const { htlcs } of bob.client.serverStream(
+    SubscribeSingleInvoice,
+    single,
+    bob.settings,
+  )) {
+    if (htlcs[0]?.state !== "ACCEPTED") continue;
+    assert.equal(htlcs[0].expiry_height, network.height + 83);
+    network.mine(70);
+  }
+  await refused;
   for (const { client } of [alice, bob]) client.close();
 });
 
