@@ -52,3 +52,15 @@ test("a scan returns a bucket's values in order, without nested buckets, from ei
   assert.equal(await names({ limit: 10 }), "a=a,b=b,c=c");
   assert.equal(await names({ limit: 2, isReversed: true }), "c=c");
 });
+
+test("concurrent transactions of a store in memory lose no write", async () => {
+  const store = createMemoryStore();
+  const path = ["channeldb", "counters"] as const;
+  const append = () =>
+    updateBuckets(store, async (tx) => {
+      const before = (await tx.get(path, "a")) ?? "";
+      await tx.put(path, "a", Buffer.from(`${before}x`));
+    });
+  await Promise.all([append(), append()]);
+  assert.equal(String(await viewBuckets(store, (view) => view.get(path, "a"))), "xx");
+});

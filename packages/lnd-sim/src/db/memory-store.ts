@@ -1,4 +1,5 @@
 import type { KeyValueStore, KeyValueTx } from "./key-value-store.ts";
+import { KeyedQueue } from "./keyed-queue.ts";
 import { scanMap } from "./scan-map.ts";
 
 /** A store in memory, whose content can be inspected and copied. */
@@ -12,25 +13,27 @@ export function createMemoryStore(
   initial: Iterable<readonly [key: string, value: Buffer]> = [],
 ): MemoryStore {
   const entries = new Map(initial);
+  const transactions = new KeyedQueue();
   return {
     entries,
-    async update(work) {
-      const writes = new Map<string, Buffer | undefined>();
-      const tx: KeyValueTx = {
-        get: async (key) => {
-          const name = key.toString("latin1");
-          return writes.has(name) ? writes.get(name) : entries.get(name);
-        },
-        put: (key, value) => writes.set(key.toString("latin1"), value),
-        delete: (key) => writes.set(key.toString("latin1"), undefined),
-      };
-      const result = await work(tx);
-      for (const [name, value] of writes) {
-        if (value === undefined) entries.delete(name);
-        else entries.set(name, value);
-      }
-      return result;
-    },
+    update: (work) =>
+      transactions.run("", async () => {
+        const writes = new Map<string, Buffer | undefined>();
+        const tx: KeyValueTx = {
+          get: async (key) => {
+            const name = key.toString("latin1");
+            return writes.has(name) ? writes.get(name) : entries.get(name);
+          },
+          put: (key, value) => writes.set(key.toString("latin1"), value),
+          delete: (key) => writes.set(key.toString("latin1"), undefined),
+        };
+        const result = await work(tx);
+        for (const [name, value] of writes) {
+          if (value === undefined) entries.delete(name);
+          else entries.set(name, value);
+        }
+        return result;
+      }),
     view: (work) =>
       work({
         get: async (key) => entries.get(key.toString("latin1")),
