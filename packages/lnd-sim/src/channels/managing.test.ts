@@ -1,15 +1,14 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
 import { foreignAddress, startChannelLab } from "../testing/channel-lab.ts";
 import { pointTextOf } from "./channel-point.ts";
 
 const ln = lnd.lightning.methods;
-const { network, alice, bob, carol, stop } = await startChannelLab({
+const { network, alice, bob, carol } = await startChannelLab({
   flags: ["--externalip=192.0.2.1"],
 });
-after(stop);
 await network.fund("alice", 50_000_000);
 
 async function openChannel(to = bob, request: lnd.OpenChannelRequestInput = {}) {
@@ -100,7 +99,7 @@ test("a policy is refused as a whole, or fails for single channels", async () =>
 test("a close pays the delivery address, and that of a large channel takes five blocks", async () => {
   const channel_point = await openChannel(bob, { local_funding_amount: 16_000_000 });
   const close = (request: lnd.CloseChannelRequestInput) =>
-    alice.stream(ln.CloseChannel, { channel_point, sat_per_vbyte: 3, ...request });
+    alice.stream(ln.CloseChannel, { channel_point, sat_per_vbyte: 3, ...request }).next;
   await assert.rejects(close({ force: true })(), /pre-defined fee/);
   await assert.rejects(close({ max_fee_per_vbyte: 2 })(), /less than the required fee rate/);
   await assert.rejects(close({ delivery_address: "nowhere" })(), /invalid delivery address/);
@@ -119,7 +118,7 @@ test("a close pays the delivery address, and that of a large channel takes five 
 test("with no_wait a close waits for the last HTLC; it keeps to the address promised at the opening", async () => {
   const channel_point = await openChannel(bob, { close_address: foreignAddress });
   const close = (request: lnd.CloseChannelRequestInput) =>
-    alice.stream(ln.CloseChannel, { channel_point, ...request });
+    alice.stream(ln.CloseChannel, { channel_point, ...request }).next;
   const { address } = await alice.call(ln.NewAddress);
   await assert.rejects(
     close({ delivery_address: address })(),
@@ -129,10 +128,12 @@ test("with no_wait a close waits for the last HTLC; it keeps to the address prom
   const preimage = Buffer.alloc(32, 1);
   const hash = createHash("sha256").update(preimage).digest();
   const { payment_request } = await bob.call(AddHoldInvoice, { hash, value: 5000 });
-  const invoice = bob.stream(SubscribeSingleInvoice, { r_hash: hash });
+  const invoice = bob.stream(SubscribeSingleInvoice, { r_hash: hash }).next;
   await invoice();
   const outgoing_chan_ids = [(await alice.channel(channel_point)).chan_id];
-  await alice.stream(lnd.router.methods.SendPaymentV2, { payment_request, outgoing_chan_ids })();
+  await alice
+    .stream(lnd.router.methods.SendPaymentV2, { payment_request, outgoing_chan_ids })
+    .next();
   assert.equal((await invoice()).state, "ACCEPTED");
   await assert.rejects(close({})(), /number of active htlcs: 1/);
   const next = close({ no_wait: true });
@@ -144,7 +145,7 @@ test("with no_wait a close waits for the last HTLC; it keeps to the address prom
 });
 
 test("a backup brings back the coins of an abandoned channel, and leaves the others alone", async () => {
-  const snapshot = alice.stream(ln.SubscribeChannelBackups, {})();
+  const snapshot = alice.stream(ln.SubscribeChannelBackups, {}).next();
   const channel_point = await openChannel();
   const multi_chan_backup = (await snapshot).multi_chan_backup?.multi_chan_backup;
   const { chan_backup } = await alice.call(ln.ExportChannelBackup, { chan_point: channel_point });
@@ -170,15 +171,14 @@ test("a backup brings back the coins of an abandoned channel, and leaves the oth
   assert.equal((await alice.call(ln.ClosedChannels, { remote_force: true })).channels.length, 1);
 });
 
-test("a channel can be spent down to its reserve; lnd 0.20 sends no event for that", async (t) => {
+test("a channel can be spent down to its reserve; lnd 0.20 sends no event for that", async () => {
   const old = await startChannelLab({ flags: ["--sim.version=0.20"] });
-  t.after(old.stop);
-  await old.network.openChannel({ from: "alice", to: "bob", capacity: 100_000 });
-  const event = old.alice.stream(ln.SubscribeChannelEvents, {})();
+  await old.open(old.alice, old.bob, { local_funding_amount: 100_000 });
+  const event = old.alice.stream(ln.SubscribeChannelEvents, {}).next();
   const pay = async (value_msat: number) => {
     const { payment_request } = await old.bob.call(ln.AddInvoice, { value_msat });
     const request = { payment_request, max_parts: 1, no_inflight_updates: true };
-    return (await old.alice.stream(lnd.router.methods.SendPaymentV2, request)()).status;
+    return (await old.alice.stream(lnd.router.methods.SendPaymentV2, request).next()).status;
   };
   const spendableMsat = (98_778 - 1000 - 86) * 1000;
   assert.equal(await pay(spendableMsat + 1), "FAILED");

@@ -1,12 +1,11 @@
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
 import { foreignAddress as addr, startChannelLab } from "../testing/channel-lab.ts";
 
 const ln = lnd.lightning.methods;
 const kit = lnd.walletKit.methods;
-const { network, alice, bob, carol, stop } = await startChannelLab();
-after(stop);
+const { network, alice, bob, carol } = await startChannelLab();
 const hex = (text: string) => Buffer.from(text, "hex");
 
 test("concurrent sends take different coins, or each other's change if they may", async () => {

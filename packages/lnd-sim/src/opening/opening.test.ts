@@ -1,12 +1,13 @@
 import assert from "node:assert/strict";
-import { after, beforeEach, test } from "node:test";
+import { beforeEach, test } from "node:test";
+import { settle } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { pointTextOf } from "../channels/channel-point.ts";
-import { foreignAddress, readerOf, startChannelLab } from "../testing/channel-lab.ts";
+import { foreignAddress, startChannelLab } from "../testing/channel-lab.ts";
 
 const ln = lnd.lightning.methods;
 const kit = lnd.walletKit.methods;
-const { network, alice, bob, carol, stop } = await startChannelLab({
+const { network, alice, bob, carol } = await startChannelLab({
   flags: [
     "--protocol.zero-conf",
     "--protocol.option-scid-alias",
@@ -15,7 +16,6 @@ const { network, alice, bob, carol, stop } = await startChannelLab({
     "--bitcoin.basefee=7",
   ],
 });
-after(stop);
 beforeEach(() => network.fund("alice", 1_000_000));
 
 const balance = async () => Number((await alice.call(ln.WalletBalance)).total_balance);
@@ -27,7 +27,7 @@ async function askForPsbt(id: number, shim: lnd.PsbtShimInput = {}) {
     node_pubkey: bob.keyBytes,
     local_funding_amount: 100_000,
     funding_shim: { psbt_shim: { pending_chan_id, ...shim } },
-  });
+  }).next;
   const { psbt } = (await next()).psbt_fund ?? assert.fail("psbt_fund comes first");
   return { next, psbt, pending_chan_id };
 }
@@ -111,9 +111,7 @@ test("a funding ends when it is canceled, or after ten minutes", async () => {
   await step({ shim_cancel: { pending_chan_id } });
   await assert.rejects(canceled.next(), /user canceled funding/);
   await assert.rejects(step({ shim_cancel: { pending_chan_id } }), /no funding intent found/);
-  network.pause();
   await network.advance("10m");
-  network.resume();
   await assert.rejects(late.next(), /remote canceled funding, possibly timed out/);
 });
 
@@ -161,7 +159,7 @@ for (const [commitment_type, cost] of [
     assert.equal(channel.commitment_type, commitment_type);
     assert.equal(Number(channel.local_balance), 100_000 - cost);
     assert.ok(
-      (await alice.stream(ln.CloseChannel, { channel_point, force: true })()).close_pending,
+      (await alice.stream(ln.CloseChannel, { channel_point, force: true }).next()).close_pending,
     );
   });
 }
@@ -207,9 +205,9 @@ test("a batch opens all its channels with one transaction, or none", async () =>
 });
 
 test("an acceptor refuses channels, sets their terms, and allows zero-conf; silence refuses", async () => {
-  const acceptor = carol.client.bidi(ln.ChannelAcceptor, carol.settings);
-  const next = readerOf(acceptor);
-  await carol.call(ln.GetInfo);
+  const acceptor = carol.bidi(ln.ChannelAcceptor);
+  const { next } = acceptor;
+  await settle();
   const open = async (
     answer: lnd.ChannelAcceptResponseInput,
     request: lnd.OpenChannelRequestInput = {},
@@ -233,7 +231,7 @@ test("an acceptor refuses channels, sets their terms, and allows zero-conf; sile
     payment_request,
     outgoing_chan_ids: [chan_id],
     no_inflight_updates: true,
-  });
+  }).next;
   assert.equal((await payment()).status, "SUCCEEDED");
   network.mine();
   const confirmed = await carol.channel(point);
@@ -241,11 +239,9 @@ test("an acceptor refuses channels, sets their terms, and allows zero-conf; sile
   assert.equal(confirmed.close_address, foreignAddress);
   const unanswered = assert.rejects(alice.open(carol), /err=channel rejected$/);
   await next();
-  network.pause();
   await network.advance("15s");
-  network.resume();
   await unanswered;
-  acceptor.end();
+  acceptor.close();
   await assert.rejects(next(), /the stream has ended/);
   await alice.open(carol);
 });

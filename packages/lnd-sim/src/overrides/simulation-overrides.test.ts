@@ -142,3 +142,22 @@ test("changes from outside are checked by name and value", () => {
     );
   }
 });
+
+test("durations go from 0 to a day, and heights from 0 to 2^32 - 1", () => {
+  const day = 86_400_000;
+  for (const valid of [
+    { migrationMs: 0, blockHeight: 0, holdIn: null },
+    { migrationMs: day, blockHeight: 2 ** 32 - 1, syncedToChain: true },
+    { stateDelayMs: { LOCKED: 1 }, callDelayMs: { GetInfo: null, "*": 1 }, blockHeight: null },
+  ]) {
+    assert.deepEqual(parseOverrides(valid), valid);
+  }
+  for (const invalid of [
+    ...[-1, day + 1, "1"].map((migrationMs) => ({ migrationMs })),
+    ...[-1, 2 ** 32, 0.5].map((blockHeight) => ({ blockHeight })),
+    ...[null, [], 1, { LOCKED: -1 }, { OPEN: 1 }].map((stateDelayMs) => ({ stateDelayMs })),
+    ...[[], { GetInfo: -1 }].map((callDelayMs) => ({ callDelayMs })),
+  ]) {
+    assert.throws(() => parseOverrides(invalid), / takes /, JSON.stringify(invalid));
+  }
+});

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
+import { settle } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { sha256 } from "#crypto";
-import { type PaymentLab, startPaymentLab } from "../testing/payment-lab.ts";
+import { startPaymentLab } from "../testing/payment-lab.ts";
 import { keysendType } from "./custom-records.ts";
 
 const {
@@ -17,22 +18,17 @@ const {
 const { SendToRouteV2, SubscribeHtlcEvents, TrackPaymentV2 } = lnd.router.methods;
 const { AddHoldInvoice, SettleInvoice, LookupInvoiceV2, HtlcModifier } = lnd.invoices.methods;
 
-let lab: PaymentLab;
-before(async () => {
-  lab = await startPaymentLab(["--accept-keysend", "--accept-amp"]);
-});
-after(() => lab.stop());
+const lab = await startPaymentLab(["--accept-keysend", "--accept-amp"]);
 
 const partsOf = ({ htlcs }: lnd.Payment) =>
   htlcs.map(({ status, route }) => `${status} ${route?.hops.at(-1)?.amt_to_forward}`);
 
-/** dave's invoice once it has this many HTLCs. */
+/** dave's invoice, which must have this many HTLCs. */
 async function withHtlcs(r_hash: Buffer, count: number): Promise<lnd.Invoice> {
-  for (let turn = 0; ; turn++) {
-    const invoice = await lab.dave.call(LookupInvoice, { r_hash });
-    if (invoice.htlcs.length >= count) return invoice;
-    assert.ok(turn < 2000, "the HTLCs did not arrive");
-  }
+  await settle();
+  const invoice = await lab.dave.call(LookupInvoice, { r_hash });
+  assert.equal(invoice.htlcs.length, count);
+  return invoice;
 }
 
 /** Sends a part of 3000 satoshis. */
@@ -99,9 +95,7 @@ test("a lone part comes back after two minutes, even across a crash of its payee
   assert.equal((await withHtlcs(invoice.r_hash, 1)).htlcs[0]?.state, "ACCEPTED");
   await lab.crash("dave");
   await lab.network.advance("2s");
-  lab.network.resume();
   assert.equal((await lone).failure?.code, "MPP_TIMEOUT");
-  lab.network.pause();
   assert.equal(await lab.alice.balanceMsat(), balance);
   await lab.alice.pay({ payment_request: invoice.payment_request });
   assert.equal((await withHtlcs(invoice.r_hash, 2)).amt_paid_sat, "3000");
@@ -119,10 +113,12 @@ test("held parts survive a crash of payer, forwarder and payee, and move each sa
   for (const name of ["dave", "bob", "alice"] as const) await lab.crash(name);
   await cut;
   await lab.dave.call(SettleInvoice, { preimage });
-  const paid = await lab.alice.stream(TrackPaymentV2, {
-    payment_hash: hash,
-    no_inflight_updates: true,
-  })();
+  const paid = await lab.alice
+    .stream(TrackPaymentV2, {
+      payment_hash: hash,
+      no_inflight_updates: true,
+    })
+    .next();
   assert.deepEqual(partsOf(paid), Array(3).fill("SUCCEEDED 1000"));
   assert.deepEqual(await balances(), [payer - 3_003_003, payee + 3_000_000]);
 });
@@ -147,9 +143,9 @@ test("an AMP invoice is paid twice, with a set and a settle index each time", as
     second.htlcs.map(({ preimage }) => sha256(preimage)),
   );
   const settle_index = blank.amp_invoice_state[first.payment_hash]?.settle_index;
-  const next = dave.stream(SubscribeInvoices, { settle_index });
+  const next = dave.stream(SubscribeInvoices, { settle_index }).next;
   assert.deepEqual((await next()).htlcs, htlcs);
-  await lab.network.node("dave").payInvoice(payment_request);
+  await lab.payFromOutside(payment_request);
   assert.equal((await next()).htlcs.length, 1);
 });
 
@@ -173,11 +169,14 @@ test("keysend needs the preimage of its hash, and a message that fits into the o
 });
 
 test("an HtlcModifier cancels a set, or changes what counts as paid", async () => {
-  const modifier = lab.dave.client.bidi(HtlcModifier, lab.dave.settings);
-  const answers = [{}, { cancel_set: true }, { amt_paid: 3_000_000 }];
+  const modifier = lab.dave.bidi(HtlcModifier);
   const serving = (async () => {
-    for await (const { exit_htlc_circuit_key: key } of modifier)
-      modifier.send({ circuit_key: { ...key }, ...answers.shift() });
+    for (const answer of [{}, { cancel_set: true }, { amt_paid: 3_000_000 }]) {
+      modifier.send({
+        circuit_key: { ...(await modifier.next()).exit_htlc_circuit_key },
+        ...answer,
+      });
+    }
   })();
   const invoice = await lab.dave.call(AddInvoice, { value: 3000 });
   const canceled = await Promise.all([sendPart(invoice, 1000), sendPart(invoice, 1000)]);
@@ -187,18 +186,19 @@ test("an HtlcModifier cancels a set, or changes what counts as paid", async () =
   );
   assert.equal((await sendPart(invoice, 1)).status, "SUCCEEDED");
   assert.equal((await withHtlcs(invoice.r_hash, 2)).amt_paid_sat, "3000");
-  modifier.end();
+  modifier.close();
   await serving;
+  assert.equal(await modifier.ending(), "OK");
 });
 
 test("a payment has succeeded by the time that its HTLC is reported as settled", async () => {
   const { payment_request, r_hash } = await lab.dave.call(AddInvoice, { value: 16 });
-  const nextEvent = lab.bob.stream(SubscribeHtlcEvents, {});
+  const nextEvent = lab.bob.stream(SubscribeHtlcEvents, {}).next;
   let event = await nextEvent();
   const paying = lab.bob.pay({ payment_request, max_shard_size_msat: 1000 });
   while (!event.settle_event) event = await nextEvent();
   assert.equal(
-    (await lab.bob.stream(TrackPaymentV2, { payment_hash: r_hash })()).status,
+    (await lab.bob.stream(TrackPaymentV2, { payment_hash: r_hash }).next()).status,
     "SUCCEEDED",
   );
   await paying;
@@ -225,10 +225,12 @@ test("a hold invoice cannot be settled after a forced close has returned its pay
   await withHtlcs(sha256(preimage), 1);
   const { channels } = await bob.call(ListChannels, { peer: dave.keyBytes });
   const [funding_txid_str, index] = channels[0]?.channel_point.split(":") ?? [];
-  await bob.stream(CloseChannel, {
-    channel_point: { funding_txid_str, output_index: Number(index) },
-    force: true,
-  })();
+  await bob
+    .stream(CloseChannel, {
+      channel_point: { funding_txid_str, output_index: Number(index) },
+      force: true,
+    })
+    .next();
   assert.equal((await paying).status, "FAILED");
   await assert.rejects(dave.call(SettleInvoice, { preimage }), /already canceled/);
 });

@@ -1,16 +1,18 @@
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
+import { settle } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { sha256 } from "#crypto";
-import { readerOf } from "../testing/channel-lab.ts";
-import { type PaymentCaller, type PaymentLab, startPaymentLab } from "../testing/payment-lab.ts";
+import { assertHas } from "../testing/assert-has.ts";
+import { bytes, foreignKey } from "../testing/memory-lab.ts";
+import { type PaymentLab, type PaymentNode, startPaymentLab } from "../testing/payment-lab.ts";
+import { readRoute } from "./read-route.ts";
 
 const {
   AddInvoice,
   LookupInvoice,
   DecodePayReq,
   QueryRoutes,
-  GetInfo,
   ForwardingHistory,
   UpdateChannelPolicy,
   ConnectPeer,
@@ -18,11 +20,7 @@ const {
 const { SendToRouteV2, HtlcInterceptor, EstimateRouteFee, ResetMissionControl } =
   lnd.router.methods;
 
-let lab: PaymentLab;
-before(async () => {
-  lab = await startPaymentLab();
-});
-after(() => lab.stop());
+const lab = await startPaymentLab();
 
 const nodesOf = (route?: lnd.Route | null) => route?.hops.map(({ pub_key }) => pub_key);
 const query = async (request: lnd.QueryRoutesRequestInput) =>
@@ -36,11 +34,10 @@ async function probe({ alice, bob, dave }: PaymentLab, change: lnd.RouteInput = 
 }
 const reachedPayee = "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS at 2";
 
-async function intercept(node: PaymentCaller) {
-  const call = node.client.bidi(HtlcInterceptor, node.settings);
-  // Calls on one connection arrive in order.
-  await node.call(GetInfo);
-  const next = readerOf(call);
+async function intercept(node: PaymentNode) {
+  const call = node.bidi(HtlcInterceptor);
+  await settle();
+  const { next } = call;
   return {
     next,
     async answer(response: lnd.routerrpc.ForwardHtlcInterceptResponseInput) {
@@ -49,7 +46,7 @@ async function intercept(node: PaymentCaller) {
       return held;
     },
     async leave() {
-      call.end();
+      call.close();
       await assert.rejects(next(), /the stream has ended/);
     },
   };
@@ -192,9 +189,8 @@ test("a payment tries another route after a failure, unless its time is over", a
   }
 });
 
-test("a held forward is resumed by the next leader; --requireinterceptor keeps it for the next client", async (t) => {
+test("a held forward is resumed by the next leader; --requireinterceptor keeps it for the next client", async () => {
   const strict = await startPaymentLab(["--requireinterceptor"]);
-  t.after(strict.stop);
   assert.equal(await probe(strict), "TEMPORARY_CHANNEL_FAILURE at 1");
   for (const one of [lab, strict]) {
     const client = await intercept(one.bob);
@@ -233,17 +229,65 @@ test("a blinded invoice hides its payee, and is paid in parts or over a queried 
   await alice.call(SendToRouteV2, { payment_hash: second.r_hash, route });
   const { state, is_blinded } = await dave.call(LookupInvoice, { r_hash: second.r_hash });
   assert.deepEqual([state, is_blinded], ["SETTLED", true]);
-  await lab.network.node("dave").payInvoice((await add()).payment_request);
+  await lab.payFromOutside((await add()).payment_request);
 });
 
 test("a private channel is used only when the invoice has a hint for it", async () => {
   const { alice, bob, carol } = lab;
   await bob.call(ConnectPeer, { addr: { pubkey: carol.key, host: "127.0.0.1" } });
+  await lab.network.fund("bob", 200_000);
   await bob.open(carol, { private: true });
   lab.network.mine(6);
   for (const hasHints of [false, true]) {
     const { payment_request } = await carol.call(AddInvoice, { value: 1000, private: hasHints });
     const { status } = await alice.pay({ payment_request, last_hop_pubkey: bob.keyBytes });
     assert.equal(status, hasHints ? "SUCCEEDED" : "FAILED");
+  }
+});
+
+test("a client's route is read with its missing keys and millisatoshis, and checked hop by hop", async () => {
+  const { alice, bob, carol, dave } = lab;
+  const [first, second, elsewhere] = await Promise.all([
+    alice.channelTo(bob),
+    bob.channelTo(dave),
+    carol.channelTo(dave),
+  ]);
+  const read = (hop: lnd.HopInput) => {
+    const given = { total_amt: 3, hops: [{ chan_id: first }, { chan_id: second, ...hop }] };
+    const { route } = SendToRouteV2.decodeRequest(SendToRouteV2.encodeRequest({ route: given }));
+    return readRoute(route ?? assert.fail(), alice.key, lab.network.ledger);
+  };
+  assertHas(read({ amt_to_forward: 2 }), {
+    totalMsat: "3000",
+    hops: [
+      { pubKey: bob.key, forwardMsat: "0" },
+      { pubKey: dave.key, forwardMsat: "2000" },
+    ],
+  });
+  assertHas(read({ pub_key: "AB" }).hops[1], { pubKey: "ab".padEnd(66, "0") });
+  assertHas(
+    read({ pub_key: `${foreignKey}ff`, encrypted_data: bytes(1200), blinding_point: bytes(34) })
+      .hops[1],
+    {
+      ...{ pubKey: foreignKey, blindingPoint: "01".repeat(33), totalMsat: undefined },
+    },
+  );
+  const amp_record = { root_share: bytes(32), set_id: bytes(32, 2), child_index: 3 };
+  assertHas(read({ amp_record }).hops[1], { amp: { share: "01".repeat(32), childIndex: 3 } });
+  for (const [hop, text] of [
+    [{ pub_key: "x" }, /cannot decode pubkey x/],
+    [{ chan_id: 1 }, /edge not found/],
+    [{ chan_id: elsewhere }, /does not match expected node/],
+    [{ amt_to_forward_msat: -1 }, /cannot be negative/],
+    [{ encrypted_data: bytes(1201) }, /size of 1300 bytes exceeded/],
+    [{ mpp_record: {} }, /missing total_msat and payment_addr$/],
+    [{ mpp_record: { total_amt_msat: 1 } }, /missing payment_addr$/],
+    [{ mpp_record: { total_amt_msat: 1, payment_addr: bytes(1) } }, /hash length of 1/],
+    [{ amp_record: { ...amp_record, root_share: bytes(1) } }, /root_share must be 32/],
+    [{ amp_record: { ...amp_record, set_id: bytes(1) } }, /set_id must be 32/],
+    [{ blinding_point: bytes(33) }, /if blinding point is provided/],
+    [{ total_amt_msat: 1 }, /if blinded total amount is provided/],
+  ] as const) {
+    assert.throws(() => read(hop), text);
   }
 });

@@ -1,93 +1,66 @@
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { lightning, signer, walletKit } from "@leaderlab/proto/lnd";
-import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { type Lnd, startLnd } from "../embedded/start-lnd.ts";
+import { test } from "node:test";
+import * as lnd from "@leaderlab/proto/lnd";
+import { createMemoryLab, kit, ln } from "../testing/memory-lab.ts";
 
-let node: Lnd;
-let client: RpcClient;
-let options: { readonly metadata: { readonly macaroon: string } };
-before(async () => {
-  node = await startLnd({ seed: 5, flags: ["--alias=alice"] });
-  client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
-  options = { metadata: { macaroon: node.macaroon } };
-});
-after(async () => {
-  client.close();
-  await node.stop();
-});
-
+const signer = lnd.signer.methods;
+const node = await createMemoryLab().start("--alias=alice");
 const msg = Buffer.from("pay the baker");
 
 test("messages are signed with the node's own keys, in each form, and verified", async () => {
   const key_loc = { key_family: 3, key_index: 7 };
-  const key = await client.unary(walletKit.methods.DeriveKey, key_loc, options);
+  const key = await node.call(kit.DeriveKey, key_loc);
   const pubkey = key.raw_key_bytes;
-  const { signature } = await client.unary(signer.methods.SignMessage, { msg, key_loc }, options);
+  const { signature } = await node.call(signer.SignMessage, { msg, key_loc });
   assert.deepEqual([...signature.subarray(0, 2)], [0x30, signature.length - 2], "DER");
   const verify = (request: object) =>
-    client.unary(signer.methods.VerifyMessage, { msg, signature, pubkey, ...request }, options);
+    node.call(signer.VerifyMessage, { msg, signature, pubkey, ...request });
   assert.equal((await verify({})).valid, true);
   assert.equal((await verify({ msg: Buffer.from("pay the miller") })).valid, false);
-  const { signature: schnorr } = await client.unary(
-    signer.methods.SignMessage,
-    { msg, key_loc, schnorr_sig: true },
-    options,
-  );
+  const { signature: schnorr } = await node.call(signer.SignMessage, {
+    msg,
+    key_loc,
+    schnorr_sig: true,
+  });
   assert.equal(
     (await verify({ signature: schnorr, pubkey: pubkey.subarray(1), is_schnorr_sig: true })).valid,
     true,
   );
-  await assert.rejects(
-    client.unary(signer.methods.SignMessage, { msg }, options),
-    /a key locator MUST be passed in/,
-  );
+  await assert.rejects(node.call(signer.SignMessage, { msg }), /a key locator MUST be passed in/);
 });
 
 test("two nodes derive the same shared key", async () => {
   const place = (key_index: number) => ({ key_family: 1, key_index });
   const [one, other] = await Promise.all(
-    [1, 2].map((index) => client.unary(walletKit.methods.DeriveKey, place(index), options)),
+    [1, 2].map((index) => node.call(kit.DeriveKey, place(index))),
   );
   const shared = (key_loc: object, ephemeral_pubkey: Uint8Array = Buffer.alloc(0)) =>
-    client.unary(signer.methods.DeriveSharedKey, { key_loc, ephemeral_pubkey }, options);
+    node.call(signer.DeriveSharedKey, { key_loc, ephemeral_pubkey });
   const first = await shared(place(1), other?.raw_key_bytes);
   const second = await shared(place(2), one?.raw_key_bytes);
   assert.deepEqual(first.shared_key, second.shared_key);
 });
 
 test("accounts and addresses are listed, and an address signs", async () => {
-  const { accounts } = await client.unary(walletKit.methods.ListAccounts, {}, options);
+  const { accounts } = await node.call(kit.ListAccounts, {});
   assert.deepEqual(
     accounts.slice(0, 4).map(({ derivation_path }) => derivation_path),
     ["m/49'/0'/0'", "m/84'/0'/0'", "m/86'/0'/0'", "m/1017'/1'/0'"],
   );
   assert.match(accounts[0]?.extended_public_key ?? "", /^tpub/);
   for (const type of ["WITNESS_PUBKEY_HASH", "NESTED_PUBKEY_HASH", "TAPROOT_PUBKEY"] as const) {
-    const { address: addr } = await client.unary(lightning.methods.NewAddress, { type }, options);
-    const signed = await client.unary(
-      walletKit.methods.SignMessageWithAddr,
-      { msg, addr },
-      options,
-    );
+    const { address: addr } = await node.call(ln.NewAddress, { type });
+    const signed = await node.call(kit.SignMessageWithAddr, { msg, addr });
     const request = { msg, addr, signature: signed.signature };
-    const verified = await client.unary(walletKit.methods.VerifyMessageWithAddr, request, options);
+    const verified = await node.call(kit.VerifyMessageWithAddr, request);
     assert.equal(verified.valid, true);
-    const { account_with_addresses: all } = await client.unary(
-      walletKit.methods.ListAddresses,
-      {},
-      options,
-    );
+    const { account_with_addresses: all } = await node.call(kit.ListAddresses, {});
     assert.ok(all.some(({ addresses }) => addresses.some(({ address }) => address === addr)));
   }
 });
 
-test("the flags can be read, and no password", async () => {
-  const { config } = await client.unary(
-    lightning.methods.GetDebugInfo,
-    { include_log: false } as object,
-    options,
-  );
+test("GetDebugInfo shows the flags", async () => {
+  const { config } = await node.call(ln.GetDebugInfo, {});
   assert.equal(config["alias"], "alice");
   assert.equal(config["bitcoin.regtest"], "true");
 });

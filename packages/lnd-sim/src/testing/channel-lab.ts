@@ -1,48 +1,17 @@
 import assert from "node:assert/strict";
-import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
-import * as lnd from "@leaderlab/proto/lnd";
-import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
+import { durationMs } from "@leaderlab/golang";
+import type * as lnd from "@leaderlab/proto/lnd";
 import { pointTextOf } from "../channels/channel-point.ts";
-import type { Lnd } from "../embedded/start-lnd.ts";
-import { type Network, type NetworkOptions, startNetwork } from "../embedded/start-network.ts";
+import { createChainLab, ln, scriptOf } from "./memory-lab.ts";
+import { MemoryNode, type MemoryNodeParts } from "./memory-node.ts";
 
-/** A regtest address of no node. */
-export const foreignAddress = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
-const { methods } = lnd.lightning;
+export { foreignAddress } from "./memory-lab.ts";
 
-/** Calls one node of a test over gRPC. */
-export class NodeCaller {
-  key = "";
-  readonly client: RpcClient;
-  readonly settings: { readonly metadata: { readonly macaroon: string } };
-
-  constructor({ rpcAddress, cert, macaroon }: Lnd) {
-    this.client = createRpcClient(rpcAddress, { ca: Buffer.from(cert) });
-    this.settings = { metadata: { macaroon } };
-  }
-
-  get keyBytes(): Buffer {
-    return Buffer.from(this.key, "hex");
-  }
-
-  call<T extends MethodTypes & { kind: "unary" }>(
-    method: MethodDefinition<T>,
-    request: T["requestInput"] = {},
-  ): Promise<T["response"]> {
-    return this.client.unary(method, request, this.settings);
-  }
-
-  /** Returns a function that reads the stream's next message. */
-  stream<T extends MethodTypes & { kind: "serverStream" }>(
-    method: MethodDefinition<T>,
-    request: T["requestInput"],
-  ): () => Promise<T["response"]> {
-    return readerOf(this.client.serverStream(method, request, this.settings));
-  }
-
+/** A node of a test about channels. */
+export class ChannelNode extends MemoryNode {
   /** Opens a channel, of 100,000 satoshis unless the request says otherwise. */
-  open(to: NodeCaller, request: lnd.OpenChannelRequestInput = {}): Promise<lnd.ChannelPoint> {
-    return this.call(methods.OpenChannelSync, {
+  open(to: MemoryNode, request: lnd.OpenChannelRequestInput = {}): Promise<lnd.ChannelPoint> {
+    return this.call(ln.OpenChannelSync, {
       node_pubkey: to.keyBytes,
       local_funding_amount: 100_000,
       ...request,
@@ -50,7 +19,7 @@ export class NodeCaller {
   }
 
   async channel(point: lnd.ChannelPoint): Promise<lnd.Channel> {
-    const { channels } = await this.call(methods.ListChannels);
+    const { channels } = await this.call(ln.ListChannels);
     return (
       channels.find((one) => one.channel_point === pointTextOf(point)) ??
       assert.fail("the channel is not open")
@@ -58,46 +27,39 @@ export class NodeCaller {
   }
 }
 
-/** A function that reads the next item. */
-export function readerOf<T>(items: AsyncIterable<T>): () => Promise<T> {
-  const iterator = items[Symbol.asyncIterator]();
-  return async () => {
-    const next = await iterator.next();
-    return next.done ? assert.fail("the stream has ended") : next.value;
-  };
-}
-
-/** Three nodes; alice is connected to the others. */
-export interface ChannelLab extends Readonly<Record<"alice" | "bob" | "carol", NodeCaller>> {
-  readonly network: Network;
-  stop(): Promise<void>;
-}
-
-/** Starts them without coins and channels. */
-export async function startChannelLab(
-  options: Pick<NetworkOptions, "flags"> = {},
-): Promise<ChannelLab> {
-  const network = await startNetwork({
-    ...options,
-    nodes: ["alice", "bob", "carol"],
-    channels: [],
-  });
-  const callerOf = async (name: string) => {
-    const caller = new NodeCaller(network.node(name));
-    caller.key = (await caller.call(methods.GetInfo)).identity_pubkey;
-    return caller;
-  };
-  const [alice, bob, carol] = await Promise.all([
-    callerOf("alice"),
-    callerOf("bob"),
-    callerOf("carol"),
-  ]);
-  for (const { key } of [bob, carol]) {
-    await alice.call(methods.ConnectPeer, { addr: { pubkey: key, host: "127.0.0.1" } });
+/** Starts nodes with their names as aliases, on one chain. */
+export async function startNamedNodes<Name extends string, Node extends MemoryNode>(
+  names: readonly Name[],
+  create: new (parts: MemoryNodeParts) => Node,
+  flags: readonly string[],
+) {
+  const lab = await createChainLab();
+  const { clock, lightning, ledger } = lab;
+  const nodes = {} as Record<Name, Node>;
+  const flagsOf = (name: Name) => [`--alias=${name}`, ...flags];
+  for (const [seed, name] of names.entries()) {
+    nodes[name] = await lab.serve(new create({ clock, lightning, seed }), flagsOf(name));
   }
-  const stop = async () => {
-    await network.stop();
-    for (const { client } of [alice, bob, carol]) client.close();
+  const network = {
+    ledger,
+    get height() {
+      return lab.height();
+    },
+    mine: (blocks = 1) => void ledger.mine(blocks),
+    advance: (duration: string) => clock.advance(durationMs(duration)),
+    /** Pays a node or an address in a new block. */
+    async fund(to: string, satoshis: number) {
+      if (to in nodes) await lab.fund(nodes[to as Name], satoshis, "TAPROOT_PUBKEY");
+      else ledger.fund(scriptOf(to), BigInt(satoshis));
+    },
   };
-  return { network, alice, bob, carol, stop };
+  return { lab, nodes, network, flagsOf };
+}
+
+/** Three nodes without coins and channels; alice is connected to the others. */
+export async function startChannelLab({ flags = [] }: { readonly flags?: readonly string[] } = {}) {
+  const names = ["alice", "bob", "carol"] as const;
+  const { lab, nodes, network } = await startNamedNodes(names, ChannelNode, flags);
+  for (const { key } of [nodes.bob, nodes.carol]) lab.ledger.connect(nodes.alice.key, key);
+  return { ...nodes, network, open: lab.open };
 }

@@ -1,20 +1,21 @@
 import assert from "node:assert/strict";
 import * as lnd from "@leaderlab/proto/lnd";
-import { startNetwork } from "../embedded/start-network.ts";
-import { NodeCaller } from "./channel-lab.ts";
+import { payFromOutside } from "../payments/pay-from-outside.ts";
+import { ChannelNode, startNamedNodes } from "./channel-lab.ts";
+import type { MemoryNode } from "./memory-node.ts";
 
-const { GetInfo, ListChannels, ChannelBalance } = lnd.lightning.methods;
+const { ListChannels, ChannelBalance } = lnd.lightning.methods;
 const names = ["alice", "bob", "carol", "dave"] as const;
 
-/** Calls one node about payments. */
-export class PaymentCaller extends NodeCaller {
+/** A node of a test about payments. */
+export class PaymentNode extends ChannelNode {
   /** The final state of a payment. */
   pay(request: lnd.routerrpc.SendPaymentRequestInput): Promise<lnd.Payment> {
     const complete = { fee_limit_sat: 1000, no_inflight_updates: true, ...request };
-    return this.stream(lnd.router.methods.SendPaymentV2, complete)();
+    return this.stream(lnd.router.methods.SendPaymentV2, complete).next();
   }
 
-  async channelTo({ key }: NodeCaller): Promise<string> {
+  async channelTo({ key }: MemoryNode): Promise<string> {
     const { channels } = await this.call(ListChannels);
     return channels.find((one) => one.remote_pubkey === key)?.chan_id ?? assert.fail("no channel");
   }
@@ -24,7 +25,7 @@ export class PaymentCaller extends NodeCaller {
   }
 
   async routeThrough(
-    nodes: readonly NodeCaller[],
+    nodes: readonly MemoryNode[],
     request: lnd.routerrpc.BuildRouteRequestInput,
   ): Promise<lnd.RouteInput> {
     const hop_pubkeys = nodes.map(({ keyBytes }) => keyBytes);
@@ -35,31 +36,24 @@ export class PaymentCaller extends NodeCaller {
 
 /** Four nodes in stopped time: alice reaches dave over bob or carol. Each side of a channel has 500,000 satoshis. */
 export async function startPaymentLab(flags: readonly string[] = []) {
-  const size = { capacity: 1_000_000, pushed: 500_000 };
-  const channels = ["bob", "carol"].flatMap((name) => [
-    { from: "alice", to: name, ...size },
-    { from: name, to: "dave", ...size },
-  ]);
-  const network = await startNetwork({ nodes: names, channels, flags, clock: "virtual" });
-  const nodes = {} as Record<(typeof names)[number], PaymentCaller>;
-  const connect = async (name: keyof typeof nodes) => {
-    nodes[name] = new PaymentCaller(network.node(name));
-    nodes[name].key = (await nodes[name].call(GetInfo)).identity_pubkey;
-    return nodes[name];
-  };
-  await Promise.all(names.map(connect));
+  const { lab, nodes, network, flagsOf } = await startNamedNodes(names, PaymentNode, flags);
+  for (const between of [nodes.bob, nodes.carol]) {
+    await lab.open(nodes.alice, between, { push_sat: 500_000 });
+    await lab.open(between, nodes.dave, { push_sat: 500_000 });
+  }
+  let htlcIndex = 0;
   return Object.assign(nodes, {
     network,
-    /** Kills a node and starts its successor, with a new caller. */
+    /** Kills a node, cuts its calls, and starts its successor. */
     async crash(name: keyof typeof nodes) {
-      await network.node(name).kill();
-      nodes[name].client.close();
-      await network.node(name).restart();
-      return connect(name);
+      await nodes[name].process.kill();
+      nodes[name].hangUp();
+      return lab.serve(nodes[name], flagsOf(name));
     },
-    async stop() {
-      await network.stop();
-      for (const name of names) nodes[name].client.close();
+    payFromOutside(request: string) {
+      const paid = { request, blockHeight: lab.height(), htlcIndex: htlcIndex++ };
+      const never = new AbortController().signal;
+      return payFromOutside(lab.lightning, { ...paid, chain: "regtest" }, never);
     },
   });
 }
