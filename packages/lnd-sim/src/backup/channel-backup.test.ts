@@ -4,9 +4,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
+import { createMemoryStore } from "../db/memory-store.ts";
 import { diskFiles } from "../host/disk-files.ts";
 import { createNodeKeys } from "../wallet/node-keys.ts";
-import { createChannelBackup, refreshBackupFile } from "./channel-backup.ts";
+import {
+  backUpChannelsAtStop,
+  createChannelBackup,
+  keepBackupFile,
+  refreshBackupFile,
+} from "./channel-backup.ts";
 
 const backupOf = (seed: number) =>
   createChannelBackup(createNodeKeys(Buffer.alloc(16, seed), 1), createSeededRandom(seed));
@@ -39,4 +45,26 @@ test("a folder with another wallet's backup is refused, and the file stays uncha
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test("a backup that fails while the node runs or stops is logged, and ends nothing", async () => {
+  const lines: string[] = [];
+  const log = (...line: string[]) => lines.push(line.join(" "));
+  const refresh = () => assert.fail("the disk is full");
+  const store = createMemoryStore();
+  const away = { ...store, view: () => Promise.reject(new Error("etcd is away")) };
+  await keepBackupFile(
+    (async function* () {
+      yield;
+    })(),
+    refresh,
+    log,
+  );
+  await backUpChannelsAtStop({ store, log, refresh });
+  await backUpChannelsAtStop({ store: away, log, refresh });
+  assert.match(lines.shift() ?? "", /^ERR CHBU unable to update backup file: .*disk is full/);
+  assert.deepEqual(lines, [
+    "WRN SRVR Manual update of channel backup failed",
+    "WRN SRVR failed to fetch channel states: etcd is away",
+  ]);
 });

@@ -3,6 +3,8 @@ import { test } from "node:test";
 import { describeFeatures } from "../node/features.ts";
 import { assertHas } from "../testing/assert-has.ts";
 import { createFakeEnvironment, type FakeEnvironment } from "./fake-environment.ts";
+import { accepted } from "./flag-row.ts";
+import { defaultValue, setFlag } from "./flag-settings.ts";
 import { isLoopback, parseIp, parseIpRange } from "./ip-address.ts";
 import { parseListenAddress } from "./listen-address.ts";
 import { describeFlags } from "./lnd-config.ts";
@@ -223,4 +225,25 @@ test("addresses are valid up to their last value", () => {
   assert.deepEqual([0n, 1n, 2n].map(isLoopback), [false, true, false]);
   assert.deepEqual(parseListenAddress("a:", 1), { host: "a", port: 0, family: undefined });
   assert.deepEqual(parseListenAddress("tcp4://:2", 1), { host: "", port: 2, family: 6 });
+});
+
+test("an integer flag has the range and the zero value of its Go type", () => {
+  for (const [type, least, most] of [
+    ["int32", -(2n ** 31n), 2n ** 31n - 1n],
+    ...(["int", "int64", "btcutil.Amount", "chainfee.SatPerVByte"] as const).map(
+      (type) => [type, -(2n ** 63n), 2n ** 63n - 1n] as const,
+    ),
+    ["uint8", 0n, 255n],
+    ["uint16", 0n, 65_535n],
+    ["[]uint16", 0n, 65_535n],
+    ["uint32", 0n, 2n ** 32n - 1n],
+    ["uint64", 0n, 2n ** 64n - 1n],
+    ["lnwire.MilliSatoshi", 0n, 2n ** 64n - 1n],
+  ] as const) {
+    const row = accepted("x", type);
+    const set = (value: bigint | string) => setFlag(new Map(), row, String(value));
+    for (const value of [least, most]) set(value);
+    for (const value of [least - 1n, most + 1n, "0x1"]) assert.throws(() => set(value), /parsing/);
+    assert.equal(Number(defaultValue(row, "")), 0);
+  }
 });

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { parseLndConfig } from "../config/config.ts";
 import { createFakeEnvironment } from "../config/fake-environment.ts";
+import { viewBuckets } from "./buckets.ts";
 import { openLocalStore } from "./open-local-store.ts";
 import { openStore } from "./open-store.ts";
 
@@ -48,4 +49,11 @@ test("a node whose wallet.db is damaged names the file and the offset", async ()
   );
   writeFileSync(path, "");
   await assert.rejects(open(), /is damaged at byte 0: /);
+});
+
+test("a new database gets lnd's schema version", async () => {
+  const store = await open();
+  const version = await viewBuckets(store, (view) => view.get(["channeldb", "metadata"], "dbp"));
+  await store.close();
+  assert.equal(version?.readUInt32BE(), 35);
 });

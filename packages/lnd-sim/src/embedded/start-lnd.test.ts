@@ -135,3 +135,24 @@ test("a flag that lnd refuses is refused in its words, and passwords are not kep
   assert.equal(call?.request?.aezeed_passphrase.toString(), "(not kept)");
   assert.equal(new Set(call?.response?.cipher_seed_mnemonic).size, 1);
 });
+
+test("a port that is in use is named with its flag's error, and a payment that waits ends with its node", async () => {
+  await using lab = await startWithClient();
+  const { node, client } = lab;
+  const settings = { metadata: { macaroon: node.macaroon } };
+  const rest = node.restUrl.replace("https://", "");
+  const taken = (flag: string, address: string) => startLnd({ flags: [`--${flag}=${address}`] });
+  await assert.rejects(taken("rpclisten", rest), /grpc endpoint: listen tcp4 .* already in use/);
+  await assert.rejects(taken("restlisten", rest), /REST proxy: listen tcp4 .* already in use/);
+  const { AddHoldInvoice, SubscribeSingleInvoice } = lnd.invoices.methods;
+  const r_hash = Buffer.alloc(32, 1);
+  const added = await client.unary(AddHoldInvoice, { hash: r_hash, value: 1 }, settings);
+  const paying = assert.rejects(node.payInvoice(added.payment_request), /the payee has ended/);
+  for await (const { htlcs } of client.serverStream(SubscribeSingleInvoice, { r_hash }, settings)) {
+    if (htlcs.length === 0) continue;
+    assert.equal(htlcs[0]?.accept_height, 1);
+    break;
+  }
+  await node.stop();
+  await paying;
+});

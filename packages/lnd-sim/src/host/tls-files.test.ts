@@ -4,7 +4,8 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
-import { createSystemRandom } from "@leaderlab/clock";
+import { createSystemRandom, createVirtualClock } from "@leaderlab/clock";
+import { connectEtcd } from "./etcd-connection.ts";
 import { loadTlsFiles } from "./tls-files.ts";
 
 const dayMs = 86_400_000;
@@ -84,4 +85,26 @@ test("an unreadable certificate is left unchanged", async () => {
   });
   assert.equal(files.cert, "no certificate");
   assert.equal(lines.length, 0);
+});
+
+test("a client certificate for etcd needs both of its files", () => {
+  const config = {
+    host: "",
+    user: "",
+    password: "",
+    namespace: "",
+    disableTls: false,
+    insecureSkipVerify: false,
+  };
+  const missing = join(folder, "missing");
+  for (const [certFile, keyFile, error] of [
+    [missing, "", /must both be present/],
+    ["", missing, /must both be present/],
+    [missing, missing, /missing: no such file or directory/],
+  ] as const) {
+    assert.throws(
+      () => connectEtcd({ ...config, certFile, keyFile }, [], createVirtualClock()),
+      error,
+    );
+  }
 });

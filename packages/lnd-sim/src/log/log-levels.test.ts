@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseDebugLevels } from "../config/debug-level.ts";
+import { createTextLog } from "./log.ts";
 import { LogLevels } from "./log-levels.ts";
 
 function linesAt(specification: string) {
@@ -28,4 +29,21 @@ test("DebugLevel changes later lines", () => {
   assert.equal(write(), "DBG LTND, INF LTND, CRT LTND, CRT SRVR");
   levels.set("off");
   assert.equal(write(), "");
+});
+
+test("each level writes its own lines and the more severe ones", () => {
+  const severities = ["DBG", "INF", "WRN", "ERR", "CRT"] as const;
+  for (const [index, name] of ["debug", "info", "warn", "error", "critical", "off"].entries()) {
+    const written: string[] = [];
+    const log = new LogLevels(parseDebugLevels(name)).filter((level) => written.push(level));
+    for (const level of severities) log(level, "LTND", "text");
+    assert.deepEqual(written, severities.slice(index));
+  }
+});
+
+test("a line begins with the local time, to the millisecond", () => {
+  const lines: string[] = [];
+  const unixNow = () => new Date(2026, 0, 2, 3, 4, 5, 6).getTime();
+  createTextLog((line) => lines.push(line), { unixNow })("INF", "LTND", "text");
+  assert.deepEqual(lines, ["2026-01-02 03:04:05.006 [INF] LTND: text\n"]);
 });

@@ -134,3 +134,40 @@ test("a folder with a path that is too long for sockets is refused with the limi
   assert.equal(outcome.outcome === "exit" && outcome.exitCode, 1);
   assert.match(outcome.outcome === "exit" ? outcome.stderr.join() : "", /at most \d+ bytes/);
 });
+
+test("a payment with one invalid part is ignored, and invalid optional parts are dropped", async () => {
+  const folder = newFolder();
+  const seen: IncomingPayment[] = [];
+  const timeout: Reply = { outcome: "refused", detail: "MPP_INVOICE_TIMEOUT" };
+  const network = createFolderNetwork(folder, createVirtualClock());
+  const leave = await network.join(identity, async (incoming) => {
+    seen.push(incoming);
+    return timeout;
+  });
+  const receive = (await network.find(identity)) ?? assert.fail("no payee");
+  const send = (changes: object) => receive({ ...payment, ...changes }, signal);
+  for (const changes of [
+    { hash: "01" },
+    { paymentAddr: "02" },
+    { amountMsat: -1n },
+    { htlc: { chanId: "x" } },
+    { htlc: { chanId: "1", htlcIndex: 0.5 } },
+  ]) {
+    assert.deepEqual(await send(changes), { outcome: "lost" });
+  }
+  const { hash, amountMsat, amp, records } = payment;
+  const bare = { paymentAddr: "", totalMsat: "x", htlc: { chanId: "1" } };
+  for (const changes of [
+    { amp: { ...amp, setId: "" }, records: {} },
+    { amp: { ...amp, share: "" }, records: { x: "00" } },
+    { amp: { ...amp, childIndex: -1 }, records: { 1: 1 } },
+  ]) {
+    assert.deepEqual(await send({ ...bare, ...changes, wireRecords: records }), timeout);
+  }
+  const htlc = { chanId: "1", htlcIndex: 0, acceptHeight: 0, expiryHeight: 0 };
+  assert.deepEqual(
+    seen,
+    Array(3).fill({ hash, paymentAddr: "", amountMsat, htlc, wireRecords: records }),
+  );
+  leave();
+});

@@ -3,6 +3,8 @@ import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import type { routerrpc } from "@leaderlab/proto/lnd";
 import { networkParams } from "../chain/network-params.ts";
+import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
+import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
 import { draftTestInvoice, payeeKeys } from "../testing/draft-test-invoice.ts";
 import { readIntent } from "./payment-intent.ts";
 
@@ -99,4 +101,37 @@ test("sufficient limits are accepted, also for a payment request", () => {
   assert.equal(readIntent(request, payer).hash, hash);
   assert.throws(() => readIntent({ ...request, cltv_limit: 83 }, payer), /should be greater/);
   assert.equal(readIntent({ ...direct, ...limits }, payer).finalCltvDelta, 80);
+});
+
+test("a payment is split only when its payee is known to take parts", () => {
+  const partsOf = (changes: Partial<routerrpc.SendPaymentRequest>) =>
+    readIntent({ ...direct, ...changes }, payer).limits?.maxParts;
+  const withAddress = ["TLV_ONION_OPT", "PAYMENT_ADDR_OPT"] as const;
+  assert.deepEqual(
+    [
+      partsOf({}),
+      partsOf({ dest_features: [...withAddress, "MPP_OPT"], payment_addr: none }),
+      partsOf({ dest_features: [...withAddress, "MPP_OPT"] }),
+      partsOf({ dest_features: [...withAddress, "AMP_REQ"], max_parts: 3 }),
+      partsOf({ amp: true }),
+    ],
+    [1, 1, 16, 3, 16],
+  );
+  const regtest = { name: "regtest", prefix: "bcrt" };
+  const invoice = decodePaymentRequest(draftTestInvoice(clock).paymentRequest, regtest);
+  const paying = (features: readonly number[]) => ({
+    ...{ dest: none, payment_hash: none, amt: "0", amp: true },
+    payment_request: encodePaymentRequest({ ...invoice, features }, payeeKeys.sign),
+  });
+  const bits = [14, 16, 17, 30, 31];
+  assert.deepEqual(
+    bits.map((bit) => partsOf(paying([bit]))),
+    [1, 16, 16, 16, 16],
+  );
+});
+
+test("by default a payment tries for a minute and gives its payee 80 blocks", () => {
+  const largest = { cltv_limit: 2016, max_parts: 1000, max_shard_size_msat: "1", time_pref: 1 };
+  const { limits, finalCltvDelta } = readIntent({ ...direct, ...largest }, payer);
+  assert.deepEqual([limits?.timeoutMs, finalCltvDelta], [60_000, 80]);
 });

@@ -1,6 +1,14 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -72,4 +80,23 @@ test("a place that cannot be used is named, with the variable that names another
   process.env["TMPDIR"] = join(place, "no", "where");
   assert.throws(() => createRunFolder(), /no\/where cannot be used: ENOENT.*TMPDIR names another/);
   process.env["TMPDIR"] = place;
+});
+
+test("a folder from before a reboot is removed, unless its owner's file cannot be trusted", {
+  skip: own.boot === "" && "this system has no boot id",
+}, () => {
+  const earlier = { ...own, boot: "earlier" };
+  const shared = left("leaderlab-shared", earlier);
+  chmodSync(shared, 0o720);
+  const kept = [
+    shared,
+    left("leaderlab-unknown-boot", { ...own, boot: "" }),
+    left("leaderlab-zero", { ...earlier, pid: 0 }),
+    left("leaderlab-half", { ...earlier, pid: 1.5 }),
+    left("leaderlab-number", { ...earlier, began: 1 }),
+    left("leaderlab-large", { ...earlier, more: "x".repeat(4096) }),
+  ];
+  const gone = left("leaderlab-rebooted", { ...earlier, pid: 1 });
+  createRunFolder();
+  assert.deepEqual([gone, ...kept].filter(existsSync), kept);
 });

@@ -31,6 +31,7 @@ test("a block is found by its height, and its header hashes to its id", async ()
   const { raw_block } = await node.call(GetBlock, { block_hash });
   assert.deepEqual(raw_block.subarray(0, 80), raw_block_header);
   await node.refuses(GetBlockHash, {}, [[{ block_height: block_height + 1 }, "out of range"]]);
+  assertHas(await node.call(ln.GetInfo), { block_height, num_peers: 0, synced_to_graph: false });
   await node.refuses(GetBlock, {}, [[{ block_hash: bytes(32) }, "block not found"]]);
 });
 
@@ -84,7 +85,11 @@ test("a spend is reported once it is in a block, for an outpoint or a script", a
     node.stream(notifier.RegisterSpendNtfn, request);
   const watched = coins.map(({ txid, outpoint, script }) => {
     const point = { hash: reversed(txid), index: outpoint.output_index };
-    const byScript = { outpoint: { hash: bytes(32, 0) }, script: hex(script), height_hint: height };
+    const byScript = {
+      outpoint: { hash: bytes(32, 0), index: 9 },
+      script: hex(script),
+      height_hint: height,
+    };
     return { txid, point, byScript, streams: [register({ outpoint: point }), register(byScript)] };
   });
   const { txid } = await spend();

@@ -285,6 +285,8 @@ test("a PSBT is funded with the requested change and lock, and published only wh
     [{ tx_hex: second.unsigned }, "input 0 has no signature data"],
     [{ tx_hex: second.raw_final_tx }, "output already spent"],
   ]);
+  // The coin is no longer the wallet's, but the PSBT has the path of its key.
+  assertHas(await node.call(kit.SignPsbt, second), { signed_inputs: [0] });
 });
 
 test("coin_select needs outputs, a place for change, locked inputs and a bearable fee", async () => {

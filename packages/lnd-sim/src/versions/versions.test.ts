@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
 import { request as httpsRequest } from "node:https";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { after, test } from "node:test";
 import { invoices, lightning, type RouteInput, router, versioner } from "@leaderlab/proto/lnd";
@@ -7,6 +10,8 @@ import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { sha256 } from "#crypto";
 import { type Lnd, startLnd } from "../embedded/start-lnd.ts";
 import { startNetwork } from "../embedded/start-network.ts";
+import { UsageCounter } from "./api-usage.ts";
+import { readUsage, reportingCounters, usageVariable } from "./usage-files.ts";
 
 const { methods } = lightning;
 
@@ -163,4 +168,27 @@ test("the history counts what is deprecated or removed, even where the node no l
       "1 lnrpc.SendCoinsRequest.sat_per_byte undefined sat_per_vbyte",
     ],
   );
+});
+
+test("a use has the version that added it only when the oldest one lacks it, and clearing forgets all", () => {
+  const counter = new UsageCounter();
+  counter.onUnknown("method", methods.SendPaymentSync.path);
+  counter.onUnknown("method", "/lnrpc.Lightning/Nothing");
+  counter.onUnknown("field", "routerrpc.SendPaymentRequest.cancelable");
+  const { calls, uses } = counter.usage;
+  assert.deepEqual([calls, uses.map(({ versions }) => "added" in versions)], [1, [false, true]]);
+  counter.clear();
+  assert.deepEqual(counter.usage, { calls: 0, uses: [] });
+});
+
+test("a node reports each call to the folder of `leaderlab upgrade`, for as long as that exists", (context) => {
+  const folder = mkdtempSync(join(tmpdir(), "usage-test-"));
+  process.env[usageVariable] = folder;
+  context.after(() => delete process.env[usageVariable]);
+  const [counter] = [...reportingCounters(), ...reportingCounters()];
+  counter?.onUnknown("method", methods.GetInfo.path);
+  assert.deepEqual(readUsage(folder), [{ calls: 1, uses: [] }]);
+  rmSync(folder, { recursive: true });
+  counter?.onUnknown("method", methods.GetInfo.path);
+  assert.deepEqual(reportingCounters(), []);
 });

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
+import { createDecipheriv, createHash, scryptSync } from "node:crypto";
 import { test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { scryptKey } from "#crypto";
+import { viewBuckets } from "../db/buckets.ts";
 import { createMemoryStore } from "../db/memory-store.ts";
 import {
   changeWalletPassword,
@@ -78,4 +80,27 @@ test("encrypted data cannot be decrypted with another key, or after a bit has ch
   assert.throws(() => decrypt(Buffer.alloc(32, 2), sealed));
   sealed.writeUInt8((sealed[15] ?? 0) ^ 1, 15);
   assert.throws(() => decrypt(key, sealed));
+});
+
+test("a stored wallet is a salt, a proof and a data key under scrypt and AES-256-GCM", async () => {
+  const store = createMemoryStore();
+  await createWallet(store, { password, entropy, birthday: 258 }, tools);
+  const stored = async (name: string) =>
+    (await viewBuckets(store, (view) => view.get(["walletdb", "waddrmgr", "main"], name))) ??
+    assert.fail(`no ${name}`);
+  const open = (key: Buffer, sealed: Buffer) => {
+    const cipher = createDecipheriv("aes-256-gcm", key, sealed.subarray(0, 12));
+    cipher.setAuthTag(sealed.subarray(-16));
+    return Buffer.concat([cipher.update(sealed.subarray(12, -16)), cipher.final()]);
+  };
+  const lock = await stored("cpriv");
+  const derived = scryptSync(password, lock.subarray(0, 32), 64, { N: 16_384, r: 8, p: 1 });
+  assert.deepEqual(
+    lock.subarray(32, 64),
+    createHash("sha256").update(derived.subarray(0, 32)).digest(),
+  );
+  const dataKey = open(derived.subarray(32), lock.subarray(64));
+  assert.deepEqual(open(dataKey, await stored("mhdpriv")), entropy);
+  assert.equal((await stored("birthday")).readBigUInt64BE(), 258n);
+  assert.equal((await stored("mgrver")).readUInt32LE(), 8);
 });
