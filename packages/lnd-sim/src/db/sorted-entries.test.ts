@@ -58,3 +58,12 @@ test("entries do not keep the buffers that they came in, whose blocks of memory 
     ["1", "1"],
   );
 });
+
+test("a scan includes its start and excludes its end, in either direction", async () => {
+  const [a, b, c] = [Buffer.from("a"), Buffer.from("b"), Buffer.from("c")];
+  const entries = SortedEntries.from(new Map([a, b, c].map((key) => [String(key), key])));
+  for (const isReversed of [false, true]) {
+    const found = await entries.scan(b, c, { limit: 9, isReversed });
+    assert.deepEqual(found, [{ key: b, value: b }]);
+  }
+});
