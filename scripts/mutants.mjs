@@ -1,6 +1,7 @@
 // `npm run mutants`: measures how many random one-line changes the tests notice. A change is applied in memory while the
 // tests are compiled, so source files are never written. See docs/decisions/0019-mutants-in-memory.md.
-import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { root } from "./install.mjs";
@@ -23,6 +24,10 @@ Exit code 0: measured; 1: tests fail without a change, or the run was cut short;
 const { sources, tests, seed, count, minutes } = readCommandLine();
 const mutants = drawMutants(sources, { seed, count });
 if (mutants.length === 0) refuse("found no code to change");
+// A changed line may delete what it should not, such as the temporary folders of running labs.
+const temporary = mkdtempSync(join(tmpdir(), "mutants-"));
+process.env.TMPDIR = temporary;
+process.once("exit", () => rmSync(temporary, { recursive: true, force: true }));
 const tally = { tried: 0, noticed: 0 };
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, () => finish(signal));
 setTimeout(() => finish("--minutes"), minutes * 60_000);
