@@ -56,13 +56,16 @@ test("a backup that fails while the node runs or stops is logged, and ends nothi
   await keepBackupFile(
     (async function* () {
       yield;
+      yield;
     })(),
     refresh,
     log,
   );
   await backUpChannelsAtStop({ store, log, refresh });
   await backUpChannelsAtStop({ store: away, log, refresh });
-  assert.match(lines.shift() ?? "", /^ERR CHBU unable to update backup file: .*disk is full/);
+  for (const line of lines.splice(0, 2)) {
+    assert.match(line, /^ERR CHBU unable to update backup file: .*disk is full/);
+  }
   assert.deepEqual(lines, [
     "WRN SRVR Manual update of channel backup failed",
     "WRN SRVR failed to fetch channel states: etcd is away",

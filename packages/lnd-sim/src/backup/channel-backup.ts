@@ -63,16 +63,23 @@ export function createChannelBackup(
   };
 }
 
-/** Writes the file after each change of the channels, until the node stops. Never rejects. */
+/** Writes the file after each change of the channels, until the node stops, also after a failed write. Never rejects. */
 export async function keepBackupFile(
   changes: AsyncIterable<unknown>,
   refresh: () => void,
   log: Log,
 ): Promise<void> {
+  const report = (error: unknown) => log("ERR", "CHBU", `unable to update backup file: ${error}`);
   try {
-    for await (const _change of changes) refresh();
+    for await (const _change of changes) {
+      try {
+        refresh();
+      } catch (error) {
+        report(error);
+      }
+    }
   } catch (error) {
-    log("ERR", "CHBU", `unable to update backup file: ${error}`);
+    report(error);
   }
 }
 

@@ -38,7 +38,7 @@ export function describePending(
           commit_fee: String(commitFee),
           commit_weight: String(commitWeight),
           fee_per_kw: 500,
-          funding_expiry_blocks: fundingExpiryBlocks,
+          funding_expiry_blocks: fundingExpiryBlocks - done,
           confirmations_until_active: terms.confirmations - done,
           confirmation_height: fundingHeight ?? 0,
         };

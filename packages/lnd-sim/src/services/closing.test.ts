@@ -48,6 +48,7 @@ test("a pending channel counts down its confirmations, and is in the backup unti
   assertHas(await pending(alice), [
     { confirmations_until_active: 2, confirmation_height: lab.height(), channel: { memo: "m" } },
   ]);
+  assertHas(await pending(alice), [{ funding_expiry_blocks: 2015 }]);
   assertHas(await alice.call(ln.ChannelBalance), {
     pending_open_balance: String(8_400_000 - 7 - 1222),
     pending_open_remote_balance: { sat: "7" },
