@@ -51,3 +51,57 @@ test("a standalone link is cut and restored over HTTP, with the playground's API
   await refused(ask("DELETE", "/fault-7"), 404, /no active fault has the id fault-7/);
   await refused(ask("GET", "", undefined, { Origin: "http://evil.example" }), 403, /web pages/);
 });
+
+/** A link that no client uses, with two faults. */
+async function linkWithFaults() {
+  const anyPort = { host: "127.0.0.1", port: 0 };
+  const link = await startStandaloneLink({
+    ...{ name: { from: "a", to: "b" }, listen: anyPort, to: anyPort, control: anyPort },
+    ...{ clock: createVirtualClock(), random: createSeededRandom(1) },
+  });
+  for (const kind of ["blackhole", "dropWatchEvents"] as const)
+    await link.inject({ kind, link: "a:b" });
+  const ask = async (method: string, path: string, body?: string) => {
+    const response = await fetch(`${link.controlUrl}${path}`, { method, ...(body && { body }) });
+    return { status: response.status, body: await response.json() };
+  };
+  const faults = async () => (await ask("GET", "/api/faults")).body as { remainingMs: number }[];
+  return { ask, faults, [Symbol.asyncDispose]: link.stop };
+}
+
+test("a standalone link takes a duration and 16 KiB of JSON, and undoes all faults on request", async () => {
+  await using link = await linkWithFaults();
+  const timed = JSON.stringify({ kind: "reset", link: "a:b", forMs: 500 });
+  const cases = [
+    ["POST", "/api/faults", timed.padEnd(16_384), 201],
+    ["POST", "/api/faults", "{", 400],
+    ["POST", "/api/faults/fault-1", timed, 405],
+    ["GET", "/api/faults/fault-1", undefined, 405],
+    ["PUT", "/api/faults", timed, 405],
+    ["GET", "/api/nodes", undefined, 404],
+    ["POST", "/api/faults", timed.padEnd(16_385), 400],
+  ] as const;
+  for (const [method, path, body, status] of cases) {
+    assert.equal((await link.ask(method, path, body)).status, status, `${method} ${path}`);
+  }
+  assert.deepEqual(
+    (await link.faults()).map(({ remainingMs }) => remainingMs),
+    [null, null, 500],
+  );
+  assert.deepEqual(await link.ask("DELETE", "/api/faults"), { status: 200, body: [] });
+});
+
+test("a mistyped path undoes no fault, and JSON that is not an object is a bad request", async () => {
+  await using link = await linkWithFaults();
+  for (const id of ["fault.1", "fault%201", "fault-1/x"]) {
+    assert.equal((await link.ask("DELETE", `/api/faults/${id}`)).status, 404, id);
+  }
+  assert.equal((await link.faults()).length, 2);
+  assert.equal((await link.ask("DELETE", "/api/faults/fault-1?x=1")).status, 200);
+  assert.equal((await link.faults()).length, 1);
+  for (const body of ["null", "[]", "7"]) {
+    const reply = await link.ask("POST", "/api/faults", body);
+    assert.equal(reply.status, 400, body);
+    assert.match((reply.body as { error: string }).error, /^a fault is an object/);
+  }
+});

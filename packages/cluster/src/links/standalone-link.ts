@@ -106,17 +106,15 @@ async function answer(registry: FaultBoard, request: IncomingMessage, response: 
 
 async function act(registry: FaultBoard, request: IncomingMessage) {
   const { method, url = "" } = request;
-  const [, id] = /^\/api\/faults(?:\/([\w-]+))?$/.exec(url) ?? ["", undefined];
+  const [path, id] = /^\/api\/faults(?:\/([\w-]+)?)?(?=\?|$)/.exec(url) ?? [];
   const list = () =>
     registry.faults.map(({ id: fault, spec, remainingMs = null }) => {
       return { id: fault, spec, words: describeFault(spec), remainingMs };
     });
-  if (!/^\/api\/faults(\/|$)/.test(url))
-    return { status: 404, body: { error: `there is no ${url}` } };
+  if (path === undefined) return { status: 404, body: { error: `there is no ${url}` } };
   if (method === "GET" && id === undefined) return { status: 200, body: list() };
   if (method === "POST" && id === undefined) {
-    const { forMs, ...spec } = JSON.parse(await bodyOf(request)) as { readonly forMs?: number };
-    const fault = await registry.inject(parseFaultSpec(spec), forMs === undefined ? {} : { forMs });
+    const fault = await injectJson(registry, JSON.parse(await bodyOf(request)));
     return { status: 201, body: list().find((entry) => entry.id === fault.id) };
   }
   if (method !== "DELETE") return { status: 405, body: { error: `there is no ${method} here` } };
@@ -128,6 +126,15 @@ async function act(registry: FaultBoard, request: IncomingMessage) {
     await fault.undo();
   }
   return { status: 200, body: list() };
+}
+
+/** Injects a fault whose JSON may also have `forMs`. */
+function injectJson(registry: FaultBoard, json: unknown) {
+  if (typeof json !== "object" || json === null || !("forMs" in json)) {
+    return registry.inject(parseFaultSpec(json));
+  }
+  const { forMs, ...spec } = json;
+  return registry.inject(parseFaultSpec(spec), { forMs: forMs as number });
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {
