@@ -95,7 +95,12 @@ export function nodeFolder(folder: string, name: string): string {
   return `${folder}/${name}`;
 }
 
-/** A DSN without its password. */
+/** A DSN without its password: a URL, or `name=value` pairs, whose values may be in single quotes. */
 export function withoutPassword(dsn: string): string {
-  return dsn.replace(/^(\w+:\/\/[^:/@]*):[^@]*@/, "$1@").replace(/password=\S*\s*/, "");
+  if (!/^\w+:\/\//.test(dsn)) {
+    return dsn.replaceAll(/\w*password\s*=\s*(?:'(?:\\.|[^'\\])*'|\S*)\s*/g, "").trimEnd();
+  }
+  // The last @ before the path ends the password.
+  const url = dsn.replace(/^(\w+:\/\/[^:/@]*):[^@]*(?:@[^@/?]*)*@/, "$1@");
+  return url.replaceAll(/(?<=[?&])\w*password=[^&]*&?/g, "").replace(/[?&]$/, "");
 }
