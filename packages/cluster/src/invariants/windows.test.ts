@@ -68,3 +68,45 @@ test("a node that lost its key while waiting leads without one from its election
   );
   assert.deepEqual(reported, ["+noLeader", "+leaderWithoutKey b", "-noLeader 2000"]);
 });
+
+const active = (node: string): EventBody => ({ kind: "state", node, state: "SERVER_ACTIVE" });
+const at = (kind: "nodeStarted" | "killed" | "paused" | "resumed", node: string) => ({
+  kind,
+  node,
+});
+
+test("an overlap names its nodes in the order of their first start, then those that join it", async () => {
+  const started = ["a", "b", "c", "d"].map((node) => at("nodeStarted", node));
+  const ends = ["c", "a", "d"].map((node) => at("killed", node));
+  assert.deepEqual(await windows(...started, ...["c", "a", "d", "b"].map(active), ...ends), [
+    "+overlap a c",
+    "-overlap a c d b 5000",
+  ]);
+  const restart = [at("killed", "a"), at("nodeStarted", "a")];
+  assert.deepEqual(await windows(...started, ...restart, active("a"), active("b")), [
+    "+overlap a b",
+  ]);
+});
+
+test("a frozen node does not serve, and its next process is neither frozen nor serving", async () => {
+  const frozen = [active("a"), at("paused", "a")];
+  assert.deepEqual(await windows(...frozen, at("resumed", "a")), ["+noLeader", "-noLeader 1000"]);
+  assert.deepEqual(await windows(...frozen, at("nodeStarted", "a"), active("a")), [
+    "+noLeader",
+    "-noLeader 2000",
+  ]);
+});
+
+test("the end of an earlier process's lease does not take a leader's key", async () => {
+  const leads = (["campaigning", "elected"] as const).map((kind) => ({
+    kind,
+    node: "a",
+    lease: "2",
+  }));
+  const expired = (lease: string) => ({ kind: "leaseExpired", node: "a", lease }) as const;
+  assert.deepEqual(await windows(...leads, expired("1")), []);
+  assert.deepEqual(await windows(...leads, expired("2"), at("killed", "a")), [
+    "+leaderWithoutKey a",
+    "-leaderWithoutKey a 1000",
+  ]);
+});
