@@ -3,9 +3,11 @@ import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import * as z from "zod";
 import { createFaultBoard } from "./fault-board.ts";
+import { fieldsOfFault } from "./fault-fields.ts";
 import type { AppliedToxic, FaultTargets, RpcFault, Undo } from "./fault-kind.ts";
+import type { FaultSpec } from "./fault-table.ts";
 import { describeFault, faultKind, faultKinds, faultNames, faultSchema } from "./fault-table.ts";
-import { isLinkMeant, parseLinkName } from "./link-name.ts";
+import { isLinkMeant, isPeerLink, parseLinkName } from "./link-name.ts";
 import { parseFaultSpec } from "./parse-fault.ts";
 import { type LinkChunk, strictest } from "./toxic.ts";
 
@@ -233,4 +235,104 @@ test("of several verdicts the strictest wins, and delays add up", () => {
   assert.equal(strictest([{ delayMs: 5 }, "hold"]), "hold");
   assert.equal(strictest(["hold", "lose"]), "lose");
   assert.equal(strictest(["lose", "reset"]), "reset");
+});
+
+/** Randomness that gives these numbers, then the last one again. */
+function drawing(...numbers: number[]) {
+  const nextFloat = () => (numbers.length > 1 ? numbers.shift() : numbers[0]) ?? 0;
+  return { ...createSeededRandom(1), nextFloat };
+}
+const somePiece: LinkChunk = { direction: "toServer", byteLength: 1, nowMs: 0 };
+
+test("a lost packet is sent again after 200 ms, then twice as late each time, ten times at most", () => {
+  const delayOf = (...draws: number[]) =>
+    faultKinds.loss.toxic({ rate: 0.5 }).openJudge?.(drawing(...draws))(somePiece);
+  assert.deepEqual(
+    [delayOf(0.5), delayOf(0.4, 0.5), delayOf(0, 0, 0, 0.9), delayOf(0)],
+    [0, 200, 1400, 204_600].map((delayMs) => ({ delayMs })),
+  );
+});
+
+test("a draw below the rate overtakes or corrupts a piece, and corruption always changes the byte", () => {
+  const judge = faultKinds.reorder.toxic({ rate: 0.5, delayMs: 9 }).openJudge?.(drawing(0.49, 0.5));
+  assert.deepEqual([judge?.(somePiece), judge?.(somePiece)], [{ delayMs: 9 }, "pass"]);
+  const corrupted = (...draws: number[]) =>
+    faultKinds.corrupt.toxic({ rate: 0.5 }).changeBytes?.(Buffer.alloc(2), drawing(...draws));
+  assert.deepEqual(
+    [corrupted(0.5), corrupted(0, 0, 0), corrupted(0, 0.5, 0.9999)],
+    [Buffer.of(0, 0), Buffer.of(1, 0), Buffer.of(0, 255)],
+  );
+});
+
+test("jitter goes both ways, and never makes a piece arrive early", () => {
+  const judge = faultKinds.latency
+    .toxic({ latencyMs: 10, jitterMs: 20 })
+    .openJudge?.(drawing(0, 0.5, 0.75));
+  assert.deepEqual(
+    [1, 2, 3].map(() => judge?.(somePiece)),
+    [0, 10, 20].map((delayMs) => ({ delayMs })),
+  );
+});
+
+test("a fault's description has its rates in percent and its long times in seconds", () => {
+  const link = "a:b";
+  const drift = { kind: "clockDrift", node: "a" } as const;
+  const cases: readonly (readonly [FaultSpec, string])[] = [
+    [{ kind: "loss", link, rate: 0.123456 }, "a:b loses 12.35 % of its packets"],
+    [{ kind: "duplicate", link, rate: 0.123456 }, "a:b doubles 12.35 % of its packets"],
+    [{ kind: "corrupt", link, rate: 0.123456 }, "a:b changes a byte in 12.35 % of its pieces"],
+    [
+      { kind: "reorder", link, rate: 0.123456, delayMs: 5 },
+      "a:b lets 12.35 % of its packets be overtaken, 5 ms late",
+    ],
+    [{ kind: "latency", link, latencyMs: 5 }, "a:b takes 5 ms longer"],
+    [{ kind: "dropKeepAlives", link }, "a:b loses keep-alives"],
+    [{ kind: "dropKeepAlives", link, lease: "1f" }, "a:b loses the keep-alives of lease 1f"],
+    [{ kind: "etcdDown" }, "etcd is down"],
+    [{ kind: "etcdDown", member: "etcd-2", stopMs: 7000 }, "etcd-2 is down, and takes 7 s to end"],
+    [{ ...drift, partsPerMillion: 0 }, "the clock of a goes 0 ppm too fast"],
+    [{ ...drift, partsPerMillion: 0, skewMs: -1500 }, "the clock of a is 1.5 s behind"],
+    [
+      { ...drift, partsPerMillion: 1, skewMs: 1 },
+      "the clock of a is 0.001 s ahead and goes 1 ppm too fast",
+    ],
+  ];
+  for (const [spec, words] of cases) assert.equal(describeFault(spec), words);
+});
+
+test("the fields of a fault have their type, whether they are required, and their choices", () => {
+  const shown = fieldsOfFault("latency").map(({ name, type, isRequired, choices }) =>
+    [name, type, isRequired, ...(choices ?? [])].join(" "),
+  );
+  assert.deepEqual(shown, [
+    "link string true",
+    "direction string false both toServer toClient",
+    "latencyMs number true",
+    "jitterMs number false",
+  ]);
+  assert.equal(fieldsOfFault("rpcError").find(({ name }) => name === "count")?.type, "number");
+  refused({ kind: "pause", node: "" }, /it is at least 1 characters long/);
+  refused({ kind: "bandwidth", link: "a:b", bytesPerSecond: 0.5 }, /it is at least 1 /);
+  for (const given of [null, []]) refused(given, /a fault is an object/);
+});
+
+test("a link is between members when it ends at one, and starts at one or at *", () => {
+  const links = ["etcd-1:etcd-2", "*:etcd-2", "lnd-1:etcd-2", "etcd-1:etcd", "*:etcd"];
+  const isBetweenMembers = (text: string) =>
+    isPeerLink(parseLinkName(text) ?? { from: "", to: "" });
+  assert.deepEqual(links.filter(isBetweenMembers), links.slice(0, 2));
+});
+
+test("a fault lasts more than 0 ms and at most 30 days, and 1,000 can be active", async () => {
+  const clock = createVirtualClock();
+  const board = quietBoard(recordingTargets().targets, clock);
+  const spec = { kind: "etcdDown" } as const;
+  const monthMs = 30 * 24 * 3600 * 1000;
+  for (const forMs of [0, monthMs + 1, Number.NaN]) {
+    await assert.rejects(board.inject(spec, { forMs }), /it is more than 0 and at most/);
+  }
+  for (const forMs of [0.5, monthMs]) await (await board.inject(spec, { forMs })).undo();
+  assert.equal(clock.pending, 0);
+  for (let count = 0; count < 1000; count++) await board.inject(spec);
+  await assert.rejects(board.inject(spec), /1000 faults are at work already/);
 });
