@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import type { FaultSpec } from "./faults/fault-table.ts";
 import { createTimeline } from "./timeline.ts";
 import { causesOf } from "./timeline-causes.ts";
 import type { EventBody } from "./timeline-event.ts";
@@ -90,5 +91,88 @@ test("a requested action has no cause, and the first election is caused by the n
     "elected a",
     "campaigning a",
     "nodeStarted a",
+  ]);
+});
+
+const fault = (spec: FaultSpec, name = "f"): EventBody => ({
+  kind: "faultInjected",
+  fault: name,
+  spec,
+});
+const cutOff = (link: string, name = "f") => fault({ kind: "blackhole", link }, name);
+
+/** Asserts that the last event is caused by the one at an index, after `two`; -1: by none of these. */
+function assertCauses(cases: readonly (readonly [number, ...EventBody[]])[]): void {
+  for (const [index, ...bodies] of cases) {
+    const timeline = createTimeline(createVirtualClock());
+    const cause = [...two, ...bodies].map((body) => timeline.append(body)).at(-1)?.cause ?? 0;
+    assert.equal(Math.max(-1, cause - two.length - 1), index, JSON.stringify(bodies));
+  }
+}
+
+test("a lease expires because of the latest problem of its node, of its link or of etcd", () => {
+  const expired = { kind: "leaseExpired", node: "a", lease: "1" } as const;
+  assertCauses([
+    [0, cutOff("a:etcd"), cutOff("b:etcd"), cutOff("proxy:a"), expired],
+    [1, cutOff("a:etcd"), cutOff("*:etcd"), expired],
+    [0, cutOff("etcd-1:etcd-2"), expired],
+    [0, fault({ kind: "clockDrift", node: "a", partsPerMillion: 1 }), expired],
+    [-1, fault({ kind: "etcdDown" }), expired],
+    [1, cutOff("a:etcd"), { kind: "etcdStopped", endpoint: "" }, expired],
+    [0, { kind: "memberStopped", member: "etcd-1" }, expired],
+    [0, { kind: "memberPaused", member: "etcd-1" }, expired],
+    [0, { kind: "stopping", node: "a" }, expired],
+    [-1, { kind: "memberResumed", member: "etcd-1" }, expired],
+  ]);
+});
+
+test("a fault causes only what directly follows it and concerns its target, and its own end", () => {
+  const pause = fault({ kind: "pause", node: "a" });
+  const stopped = { kind: "etcdStopped", endpoint: "" } as const;
+  assertCauses([
+    [0, pause, { kind: "paused", node: "a" }],
+    [0, pause, { kind: "killed", node: "a" }],
+    [-1, pause, { kind: "paused", node: "b" }],
+    [-1, pause, serves("a"), { kind: "paused", node: "a" }],
+    [
+      0,
+      { kind: "paused", node: "a" },
+      { kind: "killed", node: "a" },
+      { kind: "resumed", node: "a" },
+    ],
+    [0, fault({ kind: "etcdDown" }), stopped],
+    [-1, pause, stopped],
+    [0, stopped, { kind: "etcdStarted", endpoint: "" }],
+    [0, pause, cutOff("a:etcd", "g"), { kind: "faultUndone", fault: "f" }],
+  ]);
+});
+
+test("the proxy changes its node because of faults on its own links, and of their ends", () => {
+  const turned = (to: string | null): EventBody => ({
+    kind: "proxyTurned",
+    from: "a",
+    to,
+    why: "",
+  });
+  const undone = { kind: "faultUndone", fault: "f" } as const;
+  assertCauses([
+    [0, cutOff("proxy:a"), turned(null)],
+    [0, cutOff("*:a"), turned("a")],
+    [1, cutOff("proxy:a"), undone, turned("a")],
+    [-1, cutOff("b:etcd"), undone, turned("a")],
+    [0, { kind: "killed", node: "a" }, turned(null)],
+  ]);
+});
+
+test("an answer is caused by its request, and a window by the last event that is not a window", () => {
+  const call = (call: number) =>
+    ({ client: "c", member: "m", call, request: "get", key: "k" }) as const;
+  const answer = { kind: "etcdAnswered", ...call(1), code: "OK", tookMs: 0 } as const;
+  const asked = [1, 2].map((number) => ({ kind: "etcdAsked", ...call(number) }) as const);
+  const opened = { kind: "windowOpened", window: "noLeader", nodes: [] } as const;
+  assertCauses([
+    [0, ...asked, answer],
+    [-1, ...asked, answer, answer],
+    [0, serves("b"), opened, opened],
   ]);
 });
