@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { EventBody } from "../timeline-event.ts";
-import { judgeExpectation } from "./judge-expectation.ts";
+import { describeExpectation, judgeExpectation, judgeInvariants } from "./judge-expectation.ts";
+import { parseSpan } from "./parse-span.ts";
 import type { Expectation } from "./scenario.ts";
 
 const killed = { kind: "killed", node: "lnd-1" } as const;
@@ -57,4 +58,73 @@ test("slack allows an event to be late, but not early", () => {
   const slack = { ...record, slackMs: 1000 };
   assert.equal(judgeExpectation({ event: elected, within: ["0s", "3s"] }, slack), undefined);
   assert.equal(judgeExpectation({ event: elected, within: ["5s", "6s"] }, slack), "it took 4.00 s");
+});
+
+const recordOf = (...timed: readonly (readonly [atMs: number, EventBody])[]) => ({
+  events: timed.map(([atMs, body], index) => ({ ...body, seq: index + 1, atMs, unixMs: atMs })),
+  states: {},
+  slackMs: 0,
+});
+
+test("an expectation reads as one line", () => {
+  const cases: readonly (readonly [Expectation, string])[] = [
+    [{ event: killed }, "killed lnd-1"],
+    [{ event: killed, times: 2, within: ["1s", "2s"] }, "killed lnd-1 2 times, from 1s to 2s"],
+    [
+      { event: elected, since: killed, within: ["1s", "2s"] },
+      "elected lnd-2, from 1s to 2s after killed lnd-1",
+    ],
+    [{ never: killed }, "never killed lnd-1"],
+    [{ order: [killed, elected] }, "killed lnd-1, then elected lnd-2"],
+    [
+      { window: "overlap", nodes: ["a", "b"], lasts: ["1s", "2s"] },
+      "overlap a b lasts from 1s to 2s",
+    ],
+    [{ state: { a: "down", b: "LOCKED" } }, "at the end a is down, b is LOCKED"],
+  ];
+  for (const [one, line] of cases) assert.equal(describeExpectation(one), line);
+});
+
+test("a time counts from the last cause before the first event that follows one", () => {
+  const won = { ...elected, lease: "2" };
+  const events = recordOf(
+    [0, won],
+    [1000, killed],
+    [2000, killed],
+    [92_000, won],
+    [99_000, killed],
+  );
+  assert.equal(judgeExpectation({ event: elected, since: killed }, events), undefined);
+  assert.equal(judgeExpectation({ event: elected, within: ["0s", "0s"] }, events), undefined);
+  const hasty: Expectation = { event: elected, since: killed, within: ["0s", "1s"] };
+  assert.equal(judgeExpectation(hasty, events), "it took 90.00 s");
+  assert.equal(
+    judgeExpectation({ event: killed, since: killed, within: ["1s", "1s"] }, events),
+    undefined,
+  );
+  assert.equal(judgeExpectation({ order: [elected, killed, elected] }, events), undefined);
+});
+
+test("one window of the expected length is enough, and an open one ends with the last event", () => {
+  const closed = (durationMs: number) => [0, { kind: "windowClosed", ...gap, durationMs }] as const;
+  const events = recordOf(
+    closed(1000),
+    closed(2000),
+    [0, { kind: "windowOpened", ...gap }],
+    [5000, killed],
+  );
+  const lasting = (span: string) =>
+    judgeExpectation({ window: "noLeader", lasts: [span, span] }, events);
+  assert.deepEqual(["2s", "5s", "3s"].map(lasting), [undefined, undefined, "it took 1.00 s"]);
+});
+
+test("the invariants hold until a violation, whose message is the problem", () => {
+  const violation = { kind: "violation", invariant: "leaseKept", message: "too early" } as const;
+  assert.equal(judgeInvariants(record.events).problem, undefined);
+  assert.equal(judgeInvariants(recordOf([0, violation]).events).problem, "too early");
+});
+
+test("a duration is a sum of numbers with the units ms, s, m and h", () => {
+  assert.deepEqual(["5ms", "1.5s", "1h2m3s4ms", "0s"].map(parseSpan), [5, 1500, 3_723_004, 0]);
+  for (const text of ["", "5", "s", "-1s", "1d", "1s "]) assert.equal(parseSpan(text), undefined);
 });

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readScenario, ScenarioError } from "./read-scenario.ts";
+import * as z from "zod";
+import { readScenario, readYaml, ScenarioError } from "./read-scenario.ts";
 
 const head = "scenario: x\ntitle: t\n";
 const doubled = Array.from({ length: 8 }, (_, index) => {
@@ -36,7 +37,7 @@ test("a mistake is reported with what the field takes, or which one was meant", 
 test("a text that takes more than a scenario has is refused with its place", () => {
   const wrong: readonly (readonly [string, RegExp])[] = [
     [`${head}${doubled}`, /^x\.yaml:1:1: Excessive alias count/],
-    [`${head}steps: ${"[".repeat(100_000)}`, /^x\.yaml:1:1: .*nested more than 50 levels/],
+    [`${head}steps: ${"[".repeat(10_000)}`, /^x\.yaml:1:1: .*nested more than 50 levels/],
     [`${head}steps:\n${"  - stop: lnd-1\n".repeat(1001)}expect: []\n`, /: steps: .*1000 items/],
     [`${head}steps:\n${"  - stop: lnd-1\n".repeat(20_000)}`, /more than 50000 keys and values/],
     [`${head}steps:\n${"  - stop: lnd-1\n".repeat(1_000_000)}`, /^x\.yaml:1:1: .* 1 MiB at most/],
@@ -50,4 +51,52 @@ test("a text that takes more than a scenario has is refused with its place", () 
       String(message),
     );
   }
+});
+
+function problemsOf(text: string, schema?: z.ZodType): readonly string[] {
+  try {
+    if (schema === undefined) readScenario(text, "x");
+    else readYaml(schema, text, "x");
+  } catch (error) {
+    return (error as Error).message.split("\n");
+  }
+  return [];
+}
+
+test("of several forms, the mistakes of the closest one are reported, at the nearest place that exists", () => {
+  const expecting = (text: string) => problemsOf(`${head}steps: []\nexpect:\n  - ${text}\n`);
+  assert.deepEqual(expecting("{ event: { kind: a }, time: 1 }"), [
+    "x:5:5: expect.0: unknown field time (did you mean times?)",
+  ]);
+  assert.deepEqual(expecting("{ event: {} }"), ["x:5:14: expect.0.event.kind: is missing"]);
+  assert.deepEqual(problemsOf(`${head}expect: []\nsteps:\n  - etcd: { lock: a }\n`), [
+    "x:5:11: steps.0.etcd.ttl: is missing; it takes a duration such as 5s, 500ms or 1m30s",
+  ]);
+  const text = z.string();
+  const shallow = z.strictObject({ a: z.any(), b: text });
+  const deep = z.strictObject({ a: z.object({ c: text, d: text }) });
+  assert.deepEqual(problemsOf("a: {}", z.union([shallow, deep])), [
+    "x:1:4: a.c: is missing",
+    "x:1:4: a.d: is missing",
+  ]);
+});
+
+test("broken YAML is reported with its place, and ten mistakes are the most", () => {
+  assert.deepEqual(problemsOf("a: 1\na: 2\n"), ["x:2:1: Map keys must be unique"]);
+  assert.deepEqual(problemsOf(""), ["x:1:1: expected object, not null"]);
+  assert.equal(problemsOf(`[${"1,".repeat(11)}]`, z.array(z.string())).length, 10);
+});
+
+test("a text may have exactly 1 MiB and 50 levels, and a period exactly 10 ms", () => {
+  const isRead = (text: string) => problemsOf(text, z.unknown()).length === 0;
+  assert.deepEqual(
+    [2 ** 20, 2 ** 20 + 1].map((bytes) => isRead("#".repeat(bytes))),
+    [true, false],
+  );
+  assert.deepEqual(
+    [50, 51].map((depth) => isRead("[".repeat(depth) + "]".repeat(depth))),
+    [true, false],
+  );
+  const every = (period: string) => problemsOf(`${head}invoices: ${period}\nsteps: []\nexpect: []`);
+  assert.deepEqual([every("10ms"), every("9ms")], [[], ["x:3:11: invoices: takes 10ms or longer"]]);
 });

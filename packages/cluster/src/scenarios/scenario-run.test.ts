@@ -1,0 +1,220 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startDryRuns } from "../clients/dry-runs.ts";
+import { startLivenessProbes } from "../clients/liveness-probes.ts";
+import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
+import type { Cluster } from "../running-cluster.ts";
+import { playPhase } from "./play-phase.ts";
+import { runScenario, scenarioCluster } from "./run-scenario.ts";
+import { scenarioSchema } from "./scenario.ts";
+import { eventsOf, runUntil, scenarioOf, withoutLnd } from "./testing/run-until.ts";
+
+const serves = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" });
+
+test("a scenario's settings become the cluster's options, with a node's own flags last", () => {
+  const { lndFlags, hosts, ...options } = scenarioCluster(
+    scenarioOf({
+      ...{ ttl: "20m", etcdMembers: 3, proxy: true, healthCheck: { attempts: 2 } },
+      ...{ lnd: { "lnd-2": ["--own"], "*": ["--all"] }, wrongPassword: ["lnd-2"] },
+    }),
+  );
+  assert.deepEqual(options, {
+    ...{ nodes: 2, sessionTtlSeconds: 1200, startsNodes: true, etcdMembers: 3 },
+    proxy: { timings: { checkIntervalMs: 2000 } },
+  });
+  const shared = ["--healthcheck.leader.attempts=2", "--all"];
+  assert.deepEqual([lndFlags?.(0), lndFlags?.(1)], [shared, [...shared, "--own"]]);
+  assert.deepEqual([hosts?.(0), hosts?.(1)], [{}, { unlockPassword: "mistyped" }]);
+});
+
+test("a step that cannot be done ends the steps, and is reported with its number", async () => {
+  const cases = [
+    [{ await: { kind: "elected" } }, "elected did not happen within 120 s"],
+    [{ await: { kind: "elected" }, within: "2s" }, "elected did not happen within 2 s"],
+    [{ undo: "cut" }, "undo: no fault is called cut"],
+    [{ mine: 1 }, "pay and mine need peers in the scenario"],
+    [{ kill: "app" }, "unknown node app; the nodes are lnd-1"],
+    [{ etcd: { get: "k", by: "frozen" } }, "frozen is paused: resume it first"],
+  ] as const;
+  for (const [step, problem] of cases) {
+    const first = { await: { kind: "etcdStarted" }, etcd: { get: "k", by: "frozen" } };
+    const steps = [first, { pause: "frozen" }, step, { start: "lnd-1" }];
+    const run = await runUntil(0, { ...withoutLnd, steps });
+    await run.runToEnd(200_000);
+    assert.deepEqual([run.problems, eventsOf(run, "nodeStarted")], [[`step 3: ${problem}`], []]);
+  }
+});
+
+test("a run advances in seconds until its last step or a limit, and does extra steps at their time", async () => {
+  const extraSteps = [{ atMs: 700, step: { inject: { kind: "etcdDown" }, as: "down" } }];
+  const steps = [{ after: "2500ms", undo: "down" }];
+  const run = await runUntil(0, { ...withoutLnd, steps }, { extraSteps });
+  await run.runToEnd(2000);
+  assert.deepEqual([run.nowMs, run.isDone], [2000, false]);
+  await run.runToEnd(9000);
+  await run.runTo(1);
+  assert.deepEqual([run.nowMs, run.isDone, run.problems], [3000, true, []]);
+  const exactly = (kind: string, span: string) => ({ event: { kind }, within: [span, span] });
+  const { expect } = scenarioOf({
+    expect: [
+      exactly("etcdStopped", "700ms"),
+      exactly("faultUndone", "2500ms"),
+      exactly("etcdStopped", "699ms"),
+    ],
+  });
+  assert.deepEqual(
+    run.judge(expect).map(({ problem }) => problem),
+    [undefined, undefined, "it took 0.70 s"],
+  );
+});
+
+test("a scenario fails with its failed step or expectation, and its clients and supervisor end with it", async () => {
+  const scenario = scenarioOf({
+    ...{ invoices: "1s", probes: true, supervised: true, wrongPassword: ["lnd-2"] },
+    steps: [{ await: serves("lnd-1"), etcd: { watch: "k" } }, { restart: "lnd-2" }, { undo: "x" }],
+    expect: [
+      { event: { kind: "nodeStarted", node: "lnd-2" }, times: 2 },
+      { never: serves("lnd-1") },
+    ],
+  });
+  await using cluster = await startMemoryCluster({ seed: 1, ...scenarioCluster(scenario) });
+  const { holds, verdicts } = await runScenario(scenario, cluster);
+  assert.deepEqual(
+    [holds, ...verdicts.map(({ problem }) => problem === undefined)],
+    [false, false, true, false, true],
+  );
+  await cluster.time.advance(100);
+  const count = cluster.timeline.events.length;
+  await cluster.etcd.stop();
+  await cluster.etcd.start();
+  await cluster.time.advance(12_000);
+  await cluster.node("lnd-1").kill();
+  await cluster.time.advance(20_000);
+  assert.equal(cluster.node("lnd-2").status, "exited");
+  const later = cluster.timeline.events.slice(count).map(({ kind }) => kind);
+  assert.doesNotMatch(later.join(), /invoice|readiness|etcdAnswered|nodeStarted/);
+});
+
+test("phases put the incident off by 15 s, and by their share of the longer cycle", async () => {
+  const cases = [
+    [{ ttl: "3s", lnd: { "lnd-1": ["--healthcheck.leader.interval=8s"] } }, 6000],
+    [{ ttl: "36s", healthCheck: { interval: "8s" } }, 9000],
+  ] as const;
+  for (const [fields, expectedMs] of cases) {
+    const steps = [{ after: "1s", await: serves("lnd-1"), stop: "lnd-1" }, { undo: "x" }];
+    const scenario = scenarioOf({ ...fields, steps });
+    const { shiftMs, verdicts, ...phase } = await playPhase({ scenario, seed: 1 }, 3, 4);
+    const waitedMs =
+      Number(eventsOf(phase, "stopping")[0]?.atMs) -
+      Number(eventsOf(phase, "campaigning")[1]?.atMs);
+    assert.deepEqual([shiftMs, waitedMs], [expectedMs, 16_000 + expectedMs]);
+    assert.equal(verdicts[0]?.problem, "step 3: undo: no fault is called x");
+    const quietMs =
+      Number(phase.events.at(-1)?.atMs) - Number(eventsOf(phase, "failover")[0]?.atMs);
+    assert.ok(
+      quietMs > 43_000 && quietMs < 52_000,
+      `it ends 45 s after the recovery, not ${quietMs}`,
+    );
+  }
+  await assert.rejects(
+    playPhase({ scenario: scenarioOf({}), seed: 1 }, 0, 1),
+    /a step that breaks something/,
+  );
+});
+
+async function harmOf(step: object, more: object = {}) {
+  const cluster = { nodes: 2, ttl: "12s", healthCheck: { interval: "10s" } };
+  const scenario = scenarioSchema.parse({
+    scenario: "a",
+    title: "a",
+    ...cluster,
+    steps: [step],
+    expect: [],
+    ...more,
+  });
+  return (await playPhase({ scenario, seed: 1 }, 1, 4)).harm;
+}
+
+test("dry runs find the same outage as real invoices", async () => {
+  const cut = { inject: { kind: "blackhole", link: "lnd-1:etcd" } };
+  const [dry, real] = [await harmOf(cut), await harmOf(cut, { invoices: "2s" })];
+  assert.ok(real.noInvoiceMs > 8000 && real.twoLeadersMs > 20_000);
+  assert.ok(Math.abs(dry.noInvoiceMs - real.noInvoiceMs) < 500, JSON.stringify({ dry, real }));
+});
+
+test("an outage from which the cluster does not recover has no end", async () => {
+  const { noInvoiceMs } = await harmOf({ kill: "lnd-1" }, { nodes: 1 });
+  assert.equal(noInvoiceMs, Number.POSITIVE_INFINITY);
+});
+
+test("invoices begin when a node serves, and go to a ready node or through the proxy", async () => {
+  const targetsOf = async (fields: object) => {
+    const settings = { periodMs: 1500 };
+    const run = await runUntil(
+      2900,
+      { invoices: "1s", ...fields },
+      { isDryRun: true, probes: { settings } },
+    );
+    return run.events.flatMap((event) => ("target" in event ? [event.target] : []));
+  };
+  assert.deepEqual(await targetsOf({}), ["lnd-1", "lnd-1", "lnd-1"]);
+  assert.deepEqual(await targetsOf({ probes: true }), [null, null, "lnd-1"]);
+  assert.deepEqual(await targetsOf({ proxy: true }), ["proxy", "proxy", "proxy"]);
+});
+
+test("an invoice that hangs fails after 5 s, and the next one follows at once", async () => {
+  const steps = [{ after: "500ms", inject: { kind: "blackhole", link: "client:lnd-1" } }];
+  const run = await runUntil(12_000, { nodes: 1, invoices: "1s", steps }, { isDryRun: true });
+  const [first, second] = eventsOf(run, "invoiceFailed");
+  assert.deepEqual([first?.hungMs, Number(second?.atMs) - Number(first?.atMs)], [5000, 5000]);
+  assert.deepEqual(
+    eventsOf(run, "invoiceAdded").map(({ hungMs }) => hungMs),
+    [undefined],
+  );
+});
+
+test("a liveness probe stops a node at its third failure; it starts again after 1 s, then after 10 s", async () => {
+  await using cluster = await startMemoryCluster({ seed: 1, nodes: 2 });
+  const { nodes, clock, timeline } = cluster;
+  await cluster.time.advance(1000 - clock.now());
+  const stop = startLivenessProbes({
+    ...{ nodes, clock, timeline, settings: { periodMs: 2000 } },
+    accepts: (state) => state === "SERVER_ACTIVE",
+  });
+  await cluster.time.advance(28_000);
+  stop();
+  await cluster.time.advance(40_000);
+  const stops = eventsOf(timeline, "stopping");
+  assert.deepEqual([Math.floor(Number(stops[0]?.atMs) / 1000), stops.length], [6, 3]);
+  assert.ok(stops.every(({ node }) => node === "lnd-2"));
+  const exits = eventsOf(timeline, "exited");
+  const restarts = eventsOf(timeline, "nodeStarted").slice(2);
+  assert.deepEqual(
+    restarts.map(({ atMs }, index) => atMs - Number(exits[index]?.atMs)),
+    [1000, 10_000],
+  );
+});
+
+test("dry runs begin with a leader, measure in the lab's time, and pause while time is stopped", async () => {
+  await using simulated = await startMemoryCluster({ seed: 1, nodes: 1, startsNodes: false });
+  const { timeline, nodes, clock } = simulated;
+  const time = { speed: 2 };
+  const stop = startDryRuns({ timeline, nodes, time } as unknown as Cluster, clock);
+  const seen = () =>
+    timeline.events.flatMap((event) => {
+      if (event.kind === "invoicesPaused") return ["paused"];
+      return "target" in event ? [`${event.isDryRun} ${event.target} ${event.hungMs}`] : [];
+    });
+  await simulated.node("lnd-1").start();
+  await simulated.time.advance(500);
+  await simulated.link("client", "lnd-1").blackhole();
+  await simulated.time.advance(4000);
+  for (const speed of [0, 0, 1]) {
+    time.speed = speed;
+    timeline.append({ kind: "timeChanged", speed });
+  }
+  stop();
+  timeline.append({ kind: "timeChanged", speed: 1 });
+  await simulated.time.advance(5000);
+  assert.deepEqual(seen(), ["true lnd-1 undefined", "true lnd-1 6000", "paused", "paused"]);
+});
