@@ -9,7 +9,7 @@ import {
   timingOf,
 } from "@leaderlab/lnd-timing";
 import { simulateSuggestion } from "./simulate-suggestion.ts";
-import { simulateWorstCase } from "./simulate-timings.ts";
+import { simulateTimings, simulateWorstCase } from "./simulate-timings.ts";
 
 const present = { ...leaderDefaults, probe: defaultProbe, takeover: defaultTakeover };
 
@@ -44,4 +44,34 @@ test("a suggestion comes with what its simulation measured, and an impossible on
   const impossible = await simulateSuggestion(present, { maxOutageMs: 1000 });
   assert.deepEqual([impossible.isMet, impossible.changes], [false, []]);
   assert.doesNotMatch(impossible.remarks.join(), /simulated/);
+});
+
+const quick = {
+  ...{ ...present, ttlSeconds: 3, takeover: { minMs: 1000, maxMs: 1000 } },
+  leaderCheck: { ...present.leaderCheck, intervalMs: 5000 },
+};
+
+test("each seed measures every time once, within its formula; the median of two is the smaller one", async () => {
+  const { seeds, distributions } = await simulateTimings(quick, { seeds: 2 });
+  assert.deepEqual([seeds, distributions.length], [2, 7]);
+  for (const { name, count, minMs, p50Ms, p99Ms, maxMs } of distributions) {
+    const formula = timingOf(computeTimings(quick), name);
+    assert.deepEqual([count, p50Ms, p99Ms], [2, minMs, maxMs], name);
+    assert.ok(formula.minMs <= minMs && maxMs <= formula.maxMs, `${name}: ${minMs} to ${maxMs}`);
+    assert.ok(maxMs > 0, name);
+  }
+  const afterStop = distributions.find(({ name }) => name === "outageAfterStop");
+  assert.ok(Number(afterStop?.minMs) < 1200, "the first seed stops no follower");
+});
+
+test("times that can exceed a day are not simulated, and a limit ends the simulation after one seed", async () => {
+  const blind = { ...quick, leaderCheck: { ...quick.leaderCheck, attempts: 0 } };
+  const { seeds, distributions } = await simulateTimings(blind, { seeds: 9, isOver: () => true });
+  assert.deepEqual(
+    [seeds, ...distributions.map(({ name }) => name)],
+    [1, "leaseEnd", "outageAfterStop", "outageAfterCrash"],
+  );
+  const nothing = { seeds: 0, distributions: [] };
+  assert.deepEqual(await simulateTimings(quick, { seeds: 0 }), nothing);
+  assert.deepEqual(await simulateTimings({ ...blind, ttlSeconds: 86_400 }, { seeds: 1 }), nothing);
 });
