@@ -317,3 +317,20 @@ test("only the key of a running node that is not resigning is protected, and 100
   );
   assert.equal(violationsOf({}, 101), 100);
 });
+
+test("a decorated core forwards every method with its arguments, and every property", () => {
+  const members = Object.getOwnPropertyDescriptors(EtcdDecorator.prototype);
+  for (const [name, { get, value }] of Object.entries(members)) {
+    if (name === "constructor") continue;
+    const received: unknown[][] = [];
+    const member = (...given: unknown[]) => received.push(given);
+    const decorated = new EtcdDecorator({ [name]: member } as unknown as Etcd);
+    if (get !== undefined) assert.equal(get.call(decorated), member, name);
+    else {
+      const method = value as (...given: unknown[]) => unknown;
+      const given = ["first", "second"].slice(0, method.length);
+      method.apply(decorated, given);
+      assert.deepEqual(received, [given], name);
+    }
+  }
+});

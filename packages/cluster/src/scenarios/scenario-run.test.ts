@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createVirtualClock } from "@leaderlab/clock";
+import { RpcError } from "@leaderlab/rpc";
 import { startDryRuns } from "../clients/dry-runs.ts";
+import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
 import { startLivenessProbes } from "../clients/liveness-probes.ts";
+import type { ClusterNode } from "../cluster-node.ts";
 import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
 import type { Cluster } from "../running-cluster.ts";
 import { playPhase } from "./play-phase.ts";
@@ -217,4 +221,30 @@ test("dry runs begin with a leader, measure in the lab's time, and pause while t
   timeline.append({ kind: "timeChanged", speed: 1 });
   await simulated.time.advance(5000);
   assert.deepEqual(seen(), ["true lnd-1 undefined", "true lnd-1 6000", "paused", "paused"]);
+});
+
+test("an invoice is missing only where a node does not find it, and every connection is closed", async () => {
+  let open = 0;
+  const nodeThat = (unary: () => Promise<object>) => {
+    const connect = () => {
+      open += 1;
+      return { unary, close: () => open-- };
+    };
+    return { name: "a", adminMacaroon: "", connect } as unknown as ClusterNode;
+  };
+  const healthy = nodeThat(async () => ({ r_hash: Buffer.of(7) }));
+  const clock = createVirtualClock();
+  const workload = startInvoiceWorkload({ clock, target: () => healthy });
+  await clock.advance(1000);
+  workload.stop();
+  assert.deepEqual(
+    workload.acknowledged,
+    [0, 1000].map((atMs) => ({ node: "a", hash: "07", atMs })),
+  );
+  const missingWith = (code: "NOT_FOUND" | "UNAVAILABLE") =>
+    workload.missingOn(nodeThat(() => Promise.reject(new RpcError(code, "no"))));
+  assert.deepEqual(await workload.missingOn(healthy), []);
+  assert.deepEqual(await missingWith("NOT_FOUND"), workload.acknowledged);
+  await assert.rejects(missingWith("UNAVAILABLE"), { code: "UNAVAILABLE" });
+  assert.equal(open, 0);
 });

@@ -225,3 +225,11 @@ test("shrinking ends at its limit of runs, or when its caller says so", async ()
   const ended = await shrink(failing(2), { onRun: () => false });
   assert.deepEqual([ended.options.nodes, ended.schedule.length], [2, 4]);
 });
+
+test("shrinking keeps the planted bug in each of its runs", async () => {
+  const options = { seed: 1, nodes: 1, ttlSeconds: 30, durationMs: 60 * minute };
+  const schedule = [{ atMs: 0, lastsMs: minute, kill: "lnd-1" }];
+  const violation = { invariant: keysStay.breaks, message: "", atMs: 30_000 };
+  const smaller = await shrink({ options, schedule, violation }, { planted: keysStay, maxRuns: 1 });
+  assert.equal(smaller.options.durationMs, minute + 1000);
+});
