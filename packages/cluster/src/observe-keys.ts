@@ -44,12 +44,16 @@ export async function* observeKeys(options: ObserveKeysOptions): AsyncGenerator<
     ids.set(change.lease, change.id);
     return change;
   };
+  const removed = (lease: string): ElectionKeyChange => {
+    const id = ids.get(lease) ?? "";
+    ids.delete(lease);
+    return { kind: "removed", lease, id };
+  };
   for (const kv of current.kvs) yield added(kv.key, kv.value);
   const startRevision = current.revision + 1;
   for await (const { events } of resumeWatch({ client, clock, range, startRevision, signal })) {
     for (const { type, kv } of events) {
-      if (type === "put") yield added(kv.key, kv.value);
-      else yield { kind: "removed", lease: leaseOf(kv.key), id: ids.get(leaseOf(kv.key)) ?? "" };
+      yield type === "put" ? added(kv.key, kv.value) : removed(leaseOf(kv.key));
     }
   }
 }
