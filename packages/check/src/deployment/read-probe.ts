@@ -1,5 +1,6 @@
 import type { Edit, Position } from "../findings/finding.ts";
 import type { ScriptText } from "../scripts/script-text.ts";
+import { readShellArguments } from "../scripts/shell-arguments.ts";
 import { kubernetesTimings, type Probe } from "./probe.ts";
 
 /** What runs a probe's script. */
@@ -102,14 +103,10 @@ export function shellOf(
   const known = shellNames.has(name) ? (name as ShellProgram) : undefined;
   const isBusybox = names.slice(0, first).includes("busybox");
   if (known === undefined) return undefined;
-  for (let index = first + 1; index < argv.length - 1; index++) {
-    const word = argv[index] ?? "";
-    if (/^-[a-z]*c[a-z]*$/.test(word)) {
-      return { shell: isBusybox ? "busybox" : known, index: index + 1 };
-    }
-    if (!word.startsWith("-") && argv[index - 1] !== "-o") return undefined;
-  }
-  return undefined;
+  const call = readShellArguments(argv.slice(first + 1));
+  const index = first + 1 + call.index;
+  if (!call.isInline || index >= argv.length) return undefined;
+  return { shell: isBusybox ? "busybox" : known, index };
 }
 
 /** Whether a command, a path or a script is about an lnd. */

@@ -57,6 +57,12 @@ export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
   });
 }
 
+/** Makes a script begin with these options set, like a shell that has them as flags. */
+export function setOptions(script: ScriptNode, options: readonly string[]): void {
+  const settings = options.map((name) => command("set", literal("-o"), literal(name)));
+  script.statements.unshift(...settings.map((one) => statementOf(one)));
+}
+
 function adaptCommand(node: SimpleCommandNode): CommandNode {
   const port = node.redirections.find(({ target }) => isPort(target));
   if (port !== undefined) {

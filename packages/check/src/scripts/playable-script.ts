@@ -1,4 +1,4 @@
-import { adaptScript } from "./adapt-script.ts";
+import { adaptScript, setOptions } from "./adapt-script.ts";
 import { usesOf } from "./command-uses.ts";
 import type { ScriptNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
 import { observeLine } from "./observe-line.ts";
@@ -29,6 +29,7 @@ export class PlayableScript implements PreparedScript {
     text: string,
     { script, block, commands }: Awaited<ReturnType<typeof locateScript>>,
     given: ReadonlyMap<string, string>,
+    options: readonly string[],
   ) {
     const known = new Map([...Object.entries(usualVariables), ...given]);
     const outer = outerVariables(script, known);
@@ -39,6 +40,7 @@ export class PlayableScript implements PreparedScript {
     this.env = new Map([...known, ...outer.values]);
     this.comparesUnknown = outer.isCompared;
     adaptScript(script, jobs);
+    setOptions(script, options);
     visit([script, jobs], (node) => {
       const command = commands.get(node as SimpleCommandNode);
       const use = uses.get(node as SimpleCommandNode) ?? { isTested: true, isRead: false };
@@ -52,12 +54,13 @@ export class PlayableScript implements PreparedScript {
     );
   }
 
-  /** Reads a script, with the variables of its environment that are known. Rejects with a ShellSyntaxError. */
+  /** Reads a script, with the known variables and the options of its shell. Rejects with a ShellSyntaxError. */
   static async read(
     text: string,
     env: ReadonlyMap<string, string> = new Map(),
+    options: readonly string[] = [],
   ): Promise<PlayableScript> {
-    return new PlayableScript(text, await locateScript(text), env);
+    return new PlayableScript(text, await locateScript(text), env, options);
   }
 
   /** Plays it at a node, after all runs that were asked for before. */

@@ -1,3 +1,4 @@
+import { shellOf } from "../deployment/read-probe.ts";
 import type { PlayedNodes } from "../play/lab/played-node.ts";
 import type { HeldState } from "../report/check-report.ts";
 import { AskedNode, type Exchange } from "./asked-node.ts";
@@ -7,6 +8,7 @@ import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { hasPassed, type Judgement, judgeWatcher } from "./script-verdict.ts";
+import { readShellArguments } from "./shell-arguments.ts";
 import { commandsIn } from "./syntax/commands-in.ts";
 import { readScript } from "./syntax/read-script.ts";
 import {
@@ -29,6 +31,11 @@ export interface PlayedScriptOptions {
   readonly env?: ReadonlyMap<string, string> | undefined;
 }
 
+interface ReadOptions extends PlayedScriptOptions {
+  /** Those that the shell's flags set. */
+  readonly shellOptions: readonly string[];
+}
+
 interface Played {
   readonly run: ScriptRun;
   readonly judgement: Judgement;
@@ -48,7 +55,7 @@ export class PlayedScript {
   /** The scripts of `sh -c` in it, by their texts. */
   readonly inner: ReadonlyMap<string, Block>;
   #script: PlayableScript | undefined;
-  readonly #options: PlayedScriptOptions;
+  readonly #options: ReadOptions;
   readonly #played = new Map<string, Promise<Played>>();
   /** What is known after all states have been played. */
   readonly #results = new Map<string, Played>();
@@ -60,7 +67,7 @@ export class PlayedScript {
     text: string,
     script: PlayableScript | ShellSyntaxError,
     inner: ReadonlyMap<string, Block>,
-    options: PlayedScriptOptions,
+    options: ReadOptions,
   ) {
     this.text = text;
     this.inner = inner;
@@ -73,15 +80,16 @@ export class PlayedScript {
   static read(command: readonly string[], options: PlayedScriptOptions): Promise<PlayedScript> {
     const { nodes, text = command.map(quoted).join(" "), isWaiter, env = new Map() } = options;
     const known = kept.get(nodes) ?? new Map<string, Promise<PlayedScript>>();
-    const key = JSON.stringify([text, isWaiter, [...env]]);
-    const found = known.get(key) ?? PlayedScript.#parse(text, options);
+    const shellOptions = options.text === undefined ? [] : shellOptionsOf(command);
+    const key = JSON.stringify([text, isWaiter, [...env], shellOptions]);
+    const found = known.get(key) ?? PlayedScript.#parse(text, { ...options, shellOptions });
     if (known.size >= maxKept) known.clear();
     kept.set(nodes, known.set(key, found));
     return found;
   }
 
-  static async #parse(text: string, options: PlayedScriptOptions): Promise<PlayedScript> {
-    const read = (script: string) => PlayableScript.read(script, options.env);
+  static async #parse(text: string, options: ReadOptions): Promise<PlayedScript> {
+    const read = (script: string) => PlayableScript.read(script, options.env, options.shellOptions);
     const script = await read(text)
       .then((whole) => {
         const end = whole.block.items.at(-1);
@@ -111,7 +119,7 @@ export class PlayedScript {
     const wait = this.#otherWait();
     if (wait === undefined) return this.#markUncertain();
     const rest = without(wait, this.#script.text);
-    this.#script = await PlayableScript.read(rest, this.#options.env);
+    this.#script = await PlayableScript.read(rest, this.#options.env, this.#options.shellOptions);
     for (const known of [this.#played, this.#results]) known.clear();
     this.#asked.length = 0;
     return this.playIn(states);
@@ -219,6 +227,12 @@ export class PlayedScript {
       this.#results.set(key, { run, judgement: watched?.get(key) ?? "unknown" });
     }
   }
+}
+
+/** The options that a command gives to the shell that runs its script: `sh -ec`. */
+function shellOptionsOf(command: readonly string[]): readonly string[] {
+  const words = command.slice(0, shellOf(command)?.index ?? 0);
+  return readShellArguments(words.slice(words.findIndex((word) => word.startsWith("-")))).options;
 }
 
 /** A script in which nothing happens in a place; other offsets stay. */

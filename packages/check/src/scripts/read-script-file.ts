@@ -5,6 +5,7 @@ import type { LintSettings } from "../files/file-kind.ts";
 import { SourcePositions } from "../files/source-positions.ts";
 import type { SourceText } from "../files/source-text.ts";
 import { scriptOfFile, unixLines } from "./script-text.ts";
+import { flagsOfScript } from "./shell-arguments.ts";
 
 /** A script or a command as one probe. Without a given role, a script with a loop is a waiter. */
 export function readScriptFile(
@@ -23,7 +24,10 @@ export function readScriptFile(
   const probe = {
     name: source.file,
     role: role ?? (isLoop ? ("waiter" as const) : ("readiness" as const)),
-    action: { kind: "exec" as const, command: [`/bin/${shell}`, "-c", text.text] },
+    action: {
+      kind: "exec" as const,
+      command: [`/bin/${shell}`, ...flagsOfScript(text.text), "-c", text.text],
+    },
     timings: { ...kubernetesTimings, ...(timeoutMs !== undefined && { timeoutMs }) },
     position: positions.between(0, source.text.trimEnd().length),
   };

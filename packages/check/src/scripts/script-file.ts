@@ -2,6 +2,7 @@ import { SourcePositions } from "../files/source-positions.ts";
 import type { SourceText } from "../files/source-text.ts";
 import type { ReadCommand } from "./read-command.ts";
 import { type ScriptText, scriptOfFile, unixLines } from "./script-text.ts";
+import { flagsOfScript } from "./shell-arguments.ts";
 
 /** The script in a file, by the path that a command has for it; undefined when that file is not known. */
 export type FindScript = (path: string) => ScriptText | undefined;
@@ -18,7 +19,13 @@ export function withScriptFile<Command extends ReadCommand>(
   if (text === undefined) return command;
   const isBash = /^#!.*\bbash\b/.test(text.text) || /\bbash$/.test(words[0] ?? "");
   const shell = isBash ? "bash" : "sh";
-  return { ...command, argv: [`/bin/${shell}`, "-c", text.text], script: { text, shell } };
+  // A shell that is given the file does not read its #! line.
+  const flags = called === words ? flagsOfScript(text.text) : [];
+  return {
+    ...command,
+    argv: [`/bin/${shell}`, ...flags, "-c", text.text],
+    script: { text, shell },
+  };
 }
 
 /** Finds scripts by their names next to the file that names them, wherever they are installed. */

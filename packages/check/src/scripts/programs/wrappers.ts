@@ -1,3 +1,4 @@
+import { readShellArguments } from "../shell-arguments.ts";
 import { msOf } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
@@ -74,10 +75,7 @@ export const timeout: ShellProgram = async (call) => {
 export function inlineScript(
   args: Arguments,
 ): { readonly script: string; readonly index: number } | undefined {
-  const flag = args.findIndex((arg) => arg !== undefined && /^-[a-z]*c[a-z]*$/.test(arg));
-  const isFirst = args
-    .slice(0, flag)
-    .every((arg, at) => arg?.startsWith("-") === true || args[at - 1] === "-o");
-  const script = args[flag + 1];
-  return flag < 0 || !isFirst || script === undefined ? undefined : { script, index: flag + 1 };
+  const { isInline, index } = readShellArguments(args);
+  const script = args[index];
+  return isInline && script !== undefined ? { script, index } : undefined;
 }
