@@ -58,13 +58,19 @@ function compares(script: ScriptNode, values: ReadonlyMap<string, string>): bool
       readonly name?: WordNode | null;
     };
     const isTest = type === "ConditionalCommand" || type === "Case";
-    if (!isTest && !(type === "SimpleCommand" && comparing.test(textOf(name) ?? ""))) return;
+    if (!isTest && !(type === "SimpleCommand" && comparing.test(commandName(name)))) return;
     visit(node, (part) => {
       const { parameter } = part as { readonly parameter?: string };
       if (parameter !== undefined && values.get(parameter) === parameter) isCompared = true;
     });
   });
   return isCompared;
+}
+
+/** The parser reads `[` as the start of a pattern. */
+function commandName(name: WordNode | null): string {
+  const [part] = name?.parts ?? [];
+  return part?.type === "Glob" ? part.pattern : (textOf(name) ?? "");
 }
 
 function likelyValue(name: string): string {

@@ -214,7 +214,11 @@ export class PlayedScript {
    */
   #markUncertain(): void {
     const doubtful = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
-    if (new Set(doubtful.map(([, { judgement }]) => judgement)).size === 1) {
+    // A result that is unknown on a node that does not serve shows no such change.
+    const known = doubtful.filter(
+      ([key, { judgement }]) => judgement !== "unknown" || key.startsWith("SERVER_ACTIVE"),
+    );
+    if (new Set(known.map(([, { judgement }]) => judgement)).size === 1) {
       for (const [key, played] of doubtful) {
         this.#results.set(key, { ...played, judgement: "unknown" });
       }
