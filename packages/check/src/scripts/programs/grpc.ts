@@ -15,7 +15,7 @@ export const grpcHealthProbe: ShellProgram = (call) => {
   machine.asksLnd = true;
   const isOpen = machine.node.connects(machine.node.ports.rpc);
   return isOpen
-    ? endedWith(4, "", "error: this server does not implement the grpc health protocol\n")
+    ? endedWith(3, "", "error: this server does not implement the grpc health protocol\n")
     : endedWith(2, "", "connection refused\n");
 };
 

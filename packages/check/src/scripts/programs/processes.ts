@@ -10,9 +10,16 @@ export function hasLnd({ machine }: ProgramCall): boolean {
   return machine.node.connects(machine.node.ports.rpc);
 }
 
+/** The flags with a value, which differ: `-s` and `-o` take one in only some of these programs. */
+const valued: { readonly [program: string]: string } = {
+  pidof: "o S d",
+  pgrep: "u U P t s g G d F",
+  killall: "u s y o",
+};
+
 /** pidof, pgrep, and killall, which only asks with `-0`. */
 export const findProcess: ShellProgram = (call) => {
-  const name = new ProgramFlags(call.args, "u U P t s y o").rest.at(-1) ?? "";
+  const name = new ProgramFlags(call.args, valued[call.name] ?? "").rest.at(-1) ?? "";
   if (!/\blnd\b/.test(name)) return call.machine.guess(call);
   return hasLnd(call) ? endedWith(0, `${lndProcess}\n`) : endedWith(1);
 };

@@ -8,5 +8,8 @@ export const service: ShellProgram = (call) => {
   if (!isAsked || !args.some((arg) => /^lnd\b/.test(arg))) return endedWith(0);
   const isActive = hasLnd(call);
   const isQuiet = args.some((arg) => /^(?:-q|--quiet)$/.test(arg));
+  if (args.includes("is-failed")) {
+    return endedWith(Number(isActive), isQuiet ? "" : isActive ? "active\n" : "failed\n");
+  }
   return endedWith(isActive ? 0 : 3, isQuiet ? "" : isActive ? "active\n" : "inactive\n");
 };
