@@ -29,12 +29,13 @@ export async function rewriteForLab(
   const replacements = [...changes, ...shortened(ours, source, targets)];
   for (const pool of pools) {
     for (const [index, { host, replace }] of pool.addresses.entries()) {
-      const isProxied = leadsToLeaderProxy(pool);
-      const place = isProxied ? targets.leaderProxy : nodeOf(host, index);
+      if (!ours.includes(pool)) {
+        replacements.push(...replace(nowhere, undefined));
+        continue;
+      }
+      const place = leadsToLeaderProxy(pool) ? targets.leaderProxy : nodeOf(host, index);
       const port = pool.traffic === "grpc" ? place.grpcPort : place.restPort;
-      const isOurs = ours.includes(pool);
-      const address = isOurs ? `${place.host}:${port}` : nowhere;
-      replacements.push(...replace(address, isOurs ? place : undefined));
+      replacements.push(...replace(`${place.host}:${port}`, place));
     }
   }
   const ports: { grpc?: number; rest?: number } = {};
