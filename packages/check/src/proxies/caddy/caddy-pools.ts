@@ -214,9 +214,13 @@ function tlsEdits(
   const trust = "tls_insecure_skip_verify";
   const whole = `\n${indent}\ttransport http {\n${indent}\t\t${trust}\n${indent}\t}`;
   return [
-    ...upstreams.flatMap(({ word, scheme }) =>
-      scheme === "https://" ? [] : putAt(file, word, `https://${word.text.slice(scheme.length)}`),
-    ),
+    ...upstreams.flatMap(({ word, scheme }) => {
+      // Only the scheme is replaced: an edit of the whole word would touch the block that is added after it.
+      const from = word.from + Number(/["`]/.test(file.text.charAt(word.from)));
+      return scheme === "https://"
+        ? []
+        : putAt(file, { from, to: from + scheme.length }, "https://");
+    }),
     ...(transport?.blockFrom !== undefined
       ? after(transport.blockFrom, `\n${transport.indent}\t${trust}`)
       : blockFrom !== undefined
