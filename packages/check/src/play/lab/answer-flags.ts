@@ -2,7 +2,7 @@ import type { ConfEntry } from "../../deployment/lnd-settings.ts";
 import { readConfig } from "./played-machine.ts";
 
 const switches =
-  /^(no-rest-tls|norest|no-macaroons|nolisten|bitcoin\.(main|test|reg|sim|sig)net4?)$/;
+  /^(no-rest-tls|norest|no-macaroons|nolisten|bitcoin\.(mainnet|testnet4?|regtest|simnet|signet))$/;
 const addresses = /^(rpc|rest|)listen$/;
 const paths = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath)$/;
 

@@ -3,7 +3,7 @@ import { createMemoryFiles, type Files } from "@leaderlab/lnd-sim";
 import type { PlayedMachine } from "./played-machine.ts";
 
 const namesFolder = /^--?(lnddir|datadir|tlscertpath|adminmacaroonpath)\b/;
-const namesNetwork = /^--?bitcoin\.(main|test|reg|sim|sig)net/;
+const namesNetwork = /^--?bitcoin\.(mainnet|testnet|regtest|simnet|signet)/;
 
 /** Where the flags name no network, the probe does: lnd's macaroons are then in every network's folder. */
 export function addOtherNetworks(
