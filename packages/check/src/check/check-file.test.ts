@@ -1,16 +1,26 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
+import { probeContract, proxyContract } from "../contracts/index.ts";
+import { kubernetesTimings } from "../deployment/probe.ts";
+import { startHeldLab } from "../play/lab/index.ts";
+import { outcomeOf } from "../report/check-report.ts";
+import { assertRows } from "../testing/assert-rows.ts";
 import { checkCommand } from "./check-command.ts";
 import { checkFile } from "./check-file.ts";
+import { checkFiles } from "./check-files.ts";
+import type { CheckSettings } from "./check-settings.ts";
+import { checkUrl } from "./check-url.ts";
+import { runContainers } from "./run-containers.ts";
+import { runProxyFile } from "./run-proxy.ts";
 import { withDuplicateIds } from "./with-duplicate-ids.ts";
 
 const settings = { clock: createVirtualClock(), random: createSeededRandom(1) };
 const lintOnly = { ...settings, isLintOnly: true };
 const serves = "lncli state | grep -q SERVER_ACTIVE";
+const { scenarios } = await checkCommand(serves, settings);
 
 test("the seed decides when the kubelet probes, and is 1 by default", async () => {
-  const { scenarios } = await checkCommand(serves, settings);
   assert.deepEqual((await checkCommand(serves, { ...settings, seed: 1 })).scenarios, scenarios);
   assert.notDeepEqual((await checkCommand(serves, { ...settings, seed: 0 })).scenarios, scenarios);
 });
@@ -72,7 +82,6 @@ test("a finding points at its text after each kind of YAML escape", async () => 
 });
 
 test("a limit is lnd's own time, plus what the probe's timings need for each change", async () => {
-  const { scenarios } = await checkCommand(serves, settings);
   const allowances = (scenario: string) => {
     const { measures = [] } = scenarios.find((one) => one.scenario === scenario) ?? {};
     const measure = (name: string) => measures.find((one) => one.name === name);
@@ -89,4 +98,202 @@ test("a limit is lnd's own time, plus what the probe's timings need for each cha
   assert.deepEqual(allowances("kill"), [11_000, 0]);
   assert.deepEqual(allowances("SIGSTOP"), [22_000, 31_000]);
   assert.deepEqual(allowances("long wait"), [0, 0]);
+});
+
+test("a file with nothing to judge never holds: it is unrelated, or a problem if it is about lnd", async () => {
+  const resultOf = async ([file = "", text = ""]: string[]) => {
+    const report = await checkFile({ file, text }, lintOnly);
+    const marks = (["isUnrelated", "isUnjudged", "isEmpty"] as const).filter(
+      (mark) => report[mark],
+    );
+    return [outcomeOf(report), ...marks, report.notices.length, ...report.problems].join(" ");
+  };
+  const nothing = (what: string) =>
+    `could-not-run isUnjudged isEmpty 0 ${what}, so there is nothing to judge`;
+  const unknown = "lncli state && my-check";
+  await assertRows(resultOf, [
+    [["a.txt", "words"], "holds isUnrelated 0"],
+    [["nginx.conf", "include a;"], "holds isUnrelated 0"],
+    [
+      ["nginx.conf", "# lnd"],
+      nothing("nginx.conf was read as nginx: it has no backend for lnd's gRPC or REST"),
+    ],
+    [
+      ["a.sh", "echo lnd"],
+      nothing("a.sh was read as script: it has no reachable command that queries lnd"),
+    ],
+    [["nginx.conf", "lnd"], "could-not-run 0 nginx.conf:1:1: this directive has no ;"],
+    [
+      ["a.sh", unknown],
+      "could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here",
+    ],
+    [
+      [
+        "keepalived.conf",
+        "vrrp_script a {\nscript /a\n}\nvirtual_server lnd {\nreal_server a\nreal_server b\n}",
+      ],
+      "broken 1",
+    ],
+  ]);
+  const named = await checkFile({ file: "a", text: "words" }, { ...lintOnly, kind: "nginx" });
+  assert.equal(named.problems.length, 1);
+});
+
+test("beside a file that was judged, one with nothing to judge is a notice", async () => {
+  const empty = { file: "a.sh", text: "echo lnd" };
+  const counts = async (...others: readonly { file: string; text: string }[]) => {
+    const [{ problems, notices, isUnjudged } = assert.fail()] = await checkFiles(
+      [empty, ...others],
+      lintOnly,
+    );
+    return [problems.length, notices.length, isUnjudged];
+  };
+  assert.deepEqual(await counts({ file: "b.txt", text: "" }), [1, 0, true]);
+  assert.deepEqual(await counts({ file: "b.sh", text: serves }), [0, 1, undefined]);
+  const signal = AbortSignal.abort(new Error("Ctrl-C"));
+  await assert.rejects(checkFiles([empty], { ...lintOnly, signal }), /Ctrl-C/);
+});
+
+test("files that are checked together share their objects, and the first ten get fixes", async () => {
+  const misspelt = { file: "lnd.conf", text: "db.etcd.certfile=a\n" };
+  const fixed = async (count: number, more: Partial<CheckSettings>) => {
+    const reports = await checkFiles(Array(count).fill(misspelt), { ...lintOnly, ...more });
+    return reports.filter(({ findings }) => findings[0]?.edits !== undefined).length;
+  };
+  assert.deepEqual([await fixed(11, {}), await fixed(1, { hasNoFixes: true })], [10, 0]);
+  const sources = [
+    "{apiVersion: v1, kind: Pod, spec: {containers: [{name: lnd}]}}",
+    "{apiVersion: v1, kind: Service, metadata: {name: lnd}}",
+  ].map((text, index) => ({ file: `${index}.yaml`, text }));
+  const [, service] = await checkFiles(sources, lintOnly);
+  assert.deepEqual([service?.isEmpty, service?.problems], [undefined, []]);
+  const unit = { file: "a.service", text: "ExecStartPre=/lnd/wait.sh" };
+  const [report] = await checkFiles(
+    [unit],
+    lintOnly,
+    () => (path) => (path === "wait.sh" ? serves : undefined),
+  );
+  assert.equal(report?.tables.length, 1);
+});
+
+test("a URL with a path is the kubelet's probe, at the default port of its scheme", async () => {
+  const probeOf = async (url: string, more: Partial<CheckSettings> = {}) => {
+    const {
+      probes: [probe],
+      findings,
+    } = await checkUrl(url, { ...lintOnly, ...more });
+    assert.ok(
+      probe?.action.kind === "http" && findings.every(({ edits, position }) => !edits && !position),
+    );
+    const { scheme, port, path } = probe.action;
+    return [probe.name, probe.role, scheme, port, path, probe.timings.timeoutMs].join(" ");
+  };
+  assert.equal(await probeOf("https://lnd/v1/state"), "GET readiness https 443 /v1/state 1000");
+  assert.equal(
+    await probeOf("http://lnd/?a", { role: "startup", timeoutMs: 3000 }),
+    "GET startup http 80 /?a 3000",
+  );
+  assert.match((await checkUrl("lnd", lintOnly)).problems.join(), /^--url takes a URL such as/);
+});
+
+test("a proxy is only read if it cannot fail over, cannot be started here, or runs programs", async () => {
+  const reasonOf = async ([kind, nodes, text = "", more]: [
+    string,
+    number,
+    string?,
+    Partial<CheckSettings>?,
+  ]) => {
+    // A proxy that would be started is aborted before that.
+    const signal = AbortSignal.abort(new Error("started"));
+    const run = runProxyFile(
+      { file: "f", text },
+      { kind, nodes },
+      { ...settings, signal, ...more },
+    );
+    const {
+      problems = [],
+      notices = [],
+      isUnjudged,
+    } = await run.catch((error: Error) => ({
+      problems: [error.message],
+      notices: [],
+      isUnjudged: false,
+    }));
+    return (
+      [...problems, ...notices.map(({ message }) => message)].join().split(/, |;/)[0] +
+      (isUnjudged ? "!" : "")
+    );
+  };
+  await assertRows(reasonOf, [
+    [["nginx", 2], "started"],
+    [["nginx", 2, "", { hasNoScenarios: true }], ""],
+    [["nginx", 0], ""],
+    [["nginx", 1], "f names one node!"],
+    [["envoy", 2], "envoy is not started here"],
+    [["caddy", 2, '{"apps": {}}'], "f is Caddy's JSON"],
+    [
+      ["haproxy", 2, "global\n lua-load a"],
+      "haproxy in front of a cluster: lua-load runs a program",
+    ],
+    [["haproxy", 2, "global\n lua-load a", { runsAnything: true }], "started"],
+  ]);
+});
+
+test("only probes with known results that matter on a standby are played over time", async () => {
+  const playedOf = async ([roles, standbys, known = roles]: [
+    string,
+    ("none" | "ready")?,
+    string?,
+  ]) => {
+    const named = (names: string) => names.split(" ") as ("readiness" | "liveness")[];
+    const probes = named(roles).map(
+      (role) =>
+        ({
+          name: role,
+          role,
+          timings: kubernetesTimings,
+          action: { kind: "tcp", port: 1 },
+        }) as const,
+    );
+    const tables = named(known).map((role) => ({ probe: role, role, rows: [] }));
+    const containers = [{ name: "c", probes, ...(standbys && { standbys }) }];
+    const signal = AbortSignal.abort("played");
+    const run = runContainers({ containers, tables, onMachine: [] }, { ...settings, signal });
+    return run.then(({ notices }) => notices.map(({ message }) => message).join(), String);
+  };
+  await assertRows(playedOf, [
+    [["readiness"], "played"],
+    [["readiness", "ready"], ""],
+    [["readiness liveness", "ready", "liveness"], "played"],
+    [["readiness liveness", "none"], ""],
+    [["liveness", "none"], "c has no readiness probe: traffic is not checked"],
+    [["readiness liveness", "ready", "readiness"], ""],
+  ]);
+});
+
+test("a misspelt option is refused by the function that was called", async (context) => {
+  const source = { file: "a.txt", text: "" };
+  const misspelt = {
+    ...settings,
+    singal: 1,
+    klock: 1,
+    clock: undefined,
+  } as unknown as typeof settings;
+  const calls = {
+    checkFile: () => checkFile(source, misspelt),
+    checkCommand: () => checkCommand("", misspelt),
+    checkUrl: () => checkUrl("", misspelt),
+    probeContract: () => probeContract(misspelt as object),
+    proxyContract: () => proxyContract(misspelt as object),
+    startHeldLab: () => startHeldLab(misspelt),
+  };
+  for (const [name, call] of Object.entries(calls)) {
+    await assert.rejects(async () => call(), {
+      name: "TypeError",
+      message: new RegExp(`^${name}: `),
+    });
+  }
+  const warned = context.mock.method(process, "emitWarning");
+  await checkFile(source, { ...lintOnly, ports: { rest: 1, rpc: 2 } });
+  assert.equal(warned.mock.callCount(), 0);
 });

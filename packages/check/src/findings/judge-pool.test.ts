@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile } from "../judge-file.ts";
+import { assertRows } from "../testing/assert-rows.ts";
 
 /** What is found in a file, in the order of the report: `error PROXY007`. */
 async function foundIn(file: string, text: string): Promise<readonly string[]> {
@@ -114,4 +115,69 @@ test("a standby opens its ports for clients, but not the one for other nodes", a
   const found = (server: string) => foundIn("haproxy.cfg", haproxy("option tcp-check", server));
   assert.deepEqual(await found("check"), ["error PROXY001"]);
   assert.deepEqual(await found("check port 9735"), []);
+});
+
+test("a finding about a pool names what lnd answered, or the times that do not fit", async () => {
+  const said = async ([check = "", server = ""]: string[]) => {
+    const text = haproxy(check, server);
+    const { findings, notices } = await judgeFile(
+      { file: "haproxy.cfg", text },
+      { contract: "serving" },
+    );
+    return [...findings, ...notices]
+      .map(({ message }) => message.replace(": every server is down", ""))
+      .join("\n");
+  };
+  const rest = `check ${tls} port 8080`;
+  await assertRows(said, [
+    [[leads, `check ${tls}`], "the check sends HTTP requests to lnd's gRPC port"],
+    [
+      [leads, "check port 8080"],
+      "the check uses plain HTTP, and lnd returns 400 (Client sent an HTTP request to an HTTPS server.)",
+    ],
+    [
+      [leads, "check check-ssl port 8080"],
+      "the check trusts only public CAs, and lnd's certificate is self-signed",
+    ],
+    [
+      [leads.replace("GET /v1/state", ""), rest],
+      "the check requests OPTIONS /, for which lnd returns 404",
+    ],
+    [
+      [`${state} status 200`, rest],
+      "only the HTTP status is checked, and a standby returns 200 too",
+    ],
+    [[`${state} string state`, rest], "state also matches a standby's response (WAITING_TO_START)"],
+    [[`${state} string ACTIVE`, rest], "ACTIVE also matches in RPC_ACTIVE, before lnd serves"],
+    [[`${state} status 204`, rest], "the status does not match lnd's response in any state"],
+    [[`${state} rstring (`, rest], ""],
+    [
+      ["option httpchk GET /up", "check port 81"],
+      "backend lnd_grpc asks another program for /up: whether that finds the leader is unknown",
+    ],
+    [["option httpchk GET /leader", "check port 81"], ""],
+    [[leads, `${rest} inter 30s fall 1`], ""],
+    [
+      [leads, `${rest} inter 30060 fall 1`],
+      "a dead server is removed after 60.1 s (1 × (interval 30.06 s + timeout 30.06 s)), but the next one may lead after 60 s (session TTL 90 s less a keep-alive)",
+    ],
+  ]);
+});
+
+test("a proxy's nodes are counted, unless leaderlab proxy finds them", async () => {
+  const counted = async (servers: string) => {
+    const text = servers.replace(/\S+ ?/g, "backend lnd\n server s $&\n");
+    const { nodes, notices } = await judgeFile(
+      { file: "haproxy.cfg", text },
+      { contract: "serving" },
+    );
+    return [nodes, notices.length];
+  };
+  assert.deepEqual(
+    [await counted("a:1 b:1"), await counted("leaderlab:1")],
+    [
+      [1, 1],
+      [undefined, 0],
+    ],
+  );
 });

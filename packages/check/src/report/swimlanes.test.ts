@@ -27,7 +27,8 @@ test("bars are proportional to their time, and have a label only if it fits", ()
 
 test("the axis has ticks at round times, at every scale", () => {
   for (const stepSeconds of [
-    0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200,
+    0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600,
+    900, 1800, 3600, 7200, 21_600, 86_400, 172_800,
   ]) {
     const ticks = [...draw(5000 * stepSeconds).matchAll(/class="tick" x="(.*?)"/g)].map(([, x]) =>
       Number(x),

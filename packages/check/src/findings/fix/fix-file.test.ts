@@ -3,8 +3,12 @@ import { test } from "node:test";
 import { expectedOf } from "../../deployment/expected-of.ts";
 import { judgeFile } from "../../judge-file.ts";
 import { readManifest } from "../../manifests/kubernetes/read-manifest.ts";
+import { readScriptFile } from "../../scripts/read-script-file.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
 import { fixtures } from "../../testing/fixtures.ts";
+import { edited } from "../../testing/source-ranges.ts";
 import { PlayedProbe, playedStates } from "../probes/played-probe.ts";
+import { rewritesOf } from "../probes/rewrites.ts";
 import { proposeFixes } from "./fix-file.ts";
 
 const fixtureOf = (id: string) => {
@@ -90,4 +94,49 @@ test("a script's own lncli, with its flags and what wraps it, is what asks", asy
     await fixed(`lncli state | grep -q '"state": "SERVER_ACTIVE"'\n`),
     `lncli state | grep -q '"state": *"SERVER_ACTIVE"'\n`,
   );
+});
+
+test("a script is rewritten to ask lnd the way it did, unless it does something else too", async () => {
+  const rewritten = async (text: string) => {
+    const deployment = readScriptFile(
+      { file: "f", text },
+      { role: /^(while|until)/.test(text) ? "waiter" : "readiness" },
+    );
+    const [{ candidates, obstacle } = assert.fail()] = await rewritesOf(deployment, {
+      contract: "serving",
+    });
+    return [
+      obstacle ?? [],
+      candidates.map((edits) => edited(text, edits).replace(" | grep -q SERVER_ACTIVE", " ✓")),
+    ].flat();
+  };
+  const url = "https://lnd:8080/v1/state";
+  await assertRows(rewritten, [
+    [`wget -q ${url} || exit 1`, [`wget -q -O - --no-check-certificate ${url} ✓`]],
+    [`curl --cacert /c.pem ${url}`, [`curl -s --cacert /c.pem ${url} ✓`]],
+    [`curl --cacert 'a b' ${url}`, []],
+    [
+      "while ! lncli state; do sleep 2; done",
+      ["while ! lncli state ✓; do sleep 2; done", "until lncli state ✓; do sleep 1; done"],
+    ],
+    [
+      "until lncli state; do :; done; touch a",
+      ["it also calls touch", "until lncli state ✓; do :; done; touch a"],
+    ],
+    ["lncli state || exit 2", ["it also exits with 2"]],
+    ["f() { :; }; lncli state", ["it also does something in the background"]],
+    ["lncli state; if", ["its script is not understood"]],
+  ]);
+});
+
+test("the edits of each fixed finding produce the fixed text, also after several rounds", async () => {
+  const text = `backend lnd\n  option httpchk\n  server a a:8080 check\n  server b b:8080 check\n`;
+  const fixed = await proposeFixes({ file: "haproxy.cfg", text }, { contract: "serving" });
+  assert.deepEqual([fixed.unmended, fixed.mended.length > 1], [[], true]);
+  for (const { edits } of fixed.mended) assert.equal(edited(text, edits), fixed.text);
+  const caddy = { file: "Caddyfile", text: "a\nreverse_proxy lnd:8080\n" };
+  assert.deepEqual((await proposeFixes(caddy, { contract: "serving" })).unmended, []);
+  const pool = { file: "Caddyfile", text: "a\nreverse_proxy https://lnd-1 https://lnd-2\n" };
+  const { unmended } = await proposeFixes(pool, { contract: "serving" });
+  assert.equal(unmended[0]?.reason, "the right fix depends on more than this file shows");
 });

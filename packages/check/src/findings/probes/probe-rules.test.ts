@@ -2,7 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LintSettings } from "../../files/file-kind.ts";
 import { judgeFile } from "../../judge-file.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
 import { manifest } from "../../testing/manifest.ts";
+import { textIn } from "../../testing/source-ranges.ts";
 import type { Finding } from "../finding.ts";
 import type { RuleId } from "../rules/rule-id.ts";
 
@@ -241,4 +243,82 @@ test("an unknown result breaks no rule", async () => {
   ]) {
     assert.deepEqual(await rules(script), [], script);
   }
+});
+
+const serves = "lncli state | grep -q SERVER_ACTIVE";
+
+test("a finding says what the probe does in its role, and marks the command that does it", async () => {
+  const { lint } = linterOf();
+  const said = async ([role, text]: readonly [LintSettings["role"], string]) =>
+    (await lint(text, { role })).findings
+      .map(
+        ({ message, position, advice }) =>
+          `${message.split(/[:,] /)[0]} @ ${textIn(text, position)}${/^Check only/.test(advice) ? " (responds)" : ""}`,
+      )
+      .join("\n");
+  const early = "lncli state | grep -q RPC_ACTIVE";
+  const never = "lncli state | grep -q READY";
+  const untrusted = "curl -s https://localhost:8080/v1/state";
+  await assertRows(said, [
+    [
+      ["readiness", "pidof lnd"],
+      "the process is running while lnd waits for its election @ pidof lnd",
+    ],
+    [["readiness", "timeout 1 lncli state"], "lncli succeeds in every state @ lncli state"],
+    [["readiness", early], `it passes in RPC_ACTIVE @ ${early}`],
+    [
+      ["readiness", `! ${serves.replace("SERVER_ACTIVE", "-v -e SERVER -e [{}]")}`],
+      "it passes when lnd does not answer @ ! lncli state | grep -q -v -e SERVER -e [{}]",
+    ],
+    [
+      ["readiness", `${curl.replace("state", "getinfo")} -f`],
+      `this request is sent without a macaroon @ ${curl.replace("state", "getinfo")} -f`,
+    ],
+    [
+      ["readiness", `sleep 1; ${serves}`],
+      `it sleeps for 1 s @ sleep 1\nit fails in SERVER_ACTIVE @ ${serves}`,
+    ],
+    [["liveness", never], `it fails while a node waits for its election @ lncli state`],
+    [["waiter", `until ${untrusted}; do sleep 1; done`], `it waits forever @ ${untrusted}`],
+    [
+      ["waiter", `for i in 1 2; do ${serves} && break; sleep 1; done`],
+      `it stops waiting after some tries @ ${serves}`,
+    ],
+  ]);
+});
+
+test("PROBE006 and PROBE007 compute when a standby is killed, and a long budget is only a warning", async () => {
+  const { inManifest } = linterOf("PROBE006", "PROBE007", "PROBE020");
+  const killed = async ([field, timings]: readonly ["livenessProbe" | "startupProbe", string]) => {
+    const found = await inManifest(`{exec: {command: [sh, -c, "${serves}"]}, ${timings}}`, {
+      field,
+    });
+    return found.map(({ severity, message }) => `${severity} ${/\d+ \w+/.exec(message)}`).join();
+  };
+  const minutes = (count: number) => `periodSeconds: 60, failureThreshold: ${count}`;
+  await assertRows(killed, [
+    [["livenessProbe", "initialDelaySeconds: 1000"], "error 1030 s"],
+    [["startupProbe", "initialDelaySeconds: 89"], "error 119 s"],
+    [["startupProbe", minutes(2)], "error 2 minutes"],
+    [["startupProbe", minutes(30)], "warning 30 minutes"],
+    [["startupProbe", minutes(525_600)], "warning 525600 minutes"],
+    [["startupProbe", minutes(525_601)], ""],
+  ]);
+  for (const field of ["livenessProbe", "startupProbe"] as const) {
+    const found = await inManifest("httpGet: {port: 8080, scheme: HTTPS, path: /a}", { field });
+    assert.deepEqual(
+      found.map(({ rule, advice }) => `${rule} ${advice.slice(0, 10)}`),
+      ["PROBE020 Check only"],
+    );
+    assert.equal(/leader is restarted/.test(found[0]?.message ?? ""), field === "livenessProbe");
+  }
+});
+
+test("PROBE017 notes a client without a time limit, once a file", async () => {
+  const { inManifest } = linterOf("PROBE017");
+  const notes = async (script: string) => {
+    const probe = `exec: {command: [sh, -c, "${script}"]}`;
+    return (await inManifest(probe, { more: [`livenessProbe: {${probe}}`] })).length;
+  };
+  assert.deepEqual([await notes(serves), await notes(`${curl} -m 1`)], [1, 0]);
 });

@@ -2,7 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeFile } from "../../judge-file.ts";
 import { rulesFoundIn } from "../../proxies/testing/rules-found.ts";
+import { edited } from "../../testing/source-ranges.ts";
+import { judgeSettings } from "./judge-settings.ts";
 import { duplicateIds, lndConfKind } from "./lnd-conf-kind.ts";
+import { readConf } from "./read-conf.ts";
 
 const elected = "[cluster]\ncluster.enable-leader-election=true\ncluster.id=lnd-1\n";
 
@@ -65,4 +68,18 @@ test("an option that lnd does not have is named with the one that is meant", asy
     "error db.etcd.cert_file",
     "warning ",
   ]);
+});
+
+test("the edits of TIME001 leave times that fit, and add lines only to a file", () => {
+  const findingsIn = (text: string, isFile: boolean) =>
+    judgeSettings({ subject: "", isFile, entries: readConf({ file: "f", text }) });
+  for (const setting of ["cluster.leader-session-ttl=30", "healthcheck.leader.interval=5m"]) {
+    const text = `${elected}${setting}\n`;
+    for (const isFile of [true, false]) {
+      const [{ edits, position } = assert.fail()] = findingsIn(text, isFile);
+      const fixed = edited(text, edits);
+      assert.deepEqual([position?.line, findingsIn(fixed, isFile)], [4, []], fixed);
+      assert.ok(isFile || fixed.split("\n").length === 5, fixed);
+    }
+  }
 });

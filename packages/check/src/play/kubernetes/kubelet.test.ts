@@ -174,3 +174,22 @@ test("a crash loop waits 10 s, doubled up to 5 min, and is forgiven after 10 min
   assert.deepEqual(waits, [0, 10_000, 20_000, 40_000, 80_000, 160_000, 300_000, 300_000]);
   assert.equal(loop.waitAfterEnd(7000 + 600_001), 0);
 });
+
+test("a container that ends in its grace period is not killed, and one that is stopped stays down", async () => {
+  const { clock, log, kubelet } = contained({
+    role: "liveness",
+    answer: (nowMs) => (nowMs < 21_000 ? ill : well),
+  });
+  await clock.advance(100_000);
+  assert.deepEqual(log, ["0 ready", "20 stop", "21 not ready", "22 start", "22 ready"]);
+  kubelet.ended();
+  kubelet.ended();
+  kubelet.stop();
+  await clock.advance(100_000);
+  assert.deepEqual(log.slice(5), ["100 not ready"]);
+  const stopped = contained({ role: "readiness", answer: () => ill });
+  stopped.kubelet.stop();
+  stopped.kubelet.ended();
+  await stopped.clock.advance(100_000);
+  assert.deepEqual([stopped.log, stopped.asked], [[], []]);
+});

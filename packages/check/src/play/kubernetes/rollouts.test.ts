@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { kubernetesTimings } from "../../deployment/probe.ts";
 import type { DeploymentControl, StatefulSetControl } from "../../deployment/workload.ts";
 import type { ClusterPlan, PlannedBudget, PlannedProbe, PlannedWorkload } from "./cluster-plan.ts";
+import { ControlPlane } from "./control-plane.ts";
 import { kubernetesVersion } from "./kubernetes-version.ts";
 import { playCluster } from "./play-cluster.ts";
 
@@ -68,9 +69,17 @@ async function updated(workload: PlannedWorkload, version?: string) {
 const parallel = { isParallel: true } as const;
 
 test("S1: the first start of an ordered set ends with two pods", async () => {
-  const { start } = await played([set(3)]);
+  const { start, update, standbyDrain, leaderDrain, failover } = await played([set(3)]);
   assert.deepEqual(start.created, [2]);
   assert.equal(start.ready, 1);
+  assert.deepEqual(
+    start.lanes.map(({ name }) => name),
+    ["0/0", "0/0 gets traffic", "0/1", "0/1 gets traffic"],
+  );
+  assert.deepEqual([update.isAtOnce, update.outageMs, standbyDrain?.outageMs], [false, 0, 0]);
+  // A leader that is evicted resigns; the session of one that is killed expires after 60 to 90 s.
+  assert.ok(leaderDrain !== undefined && leaderDrain.outageMs > 0 && leaderDrain.outageMs < 15_000);
+  assert.ok(failover?.isOver && failover.outageMs > 60_000 && failover.outageMs < 105_000);
 });
 
 test("S2: an ordered set replaces no pod, whatever maxUnavailable is", async () => {
@@ -204,4 +213,47 @@ test("where standbys are ready, each way to replace pods works, and so does each
 test("W1: after an update, standbys are not ready, so tools that wait for all pods wait forever", async () => {
   const { update } = await played([deployment(3, { update: "Recreate" })]);
   assert.equal(update.ready, 1);
+});
+
+test("a pod is replaced when it is deleted, killed after its grace period, and kept by a budget", async () => {
+  const workloads = [{ ...set(1), minReadyMs: 1000 }];
+  const budgets = [{ workloads: [0], evictsUnready: false }];
+  const plan = {
+    version: "one by one",
+    contract: "serving",
+    workloads,
+    budgets,
+    services: [],
+  } as const;
+  await using lab = await ControlPlane.start(plan);
+  const beganMs = lab.nowMs;
+  assert.equal(await lab.until(() => false, 10_000), false);
+  assert.equal(await lab.until(() => false, 60_000, 5000), false);
+  assert.equal(lab.nowMs - beganMs, 15_000);
+  lab.apply(0);
+  await lab.advance(99);
+  assert.equal(lab.pods.length, 0, "a controller reacts after 100 ms");
+  await lab.advance(1);
+  const [pod = assert.fail()] = lab.pods;
+  assert.deepEqual([lab.record.nodes, lab.isOld(pod), pod.isGone], [["0/0"], false, false]);
+  assert.equal(await lab.until(() => pod.readySinceMs !== undefined, 60_000), true);
+  lab.evict(pod);
+  assert.equal(pod.isTerminating, false);
+  lab.repair();
+  await pod.node.pause();
+  pod.delete();
+  assert.deepEqual(
+    [pod.state, lab.pods, lab.record.at("0/0", lab.nowMs)?.isReady],
+    ["stopped-leader", [], false],
+  );
+  const deletedMs = lab.nowMs;
+  await lab.advance(31_000);
+  assert.deepEqual(
+    lab.deletions.map(({ atMs }) => Math.round(atMs - deletedMs)),
+    [30_000],
+  );
+  const [next = assert.fail()] = lab.pods;
+  await next.node.kill();
+  next.delete();
+  assert.ok(next !== pod && next.isGone, "a pod without a process is gone at once");
 });

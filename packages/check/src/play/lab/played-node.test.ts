@@ -8,8 +8,13 @@ import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { runAt } from "@leaderlab/lncli/testing";
 import { heldStates } from "../../report/check-report.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
+import { onLine } from "../../testing/source-ranges.ts";
+import { answerFlags } from "./answer-flags.ts";
+import { clientFiles } from "./client-files.ts";
 import { startHeldLab } from "./held-lab.ts";
 import type { HeldNode } from "./held-node.ts";
+import { readConfig } from "./played-machine.ts";
 import type { HttpReply, HttpRequest } from "./played-node.ts";
 import { startPlayedNodes } from "./start-played-nodes.ts";
 
@@ -164,4 +169,53 @@ test("the deployment's flags decide about ports, TLS, folders and networks", asy
   assert.match(await lncli("state"), /open \/root\/\.lnd\/tls\.cert: no such file/);
   assert.match(await lncli("--lnddir=/data", "getinfo"), /mainnet\/admin\.macaroon: no such file/);
   assert.equal(await lncli("--lnddir=/data", "--network=testnet", "getinfo"), "");
+});
+
+test("only settings that change a probe's answers reach a played node, and none that lnd refuses", async () => {
+  const flagsOf = (settings: string) => {
+    const entries = settings.split(" ").map((setting) => {
+      const [name = "", value = ""] = setting.split("=");
+      return {
+        name,
+        value,
+        position: onLine(1),
+        namePosition: onLine(1),
+        valuePosition: onLine(1),
+      };
+    });
+    return answerFlags(entries).join(" ");
+  };
+  await assertRows(flagsOf, [
+    ["norest nolisten=false alias=a", "--norest"],
+    ["lnddir=/a datadir=$B", "--lnddir=/a"],
+    ["rpclisten=0.0.0.0:1 restlisten=a", "--rpclisten=127.0.0.1:1"],
+    ["bitcoin.mainnet bitcoin.regtest", ""],
+  ]);
+});
+
+test("lncli finds lnd's files at any path, unless the deployment says where they are", async () => {
+  const config = readConfig(["--bitcoin.regtest"]);
+  const paths = [
+    config.tls.certPath,
+    config.macaroons.paths.admin,
+    `${config.networkDir}/readonly.macaroon`,
+  ];
+  const files = new Map(paths.map((path) => [path, Buffer.from(path.replace(/.*\//, ""))]));
+  const found = ([path = "", ...flags]: string[]) => {
+    try {
+      return clientFiles({ files, config }, flags).read(path)?.toString();
+    } catch {
+      return undefined;
+    }
+  };
+  const onMainnet = "/a/chain/bitcoin/mainnet/admin.macaroon";
+  await assertRows(found, [
+    [["/a/c.pem"], "tls.cert"],
+    [["/a/c.pem", "--lnddir=/b"], undefined],
+    [["/a/readonly.macaroon", "--lnddir=/b"], "readonly.macaroon"],
+    [["/a/my.macaroon", "--bitcoin.regtest"], "admin.macaroon"],
+    [["/a/my.macaroon", "--lnddir=/b", "--bitcoin.regtest"], undefined],
+    [[onMainnet], "admin.macaroon"],
+    [[onMainnet, "--bitcoin.regtest"], undefined],
+  ]);
 });

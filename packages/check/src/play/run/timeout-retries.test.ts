@@ -42,3 +42,12 @@ test("a probe that is late wherever it is tried is not tried everywhere", async 
   await retries.settle();
   assert.equal(made, 6);
 });
+
+test("only runs that stay late one after the other end the repetitions", async () => {
+  const retries = new TimeoutRetries();
+  const runs = [late, late, early, late, late, late, early].map((again) =>
+    retries.toRetriable(late, async () => again),
+  );
+  await retries.settle();
+  assert.deepEqual([runs[2]?.run, runs[6]?.run], [early, late]);
+});

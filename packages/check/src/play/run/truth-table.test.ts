@@ -11,7 +11,7 @@ import {
 import { breaks, type HeldState, type TruthTable } from "../../report/check-report.ts";
 import { startHeldLab } from "../lab/index.ts";
 import { ProbeProblem } from "./run-settings.ts";
-import { truthTable } from "./truth-table.ts";
+import { limitOf, truthTable } from "./truth-table.ts";
 
 const clock = createRealClock();
 const random = createSystemRandom();
@@ -116,4 +116,11 @@ test("a cancelled table rejects with the reason, after everything has ended", as
   );
   calling.abort(new Error("called off"));
   await assert.rejects(making, /called off/);
+});
+
+test("a run's limit is the probe's timeout times the patience, or ten seconds for a waiter", () => {
+  const limits = (more: object) =>
+    [probe(state), probe(state, "waiter")].map((one) => limitOf(one, { ...settings, ...more }));
+  assert.deepEqual(limits({}), [1000, 10_000]);
+  assert.deepEqual(limits({ patience: 3, waiterLimitMs: 5 }), [3000, 5]);
 });

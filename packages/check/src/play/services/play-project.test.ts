@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { judgeProject } from "../../findings/starts/judge-project.ts";
+import { readCompose } from "../../manifests/compose/read-compose.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
 import { type PlannedService, playProject } from "./play-project.ts";
 
 const timings = {
@@ -58,4 +61,35 @@ test("nothing waits for the health of a container that has no healthcheck", asyn
   const bare = { name: "lnd-1", isNode: true, dependsOn: [] };
   const { missed } = await playProject([bare, app(healthy("lnd-1"))], false);
   assert.equal(missed[0]?.reason, "no healthcheck");
+});
+
+test("a service that never starts is explained by what it waits for", async () => {
+  const explained = async ([nodes = "", awaited = "", passesIn = "SERVER_ACTIVE"]: string[]) => {
+    const lnds = [...nodes].map((id) => `n${id}: {image: lnd, healthcheck: {test: x}}`);
+    const waits = [...awaited].map((id) => `n${id}: {condition: service_healthy}`);
+    const text = `services: {${lnds}, app: {depends_on: {${waits}}}, later: {depends_on: [app]}}`;
+    const rows = [
+      { state: passesIn as "LOCKED", verdict: "yes", expected: "yes", runs: [] },
+    ] as const;
+    const tables = [...nodes].map(
+      (id) => ({ probe: `service n${id}, healthcheck`, role: "readiness", rows }) as const,
+    );
+    const { findings, scenarios } = await judgeProject(
+      readCompose({ file: "f", text }).project ?? assert.fail(),
+      tables,
+    );
+    const verdicts = scenarios.flatMap(({ holds, demands }) => [holds, demands[0]?.holds]);
+    return [
+      ...findings.map(({ message }) => message.replace(/, and compose gives up.*/, "")),
+      ...verdicts,
+    ].join("|");
+  };
+  await assertRows(explained, [
+    [["1", ""], ""],
+    [["1", "1"], "true|true"],
+    [["1", "1", "LOCKED"], "it never starts: n1 is never healthy|false|false"],
+    [["12", "1"], "it only starts if n1 leads at that moment: a standby is unhealthy|true|true"],
+    [["12", "12"], "it never starts: only one of n1 and n2 leads|false|false"],
+    [["123", "2"], "it never starts: n2 is a standby as long as another node leads|false|false"],
+  ]);
 });

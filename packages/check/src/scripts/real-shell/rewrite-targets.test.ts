@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { describeVariant, execVariants } from "./exec-probe.ts";
+import { lncliArgv } from "./lncli-argv.ts";
 import { rewriteTargets } from "./rewrite-targets.ts";
 
 const led = (text: string, known = { rest: 8080, rpc: 10_009 }) =>
@@ -45,4 +47,32 @@ test("other ports are the author's when they are named", () => {
     led("nc -z lnd 8080; nc -z lnd 11009", { rest: 443, rpc: 11_009 }),
     "nc -z lnd 8080; nc -z 127.0.0.1 30002",
   );
+});
+
+test("lncli's flags for the author's node are replaced, and all others stay", () => {
+  const node = { lndDir: "/absent", macaroonPath: "/absent/admin.macaroon" };
+  const given =
+    "--rpcserver a:1 -n simnet --no-macaroons --tlscertpath=/c --chain=b --macaroonpath /m state --lnddir x";
+  assert.equal(
+    lncliArgv(given.split(" "), { node, ports: { rest: 1, rpc: 2 } }).join(" "),
+    "--rpcserver=127.0.0.1:2 --lnddir=/absent -n simnet --no-macaroons --chain=b --macaroonpath=/absent/admin.macaroon state --lnddir x",
+  );
+});
+
+test("a command is run in each shell, and once more for the other build of lncli", () => {
+  const variants = (...command: string[]) =>
+    execVariants(command, ["bash", "bash"], true).map(describeVariant);
+  assert.deepEqual(variants("sh", "-c", "lncli state"), [
+    "bash",
+    "bash",
+    "bash, lncli with one space",
+  ]);
+  assert.deepEqual(variants("lncli", "state"), ["", "lncli with one space"]);
+  assert.deepEqual(variants("pidof", "lnd"), [""]);
+  assert.throws(
+    () => variants("sh", "/absent.sh"),
+    /runs the script \/absent.sh, which this machine does not have/,
+  );
+  assert.throws(() => variants("/absent"), /runs \/absent, which this machine does not have/);
+  assert.throws(() => variants("sh", "-c", "docker ps"), /calls docker/);
 });

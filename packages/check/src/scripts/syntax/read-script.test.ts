@@ -75,3 +75,62 @@ test("invalid syntax is refused with its place", async () => {
     });
   }
 });
+
+test("each part of a word has its kind, its quoting and its place", async () => {
+  const text = `a ~/x"$v \${w:-{1}}"'q'$((1 + (2)))$(b c)\`d\` <(e) {1,2} *.log ""`;
+  const [command] = (await readScript(text)).items;
+  assert.ok(command?.kind === "simple");
+  const parts = command.words.slice(1).flatMap((word) => word.parts);
+  const described = parts.map((part) => {
+    const quoted = "isQuoted" in part && part.isQuoted ? " quoted" : "";
+    return `${part.kind}${quoted}${"isFile" in part ? " file" : ""}: ${text.slice(...part.range)}`;
+  });
+  assert.deepEqual(described, [
+    ...["text: ~", "text: /x", "variable quoted: $v", "text quoted:  "],
+    ...[`variable quoted: \${w:-{1}}`, "text quoted: q", "arithmetic: $((1 + (2)))"],
+    ...["command: $(b c)", "command: `d`", "command file: <(e)"],
+    ...["text: {1,2}", "text: *", "text: .log", "text quoted: "],
+  ]);
+  assert.ok(parts.some((part) => part.kind === "variable" && part.operation === ":-{1}"));
+  assert.ok(parts.some((part) => part.kind === "arithmetic" && part.text === "1 + (2)"));
+});
+
+test("assignments and redirections are kept apart from a command's words", async () => {
+  const text = "A=1 B=(x y) C= c 2>err d <in &>>all <<-E\n\tbody\nE";
+  const [command] = (await readScript(text)).items;
+  assert.ok(command?.kind === "simple");
+  const { assignments, words, redirects } = command;
+  assert.deepEqual(words.map(literalOf), ["c", "d"]);
+  assert.deepEqual(
+    assignments.map(({ name, value }) => `${name}:${text.slice(...value.range)}`),
+    ["A:1", "B:x y)", "C:"],
+  );
+  assert.deepEqual(
+    redirects.map(
+      ({ descriptor, operator, target }) => `${descriptor}${operator}${literalOf(target)?.trim()}`,
+    ),
+    ["2>err", "0<in", "1&>all", "0<<body"],
+  );
+});
+
+test("lists, loops and tests keep their operators and words", async () => {
+  const text = "! a && b || c &\nuntil d; do (e); done; for i in i 2; do [[ $x = y ]]; ((z)); done";
+  const commands = [...commandsIn(await readScript(text))];
+  const described = commands.flatMap((one) => {
+    if (one.kind === "and-or") return one.rest.map(({ operator }) => operator);
+    if (one.kind === "pipeline") return `${one.isNegated} ${text.slice(...one.range)}`;
+    if (one.kind === "loop") return `${one.isUntil} ${text.slice(...one.condition.range)}`;
+    if (one.kind === "group") return `${one.isSubshell}`;
+    if (one.kind !== "for" && one.kind !== "simple") return one.kind;
+    return one.words.map(({ range }) => text.slice(...range)).join(" ");
+  });
+  assert.deepEqual(described, [
+    ...["background", "&&", "||", "true ! a", "a", "b", "c", "true d", "d", "true", "e"],
+    ...["i 2", "[[ $x y ]]", "(( ))"],
+  ]);
+});
+
+test("a syntax error points at the word that is not expected", async () => {
+  await assert.rejects(readScript("a\nb; done"), { offset: 5 });
+  await assert.rejects(readScript("; a"), { offset: 0 });
+});

@@ -1,0 +1,19 @@
+import assert from "node:assert/strict";
+
+/** Checks a table of inputs and expected results. A failure lists every row that differs. */
+export async function assertRows<Input>(
+  resultOf: (input: Input) => unknown,
+  rows: readonly (readonly [input: NoInfer<Input>, expected: unknown])[],
+): Promise<void> {
+  const problems: string[] = [];
+  for (const [input, expected] of rows) {
+    const actual = await resultOf(input);
+    try {
+      assert.deepEqual(actual, expected);
+    } catch {
+      const [given, got, wanted] = [input, actual, expected].map((one) => JSON.stringify(one));
+      problems.push(`${given}\n  actual:   ${got}\n  expected: ${wanted}`);
+    }
+  }
+  assert.ok(problems.length === 0, problems.join("\n"));
+}

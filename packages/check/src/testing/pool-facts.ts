@@ -1,0 +1,37 @@
+import type { ProxiedPool } from "../proxies/proxied-pool.ts";
+import type { ProxyFormat } from "../proxies/proxy-format.ts";
+import { edited, textIn } from "./source-ranges.ts";
+
+/** The first pool of a configuration, with each aspect as a short text. */
+export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file = "f") {
+  const [pool] = format.read({ file, text }).pools;
+  if (pool === undefined) throw new Error(`no pool in ${text}`);
+  const { servers, idleLimits, fixes } = pool;
+  return {
+    pool,
+    servers: servers.map(({ host, port }) => `${host}:${port}`).join(" "),
+    check: checkOf(pool),
+    checkedAt: textIn(text, pool.check.position),
+    limits: idleLimits
+      .map(
+        ({ name, ms, passesPings }) => `${name.split(",")[0]} ${ms}${passesPings ? " pings" : ""}`,
+      )
+      .join(", "),
+    fixed: (rule: keyof typeof fixes) => edited(text, fixes[rule]?.edits),
+  };
+}
+
+/** `GET /v1/state tls :8080 macaroon /REGEX/ !TEXT`, or the kind of a check without a request. */
+function checkOf({ check }: ProxiedPool): string {
+  const port = "port" in check ? [`:${check.port}`] : [];
+  if (check.kind !== "http") return [check.kind, ...port].join(" ");
+  const { method, path, transport, hasMacaroon, bodies, acceptsStatus } = check;
+  const patterns = bodies.map(
+    ({ pattern, isRegex, isNegated }) =>
+      `${isNegated ? "!" : ""}${isRegex ? `/${pattern}/` : pattern}`,
+  );
+  const statuses =
+    acceptsStatus === undefined ? [] : [200, 204, 299, 300, 404].filter(acceptsStatus);
+  const macaroon = hasMacaroon ? ["macaroon"] : [];
+  return [method, path, transport, ...port, ...macaroon, ...patterns, ...statuses].join(" ");
+}

@@ -1,0 +1,35 @@
+import type { HttpReply, HttpRequest, PlayedNode } from "../play/lab/played-node.ts";
+import type { HeldState } from "../report/check-report.ts";
+
+/** A node with fixed answers, which records what it is asked. */
+export interface StubNode extends PlayedNode {
+  readonly requests: HttpRequest[];
+  readonly commands: (readonly string[])[];
+}
+
+/** Creates a node that answers every request with its state, unless another reply is given. */
+export function stubNode(state: HeldState = "SERVER_ACTIVE", reply?: HttpReply): StubNode {
+  const isUp = state !== "nothing-listening";
+  const requests: HttpRequest[] = [];
+  const commands: (readonly string[])[] = [];
+  const bytesOf = (text: string) => new TextEncoder().encode(text);
+  return {
+    ...{ state, requests, commands, ports: { rest: 8080, rpc: 10_009 } },
+    files: new Map([
+      ["/root/.lnd/tls.cert", bytesOf("CERT")],
+      ["/root/.lnd/data/admin.macaroon", bytesOf("\x02m")],
+    ]),
+    connects: (port) =>
+      isUp && (port === 8080 || port === 10_009 || (port === 9735 && state === "SERVER_ACTIVE")),
+    async rest(request) {
+      requests.push(request);
+      const own = { status: 200, headers: [], body: `{"state":"${state}"}` };
+      return reply ?? (isUp ? own : "refused");
+    },
+    async lncli(argv, { spaces }) {
+      commands.push(argv);
+      const stdout = isUp ? `{"state":${" ".repeat(spaces)}"${state}"}\n` : "";
+      return { exitCode: Number(!isUp), stdout, stderr: "" };
+    },
+  };
+}
