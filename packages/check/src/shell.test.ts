@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
+import type { HeldState } from "./report/check-report.ts";
+import { PlayableScript } from "./scripts/playable-script.ts";
 import { judgeIn } from "./shell.ts";
 
 const serves = "lncli state | grep -q SERVER_ACTIVE";
@@ -40,4 +43,76 @@ test("lncli reaches the node through each wrapper and its flags", async () => {
   for (const wrapper of wrappers) {
     assert.deepEqual(await onStandbyAndLeader(`${wrapper} ${serves}`), ["no", "yes"], wrapper);
   }
+});
+
+async function play(text: string, state: HeldState = "SERVER_ACTIVE") {
+  const script = await PlayableScript.read(text);
+  return script.play({ node: await playedNodesFor().node(state) });
+}
+
+/** The exit codes of scripts, or `waiting`. */
+async function ends(rows: readonly (readonly [text: string, end: number | "waiting"])[]) {
+  for (const [text, end] of rows) {
+    const { outcome, exitCode } = await play(text);
+    assert.equal(outcome === "waiting" ? outcome : exitCode, end, text);
+  }
+}
+
+const url = "https://localhost:8080/v1/state";
+
+test("curl ends as curl does", async () => {
+  await ends([
+    [`curl -sk ${url} | grep -q SERVER_ACTIVE`, 0],
+    [`curl -s ${url}`, 60],
+    [`curl -s --cacert /etc/lnd/tls.cert ${url}`, 0],
+    [`curl -s --cacert /no/such/file ${url}`, 60],
+    [`curl -sf ${url.replace("https", "http")}`, 22],
+    [`[ "$(curl -s -o /dev/null -w '%{http_code}' ${url.replace("https", "http")})" = 400 ]`, 0],
+    [`curl -skf -X POST ${url}`, 22],
+    [`curl -sk -o /tmp/state ${url} && grep -q SERVER /tmp/state`, 0],
+  ]);
+  const gone = await play(`curl -sk --retry 3 --retry-connrefused ${url}`, "nothing-listening");
+  assert.deepEqual([gone.exitCode, gone.durationMs], [7, 7000]);
+  assert.equal((await play(`curl -sk -m 5 ${url}`, "hanging")).exitCode, 28);
+  assert.equal((await play(`curl -sk ${url}`, "hanging")).outcome, "waiting");
+});
+
+test("time passes in the lab", async () => {
+  const { durationMs } = await play("sleep 2m; sleep 0.5");
+  assert.equal(durationMs, 120_500);
+  await ends([
+    ["start=$(date +%s); sleep 90; [ $(($(date +%s) - start)) -eq 90 ]", 0],
+    ["SECONDS=0; sleep 61; exit $SECONDS", 61],
+    ["timeout 5 sleep 10", 124],
+    ["timeout 5 sh -c 'until false; do sleep 1; done'; exit 3", 3],
+    ["until lncli state | grep -q LOCKED; do sleep 1; done", "waiting"],
+    ["while :; do lncli state >/dev/null; done", "waiting"],
+    ["n=0; until false; do n=$((n + 1)); [ $n -ge 500 ] && exit 4; sleep 1; done", 4],
+    ["while true; do sleep 1; done & lncli state | grep -q SERVER", 0],
+  ]);
+});
+
+test("programs are found behind others, and by variables", async () => {
+  for (const text of [
+    "docker compose exec -T lnd lncli state",
+    "kubectl exec lnd-0 -c lnd -- lncli state",
+    "sudo -u lnd /usr/local/bin/lncli state",
+    "CLI='lncli --network=regtest'; $CLI state",
+    'try() { "$@"; }; try lncli state',
+  ]) {
+    const { programs, exitCode } = await play(`${text} | grep -q SERVER_ACTIVE`);
+    assert.equal(exitCode, 0, text);
+    assert.ok(
+      programs.some(({ name, args }) => name === "lncli" && args.at(-1) === "state"),
+      text,
+    );
+  }
+});
+
+test("a program that is not known is named with its line, and nothing of lnd is no question", async () => {
+  const { unknown, asksLnd } = await play("echo a\nmy-check && exit 0");
+  assert.deepEqual([...unknown.keys()], ["my-check"]);
+  assert.equal(asksLnd, false);
+  assert.equal((await play("curl -s http://orders:9000/v1/health")).asksLnd, false);
+  assert.equal((await play("nc -z localhost 10009")).asksLnd, true);
 });

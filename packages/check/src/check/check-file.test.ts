@@ -3,6 +3,9 @@ import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { probeContract, proxyContract } from "../contracts/index.ts";
 import { kubernetesTimings } from "../deployment/probe.ts";
+import { applyEdits } from "../findings/fix/apply-edits.ts";
+import { proposeFixes } from "../findings/fix/fix-file.ts";
+import { judgeFile } from "../judge-file.ts";
 import { startHeldLab } from "../play/lab/index.ts";
 import { outcomeOf } from "../report/check-report.ts";
 import { assertRows } from "../testing/assert-rows.ts";
@@ -11,6 +14,7 @@ import { checkFile } from "./check-file.ts";
 import { checkFiles } from "./check-files.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import { checkUrl } from "./check-url.ts";
+import { planProbes } from "./plan-probes.ts";
 import { runContainers } from "./run-containers.ts";
 import { runProxyFile } from "./run-proxy.ts";
 import { withDuplicateIds } from "./with-duplicate-ids.ts";
@@ -296,4 +300,85 @@ test("a misspelt option is refused by the function that was called", async (cont
   const warned = context.mock.method(process, "emitWarning");
   await checkFile(source, { ...lintOnly, ports: { rest: 1, rpc: 2 } });
   assert.equal(warned.mock.callCount(), 0);
+});
+
+const container = (probes: string) => `apiVersion: v1
+kind: Pod
+metadata: {name: lnd}
+spec:
+  containers:
+    - name: lnd
+      image: lnd
+      ${probes}
+`;
+const probe = '{exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}}';
+
+const files = {
+  "rewritten.yaml": container("readinessProbe: {tcpSocket: {port: 10009}}"),
+  "together.yaml": container(`startupProbe: ${probe}\n      livenessProbe: ${probe}`),
+  "haproxy.cfg":
+    "backend lnd\n  option httpchk GET /v1/state\n  server a 10.0.0.1:8080 check\n  server b 10.0.0.2:8080 check\n",
+  "nginx.conf":
+    "upstream lnd { server 10.0.0.1:8080; server 10.0.0.2:8080; }\nserver { location / { proxy_pass https://lnd; } }\n",
+};
+
+test("a report has the edits that `leaderlab fix` makes, and no others", async () => {
+  for (const [file, text] of Object.entries(files)) {
+    const source = { file, text };
+    const { findings } = await checkFile(source, lintOnly);
+    const edits = findings.flatMap((finding) => finding.edits ?? []);
+    const fixed = await proposeFixes(source, { contract: "serving" });
+    assert.equal(applyEdits(source, edits), fixed.text, file);
+    const left = fixed.unmended.map(({ finding }) => finding.rule);
+    const unfixed = findings.filter((finding) => finding.edits === undefined);
+    for (const { rule, severity } of unfixed) {
+      assert.ok(severity === "note" || left.includes(rule), `${file}: ${rule}`);
+    }
+  }
+});
+
+type Settings = Parameters<typeof planProbes>[2];
+
+/** How many containers of a file run with this machine's shells, and the notices about the others. */
+async function decide(file: string, text: string, given: Settings) {
+  const { kind, containers } = await judgeFile({ file, text }, { contract: "serving" });
+  const plan = planProbes(kind, containers, given);
+  return { runs: plan.containers.length, said: plan.notices.map(({ message }) => message).join() };
+}
+
+const asks = "until lncli state | grep -q SERVER_ACTIVE; do sleep 1; done";
+const pod = `apiVersion: v1
+kind: Pod
+metadata: {name: lnd}
+spec:
+  initContainers:
+    - {name: wait, image: lnd, command: [sh, -c, "${asks}"]}
+  containers:
+    - name: lnd
+      image: lnd
+      readinessProbe: {exec: {command: [sh, -c, "lncli state | grep -q SERVER_ACTIVE"]}}
+`;
+
+test("nothing of a file runs on this machine unless a shell is named", async () => {
+  for (const [file, text] of [
+    ["wait.sh", `#!/bin/sh\n${asks}\n`],
+    ["pod.yaml", pod],
+  ] as const) {
+    assert.deepEqual(await decide(file, text, { runsAnything: true }), { runs: 0, said: "" });
+  }
+});
+
+test("a named shell runs the probes of a manifest, and scripts only when anything may run", async () => {
+  const shells = ["dash"] as const;
+  const found = await decide("pod.yaml", pod, { shells });
+  assert.equal(found.runs, 1);
+  assert.match(found.said, /in dash: a script may do anything .* --run-anything runs it/);
+  assert.equal((await decide("pod.yaml", pod, { shells, runsAnything: true })).runs, 2);
+  assert.equal((await decide("wait.sh", `#!/bin/sh\n${asks}\n`, { shells })).runs, 0);
+});
+
+test("no command of a Dockerfile runs on this machine", async () => {
+  const text = `FROM lightninglabs/lnd\nHEALTHCHECK CMD ${asks}`;
+  const given = { shells: ["dash"], runsAnything: true } as const;
+  assert.equal((await decide("Dockerfile", text, given)).runs, 0);
 });
