@@ -1,5 +1,6 @@
 import { checkOptions } from "@leaderlab/options";
 import type { ProbeRole } from "../deployment/probe.ts";
+import { portOfUrl } from "../play/url-port.ts";
 import type { CheckReport } from "../report/check-report.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
@@ -32,7 +33,7 @@ export async function checkUrl(text: string, settings: CheckSettings): Promise<C
   const isTls = url.protocol === "https:";
   const httpGet = {
     scheme: isTls ? "HTTPS" : "HTTP",
-    port: Number(url.port || (isTls ? 443 : 80)),
+    port: portOfUrl(url),
     path: `${url.pathname}${url.search}`,
   };
   const probe = { httpGet, ...(timeoutMs !== undefined && { timeoutSeconds: timeoutMs / 1000 }) };

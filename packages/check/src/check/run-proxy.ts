@@ -5,6 +5,7 @@ import { checkProxy, type ProxyUnderTest } from "../play/proxies/check-proxy.ts"
 import { type ProxyEndpoint, speaksTls } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
+import { portOfUrl } from "../play/url-port.ts";
 import { type ProxyEngineName, proxyEngines } from "../proxies/proxy-formats.ts";
 import type { CheckReport } from "../report/check-report.ts";
 import type { CheckSettings } from "./check-settings.ts";
@@ -72,7 +73,7 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   const { contract = "serving", runningProxy = {} } = settings;
   const { nodes = defaultPlaces, grpc } = runningProxy;
   const isTls = url.protocol === "https:";
-  const port = Number(url.port || (isTls ? 443 : 80));
+  const port = portOfUrl(url);
   const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
   const asked = grpc && {
     ...grpc,

@@ -1,6 +1,7 @@
 import type { ProbeAction } from "../../deployment/probe.ts";
 import { type HeldState, heldStates } from "../../report/check-report.ts";
 import type { PlayedNode, PlayedNodes } from "../lab/played-node.ts";
+import { portOfUrl } from "../url-port.ts";
 
 /** A probe that the kubelet makes itself. */
 export type NetworkAction = Exclude<ProbeAction, { kind: "exec" }>;
@@ -62,7 +63,7 @@ async function playGet(
     const isTls = url.protocol === "https:";
     const reply = await node.rest({
       isTls,
-      port: Number(url.port) || (isTls ? 443 : 80),
+      port: portOfUrl(url),
       method: "GET",
       path: `${url.pathname}${url.search}`,
       headers: Object.entries({ ...ownHeaders, ...given }),
