@@ -272,6 +272,11 @@ test("directives end at a semicolon or at the end of a line, and errors have the
     ["a,\n b { # c\n d {e} \\\r\n f\n }x\n}\ng", "a,|b{d|{e}|f;}x};g"],
     ['{\n a `b\\` "c\\\\d"\n}', "{a|b\\|c\\\\d}"],
   ]);
+  const [quoted] = readBlocks(configText({ file: "f", text: 'a "b" c;' }), {
+    end: ";",
+    quotes: '"',
+  });
+  assert.deepEqual(quoted?.args[0], { text: "b", from: 2, to: 5 });
   const text = "x\n  # one\n# two\n  a b\n";
   assert.equal(withComment(configText({ file: "f", text }), 18, 21), "  # one\n# two\na b");
 });

@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
-import type { AddressInfo } from "node:net";
+import { createServer as createHttp2Server } from "node:http2";
+import type { AddressInfo, Socket } from "node:net";
 import { type TestContext, test } from "node:test";
 import { createSeededRandom, createSystemRandom, createVirtualClock } from "@leaderlab/clock";
 import { startMemoryCluster } from "@leaderlab/cluster/memory";
 import { freePort } from "../free-port.ts";
+import { listenAt } from "../lab/silent-port.ts";
 import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
 import { ask } from "./answers.ts";
 import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";
@@ -121,6 +123,33 @@ test("a request through a proxy shows a leader, a follower, an error or a hang",
   assert.match(await hanging, /^hang 20000 /);
 });
 
+test("a call over gRPC recognises a follower, and closes its connection", {
+  timeout: 60_000,
+}, async (context) => {
+  const server = createHttp2Server().listen(0, "127.0.0.1");
+  context.after(() => void server.close());
+  const refusal = {
+    "content-type": "application/grpc",
+    "grpc-status": 2,
+    "grpc-message": "waiting to start",
+  };
+  server.on("stream", (stream) =>
+    stream.on("error", () => {}).respond(refusal, { endStream: true }),
+  );
+  const closed = new Promise((resolve) =>
+    server.on("session", (session) => session.on("error", () => {}).on("close", resolve)),
+  );
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  const { kind } = await ask(
+    "grpc",
+    { host: "127.0.0.1", port, isTls: false },
+    createVirtualClock(),
+  );
+  assert.equal(kind, "follower");
+  await closed;
+});
+
 test("clients ask every 400 ms, and note how each stream ends", async (context) => {
   const clock = createVirtualClock();
   const { server, endpoint } = await serve(context, ({ url }, response) => {
@@ -141,6 +170,19 @@ test("clients ask every 400 ms, and note how each stream ends", async (context) 
   assert.equal(webSocket.ending, "refused with status 400");
   await seen.stop();
   await once(server.close(), "close");
+});
+
+test("a port that stops cuts its connections", async () => {
+  let accept: (socket: Socket) => void = () => {};
+  const accepted = new Promise<Socket>((resolve) => {
+    accept = resolve;
+  });
+  const { port, stop } = await listenAt(0, accept);
+  await listens("127.0.0.1", port);
+  const socket = await accepted;
+  const stopped = stop();
+  assert.ok(socket.destroyed);
+  await stopped;
 });
 
 test("a free port is below the range for outgoing connections, and never the excluded one", async () => {

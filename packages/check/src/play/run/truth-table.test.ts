@@ -124,3 +124,14 @@ test("a run's limit is the probe's timeout times the patience, or ten seconds fo
   assert.deepEqual(limits({}), [1000, 10_000]);
   assert.deepEqual(limits({ patience: 3, waiterLimitMs: 5 }), [3000, 5]);
 });
+
+test("the other build of lncli is tried only in states in which lncli prints something", async () => {
+  const action = { kind: "exec", command: ["sh", "-c", ": lncli"] } as const;
+  const options = { ...settings, lncli: async () => 0, patience: 60 };
+  const { rows } = await truthTable(probe(action), lab, options);
+  const once = rows.filter(({ runs }) => !runs.some(({ variant }) => /one space/.test(variant)));
+  assert.deepEqual(
+    once.map((row) => row.state),
+    ["nothing-listening", "hanging", "stopped-leader", "tls-changed", "garbage"],
+  );
+});
