@@ -1,3 +1,4 @@
+import { readShellArguments } from "../shell-arguments.ts";
 import { msOf } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
@@ -8,7 +9,11 @@ const valued: ReadonlyMap<string, string> = new Map([
   ["timeout", "-s -k --signal --kill-after"],
   ["sudo", "-u -g -h -p -C --user --group"],
   ["runuser", "-u -g --user --group"],
+  ["doas", "-u -C"],
+  ["env", "-u -C --unset --chdir"],
   ["nice", "-n"],
+  ["ionice", "-c -n --class --classdata"],
+  ["stdbuf", "-i -o -e"],
   ["docker", "-H --context --host -c"],
   ["podman", "-H --url --connection"],
   ["docker-compose", "-f -p --file --project-name --profile --env-file"],
@@ -74,10 +79,7 @@ export const timeout: ShellProgram = async (call) => {
 export function inlineScript(
   args: Arguments,
 ): { readonly script: string; readonly index: number } | undefined {
-  const flag = args.findIndex((arg) => arg !== undefined && /^-[a-z]*c[a-z]*$/.test(arg));
-  const isFirst = args
-    .slice(0, flag)
-    .every((arg, at) => arg?.startsWith("-") === true || args[at - 1] === "-o");
-  const script = args[flag + 1];
-  return flag < 0 || !isFirst || script === undefined ? undefined : { script, index: flag + 1 };
+  const { isInline, index } = readShellArguments(args);
+  const script = args[index];
+  return isInline && script !== undefined ? { script, index } : undefined;
 }
