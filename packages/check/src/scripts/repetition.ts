@@ -41,11 +41,15 @@ export class Repetition {
   readonly #places = new Map<unknown, Place>();
   /** Numbers at which a counting script may do something else. */
   readonly #limits: readonly number[];
+  /** The variables of `for NAME in …`, each with whether its list is counted, and so has lost its middle. */
+  readonly #lists: readonly (readonly [name: string, isCounted: boolean])[];
   /** Whether the script has looked at the clock since it last slept. */
   #knowsTime = false;
 
   constructor(text: string) {
     this.#limits = [0, ...(text.match(/\b\d{1,6}\b/g) ?? []).map(Number)];
+    const loops = [...text.matchAll(/\bfor\s+(\w+)\s+in\s+(\$\(seq |`seq |\{)?/g)];
+    this.#lists = loops.map(([, name = "", counter]) => [name, counter !== undefined]);
   }
 
   readClock(): void {
@@ -69,6 +73,16 @@ export class Repetition {
     if (!readsClock && times >= (isSleep ? sleepingRounds : busyRounds)) return "endless";
     if (!isSleep) return "open";
     if (visits > maxSleeps) return "endless";
+    // A `for` loop sets its variable itself, so it cannot leap.
+    const moved = this.#lists.filter(
+      ([name]) => variables.get(name) !== before?.variables.get(name),
+    );
+    if (moved.length > 0) {
+      const [name] = moved.find(([, isCounted]) => isCounted) ?? [];
+      return name === undefined || before === undefined
+        ? "open"
+        : roundsLeftOut(name, before, steps);
+    }
     if (count < countingRounds) return "open";
     const rounds = this.#roundsLeft(steps, variables);
     if (rounds !== undefined) return rounds > 0 ? { rounds, steps } : "open";
@@ -87,6 +101,14 @@ export class Repetition {
     );
     return ahead.length === 0 ? undefined : Math.floor(Math.min(...ahead)) - 2;
   }
+}
+
+/** The rounds that a shortened list has left out, if its variable has just jumped over them. */
+function roundsLeftOut(name: string, before: Place, now: ReadonlyMap<string, number>): Forecast {
+  const rounds = Number(now.get(name)) / Number(before.steps.get(name)) - 1;
+  if (before.count < countingRounds || !(rounds > 0)) return "open";
+  const steps = [...now].filter(([other, step]) => before.steps.get(other) === step);
+  return { rounds, steps: new Map(steps) };
 }
 
 /** How numbers have changed; other texts, such as dates, decide nothing in most scripts. */
