@@ -1,8 +1,9 @@
 // Builds dist/, the package `leaderlab` that npm installs: the command and the modules of its `exports`, from the source of
 // every workspace package. A command loads a few files this way instead of some hundred.
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, sep } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
+import { join, relative, sep } from "node:path";
 import { root } from "./install.mjs";
+import { replaceFiles } from "./replace-files.mjs";
 
 const dist = join(root, "dist");
 const manifest = readJson("package.json");
@@ -46,7 +47,10 @@ export async function bundle() {
     plugins: [filesStayInPlace],
     logLevel: "warning",
   });
-  write([...outputFiles, { path: join(dist, "LICENSES.txt"), contents: licenses(metafile) }]);
+  replaceFiles(dist, [
+    ...outputFiles,
+    { path: join(dist, "LICENSES.txt"), contents: licenses(metafile) },
+  ]);
 }
 
 /**
@@ -82,19 +86,6 @@ function licenses({ outputs }) {
     return `${name} ${version} (${license})\n\n${text}\n`;
   });
   return `These packages are part of leaderlab's files.\n\n${texts.join(`\n${"-".repeat(80)}\n\n`)}`;
-}
-
-/** Writes the files, then removes what an earlier build left: a command that starts meanwhile finds its chunks. */
-function write(files) {
-  for (const { path, contents } of files) {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, contents);
-  }
-  const written = new Set(files.map(({ path }) => path));
-  for (const entry of readdirSync(dist, { withFileTypes: true })) {
-    const path = join(dist, entry.name);
-    if (entry.isFile() && !written.has(path)) rmSync(path);
-  }
 }
 
 function readJson(...path) {

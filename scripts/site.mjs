@@ -1,8 +1,9 @@
 // Writes dist/site: the page with its simulation and lessons, as files for any web server.
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { root } from "./install.mjs";
+import { replaceFiles } from "./replace-files.mjs";
 
 const page = join(root, "apps", "playground-page");
 const site = join(root, "dist", "site");
@@ -13,11 +14,10 @@ const lessonReader = join(root, "dist", "lesson-reader.mjs");
 export async function buildSite() {
   const { build, stop } = await import("esbuild");
   const shared = { absWorkingDir: page, bundle: true, format: "esm", conditions: ["source"] };
-  rmSync(site, { recursive: true, force: true });
-  mkdirSync(site, { recursive: true });
   const inBrowser = {
     ...shared,
     outdir: site,
+    write: false,
     minify: true,
     platform: "browser",
     target: "es2023",
@@ -48,15 +48,19 @@ export async function buildSite() {
     platform: "node",
     external: ["yaml", "zod"],
   });
-  await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
+  const built = await Promise.all([buildingPage, buildingBoot, buildingSimulation, buildingReader]);
   // `npm start` continues in this process, without the compiler.
   await stop();
-  for (const file of ["index.html", "icon.svg"]) {
-    copyFileSync(join(page, "web", file), join(site, file));
-  }
   const { readLesson } = await import(lessonReader);
   rmSync(lessonReader);
-  writeFileSync(join(site, "lessons.json"), JSON.stringify(readLessons(readLesson)));
+  replaceFiles(site, [
+    ...built.flatMap(({ outputFiles = [] }) => outputFiles),
+    ...["index.html", "icon.svg"].map((name) => ({
+      path: join(site, name),
+      contents: readFileSync(join(page, "web", name)),
+    })),
+    { path: join(site, "lessons.json"), contents: JSON.stringify(readLessons(readLesson)) },
+  ]);
 }
 
 /** The lessons, and the recordings that they play. Throws an Error that names each mistake of a lesson. */
