@@ -131,6 +131,8 @@ test("jobs, exec, /dev/tcp and counted loops behave as in bash", async () => {
     ["for i in $(seq 30); do printf $i; done", "0|1234567827282930|0"],
     ["for i in {1..30}; do printf $i; done", "0|1234567827282930|0"],
     ["for i in $(seq 30); do sleep 1; done; echo $i", "0|30|30000"],
+    ["for i in $( seq 30 ); do sleep 1; done", "0||30000"],
+    ["for i in 0 `seq 29`; do sleep 1; done", "0||30000"],
     ["for i in $(seq 600 -2 2); do sleep 1; sleep 2; done", "0||900000"],
     ["n=0; for i in {1..50}; do n=$((n + 2)); sleep 1; sleep 1; done; echo $n", "0|100|100000"],
     ["for i in 1 2 3 4 5 6 7 30; do sleep $i; done", "0||58000"],

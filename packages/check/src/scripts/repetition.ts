@@ -48,8 +48,10 @@ export class Repetition {
 
   constructor(text: string) {
     this.#limits = [0, ...(text.match(/\b\d{1,6}\b/g) ?? []).map(Number)];
-    const loops = [...text.matchAll(/\bfor\s+(\w+)\s+in\s+(\$\(seq |`seq |\{)?/g)];
-    this.#lists = loops.map(([, name = "", counter]) => [name, counter !== undefined]);
+    // These are the lists that adapt-script.ts shortens.
+    const counted = /(?:^|\s)(?:(?:\$\(|`)\s*seq |\{)/;
+    const loops = [...text.matchAll(/\bfor\s+(\w+)\s+in\s([^;\n]*)/g)];
+    this.#lists = loops.map(([, name = "", list = ""]) => [name, counted.test(list)]);
   }
 
   readClock(): void {
