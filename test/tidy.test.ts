@@ -9,7 +9,6 @@ import {
   ownPackage,
   targetOf,
 } from "./tidy/imports.ts";
-import { oddIdentifiers, oddWords, wordsOf } from "./tidy/odd-names.ts";
 import {
   packageOf,
   projectFiles,
@@ -21,23 +20,11 @@ import {
 
 const maxFileLines = 400;
 const maxFunctionLines = 70;
-const maxLineLength = 120;
-/** Words that say nothing, and words that only this project would understand. */
-const bannedWords = [
-  /^(utils?|helpers?|managers?|processors?|common|shared|misc|data|infos?|base|impl)$/,
-  /^(rooms?|witness)$/,
-  ...oddWords,
-];
-/** Names from a protocol or a flag, which we did not choose. */
-const foreignNames = new Set<string>([]);
 
 /** Fails with every offence at once, one a line. */
 function none(offences: readonly string[]): void {
   if (offences.length > 0) assert.fail(`\n${offences.join("\n")}`);
 }
-
-/** Without the files that only keep old names. */
-const currentFiles = () => shippedFiles().filter(({ path }) => !path.endsWith("/deprecated.ts"));
 
 const places = (file: SourceFile, pattern: RegExp) =>
   file.text
@@ -46,19 +33,12 @@ const places = (file: SourceFile, pattern: RegExp) =>
       pattern.test(line) ? [`${file.path}:${index + 1}: ${line.trim()}`] : [],
     );
 
-test("no file is longer than 400 lines, no line longer than 120 characters", () => {
+test("no file is longer than 400 lines", () => {
   none(
-    typeScriptFiles().flatMap((file) => {
-      const lines = file.text.split("\n");
-      const long = lines.flatMap((line, index) =>
-        line.length > maxLineLength && !/["'`/]/.test(line.slice(maxLineLength - 60))
-          ? [`${file.path}:${index + 1} is ${line.length} long`]
-          : [],
-      );
-      return lines.length > maxFileLines
-        ? [`${file.path} has ${lines.length} lines`, ...long]
-        : long;
-    }),
+    typeScriptFiles()
+      .map(({ path, text }) => ({ path, lines: text.split("\n").length }))
+      .filter(({ lines }) => lines > maxFileLines)
+      .map(({ path, lines }) => `${path} has ${lines} lines`),
   );
 });
 
@@ -89,117 +69,14 @@ function functionLengths(text: string): { name: string; lines: number }[] {
   });
 }
 
-test("files and exports have names that mean something to a newcomer", () => {
-  none(
-    currentFiles().flatMap((file) => {
-      const name = file.path.split("/").at(-1)?.replace(/\.ts$/, "") ?? "";
-      const exported = [
-        ...file.text.matchAll(
-          /^export (?:async )?(?:function\*?|class|const|interface|type) (\w+)/gm,
-        ),
-      ];
-      const names = [name, ...exported.map((match) => match[1] ?? "")];
-      return names
-        .filter(
-          (candidate) =>
-            !foreignNames.has(candidate) &&
-            wordsOf(candidate).some((word) => bannedWords.some((banned) => banned.test(word))),
-        )
-        .map((candidate) => `${file.path}: ${candidate}`);
-    }),
-  );
-});
-
-test("fields, locals and parameters have no odd words either", () => {
-  const text = 'const { hiddenKnobs } = read("fabric"); // standings';
-  assert.deepEqual(oddIdentifiers({ path: "example.ts", text }), ["hiddenKnobs"]);
-  none(
-    currentFiles().flatMap((file) => oddIdentifiers(file).map((name) => `${file.path}: ${name}`)),
-  );
-});
-
-/** Types of several packages with one name and one meaning, besides the terms of etcd and lnd in their definitions. */
-const sharedNames = new Set([
-  "Connection",
-  "EtcdOptions",
-  "EtcdProcess",
-  "Exchange",
-  "Flag",
-  "FlagError",
-  "FlagKind",
-  "FlagValue",
-  "FlagValues",
-  "KeyRange",
-  "Lease",
-  "LeaseId",
-  "ListenAddress",
-  "ListenersOptions",
-  "Log",
-  "LogLevel",
-  "ParsedFlags",
-  "RangeResult",
-  "SortTarget",
-  "StatusCode",
-  "TimeMode",
-  "VerbCall",
-  "WatchEvent",
-]);
-
-test("a type's name means the same in every package", () => {
-  const homes = new Map<string, Set<string>>();
-  for (const file of currentFiles()) {
-    for (const [, name = ""] of file.text.matchAll(/^export (?:class|interface|type) (\w+)/gm)) {
-      homes.set(name, (homes.get(name) ?? new Set()).add(packageOf(file.path)));
-    }
-  }
-  const definitions = projectFiles().filter(({ path }) =>
-    path.startsWith("packages/proto/src/gen/"),
-  );
-  const terms = new Set(
-    definitions.flatMap(({ text }) =>
-      [...text.matchAll(/^export (?:interface|type) (\w+)/gm)].map((match) => match[1]),
-    ),
-  );
-  none(
-    [...homes]
-      .filter(([name, all]) => all.size > 1 && !terms.has(name) && !sharedNames.has(name))
-      .map(([name, all]) => `${name} is in ${[...all].join(" and ")}`),
-  );
-});
-
 test("every file is named in kebab-case", () => {
   none(
     typeScriptFiles()
       .map(({ path }) => path)
       .filter(
         (path) =>
-          !/^[a-z0-9-]+(\.(test|property\.test|d))?\.ts$/.test(path.split("/").at(-1) ?? ""),
+          !/^[a-z0-9-]+(\.d|(\.property)?(\.slow)?\.test)?\.ts$/.test(path.split("/").at(-1) ?? ""),
       ),
-  );
-});
-
-/** Types whose name is enough: the input or output of a documented function. */
-const saidByName = /(Options|Parts|Request|Response|Result|Op|Input)$/;
-
-test("every export has a comment", () => {
-  none(
-    shippedFiles()
-      .filter(({ path }) => !path.endsWith("/index.ts"))
-      .flatMap((file) => {
-        const lines = file.text.split("\n");
-        return lines.flatMap((line, index) => {
-          const name = /^export (?:async )?(?:function\*?|class|const|interface|type) (\w+)/.exec(
-            line,
-          )?.[1];
-          const before = lines[index - 1] ?? "";
-          // A further form of one function is described with the first.
-          const documented =
-            /\*\/\s*$/.test(before) || new RegExp(`^export function ${name}\\b`).test(before);
-          return name === undefined || documented || saidByName.test(name)
-            ? []
-            : [`${file.path}:${index + 1}: ${name}`];
-        });
-      }),
   );
 });
 

@@ -6,7 +6,7 @@ import { BrokenRule } from "./raft/raft-rules.ts";
 import { type RaftBug, runRandomRaft } from "./raft/random-raft.ts";
 
 const steps = Number(process.env["LEADERLAB_STEPS"] ?? 5000);
-const { seeds, again } = seedsOf("test/simulation/raft-rules.test.ts", { steps }, 40);
+const { seeds, again } = seedsOf("test/simulation/raft-rules.slow.test.ts", { steps }, 40);
 
 for (const members of [3, 5]) {
   test(`${members} members keep raft's promises, whatever happens to them`, (t) => {

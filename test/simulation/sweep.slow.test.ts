@@ -5,7 +5,7 @@ import { seedsOf } from "../harness/seeds.ts";
 
 /** Of two processes each takes every other seed: `1/2`, `2/2`. */
 const [part = 1, parts = 1] = (process.env["LEADERLAB_PART"] ?? "1/1").split("/").map(Number);
-const { seeds, again } = seedsOf("test/simulation/sweep.test.ts", {}, 8);
+const { seeds, again } = seedsOf("test/simulation/sweep.slow.test.ts", {}, 8);
 const mine = seeds.filter((_seed, index) => index % parts === part - 1);
 
 test(`with any faults, no invariant is violated: ${mine.length} seeds`, async () => {

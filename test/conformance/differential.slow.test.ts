@@ -37,5 +37,5 @@ for (const seed of seeds) {
 function again(seed: number): string {
   const variables = `LEADERLAB_TEST_ETCD=${yardstick} LEADERLAB_SEED=${seed} LEADERLAB_OPERATIONS=${operations}`;
   const runner = "node scripts/run-tests.mjs";
-  return `${variables} ${runner} test/conformance/differential.test.ts`;
+  return `${variables} ${runner} test/conformance/differential.slow.test.ts`;
 }

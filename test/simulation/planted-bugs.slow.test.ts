@@ -26,7 +26,7 @@ const findingSeeds: { readonly [bug: string]: number } = {
 const hunted = Number(process.env["LEADERLAB_SEEDS"] ?? 0);
 const shrinking = hunted > 0 ? {} : { maxRuns: 24 };
 const runner = "node scripts/run-tests.mjs";
-const hunt = `LEADERLAB_SEEDS=40 ${runner} test/simulation/planted-bugs.test.ts`;
+const hunt = `LEADERLAB_SEEDS=40 ${runner} test/simulation/planted-bugs.slow.test.ts`;
 const maxSpans = hunted > 0 ? 4 : 3;
 
 for (const planted of plantedBugs) {
