@@ -126,7 +126,7 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   bcryptjs: /^packages\/etcd-server\/src\/auth\/bcrypt-passwords\.ts$/,
   etcd3: /^packages\/election\/src\/etcd3-client\.ts$|^test\//,
   pg: /^packages\/lnd-sim\/src\/db\/|^test\//,
-  "@electric-sql/pglite": /^packages\/cluster\/src\/embedded-postgres\.ts$|\/testing\//,
+  "@electric-sql/pglite": /^packages\/cluster\/src\/database\/embedded-postgres\.ts$|\/testing\//,
   "just-bash": /^packages\/check\/src\/scripts\/just-bash\.ts$/,
   "toml-eslint-parser": /^packages\/check\/src\/files\/read-toml\.ts$/,
   diff: /^packages\/check\/src\/findings\/fix\/fix-file\.ts$/,

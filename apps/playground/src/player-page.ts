@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import express, { type RequestHandler } from "express";
-import { protectPage } from "./protect-page.ts";
-import { serveApp } from "./serve-app.ts";
+import { protectPage } from "./http/protect-page.ts";
+import { serveApp } from "./http/serve-app.ts";
 
 /** The player with its lessons, which runs in the browser. */
 export const playerFolder = fileURLToPath(new URL("../../../dist/site", import.meta.url));

@@ -1,12 +1,12 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, LabNetwork } from "@leaderlab/cluster";
 import express from "express";
-import { createApi } from "./api.ts";
+import { protectPage } from "./http/protect-page.ts";
+import { refuseForeignSites } from "./http/refuse-foreign-sites.ts";
+import { serveApp } from "./http/serve-app.ts";
 import { servePlayer } from "./player-page.ts";
-import { protectPage } from "./protect-page.ts";
-import { refuseForeignSites } from "./refuse-foreign-sites.ts";
-import { serveApp } from "./serve-app.ts";
-import { serviceRoutes } from "./service-routes.ts";
+import { createApi } from "./routes/api.ts";
+import { serviceRoutes } from "./routes/service-routes.ts";
 
 /** Options of a playground. */
 export interface PlaygroundOptions {

@@ -11,22 +11,7 @@ export type {
   /** @deprecated Use `ReadinessChange`. */
   ReadinessChange as ReadinessNews,
 } from "./clients/readiness-probes.ts";
-export type {
-  /** @deprecated Use `FaultChange`. */
-  FaultChange as FaultNews,
-} from "./faults/fault-board.ts";
-export type {
-  /** @deprecated Use `AppliedToxic`. */
-  AppliedToxic as Poisoning,
-  /** @deprecated Use `RuntimeKind`. */
-  RuntimeKind as FabricKind,
-} from "./faults/fault-kind.ts";
-export type {
-  /** @deprecated Use `ChunkContent`. */
-  ChunkContent as PieceContent,
-  /** @deprecated Use `LinkChunk`. */
-  LinkChunk as Piece,
-} from "./faults/toxic.ts";
+export type * from "./faults/deprecated.ts";
 export type {
   /** @deprecated Use `InvariantStatus`. */
   InvariantStatus as InvariantStanding,
@@ -46,4 +31,4 @@ export type {
 export type {
   /** @deprecated Use `EventBody`. */
   EventBody as Happening,
-} from "./timeline-event.ts";
+} from "./timeline/timeline-event.ts";

@@ -5,7 +5,6 @@ export {
   type OverrideSettings,
   parseOverrides,
 } from "@leaderlab/lnd-sim";
-export { type AwaitEventOptions, awaitEvent } from "./await-event.ts";
 export { CrashLoop } from "./clients/crash-loop.ts";
 export { startDryRuns } from "./clients/dry-runs.ts";
 export {
@@ -22,15 +21,26 @@ export {
   type ReadinessProbesParts,
   startReadinessProbes,
 } from "./clients/readiness-probes.ts";
-export { type ClusterOptions, startCluster } from "./cluster.ts";
-export { type ClusterNode, NodeStateError } from "./cluster-node.ts";
-export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster-options.ts";
-export type { ClusterProcess } from "./cluster-process.ts";
-export { controlEtcd } from "./control-etcd.ts";
+export { type ClusterOptions, startCluster } from "./cluster/cluster.ts";
+export { type ClusterNode, NodeStateError } from "./cluster/cluster-node.ts";
+export type { MemoryClusterOptions, SocketsClusterOptions } from "./cluster/cluster-options.ts";
+export type { ClusterProcess } from "./cluster/cluster-process.ts";
+export type { ClusterProxy, ProxySnapshot } from "./cluster/cluster-proxy.ts";
+export { controlEtcd } from "./cluster/control-etcd.ts";
+export type { EtcdProcess } from "./cluster/etcd-process.ts";
+export type { Cluster } from "./cluster/running-cluster.ts";
+export {
+  type ClusterSnapshot,
+  describeActive,
+  type FaultSnapshot,
+  type NodeSnapshot,
+  type QueuedKey,
+} from "./cluster/snapshot.ts";
+export { walletPassword } from "./cluster/start-cluster.ts";
+export { startMemoryCluster } from "./cluster/start-memory-cluster.ts";
+export { MissingPackageError, pglitePackages } from "./database/embedded-postgres.ts";
+export type { PostgresOptions } from "./database/start-database.ts";
 export * from "./deprecated.ts";
-export { MissingPackageError, pglitePackages } from "./embedded-postgres.ts";
-export type { EtcdProcess } from "./etcd-process.ts";
-export type { EtcdStore } from "./etcd-store.ts";
 export {
   type ActiveFault,
   type ClusterLink,
@@ -46,29 +56,22 @@ export {
   type LinkFaultName,
   parseFaultSpec,
 } from "./faults/index.ts";
-export { isFromForeignSite } from "./foreign-site.ts";
 export type {
   InvariantReport,
   InvariantStatus,
   ReportedViolation,
   WindowSummary,
 } from "./invariants/invariant-report.ts";
-export {
-  type InvariantName,
-  invariantNames,
-  invariantTable,
-} from "./invariants/invariant-table.ts";
-export { type ClosedWindow, type WindowName, windowNames } from "./invariants/window-table.ts";
-export { type NetworkPlan, networkOf, readNetworkPlan } from "./lab-network.ts";
-export { startMemoryCluster } from "./memory/start-memory-cluster.ts";
-export type { EtcdEndpoint } from "./node-flags.ts";
-export type { NodeStatus } from "./node-status.ts";
-export { type Peer, type PeerOptions, startPeer } from "./peer.ts";
-export type { ProgramLink } from "./program-link.ts";
-export type { ClusterProxy, ProxySnapshot } from "./proxy/cluster-proxy.ts";
-export type { ProxySettings } from "./proxy/runtime-proxy.ts";
-export type { Cluster } from "./running-cluster.ts";
+export { type Peer, type PeerOptions, startPeer } from "./lightning/peer.ts";
+export { watchLedger } from "./lightning/watch-ledger.ts";
+export { watchPayments } from "./lightning/watch-payments.ts";
+export { isFromForeignSite } from "./links/foreign-site.ts";
+export type { EtcdStore } from "./runtimes/etcd-store.ts";
+export type { EtcdEndpoint } from "./runtimes/node-flags.ts";
+export type { ProgramLink } from "./runtimes/program-link.ts";
+export type { ProxySettings } from "./runtimes/runtime-proxy.ts";
 export * from "./scenarios/index.ts";
+export { type NetworkPlan, networkOf, readNetworkPlan } from "./scenarios/lab-network.ts";
 export { runScenario, type ScenarioOutcome, scenarioCluster } from "./scenarios/run-scenario.ts";
 export { ScenarioNetwork } from "./scenarios/scenario-network.ts";
 export { drawSchedule } from "./simulation/chaos.ts";
@@ -84,20 +87,18 @@ export {
   type Violation,
   type WindowTotals,
 } from "./simulation/simulate.ts";
+export type { TimeControl, TimeMode } from "./time/time-control.ts";
+export { TimeError } from "./time/time-error.ts";
+export { type AwaitEventOptions, awaitEvent } from "./timeline/await-event.ts";
 export {
-  type ClusterSnapshot,
-  describeActive,
-  type FaultSnapshot,
-  type NodeSnapshot,
-  type QueuedKey,
-} from "./snapshot.ts";
-export { walletPassword } from "./start-cluster.ts";
-export type { PostgresOptions } from "./start-database.ts";
-export type { TimeControl, TimeMode } from "./time-control.ts";
-export { TimeError } from "./time-error.ts";
-export type { Timeline } from "./timeline.ts";
-export { causesOf } from "./timeline-causes.ts";
-export type { EventBody, TimelineEvent } from "./timeline-event.ts";
+  type InvariantName,
+  invariantNames,
+  invariantTable,
+} from "./timeline/invariant-table.ts";
+export type { NodeStatus } from "./timeline/node-status.ts";
+export type { Timeline } from "./timeline/timeline.ts";
+export { causesOf } from "./timeline/timeline-causes.ts";
+export type { EventBody, TimelineEvent } from "./timeline/timeline-event.ts";
 export {
   parseTimeline,
   readTimeline,
@@ -109,7 +110,8 @@ export {
   timelineEventLine,
   timelineHeaderLine,
   writeTimeline,
-} from "./timeline-file.ts";
+} from "./timeline/timeline-file.ts";
+export { type ClosedWindow, type WindowName, windowNames } from "./timeline/window-table.ts";
 export * from "./timing/index.ts";
 export { simulateSuggestion } from "./timing/simulate-suggestion.ts";
 export {
@@ -119,5 +121,3 @@ export {
   simulateTimings,
   type TimingDistribution,
 } from "./timing/simulate-timings.ts";
-export { watchLedger } from "./watch-ledger.ts";
-export { watchPayments } from "./watch-payments.ts";

@@ -5,9 +5,9 @@ import { type Cluster, networkOf, startCluster } from "@leaderlab/cluster";
 import { Ledger } from "@leaderlab/ledger";
 import type { Router } from "express";
 import * as z from "zod";
-import { createApi } from "../api.ts";
 import { type Playground, startPlayground } from "../playground.ts";
-import { serviceRoutes } from "../service-routes.ts";
+import { createApi } from "../routes/api.ts";
+import { serviceRoutes } from "../routes/service-routes.ts";
 import { describeApi } from "./describe-api.ts";
 
 const { paths, components } = describeApi();

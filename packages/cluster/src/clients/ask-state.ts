@@ -2,7 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { WalletState } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
-import type { ClusterNode } from "../cluster-node.ts";
+import type { ClusterNode } from "../cluster/cluster-node.ts";
 
 /** Whether a probe succeeds in a state. */
 export type JudgeState = (state: WalletState) => boolean;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "../cluster.ts";
+import { startCluster } from "../cluster/cluster.ts";
 import { startInvoiceWorkload } from "./invoice-workload.ts";
 import { startReadinessProbes } from "./readiness-probes.ts";
 

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Cluster } from "../running-cluster.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
 import { type InvoiceWorkload, invoiceEvent, startInvoiceWorkload } from "./invoice-workload.ts";
 
 const timeoutMs = 3000;

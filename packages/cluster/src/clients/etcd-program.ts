@@ -9,10 +9,10 @@ import {
   toBytes,
   withDeadline,
 } from "@leaderlab/election";
-import type { ConnectEtcd, ObserverClient } from "../cluster-runtime.ts";
-import type { EtcdRequest } from "../scenarios/etcd-request.ts";
-import { parseSpan } from "../scenarios/parse-span.ts";
-import type { Timeline } from "../timeline.ts";
+import type { ConnectEtcd, ObserverClient } from "../runtimes/cluster-runtime.ts";
+import { parseSpan } from "../time/parse-span.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import type { EtcdRequest } from "./etcd-request.ts";
 import { getValue, type KeyAnswer, putValue } from "./etcd-values.ts";
 
 /** What a program needs. */

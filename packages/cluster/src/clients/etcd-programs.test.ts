@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "../cluster.ts";
-import type { Cluster } from "../running-cluster.ts";
+import { startCluster } from "../cluster/cluster.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
 import type { ScenarioRun } from "../scenarios/scenario-run.ts";
 import { eventsOf, runUntil, withoutLnd } from "../scenarios/testing/run-until.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { EtcdPrograms } from "./etcd-programs.ts";
 
 type Answered = Extract<TimelineEvent, { kind: "etcdAnswered" }>;

@@ -1,6 +1,6 @@
-import type { Cluster } from "../running-cluster.ts";
-import type { EtcdRequest } from "../scenarios/etcd-request.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
 import { EtcdProgram } from "./etcd-program.ts";
+import type { EtcdRequest } from "./etcd-request.ts";
 
 const defaultName = "app";
 

@@ -2,7 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
-import type { ClusterNode } from "../cluster-node.ts";
+import type { ClusterNode } from "../cluster/cluster-node.ts";
 
 /** The target and timing of a client. */
 export interface InvoiceWorkloadParts {

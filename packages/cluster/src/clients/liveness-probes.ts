@@ -1,7 +1,7 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
-import { type ClusterNode, NodeStateError } from "../cluster-node.ts";
-import type { Timeline } from "../timeline.ts";
+import { type ClusterNode, NodeStateError } from "../cluster/cluster-node.ts";
+import type { Timeline } from "../timeline/timeline.ts";
 import { askState, type JudgeState } from "./ask-state.ts";
 import { CrashLoop } from "./crash-loop.ts";
 import { ProbeWorker } from "./probe-worker.ts";

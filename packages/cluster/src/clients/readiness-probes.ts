@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
-import type { ClusterNode } from "../cluster-node.ts";
+import type { ClusterNode } from "../cluster/cluster-node.ts";
 import { askState, type JudgeState } from "./ask-state.ts";
 import { ProbeWorker } from "./probe-worker.ts";
 

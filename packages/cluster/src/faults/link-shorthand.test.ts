@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "../cluster.ts";
+import { startCluster } from "../cluster/cluster.ts";
 import { faultKinds, faultNames } from "./fault-table.ts";
 
 test("a link has a method for each kind of fault on links, which injects it until its scope ends", async () => {

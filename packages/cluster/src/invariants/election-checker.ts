@@ -1,6 +1,6 @@
 import { longestReconnectMs } from "@leaderlab/election";
-import type { Timeline } from "../timeline.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { DetectedViolation } from "./etcd-checker.ts";
 import type { KeyRecord } from "./key-log.ts";
 

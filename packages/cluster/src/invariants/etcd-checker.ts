@@ -7,7 +7,7 @@ import type {
   WatchResponse,
   WatchStream,
 } from "@leaderlab/etcd-core";
-import type { InvariantName } from "./invariant-table.ts";
+import type { InvariantName } from "../timeline/invariant-table.ts";
 import { KeyLog, type KeyRecord } from "./key-log.ts";
 import { type ChangeCause, ObservedEtcd } from "./observed-etcd.ts";
 import { WatchChecker } from "./watch-checker.ts";

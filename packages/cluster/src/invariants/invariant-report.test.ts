@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { startCluster } from "../cluster.ts";
-import { createTimeline } from "../timeline.ts";
+import { startCluster } from "../cluster/cluster.ts";
+import { createTimeline } from "../timeline/timeline.ts";
 import { followInvariants } from "./invariant-report.ts";
 import { observeWindows } from "./windows.ts";
 

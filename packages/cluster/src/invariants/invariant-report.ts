@@ -1,6 +1,6 @@
-import type { Timeline } from "../timeline.ts";
-import { type InvariantName, invariantNames, invariantTable } from "./invariant-table.ts";
-import { type ClosedWindow, type WindowName, windowNames } from "./window-table.ts";
+import { type InvariantName, invariantNames, invariantTable } from "../timeline/invariant-table.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import { type ClosedWindow, type WindowName, windowNames } from "../timeline/window-table.ts";
 import type { WindowObserver } from "./windows.ts";
 
 /** A violation of an invariant. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createEtcd, type Etcd, type WatchResponse } from "@leaderlab/etcd-core";
-import { createTimeline } from "../timeline.ts";
+import { createTimeline } from "../timeline/timeline.ts";
 import type { Contender } from "./election-checker.ts";
 import { watchInvariants } from "./watch-invariants.ts";
 

@@ -1,5 +1,5 @@
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { Timeline } from "../timeline.ts";
+import type { Timeline } from "../timeline/timeline.ts";
 import { type Contender, ElectionChecker } from "./election-checker.ts";
 import { type DetectedViolation, EtcdChecker } from "./etcd-checker.ts";
 

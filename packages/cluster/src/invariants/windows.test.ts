@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createTimeline } from "../timeline.ts";
-import type { EventBody } from "../timeline-event.ts";
+import { createTimeline } from "../timeline/timeline.ts";
+import type { EventBody } from "../timeline/timeline-event.ts";
 import { observeWindows } from "./windows.ts";
 
 /** The windows that these events, one a second, open and close: `+overlap a b`, `-overlap a b 2000`. */

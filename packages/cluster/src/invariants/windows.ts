@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Timeline } from "../timeline.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
-import type { ClosedWindow, WindowName } from "./window-table.ts";
+import type { Timeline } from "../timeline/timeline.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import type { ClosedWindow, WindowName } from "../timeline/window-table.ts";
 
 interface KeptWindow {
   readonly window: WindowName;

@@ -10,7 +10,7 @@ import {
   type LinkName,
   parseFaultSpec,
 } from "../faults/index.ts";
-import { isFromForeignSite } from "../foreign-site.ts";
+import { isFromForeignSite } from "./foreign-site.ts";
 import { Link } from "./link.ts";
 import { LinkRegistry } from "./link-registry.ts";
 import type { Address } from "./relayed-connection.ts";

@@ -1,5 +1,5 @@
 import { nearest } from "@leaderlab/options";
-import type { TimelineEvent } from "../timeline-event.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 
 const eventKinds: Readonly<Record<TimelineEvent["kind"], true>> = {
   blocksMined: true,

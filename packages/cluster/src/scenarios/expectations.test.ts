@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { EventBody } from "../timeline-event.ts";
+import { parseSpan } from "../time/parse-span.ts";
+import type { EventBody } from "../timeline/timeline-event.ts";
 import { describeExpectation, judgeExpectation, judgeInvariants } from "./judge-expectation.ts";
-import { parseSpan } from "./parse-span.ts";
 import type { Expectation } from "./scenario.ts";
 
 const killed = { kind: "killed", node: "lnd-1" } as const;

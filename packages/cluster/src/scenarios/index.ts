@@ -2,6 +2,8 @@
  * Scenarios without what runs them, which takes a cluster and is in the package itself.
  */
 
+export { parseSpan } from "../time/parse-span.ts";
+export { shortestPeriodMs, spanSchema } from "../time/span-schema.ts";
 export {
   type ExpectationResult,
   judgeExpectations,
@@ -9,7 +11,6 @@ export {
   walletStates,
 } from "./judge-expectation.ts";
 export { namedScenario, scenarioNames } from "./named-scenarios.ts";
-export { parseSpan } from "./parse-span.ts";
 export { maxScenarioBytes, readScenario, readYaml, ScenarioError } from "./read-scenario.ts";
 export {
   type EventPattern,
@@ -20,4 +21,3 @@ export {
   scenarioJsonSchema,
   scenarioSchema,
 } from "./scenario.ts";
-export { shortestPeriodMs, spanSchema } from "./span-schema.ts";

@@ -1,9 +1,9 @@
-import type { ClosedWindow } from "../invariants/window-table.ts";
-import { initialState, nextState } from "../state/cluster-state.ts";
-import { measureService } from "../state/service-meter.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import { parseSpan } from "../time/parse-span.ts";
+import { initialState, nextState } from "../timeline/state/cluster-state.ts";
+import { measureService } from "../timeline/state/service-meter.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import type { ClosedWindow } from "../timeline/window-table.ts";
 import { describeUnknownKind } from "./event-kinds.ts";
-import { parseSpan } from "./parse-span.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
 
 /** What is known at the end of a scenario. */

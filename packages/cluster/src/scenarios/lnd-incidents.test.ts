@@ -1,7 +1,7 @@
 // The expected times were recorded with lnd 0.21.99 on three members of etcd 3.6, in seconds since the fault.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "../cluster.ts";
+import { startCluster } from "../cluster/cluster.ts";
 import { namedScenario } from "./named-scenarios.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startCluster } from "../cluster.ts";
+import { startCluster } from "../cluster/cluster.ts";
 import { namedScenario, scenarioNames } from "./named-scenarios.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 

@@ -1,6 +1,6 @@
 import { readLeaderSettings } from "@leaderlab/lnd-sim";
-import { type Harm, HarmMeter } from "../state/harm.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import { type Harm, HarmMeter } from "../timeline/state/harm.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeInvariants } from "./judge-expectation.ts";
 import { ScenarioError } from "./read-scenario.ts";
 import { scenarioCluster } from "./run-scenario.ts";

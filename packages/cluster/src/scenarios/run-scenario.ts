@@ -1,12 +1,13 @@
 import { createChainNetwork } from "@leaderlab/lnd-sim";
-import { awaitEvent } from "../await-event.ts";
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
+import type { AnyClusterOptions } from "../cluster/start-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import type { Cluster } from "../running-cluster.ts";
 import { supervise } from "../simulation/play-schedule.ts";
-import type { AnyClusterOptions } from "../start-cluster.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import { parseSpan } from "../time/parse-span.ts";
+import { awaitEvent } from "../timeline/await-event.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import {
   describePattern,
   type ExpectationResult,
@@ -15,7 +16,6 @@ import {
   matches,
   walletStates,
 } from "./judge-expectation.ts";
-import { parseSpan } from "./parse-span.ts";
 import type { EventPattern, Scenario, ScenarioStep } from "./scenario.ts";
 import { startClients } from "./scenario-clients.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";

@@ -8,8 +8,8 @@ import {
 } from "../clients/invoice-workload.ts";
 import { startLivenessProbes } from "../clients/liveness-probes.ts";
 import { type ReadinessProbes, startReadinessProbes } from "../clients/readiness-probes.ts";
-import type { Cluster } from "../running-cluster.ts";
-import { parseSpan } from "./parse-span.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
+import { parseSpan } from "../time/parse-span.ts";
 import type { Scenario } from "./scenario.ts";
 
 /** The states in which the nodes' probes succeed. */

@@ -1,11 +1,11 @@
 import { clusterName, type LabNetwork, type LabNode } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
-import { askNode } from "../ask-node.ts";
-import { awaitEvent } from "../await-event.ts";
-import { NodeStateError } from "../cluster-node.ts";
-import { networkOf } from "../lab-network.ts";
-import type { Cluster } from "../running-cluster.ts";
-import { watchLedger } from "../watch-ledger.ts";
+import { NodeStateError } from "../cluster/cluster-node.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
+import { askNode } from "../lightning/ask-node.ts";
+import { watchLedger } from "../lightning/watch-ledger.ts";
+import { awaitEvent } from "../timeline/await-event.ts";
+import { networkOf } from "./lab-network.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 
 /** How long a payment may take until it fails. */

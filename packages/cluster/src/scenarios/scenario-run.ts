@@ -1,9 +1,9 @@
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
+import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
-import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
-import type { Cluster } from "../running-cluster.ts";
 import { supervise } from "../simulation/play-schedule.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { doSteps, scenarioCluster } from "./run-scenario.ts";
 import type { Expectation, Scenario, ScenarioStep } from "./scenario.ts";

@@ -1,8 +1,8 @@
 import * as z from "zod";
+import { etcdRequestSchema } from "../clients/etcd-request.ts";
 import { faultSchema } from "../faults/fault-table.ts";
-import { windowNames } from "../invariants/window-table.ts";
-import { etcdRequestSchema } from "./etcd-request.ts";
-import { periodSchema, spanRange, spanSchema } from "./span-schema.ts";
+import { periodSchema, spanRange, spanSchema } from "../time/span-schema.ts";
+import { windowNames } from "../timeline/window-table.ts";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
 

@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import { forkRandom } from "../memory/fork-random.ts";
+import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import type { FaultProfile } from "./fault-profiles.ts";
 import { drawMemberChaos } from "./member-chaos.ts";
 import { drawProxyChaos } from "./proxy-chaos.ts";

@@ -1,9 +1,9 @@
 import type { Timer } from "@leaderlab/clock";
-import { NodeStateError } from "../cluster-node.ts";
+import { NodeStateError } from "../cluster/cluster-node.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import { FaultError } from "../faults/fault-kind.ts";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import type { Cluster } from "../running-cluster.ts";
 import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
 
 /** How soon a supervisor restarts a node that has exited. */

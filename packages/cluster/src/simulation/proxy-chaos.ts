@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
 import type { FaultSpec } from "../faults/fault-table.ts";
-import { forkRandom } from "../memory/fork-random.ts";
+import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
 
 /** What faults on a proxy's links depend on. */

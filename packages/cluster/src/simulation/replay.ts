@@ -4,7 +4,7 @@ import {
   TimelineFileError,
   type TimelineReading,
   timelineEventLine,
-} from "../timeline-file.ts";
+} from "../timeline/timeline-file.ts";
 import { type ScheduledFault, scheduledFaultSchema } from "./scheduled-fault.ts";
 import { type SimulationOptions, type SimulationResult, simulate } from "./simulate.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { simulationRevision, timelineEventLine } from "../timeline-file.ts";
+import { simulationRevision, timelineEventLine } from "../timeline/timeline-file.ts";
 import { drawSchedule } from "./chaos.ts";
 import { simulate } from "./simulate.ts";
 

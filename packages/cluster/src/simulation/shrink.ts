@@ -1,4 +1,4 @@
-import type { InvariantName } from "../invariants/invariant-table.ts";
+import type { InvariantName } from "../timeline/invariant-table.ts";
 import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
 import {
   type SimulationHooks,

@@ -1,11 +1,16 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
-import type { PlantedBug } from "../planted-bug.ts";
+import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
+import type { PlantedBug } from "../invariants/planted-bug.ts";
 import { plantedBugs } from "../testing/planted-bugs.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
-import { parseTimeline, readTimeline, timelineEventLine, writeTimeline } from "../timeline-file.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import {
+  parseTimeline,
+  readTimeline,
+  timelineEventLine,
+  writeTimeline,
+} from "../timeline/timeline-file.ts";
 import { playSchedule, supervise } from "./play-schedule.ts";
 import { recordedRun, replay } from "./replay.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";

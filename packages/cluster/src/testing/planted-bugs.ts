@@ -1,6 +1,6 @@
 import type { Etcd, Outbox, WatchResponse } from "@leaderlab/etcd-core";
 import type { EtcdConnection } from "@leaderlab/lnd-sim";
-import type { PlantedBug } from "../planted-bug.ts";
+import type { PlantedBug } from "../invariants/planted-bug.ts";
 
 const prefix = "cluster-leader/";
 

@@ -9,11 +9,11 @@ import {
   type TimingSettings,
   timingOf,
 } from "@leaderlab/lnd-timing";
-import type { ClusterNode } from "../cluster-node.ts";
-import { forkRandom } from "../memory/fork-random.ts";
-import { startMemoryCluster } from "../memory/start-memory-cluster.ts";
-import type { Cluster } from "../running-cluster.ts";
-import type { TimelineEvent } from "../timeline-event.ts";
+import type { ClusterNode } from "../cluster/cluster-node.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
+import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
+import { forkRandom } from "../runtimes/memory/fork-random.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 
 /** The simulated times, in the order in which they are listed. */
 export const simulatedTimings = [

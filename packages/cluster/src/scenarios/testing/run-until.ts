@@ -1,4 +1,4 @@
-import type { TimelineEvent } from "../../timeline-event.ts";
+import type { TimelineEvent } from "../../timeline/timeline-event.ts";
 import { scenarioSchema } from "../scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions } from "../scenario-run.ts";
 

@@ -1,0 +1,35 @@
+import type { Cluster, ProgramLink } from "@leaderlab/cluster";
+import express, { type Router } from "express";
+import { BadRequestError } from "../http/bad-request-error.ts";
+import { NotFoundError } from "../http/not-found-error.ts";
+
+/**
+ * Addresses of etcd for other programs, each over a link of its own:
+ *
+ *     GET    /programs            the open ones: { name, endpoints }
+ *     POST   /programs            { name }: 201, and its endpoints; the link is `NAME:etcd`
+ *     DELETE /programs/NAME       closes them
+ */
+export function programRoutes(cluster: Cluster): Router {
+  const open = new Map<string, ProgramLink>();
+  const router = express.Router();
+  const all = () => [...open.values()].map(({ name, endpoints }) => ({ name, endpoints }));
+  router.get("/programs", (_request, response) => {
+    response.json(all());
+  });
+  router.post("/programs", express.json({ limit: "1kb" }), async (request, response) => {
+    const { name } = (request.body ?? {}) as { readonly name?: unknown };
+    if (typeof name !== "string") throw new BadRequestError("name is missing; it is a text");
+    const link = await cluster.openProgramLink(name);
+    open.set(name, link);
+    response.status(201).json({ name, endpoints: link.endpoints });
+  });
+  router.delete("/programs/:name", async (request, response) => {
+    const link = open.get(request.params.name);
+    if (link === undefined) throw new NotFoundError(`no program is called ${request.params.name}`);
+    open.delete(link.name);
+    await link.close();
+    response.json(all());
+  });
+  return router;
+}

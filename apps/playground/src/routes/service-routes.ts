@@ -1,0 +1,28 @@
+import type { Cluster } from "@leaderlab/cluster";
+import { metricsContentType } from "@leaderlab/golang";
+import express, { type Router } from "express";
+import { describeApi } from "../openapi/describe-api.ts";
+import { followMetrics } from "./cluster-metrics.ts";
+
+/**
+ * What other programs ask a server for:
+ *
+ *     GET /health          200 while it runs
+ *     GET /metrics         the cluster in the text format of Prometheus
+ *     GET /openapi.json    every route, with what it takes and replies
+ */
+export function serviceRoutes(cluster: Cluster): Router {
+  const router = express.Router();
+  const renderMetrics = followMetrics(cluster);
+  router.get("/health", (_request, response) => {
+    response.json({ status: "ok" });
+  });
+  router.get("/metrics", (_request, response) => {
+    response.setHeader("Content-Type", metricsContentType);
+    response.end(renderMetrics());
+  });
+  router.get("/openapi.json", (_request, response) => {
+    response.json(describeApi());
+  });
+  return router;
+}

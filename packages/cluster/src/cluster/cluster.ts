@@ -1,0 +1,51 @@
+import { rmSync } from "node:fs";
+import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
+import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
+import { checkOptions } from "@leaderlab/options";
+import { startDatabase } from "../database/start-database.ts";
+import { SocketsRuntime } from "../runtimes/sockets/sockets-runtime.ts";
+import {
+  clusterOptionTable,
+  type MemoryClusterOptions,
+  type SocketsClusterOptions,
+} from "./cluster-options.ts";
+import type { Cluster } from "./running-cluster.ts";
+import { startClusterOn } from "./start-cluster.ts";
+import { startMemoryCluster } from "./start-memory-cluster.ts";
+
+export type ClusterOptions = SocketsClusterOptions | MemoryClusterOptions;
+
+const isInMemory = (options: ClusterOptions): options is MemoryClusterOptions =>
+  (options.runtime ?? options.fabric) === "memory";
+
+/**
+ * Starts etcd and the nodes, one after the other, so that the first one leads. Rejects with Node's error (EADDRINUSE …)
+ * or a ListenError when a port is in use; then nothing keeps running.
+ */
+export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  checkOptions("startCluster", options, clusterOptionTable);
+  if (isInMemory(options)) return startMemoryCluster(options);
+  const {
+    clock = createScaledClock(createRealClock()),
+    random = createSystemRandom(),
+    folder = createRunFolder("cluster"),
+    etcd,
+    postgres,
+  } = options;
+  const runtime = new SocketsRuntime({
+    ...{ ...options, clock, random, folder },
+    onClose: () => {
+      if (options.folder === undefined) rmSync(folder, { recursive: true, force: true });
+    },
+  });
+  try {
+    return await startClusterOn(runtime, options, {
+      etcd,
+      openDatabase: postgres && ((timeline) => startDatabase(postgres, timeline)),
+    });
+  } catch (error) {
+    await runtime.close();
+    throw error;
+  }
+}

@@ -1,0 +1,61 @@
+import { FaultError, type FaultTargets } from "../faults/fault-kind.ts";
+import type { ClusterRuntime, OwnEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import type { EtcdProcess } from "./etcd-process.ts";
+
+/** What the faults of one cluster can affect. */
+export interface FaultTargetsParts {
+  readonly runtime: ClusterRuntime;
+  /** Throws for a name that no node has. */
+  node(name: string): ClusterNode;
+  readonly process: EtcdProcess;
+  /** Undefined when etcd is external. */
+  readonly etcd: OwnEtcd | undefined;
+  /** Aborts when the cluster is about to stop. */
+  readonly ending: AbortSignal;
+}
+
+/** The targets of a cluster's faults. */
+export function createFaultTargets(parts: FaultTargetsParts): FaultTargets {
+  const { runtime, etcd, process } = parts;
+  return {
+    fabric: runtime.kind,
+    addToxic: (applied) => runtime.addToxic(applied),
+    async pauseNode(name) {
+      const member = process.members.find((one) => one.name === name);
+      if (member !== undefined) {
+        member.pause();
+        return () => member.resume();
+      }
+      const node = parts.node(name);
+      await node.pause();
+      return () => (node.isPaused ? node.resume() : undefined);
+    },
+    driftClock(name, partsPerMillion, skewMs = 0) {
+      const node = parts.node(name);
+      const before = node.driftPartsPerMillion;
+      node.drift(partsPerMillion);
+      node.shiftClock(skewMs);
+      return () => {
+        node.drift(before);
+        node.shiftClock(-skewMs);
+      };
+    },
+    async stopEtcd(stopMs, name) {
+      const { clock } = runtime;
+      const endedMs = clock.now() + stopMs;
+      const stopped = name === undefined ? process : process.member(name);
+      await ("kill" in stopped ? stopped.kill() : stopped.stop());
+      return async () => {
+        const leftMs = endedMs - clock.now();
+        // A cluster that stops does not wait for it.
+        if (leftMs > 0) await clock.sleep(leftMs, parts.ending).catch(() => {});
+        await stopped.start();
+      };
+    },
+    strikeRpc(fault) {
+      if (etcd === undefined) throw new FaultError("this cluster uses an external etcd");
+      return etcd.strike(fault);
+    },
+  };
+}

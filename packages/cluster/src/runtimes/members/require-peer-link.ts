@@ -1,0 +1,26 @@
+import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
+import { formatLinkName } from "../../faults/link-name.ts";
+
+/**
+ * Throws a FaultError for a link of which an end does not exist, or that joins a member with itself, and for a fault
+ * that would have no effect there.
+ */
+export function requirePeerLink(
+  { link, toxic }: AppliedToxic,
+  members: readonly { readonly name: string }[],
+): void {
+  if (toxic.readsContent === true || toxic.changeBytes !== undefined) {
+    throw new FaultError(
+      "this fault is for links of clients: between members, cut, reset or slow them",
+    );
+  }
+  const isMember = (wanted: string) => members.some(({ name }) => name === wanted);
+  const { from, to } = link;
+  if ((from === "*" || isMember(from)) && isMember(to) && from !== to) return;
+  const names = members.map(({ name }) => name).join(", ");
+  throw new FaultError(
+    members.length === 0
+      ? `unknown link ${formatLinkName(link)}: this etcd has one member; start the lab with several`
+      : `unknown link ${formatLinkName(link)}; the members of etcd are ${names}`,
+  );
+}

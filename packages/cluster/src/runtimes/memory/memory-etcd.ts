@@ -1,0 +1,175 @@
+import {
+  type Clock,
+  createHostClock,
+  type HostClock,
+  type Random,
+  type Timer,
+} from "@leaderlab/clock";
+import { createEtcd, type Etcd, promoteLeases } from "@leaderlab/etcd-core";
+import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
+import {
+  answerOf,
+  EtcdClientConnection,
+  type EtcdOfConnections,
+} from "./etcd-client-connection.ts";
+import type { EtcdUnaryRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
+import type { NetworkHost } from "./memory-connection.ts";
+import type { MemoryNetwork } from "./memory-network.ts";
+import { RpcFaults } from "./rpc-faults.ts";
+
+/** What a simulated etcd needs. */
+export interface MemoryEtcdOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly network: MemoryNetwork;
+  /** `10.0.0.1:2379` */
+  readonly address: string;
+  /** The maximum number of operations in one transaction. */
+  readonly maxTxnOps: number;
+  /** Wraps the core of each process. */
+  readonly wrapCore: (core: Etcd) => Etcd;
+  /** Called before the state is passed from one process to the next. */
+  readonly limitHistory?: (core: Etcd) => void;
+}
+
+/**
+ * etcd as a process on a host of the network: etcd-core behind connections in memory. When it is stopped its
+ * connections break and new ones are refused; when it is started again it has its keys, and every lease has its whole
+ * TTL, since etcd does not store how much of it has passed.
+ */
+export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
+  readonly name = "etcd";
+  readonly address: string;
+  readonly #options: MemoryEtcdOptions;
+  readonly #faults: RpcFaults;
+  #clock: HostClock;
+  #core: Etcd;
+  #isRunning = false;
+  #unlisten: () => void = () => {};
+  #timer: Timer | undefined;
+  #dueMs: number | undefined;
+  readonly #clients = new Set<EtcdClientConnection>();
+
+  constructor(options: MemoryEtcdOptions) {
+    this.address = options.address;
+    this.#options = options;
+    this.#clock = createHostClock(options.clock);
+    this.#core = this.#createCore();
+    this.#faults = new RpcFaults(options.random);
+    this.start();
+  }
+
+  /** The clock of its current process. */
+  get clock(): HostClock {
+    return this.#clock;
+  }
+
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
+  /** The store, for inspection. */
+  get core(): Etcd {
+    return this.#core;
+  }
+
+  /** Ends the process; the keys stay on its disk. Has no effect the second time. */
+  stop(): void {
+    if (!this.#isRunning) return;
+    this.#isRunning = false;
+    this.#unlisten();
+    for (const client of [...this.#clients]) client.close();
+    this.#clients.clear();
+    this.#timer = undefined;
+    this.#dueMs = undefined;
+    this.#clock.end();
+  }
+
+  /** Starts a process with the state of the last one. Has no effect if one is running. */
+  start(): void {
+    if (this.#isRunning) return;
+    const { clock, network, limitHistory } = this.#options;
+    limitHistory?.(this.#core);
+    const state = this.#core.exportState();
+    this.#clock = createHostClock(clock);
+    this.#core = this.#createCore();
+    this.#core.importState({ ...state, leases: promoteLeases(state.leases) });
+    this.#isRunning = true;
+    this.#unlisten = network.listen(this.address, this, (endpoint) => {
+      this.#clients.add(new EtcdClientConnection(this, endpoint));
+    });
+    this.#arm();
+  }
+
+  /** Makes etcd refuse or delay requests of a method. */
+  strike(fault: RpcFault): Undo {
+    return this.#faults.strike(fault);
+  }
+
+  /** Called by connections: runs a request on the core, at the current time. */
+  apply<T>(work: (core: Etcd) => T): T {
+    this.#core.advance(this.#clock.now());
+    try {
+      return work(this.#core);
+    } finally {
+      this.#arm();
+    }
+  }
+
+  answer(request: EtcdUnaryRequest): EtcdUnaryResponse {
+    return this.apply((core) => answerOf(core, request));
+  }
+
+  /** Called by connections: renews a lease, and returns its TTL in seconds; 0 when it is gone. */
+  renew(lease: bigint): number {
+    const core = this.#core;
+    const { revision } = core;
+    const nowMs = this.#clock.now();
+    let endMs = nowMs;
+    try {
+      core.advance(nowMs);
+      const ttlSeconds = core.leaseKeepAlive(lease);
+      endMs += ttlSeconds * 1000;
+      return ttlSeconds;
+    } finally {
+      // A renewal usually postpones the lease's end; right after a restart of etcd it may bring it forward.
+      const isSooner = this.#dueMs === undefined || endMs < this.#dueMs;
+      if (isSooner || core.revision !== revision) this.#arm();
+    }
+  }
+
+  get renewsAtOnce(): boolean {
+    return !this.#faults.isActive;
+  }
+
+  /** Called by connections: the effect of faults on a request. */
+  outcome(method: string) {
+    return this.#faults.judge(method);
+  }
+
+  forget(client: EtcdClientConnection): void {
+    this.#clients.delete(client);
+  }
+
+  #createCore(): Etcd {
+    const { clock, random, maxTxnOps, wrapCore } = this.#options;
+    const core = createEtcd({
+      nowMs: clock.now(),
+      maxTxnOps,
+      nextLeaseId: () => (BigInt(random.nextUint32()) << 32n) | BigInt(random.nextUint32()),
+    });
+    return wrapCore(core);
+  }
+
+  /** Wakes when something in the store is due. A postponed deadline is checked again at its old time. */
+  #arm(): void {
+    const dueMs = this.#isRunning ? this.#core.nextDeadline() : undefined;
+    if (dueMs === undefined || (this.#dueMs !== undefined && this.#dueMs <= dueMs)) return;
+    this.#timer?.cancel();
+    this.#dueMs = dueMs;
+    this.#timer = this.#clock.setTimer(dueMs - this.#clock.now(), () => {
+      this.#dueMs = undefined;
+      this.apply(() => {});
+    });
+  }
+}

@@ -1,0 +1,185 @@
+import { createHostClock, createVirtualClock, type VirtualClock } from "@leaderlab/clock";
+import type { Etcd } from "@leaderlab/etcd-core";
+import type { EtcdConnection } from "@leaderlab/lnd-sim";
+import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
+import { formatLinkName, isPeerLink, type LinkName } from "../../faults/link-name.ts";
+import type { TimeControl } from "../../time/time-control.ts";
+import type {
+  ClientOptions,
+  ClusterRuntime,
+  HistoryUse,
+  HostPlan,
+  MembersWanted,
+  OwnEtcd,
+  OwnMember,
+} from "../cluster-runtime.ts";
+import { requirePeerLink } from "../members/require-peer-link.ts";
+import type { EtcdEndpoint } from "../node-flags.ts";
+import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
+import { forkRandom } from "./fork-random.ts";
+import { createHistoryLimit } from "./history-limit.ts";
+import type { NetworkHost } from "./memory-connection.ts";
+import { MemoryEtcd } from "./memory-etcd.ts";
+import { MemoryEtcdClient } from "./memory-etcd-client.ts";
+import { MemoryHost } from "./memory-host.ts";
+import { MemoryMembers } from "./memory-members.ts";
+import { type DialOutcome, MemoryNetwork, type NetworkSpeed } from "./memory-network.ts";
+import { startMemoryProxy } from "./start-memory-proxy.ts";
+import { VirtualTime } from "./virtual-time.ts";
+
+/** What a simulation needs. */
+export interface MemoryRuntimeOptions {
+  /** The same seed, with the same nodes, options and calls, gives the same timeline byte for byte. */
+  readonly seed: number;
+  readonly network?: NetworkSpeed;
+  /** Wraps each node's connection to etcd; for tests only. */
+  readonly spoilConnection?: (connection: EtcdConnection) => EtcdConnection;
+}
+
+const etcdAddress = "10.0.0.1:2379";
+/** How far time is moved at once while members of an etcd hold their first election. */
+const electionStepMs = 100;
+/** Enough for lnd's largest transaction, as in its guide. */
+const maxTxnOps = 16_384;
+
+/**
+ * Runs a cluster without sockets, files, threads and real time: one virtual clock, one network in memory, and
+ * randomness from one seed.
+ */
+export class MemoryRuntime implements ClusterRuntime {
+  readonly kind = "memory";
+  readonly clock: VirtualClock;
+  readonly time: TimeControl;
+  readonly #options: MemoryRuntimeOptions;
+  readonly #time: VirtualTime;
+  readonly #network: MemoryNetwork;
+  /** The host of clients and probes. */
+  readonly #client: NetworkHost;
+  readonly #hosts = new Map<string, MemoryHost>();
+  /** Called for each request that reaches a node through the proxy. */
+  #onProxied: (node: string) => void = () => {};
+  #hasProxy = false;
+  #members: readonly OwnMember[] = [];
+  /** The host of the lab itself. */
+  readonly #observer: NetworkHost;
+
+  constructor(options: MemoryRuntimeOptions) {
+    const { seed, network: speed = {} } = options;
+    this.clock = createVirtualClock(undefined, { settle: "microtasks" });
+    this.#time = new VirtualTime(this.clock);
+    this.time = this.#time;
+    this.#options = options;
+    this.#network = new MemoryNetwork({ clock: this.clock, seed, speed });
+    this.#client = { name: "client", clock: createHostClock(this.clock) };
+    this.#observer = { name: "observer", clock: createHostClock(this.clock) };
+  }
+
+  async startEtcd(
+    wrapCore: (core: Etcd) => Etcd,
+    use: HistoryUse,
+    wanted?: MembersWanted,
+  ): Promise<OwnEtcd> {
+    const { clock } = this;
+    if (wanted !== undefined) return this.#startMembers(wrapCore, wanted);
+    const limitHistory = createHistoryLimit(clock, use);
+    const random = forkRandom(this.#options.seed, "etcd");
+    const network = this.#network;
+    const place = { network, address: etcdAddress };
+    const etcd = new MemoryEtcd({ clock, random, ...place, maxTxnOps, wrapCore, limitHistory });
+    return {
+      endpoint: { address: etcdAddress, isTls: false, insecureSkipVerify: false },
+      leaseRemainingMs: (lease) => etcd.core.leaseRemainingMs(lease),
+      stop: async () => etcd.stop(),
+      start: async () => etcd.start(),
+      strike: (fault) => etcd.strike(fault),
+      close: async () => etcd.stop(),
+    };
+  }
+
+  /** Moves time on until the members have elected one of them. */
+  async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
+    const members = new MemoryMembers({
+      clock: this.clock,
+      network: this.#network,
+      maxTxnOps,
+      wrapCore,
+      wanted,
+      randomOf: (name) => forkRandom(this.#options.seed, name),
+    });
+    this.#members = members.members;
+    while (!members.isReady) await this.#time.advance(electionStepMs);
+    return members;
+  }
+
+  createHost(name: string, index: number, { unlockPassword }: HostPlan): MemoryHost {
+    const { seed, spoilConnection = (connection) => connection } = this.#options;
+    const { clock } = this;
+    const places = { network: this.#network, outside: this.#client };
+    const parts = { clock, seed, password: unlockPassword, spoilConnection, ...places };
+    const onProxied = () => this.#onProxied(name);
+    const host = new MemoryHost({ name, index, ...parts, onProxied });
+    this.#hosts.set(name, host);
+    return host;
+  }
+
+  connectObserver(): MemoryEtcdClient {
+    const observer = this.#observer;
+    return new MemoryEtcdClient({
+      host: observer,
+      dial: (outcome) => this.#network.tap(observer, etcdAddress, outcome),
+    });
+  }
+
+  connectClient(name: string, { address }: EtcdEndpoint, options: ClientOptions = {}) {
+    const host = { name, clock: createHostClock(this.clock) };
+    const dial = (outcome: DialOutcome) => this.#network.dial(host, address, outcome);
+    return new MemoryEtcdClient({ host, dial, ...options });
+  }
+
+  async startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy> {
+    this.#onProxied = options.onProxied;
+    this.#hasProxy = true;
+    return startMemoryProxy({
+      network: this.#network,
+      host: { name: "proxy", clock: createHostClock(this.clock) },
+      outside: this.#client,
+      addressOf: (node) => this.#hosts.get(node)?.rpcAddress ?? "",
+      options,
+    });
+  }
+
+  addToxic(applied: AppliedToxic) {
+    if (isPeerLink(applied.link)) requirePeerLink(applied, this.#members);
+    else this.#requireLink(applied.link);
+    return this.#network.addToxic(applied);
+  }
+
+  /** A fault on a link that is never used would have no effect. */
+  #requireLink(link: LinkName): void {
+    const { from, to } = link;
+    const isProxy = (name: string) => name === "proxy" && this.#hasProxy;
+    const isNode = (name: string) => this.#hosts.has(name);
+    const isTaken =
+      to === "etcd"
+        ? from === "*" || isNode(from) || isProxy(from)
+        : isNode(to)
+          ? ["*", "client"].includes(from) || isProxy(from)
+          : isProxy(to) && ["*", "client"].includes(from);
+    if (isTaken) return;
+    const ofProxy = this.#hasProxy ? ", proxy:etcd, proxy:NODE, client:proxy" : "";
+    throw new FaultError(
+      `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${ofProxy}, and * for ` +
+        `every client of one; the nodes are ${nodeNames([...this.#hosts.keys()])}`,
+    );
+  }
+
+  finish<T>(work: Promise<T>): Promise<T> {
+    return this.#time.finish(work);
+  }
+}
+
+/** The first few of them. */
+function nodeNames(names: readonly string[]): string {
+  const [shown, more] = [names.slice(0, 3).join(", "), names.length > 3 ? " …" : ""];
+  return `${shown}${more}`;
+}

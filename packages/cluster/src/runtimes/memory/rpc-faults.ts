@@ -1,0 +1,65 @@
+import type { Random } from "@leaderlab/clock";
+import type { StatusCode } from "@leaderlab/election";
+import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
+
+/** The effect on a request. */
+export interface RequestEffect {
+  readonly delayMs: number;
+  readonly refusal: { readonly code: StatusCode; readonly text: string } | undefined;
+}
+
+const free: RequestEffect = { delayMs: 0, refusal: undefined };
+
+/** The services of the methods, for matching `Put`, `KV/Put`, `etcdserverpb.KV/Put` or `KV/*`. */
+const services: Readonly<Record<string, string>> = {
+  Range: "KV",
+  Txn: "KV",
+  DeleteRange: "KV",
+  Watch: "Watch",
+  LeaseGrant: "Lease",
+  LeaseRevoke: "Lease",
+  LeaseKeepAlive: "Lease",
+};
+
+/** Faults inside a simulated etcd. Mirrors: the faults of etcd-server that affect requests. */
+export class RpcFaults {
+  readonly #random: Random;
+  readonly #active = new Map<RpcFault, number>();
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  /** The returned function ends it; it also ends after affecting `count` requests. */
+  strike(fault: RpcFault): Undo {
+    this.#active.set(fault, 0);
+    return () => void this.#active.delete(fault);
+  }
+
+  get isActive(): boolean {
+    return this.#active.size > 0;
+  }
+
+  judge(method: string): RequestEffect {
+    if (this.#active.size === 0) return free;
+    let delayMs = 0;
+    for (const [fault, struck] of this.#active) {
+      const { rate = 1, count = Number.POSITIVE_INFINITY } = fault;
+      if (!isAbout(fault.method, method)) continue;
+      if (rate < 1 && this.#random.nextFloat() >= rate) continue;
+      if (struck + 1 >= count) this.#active.delete(fault);
+      else this.#active.set(fault, struck + 1);
+      delayMs += fault.delayMs ?? 0;
+      if (fault.code === undefined) continue;
+      const refusal = { code: fault.code as StatusCode, text: fault.text ?? "injected fault" };
+      return { delayMs, refusal };
+    }
+    return { delayMs, refusal: undefined };
+  }
+}
+
+function isAbout(wanted: string, method: string): boolean {
+  const service = services[method] ?? "";
+  const bare = wanted.replace(/^\//, "").replace(/^etcdserverpb\./, "");
+  return ["*", method, `${service}/${method}`, `${service}/*`].includes(bare);
+}

@@ -1,0 +1,82 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import { FaultError, formatLinkName, parseLinkName } from "../../faults/index.ts";
+import { Link } from "../../links/link.ts";
+import type { LinkRegistry } from "../../links/link-registry.ts";
+import type { Relay } from "../../links/relay.ts";
+import type { EtcdEndpoint } from "../node-flags.ts";
+import type { ProgramLink } from "../program-link.ts";
+
+export interface ProgramLinksParts {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly registry: LinkRegistry;
+}
+
+/** The most programs that can have a link at the same time. */
+const maxPrograms = 100;
+
+/** The links of programs that the lab did not start as nodes, to its etcd. */
+export class ProgramLinks {
+  readonly #parts: ProgramLinksParts;
+  /** By the name of the program: a relay for each address of etcd. */
+  readonly #relays = new Map<string, ReadonlyMap<string, Relay>>();
+
+  constructor(parts: ProgramLinksParts) {
+    this.#parts = parts;
+  }
+
+  /** Rejects with a FaultError for a name that is taken, or that no link can have. */
+  async open(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink> {
+    const { clock, random, registry } = this.#parts;
+    const link = parseLinkName(`${name}:etcd`);
+    if (link === undefined || name === "*") {
+      throw new FaultError(`"${name}" is no name for a program: use letters, digits, . _ and -`);
+    }
+    if (registry.names.includes(formatLinkName(link))) {
+      throw new FaultError(`there is a link ${formatLinkName(link)} already`);
+    }
+    if (this.#relays.size >= maxPrograms) {
+      throw new FaultError(`${maxPrograms} programs have a link already`);
+    }
+    const opened = new Link({
+      name: link,
+      clock,
+      random,
+      readsGrpc: etcd.every(({ isTls }) => !isTls),
+    });
+    registry.add(opened);
+    const relays = new Map<string, Relay>();
+    this.#relays.set(name, relays);
+    for (const { address } of etcd) {
+      const { hostname: host, port } = new URL(`http://${address}`);
+      const to = { host: host.replace(/^\[|\]$/g, ""), port: Number(port) };
+      relays.set(address, await opened.startRelay({ to: () => to }));
+    }
+    return {
+      name,
+      endpoints: [...relays.values()].map(({ address }) => `${address.host}:${address.port}`),
+      close: async () => {
+        if (this.#relays.get(name) !== relays) return;
+        this.#relays.delete(name);
+        registry.remove(opened);
+        await opened.stop();
+      },
+    };
+  }
+
+  /** No process listens at this address of etcd, or (without one) at any. */
+  shut(address?: string): void {
+    for (const relay of this.#at(address)) relay.shut();
+  }
+
+  /** One does again. */
+  async reopen(address?: string): Promise<void> {
+    for (const relay of this.#at(address)) await relay.open();
+  }
+
+  #at(address: string | undefined): readonly Relay[] {
+    return [...this.#relays.values()].flatMap((relays) =>
+      [...relays].flatMap(([to, relay]) => (address === undefined || to === address ? relay : [])),
+    );
+  }
+}

@@ -1,0 +1,237 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Clock, Random } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
+import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import type { Etcd } from "@leaderlab/etcd-core";
+import type { ControllableEtcd } from "@leaderlab/etcd-server";
+import { channelOptionsFor } from "@leaderlab/rpc/client";
+import type { AppliedToxic, Undo } from "../../faults/index.ts";
+import { isPeerLink } from "../../faults/link-name.ts";
+import { LinkRegistry } from "../../links/link-registry.ts";
+import type {
+  ClientOptions,
+  ClusterRuntime,
+  HistoryUse,
+  Host,
+  HostPlan,
+  MembersWanted,
+  ObserverClient,
+  OwnEtcd,
+} from "../cluster-runtime.ts";
+import { requirePeerLink } from "../members/require-peer-link.ts";
+import { MemoryNetwork } from "../memory/memory-network.ts";
+import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
+import type { ProgramLink } from "../program-link.ts";
+import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
+import { LabCertificate } from "./lab-certificate.ts";
+import { SocketsEtcd } from "./own-etcd.ts";
+import { SocketsMembers } from "./own-members.ts";
+import { PendingWork } from "./pending-work.ts";
+import { ProgramLinks } from "./program-links.ts";
+import { SocketsHost } from "./sockets-host.ts";
+import { SocketsTime } from "./sockets-time.ts";
+import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
+
+/** What the runtime on real sockets needs. */
+export interface SocketsRuntimeOptions {
+  /** A `ScaledClock` if its time is to be controlled. */
+  readonly clock: Clock;
+  readonly random: Random;
+  /** For the nodes' files. */
+  readonly folder: string;
+  /** An etcd that runs already: then none is started. */
+  readonly etcd?: readonly EtcdEndpoint[];
+  /** An etcd that a command line describes, instead of one with the lab's own settings. */
+  readonly givenEtcd?: ControllableEtcd;
+  /** The port of the cluster's own etcd; 0 for a free one. */
+  readonly etcdPort?: number;
+  /** The first node's ports, the others follow; 0 for free ones. */
+  readonly rpcPort?: number;
+  readonly restPort?: number;
+  /** Called when everything has stopped. */
+  readonly onClose?: () => void;
+}
+
+/** How long a client of etcd that was refused a connection waits at most, in real time, before it tries again. */
+const longestBackoffMs = 1200;
+
+/** Everything on 127.0.0.1, in the time of the given clock, with a link between any two parts. */
+export class SocketsRuntime implements ClusterRuntime {
+  readonly kind = "sockets";
+  readonly clock: Clock;
+  readonly time: SocketsTime;
+  readonly #options: SocketsRuntimeOptions;
+  readonly #registry = new LinkRegistry();
+  readonly #work = new PendingWork();
+  readonly #certificate = new LabCertificate();
+  readonly #hosts: SocketsHost[] = [];
+  readonly #programs: ProgramLinks;
+  #proxy: SocketsProxy | undefined;
+  /** Carries what the members of an etcd say to each other. */
+  #peerNetwork: MemoryNetwork | undefined;
+  #ownMembers: SocketsMembers | undefined;
+
+  constructor(options: SocketsRuntimeOptions) {
+    const { clock, folder } = options;
+    this.clock = clock;
+    this.time = new SocketsTime({
+      clock,
+      traffic: () => this.#registry.traffic,
+      work: this.#work,
+      hasForeignEtcd: options.etcd !== undefined,
+    });
+    this.#options = options;
+    const { random } = options;
+    this.#programs = new ProgramLinks({ clock, random, registry: this.#registry });
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+  }
+
+  #writePasswordFile(name: string, { unlockPassword }: HostPlan): string {
+    const path = join(this.#options.folder, `wallet-password-of-${name}`);
+    writeFileSync(path, `${unlockPassword}\n`, { mode: 0o600 });
+    return path;
+  }
+
+  async startEtcd(
+    wrapCore: (core: Etcd) => Etcd,
+    _use: HistoryUse,
+    members?: MembersWanted,
+  ): Promise<OwnEtcd> {
+    const { clock, random, folder, etcdPort: port = 0, givenEtcd: given } = this.#options;
+    if (members !== undefined) return this.#startMembers(wrapCore, members);
+    return SocketsEtcd.start({
+      given,
+      clock,
+      random,
+      folder,
+      port,
+      wrapCore,
+      onStop: () => {
+        for (const { machine } of this.#hosts) machine.shutEtcd();
+        this.#proxy?.etcdRelay?.shut();
+        this.#programs.shut();
+      },
+      onStart: async () => {
+        for (const { machine } of this.#hosts) await machine.openEtcd();
+        await this.#proxy?.etcdRelay?.open();
+        await this.#programs.reopen();
+        // Time that is moved would otherwise end every lease before the first client tries again.
+        void this.#work.track(createRealClock().sleep(longestBackoffMs));
+      },
+    });
+  }
+
+  async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
+    const { clock, random, etcdPort: port = 0, givenEtcd: given } = this.#options;
+    const seed = random.nextUint32();
+    this.#peerNetwork = new MemoryNetwork({ clock, seed, speed: { latencyMs: 0 } });
+    const machinesOn = (address: string) =>
+      this.#hosts.map(({ machine }) => machine).filter((machine) => machine.usesEtcd(address));
+    const etcd = await SocketsMembers.start({
+      given,
+      clock,
+      random,
+      port,
+      network: this.#peerNetwork,
+      wrapCore,
+      wanted,
+      onStop: (address) => {
+        for (const machine of machinesOn(address)) machine.shutEtcd();
+        this.#programs.shut(address);
+      },
+      onStart: async (address) => {
+        for (const machine of machinesOn(address)) await machine.openEtcd();
+        await this.#programs.reopen(address);
+      },
+    });
+    this.#ownMembers = etcd;
+    return etcd;
+  }
+
+  openProgramLink(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink> {
+    return this.#programs.open(name, etcd);
+  }
+
+  createHost(name: string, index: number, options: HostPlan): Host {
+    const { clock, random, folder, rpcPort = 0, restPort = 0 } = this.#options;
+    const { listen } = options;
+    const addressOf = (first: number) => `127.0.0.1:${first === 0 ? 0 : first + index}`;
+    const place = {
+      folder: nodeFolder(folder, name),
+      passwordFile: this.#writePasswordFile(name, options),
+      rpcAddress: listen === undefined ? addressOf(rpcPort) : `${listen.host}:${listen.rpcPort}`,
+      restAddress: listen === undefined ? addressOf(restPort) : `${listen.host}:${listen.restPort}`,
+    };
+    const host = new SocketsHost(
+      {
+        name,
+        clock,
+        random,
+        registry: this.#registry,
+        work: this.#work,
+        certificate: this.#certificate,
+      },
+      place,
+    );
+    this.#hosts.push(host);
+    return host;
+  }
+
+  connectObserver(endpoint: EtcdEndpoint): ObserverClient {
+    return this.connectClient("observer", endpoint);
+  }
+
+  connectClient(
+    _name: string,
+    { address, user, isTls, insecureSkipVerify }: EtcdEndpoint,
+    options: ClientOptions = {},
+  ): ObserverClient {
+    return createEtcd3Client({
+      ...options,
+      endpoints: [address],
+      clock: this.clock,
+      ...(user !== undefined && { user }),
+      channelOptions: channelOptionsFor(isTls ? { insecureSkipVerify } : undefined),
+    });
+  }
+
+  async startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy> {
+    const { clock, random } = this.#options;
+    const parts = { clock, random, registry: this.#registry, hosts: this.#hosts, options };
+    this.#proxy = await startSocketsProxy(parts);
+    return this.#proxy;
+  }
+
+  addToxic(applied: AppliedToxic): Undo {
+    if (isPeerLink(applied.link)) {
+      requirePeerLink(applied, this.#ownMembers?.members ?? []);
+      return this.#peerNetwork?.addToxic(applied) ?? (() => {});
+    }
+    return this.#registry.addToxic(applied);
+  }
+
+  /** Stopped time runs meanwhile: otherwise nothing would come to an end. */
+  async finish<T>(work: Promise<T>): Promise<T> {
+    if (this.time.mode !== "paused") return work;
+    this.time.resume();
+    try {
+      return await work;
+    } finally {
+      this.time.pause();
+    }
+  }
+
+  onStandstill(listener: (durationMs: number) => void): void {
+    this.time.skipStandstills(listener);
+  }
+
+  finishEarly(): void {
+    this.time.finishEarly();
+  }
+
+  async close(): Promise<void> {
+    await this.#registry.stop();
+    this.#options.onClose?.();
+  }
+}

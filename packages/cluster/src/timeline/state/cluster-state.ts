@@ -1,0 +1,253 @@
+import type { WalletState } from "@leaderlab/lnd-sim";
+import type { FaultSpec } from "../../faults/fault-table.ts";
+import type { NodeStatus } from "../node-status.ts";
+import type { TimelineEvent } from "../timeline-event.ts";
+import type { WindowName } from "../window-table.ts";
+import { type MemberState, nextMembers } from "./member-state.ts";
+import { type ChannelBalances, nextChannels } from "./money-event.ts";
+
+/** A node at one moment. */
+export interface NodeState {
+  readonly name: string;
+  readonly status: NodeStatus;
+  /** null when no process runs. */
+  readonly state: WalletState | null;
+  /** Whether it has won the election and its process runs; its key may be gone. */
+  readonly isElected: boolean;
+  readonly isPaused: boolean;
+  /** The member of etcd that it talks to; undefined when there is one etcd. */
+  readonly member?: string;
+  /** The lease of its last campaign, in hexadecimal. */
+  readonly lease: string | null;
+  /** Whether etcd has deleted the key of that campaign because its lease had run out. */
+  readonly hasLostKey?: boolean;
+  /** Why its last process ended, as lnd put it. */
+  readonly exit: { readonly code: number; readonly message?: string } | null;
+}
+
+/** A key in the election at one moment. */
+export interface KeyState {
+  readonly lease: string;
+  readonly node: string;
+}
+
+/** An active fault at one moment. */
+export interface FaultState {
+  readonly id: string;
+  readonly spec: FaultSpec;
+  readonly sinceMs: number;
+}
+
+/** An open window at one moment: see WindowName. */
+export interface WindowState {
+  readonly window: WindowName;
+  readonly nodes: readonly string[];
+  readonly sinceMs: number;
+}
+
+/** A payment under way at one moment. */
+export interface PaymentState {
+  readonly payment: string;
+  readonly from: string;
+  readonly to: string;
+  readonly satoshis: number;
+}
+
+/** A cluster at one moment, as its events tell it. */
+export interface ClusterState {
+  /** The last event that it includes; 0 before the first one. */
+  readonly seq: number;
+  /** In the order in which the nodes first appeared. */
+  readonly nodes: readonly NodeState[];
+  /** The election's keys, oldest first: the first one leads. */
+  readonly queue: readonly KeyState[];
+  /** Whether events tell when a key is put into etcd: since revision 3 of simulations. */
+  readonly hasQueuedEvents: boolean;
+  readonly isEtcdRunning: boolean;
+  /** The members of etcd; empty when there is only one. */
+  readonly members: readonly MemberState[];
+  readonly faults: readonly FaultState[];
+  readonly windows: readonly WindowState[];
+  /** The node that gets the proxy's traffic, null for none; undefined when there is no proxy. */
+  readonly proxyTarget: string | null | undefined;
+  /** The nodes that a readiness probe found ready; undefined while nothing probes. */
+  readonly ready: readonly string[] | undefined;
+  /** Payments that are under way, the oldest first. */
+  readonly payments: readonly PaymentState[];
+  /** The channels that are not closed, the oldest first. */
+  readonly channels: readonly ChannelBalances[];
+}
+
+/** The cluster before anything happened, with these nodes. */
+export function initialState(nodes: readonly string[] = []): ClusterState {
+  return {
+    seq: 0,
+    nodes: nodes.map(stoppedNode),
+    queue: [],
+    hasQueuedEvents: false,
+    isEtcdRunning: false,
+    members: [],
+    faults: [],
+    windows: [],
+    proxyTarget: undefined,
+    ready: undefined,
+    payments: [],
+    channels: [],
+  };
+}
+
+/** The cluster after one more event. */
+export function nextState(before: ClusterState, event: TimelineEvent): ClusterState {
+  return { ...before, ...changesOf(before, event), seq: event.seq };
+}
+
+/** The place of a node's key in the queue, from 1 on; 0 without a key. */
+export function placeOf({ lease }: NodeState, { queue }: ClusterState): number {
+  return queue.findIndex((key) => key.lease === lease) + 1;
+}
+
+/** What an event changes. */
+function changesOf(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
+  const { faults, queue, windows } = before;
+  switch (event.kind) {
+    case "etcdStarted":
+      return { isEtcdRunning: true };
+    case "etcdStopped":
+      return { isEtcdRunning: false };
+    case "memberStarted":
+    case "memberStopped":
+    case "memberPaused":
+    case "memberResumed":
+    case "memberFollows":
+      return { members: nextMembers(before.members, event) };
+    case "faultInjected": {
+      const { fault: id, spec, atMs: sinceMs } = event;
+      return { faults: [...faults, { id, spec, sinceMs }] };
+    }
+    case "faultUndone":
+      return { faults: faults.filter(({ id }) => id !== event.fault) };
+    case "proxyStarted":
+      return { proxyTarget: null };
+    case "proxyTurned":
+      return { proxyTarget: event.to };
+    case "readinessChanged": {
+      const others = (before.ready ?? []).filter((name) => name !== event.node);
+      return { ready: event.isReady ? [...others, event.node] : others };
+    }
+    case "windowOpened": {
+      const { window, nodes, atMs: sinceMs } = event;
+      return { windows: [...windows, { window, nodes, sinceMs }] };
+    }
+    case "windowClosed":
+      return { windows: windows.filter((open) => !isSameWindow(open, event)) };
+    case "leaseExpired":
+      return {
+        queue: queue.filter(({ lease }) => lease !== event.lease),
+        nodes: before.nodes.map((node) =>
+          node.lease === event.lease ? { ...node, hasLostKey: true } : node,
+        ),
+      };
+    case "queued": {
+      const { lease, node } = event;
+      const others = queue.filter((key) => key.lease !== lease);
+      return { queue: [...others, { lease, node }], hasQueuedEvents: true };
+    }
+    case "campaigning": {
+      const { lease, node } = event;
+      const nodes = changeNode(before, node, { lease, hasLostKey: false });
+      // Old recordings have no other sign of a key.
+      return before.hasQueuedEvents ? { nodes } : { nodes, queue: [...queue, { lease, node }] };
+    }
+    case "resigned": {
+      const node = before.nodes.find(({ name }) => name === event.node);
+      return { queue: queue.filter(({ lease }) => lease !== node?.lease) };
+    }
+    default:
+      return "node" in event ? processChange(before, event) : moneyChange(before, event);
+  }
+}
+
+function moneyChange(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
+  switch (event.kind) {
+    case "paymentSent": {
+      const { payment, from, to, satoshis } = event;
+      return { payments: [...before.payments, { payment, from, to, satoshis }] };
+    }
+    case "paymentEnded":
+      return { payments: before.payments.filter(({ payment }) => payment !== event.payment) };
+    case "channelOpened":
+    case "channelChanged":
+      return { channels: nextChannels(before.channels, event) };
+    default:
+      return {};
+  }
+}
+
+/** An event of a node's process. */
+function processChange(
+  before: ClusterState,
+  event: Extract<TimelineEvent, { readonly node: string }>,
+): Partial<ClusterState> {
+  const change = (changes: Partial<NodeState>) => ({
+    nodes: changeNode(before, event.node, changes),
+  });
+  switch (event.kind) {
+    case "nodeStarted": {
+      const state = before.nodes.find(({ name }) => name === event.node)?.state;
+      const { member } = event;
+      const started = {
+        status: "running",
+        state: state ?? "WAITING_TO_START",
+        exit: null,
+        hasLostKey: false,
+      } as const;
+      return change({ ...started, ...(member !== undefined && { member }) });
+    }
+    case "elected":
+      return change({ isElected: true, lease: event.lease });
+    case "state":
+      return change({ state: event.state, status: "running" });
+    case "paused":
+      return change({ isPaused: true });
+    case "resumed":
+      return change({ isPaused: false });
+    case "stopping":
+      return change({ status: "stopping" });
+    case "killed":
+      return change({ ...ended, status: "killed" });
+    case "exited": {
+      const { code, message } = event;
+      const wasStopping =
+        before.nodes.find(({ name }) => name === event.node)?.status === "stopping";
+      const exit = { code, ...(message !== undefined && { message }) };
+      return change({ ...ended, status: wasStopping ? "stopped" : "exited", exit });
+    }
+    default:
+      return {};
+  }
+}
+
+/** A window of leaders without a key is open for each node; the others are open once. */
+function isSameWindow(
+  open: WindowState,
+  closed: { readonly window: WindowName; readonly nodes: readonly string[] },
+): boolean {
+  if (open.window !== closed.window) return false;
+  return open.window !== "leaderWithoutKey" || open.nodes[0] === closed.nodes[0];
+}
+
+const ended = { state: null, isElected: false, isPaused: false } as const;
+
+function changeNode(
+  { nodes }: ClusterState,
+  name: string,
+  changes: Partial<NodeState>,
+): readonly NodeState[] {
+  const index = nodes.findIndex((node) => node.name === name);
+  if (index < 0) return [...nodes, { ...stoppedNode(name), ...changes }];
+  return nodes.with(index, { ...(nodes[index] as NodeState), ...changes });
+}
+
+function stoppedNode(name: string): NodeState {
+  return { name, ...ended, status: "stopped", lease: null, exit: null };
+}

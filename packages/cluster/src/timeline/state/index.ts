@@ -1,0 +1,30 @@
+/** The state of a cluster at any moment of its timeline, from the events alone. */
+
+export type { WalletState } from "@leaderlab/lnd-sim";
+export type { FaultSpec } from "../../faults/fault-table.ts";
+export { causesOf } from "../timeline-causes.ts";
+export type { TimelineEvent } from "../timeline-event.ts";
+export {
+  parseTimeline,
+  TimelineFileError,
+  timelineEventLine,
+  timelineHeaderLine,
+} from "../timeline-file.ts";
+export {
+  type ClusterState,
+  type FaultState,
+  initialState,
+  type KeyState,
+  type NodeState,
+  nextState,
+  placeOf,
+  type WindowState,
+} from "./cluster-state.ts";
+export { countFirst } from "./count-first.ts";
+export type { EventTone, EventWords } from "./event-description.ts";
+export { eventWords } from "./event-words.ts";
+export { type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
+export { leadingMember, type MemberState } from "./member-state.ts";
+export { type ChannelBalances, formatSatoshis } from "./money-event.ts";
+export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
+export { StateHistory, stateAt } from "./state-history.ts";
