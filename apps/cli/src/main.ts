@@ -1,4 +1,4 @@
-import { failureCodeOf, runCommand } from "./run-command.ts";
+import { getFailureCode, runCommand } from "./run-command.ts";
 import { createProcessTerminal } from "./terminal/process-terminal.ts";
 import { describeUnexpected } from "./unexpected-error.ts";
 
@@ -6,7 +6,7 @@ const argv = process.argv.slice(2);
 const [name = ""] = argv;
 const terminal = createProcessTerminal();
 const report = (error: unknown) => terminal.err(describeUnexpected(name, error, terminal.env));
-const failureCode = failureCodeOf(name);
+const failureCode = getFailureCode(name);
 
 /** An unhandled rejection is a bug of ours, but no reason to stop a running server. */
 process.on("unhandledRejection", report);

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Command, readCommandLine } from "./command-line/command-line.ts";
-import { commands, failureCodeOf } from "./run-command.ts";
+import { version } from "./process/version.ts";
+import { commands, getFailureCode } from "./run-command.ts";
 import { createFakeTerminal, runAt, startAt } from "./testing/fake-terminal.ts";
 import { describeUnexpected } from "./unexpected-error.ts";
-import { version } from "./version.ts";
 
 test("a mistyped command or flag is refused with the one that was probably meant", async () => {
   const refused = {
@@ -88,7 +88,7 @@ test("each spelling of --version and --help exits with 0; a missing command with
 });
 
 test("a command that could not run exits with 2 where 1 is a result, and otherwise with 1", () => {
-  assert.deepEqual(["check", "sim", "up", "lnd"].map(failureCodeOf), [2, 2, 1, 1]);
+  assert.deepEqual(["check", "sim", "up", "lnd"].map(getFailureCode), [2, 2, 1, 1]);
 });
 
 test("a bug is called unexpected, a file's error is not, and LEADERLAB_STACK shows the stack", () => {

@@ -1,9 +1,9 @@
 import type { Command } from "./command-line/command-line.ts";
 import type { LabVerbName } from "./lab/lab-verbs.ts";
+import { version } from "./process/version.ts";
 import type { Ending, Terminal } from "./terminal/terminal.ts";
 import { visibleTerminal } from "./terminal/visible-terminal.ts";
 import { describeUnexpected } from "./unexpected-error.ts";
-import { version } from "./version.ts";
 
 /** A command, loaded on use: a probe that runs every second must not load the playground. */
 interface CommandRow {
@@ -32,7 +32,7 @@ export const commands = {
   },
   lncli: {
     summary: "A client for a simulated lnd or a real one, with lncli's own flags and commands.",
-    load: async () => (await import("./commands/lncli.ts")).runLncli,
+    load: async () => (await import("./lncli/run-lncli.ts")).runLncli,
   },
   check: {
     summary: "Checks that probes, proxies and deployments find the leader.",
@@ -131,7 +131,7 @@ const answersWithOne: ReadonlySet<string> = new Set([
 ]);
 
 /** The exit code of a command that could not run. */
-export function failureCodeOf(name: string): number {
+export function getFailureCode(name: string): number {
   return answersWithOne.has(name) ? 2 : 1;
 }
 
@@ -181,15 +181,15 @@ export async function runCommand(argv: readonly string[], process: Terminal): Pr
     return await command(rest, terminal);
   } catch (error) {
     process.err(describeUnexpected(name ?? "", error, terminal.env));
-    return { code: failureCodeOf(name ?? "") };
+    return { code: getFailureCode(name ?? "") };
   }
 }
 
 /** What to do about a missing or unknown command; the last line says what is wrong. */
 async function unknownCommand(name: string | undefined): Promise<string> {
   if (name === undefined) return `${usage}\nleaderlab: name a command\n`;
-  const { hintAt } = await import("./command-line/similar-word.ts");
-  const hint = hintAt(name, [...Object.keys(commands), "--version", "--help"]);
+  const { didYouMean } = await import("./command-line/suggestion.ts");
+  const hint = didYouMean(name, [...Object.keys(commands), "--version", "--help"]);
   const what = name.startsWith("-") ? "flag" : "command";
   return hint === ""
     ? `${usage}\nleaderlab: there is no ${what} "${name}"\n`

@@ -8,19 +8,19 @@ import {
 } from "@leaderlab/check/lint";
 import { type ReportFormatName, reportFormats } from "@leaderlab/check/report";
 import type { CommandLine } from "../command-line/command-line.ts";
+import { parseMs } from "../command-line/duration.ts";
 import {
   anyText,
   choice,
   flag,
-  numberFrom,
+  integerBetween,
   oneOf,
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { wholeNumber } from "../command-line/whole-number.ts";
+import { parseInteger } from "../command-line/whole-number.ts";
 import { checkOutput } from "../files/check-output.ts";
-import { parseMs } from "../lab/duration.ts";
 import { checkContractFlag, checkFiles, kindFlag, roles } from "./file-flags.ts";
 
 /** The options of `leaderlab check`. */
@@ -49,7 +49,7 @@ export interface CheckOptions {
 }
 
 const portPattern = "(\\d{1,5})";
-const probePort = numberFrom(1, 65_535);
+const probePort = integerBetween(1, 65_535);
 
 const flags = {
   command: repeatedFlag({
@@ -115,7 +115,7 @@ const flags = {
   seed: flag({
     placeholder: "N",
     help: "The seed of the scenarios. Default: 1.",
-    read: numberFrom(0, 999_999_999),
+    read: integerBetween(0, 999_999_999),
   }),
   format: choice({
     placeholder: "FORMAT",
@@ -209,5 +209,5 @@ function readAddress(text: string) {
 }
 
 function portOf(flagName: string, text = ""): number {
-  return wholeNumber(flagName, text, 1, 65_535);
+  return parseInteger(flagName, text, 1, 65_535);
 }

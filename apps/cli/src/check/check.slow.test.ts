@@ -19,7 +19,7 @@ import {
   runAt,
   startAt,
 } from "../testing/fake-terminal.ts";
-import { folderOf } from "../testing/test-parts.ts";
+import { tempFolder } from "../testing/fixtures.ts";
 import { filesBeside } from "./files-beside.ts";
 import { filesIn } from "./files-in.ts";
 import { probePlanLines } from "./probe-plan-lines.ts";
@@ -251,7 +251,7 @@ test("with several commands, no source line is shown", async () => {
 });
 
 test("a check is quiet about running commands on this machine unless it does, for a program", async (t) => {
-  const path = join(folderOf(t), "other.yaml");
+  const path = join(tempFolder(t), "other.yaml");
   writeFileSync(path, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n");
   for (const [flags, isWarned] of Object.entries({
     "--shell=dash --format=json": true,
@@ -272,7 +272,7 @@ test("standard input is read up to 4 MiB", async () => {
 });
 
 test("a folder's files are found in order, and the files beside one only by relative paths", (t) => {
-  const folder = folderOf(t);
+  const folder = tempFolder(t);
   mkdirSync(join(folder, "b"));
   const files = ["a.sh", "b/lnd.yaml", "c.conf"].map((name) => join(folder, name));
   for (const path of [...files, join(folder, ".env"), join(folder, "d.md")])

@@ -17,6 +17,7 @@ import { SourceError } from "@leaderlab/check/lint";
 import { removeRunFolders } from "@leaderlab/cluster/run-folder";
 import { writeOutput } from "@leaderlab/files";
 import { lncliInProcess } from "../lncli/lncli-in-process.ts";
+import { version } from "../process/version.ts";
 import {
   bySignal,
   type Ending,
@@ -24,7 +25,6 @@ import {
   firstSignal,
   type Terminal,
 } from "../terminal/terminal.ts";
-import { version } from "../version.ts";
 import type { CheckOptions } from "./check-options.ts";
 import { filesBeside } from "./files-beside.ts";
 import { type FoundFiles, filesIn } from "./files-in.ts";

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type CommandLine, helpOf, readCommandLine } from "./command-line.ts";
-import { anyText, choice, flag, numberFrom, repeatedFlag, toggle } from "./flag.ts";
+import { type CommandLine, formatHelp, readCommandLine } from "./command-line.ts";
+import { anyText, choice, flag, integerBetween, repeatedFlag, toggle } from "./flag.ts";
 import { UsageError } from "./usage-error.ts";
 
 const flags = {
-  count: flag({ placeholder: "N", help: "How many.", initial: "3", read: numberFrom(1, 9) }),
+  count: flag({ placeholder: "N", help: "How many.", initial: "3", read: integerBetween(1, 9) }),
   mode: choice({ placeholder: "MODE", help: "fast, slow or off.", names: ["fast", "slow", "off"] }),
   "a-rather-long-name": repeatedFlag({ placeholder: "TEXT", help: "Any text.", read: anyText }),
   json: toggle("As JSON.", "j"),
@@ -55,7 +55,7 @@ test("a wrong value is refused with what the flag takes", () => {
 
 test("the help shows every flag with its text and default", () => {
   assert.equal(
-    helpOf(line),
+    formatHelp(line),
     `Usage: leaderlab try [flags]
        leaderlab try [flags] WORD
 
@@ -79,7 +79,7 @@ Exit code 0.
 
 test("the help wraps at 100 columns, and keeps indented lines and flags that just fit", () => {
   const [fits, indented] = ["x".repeat(98), `  ${"x ".repeat(60)}x`];
-  const help = helpOf({
+  const help = formatHelp({
     ...line,
     about: `${fits} y\n${fits} yz\n${indented}`,
     flags: { ["a".repeat(15)]: toggle("Fits."), ["b".repeat(16)]: toggle("Below.") },

@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
 import type { Flag, Flags, FlagValues } from "./flag.ts";
-import { similarWord } from "./similar-word.ts";
+import { findSimilarWord } from "./suggestion.ts";
 import { InputError, UsageError, withUsage } from "./usage-error.ts";
 
 /** What a command accepts: parsing, `--help`, completion and error messages all come from this. */
@@ -39,7 +39,7 @@ export function defineCommand<Known extends Flags, Options>(
     try {
       const options = readCommandLine(line, argv);
       if (options !== "help") return await run(options, terminal);
-      terminal.out(helpOf(line));
+      terminal.out(formatHelp(line));
       return { code: 0 };
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -74,7 +74,7 @@ function refuseMistypedFlag(command: string, flags: Flags, argv: readonly string
     // `-oFILE` is a letter with its value.
     if (dashes === undefined || (dashes === "-" && letters.includes(letter))) continue;
     if (dashes === "--" && names.includes(name)) continue;
-    const meant = similarWord(name, names);
+    const meant = findSimilarWord(name, names);
     if (meant === undefined) continue;
     const advice = `\`leaderlab ${command} --help\` lists all flags`;
     throw new InputError(`there is no flag ${dashes}${name}; did you mean --${meant}? ${advice}`);
@@ -121,7 +121,9 @@ function usageOf(line: AnyCommandLine): string {
 }
 
 /** The output of `--help`. */
-export function helpOf<Known extends Flags, Options>(line: CommandLine<Known, Options>): string {
+export function formatHelp<Known extends Flags, Options>(
+  line: CommandLine<Known, Options>,
+): string {
   const { name, about, flags, examples, notes } = line;
   const parts = [
     formsOf(line),

@@ -1,6 +1,6 @@
-import { parseMs } from "../lab/duration.ts";
+import { parseMs } from "./duration.ts";
 import { UsageError } from "./usage-error.ts";
-import { wholeNumber } from "./whole-number.ts";
+import { parseInteger } from "./whole-number.ts";
 
 /** One flag of a command, in one place: its help, its default and its check. */
 export interface Flag<Value = unknown> {
@@ -94,14 +94,14 @@ export function oneOf<Name extends string>(names: readonly Name[]): ReadText<Nam
 }
 
 /** Takes a whole number within these bounds. */
-export function numberFrom(least: number, most: number): ReadText<number> {
-  return (text, name) => wholeNumber(name, text, least, most);
+export function integerBetween(least: number, most: number): ReadText<number> {
+  return (text, name) => parseInteger(name, text, least, most);
 }
 
 /** Takes whole seconds within these bounds, without a unit. */
-export function secondsFrom(least: number, most: number): ReadText<number> {
+export function secondsBetween(least: number, most: number): ReadText<number> {
   return (text, name) => {
-    if (/^\d+$/.test(text)) return wholeNumber(name, text, least, most);
+    if (/^\d+$/.test(text)) return parseInteger(name, text, least, most);
     const example = secondsOf(text) ?? 30;
     throw new UsageError(
       `--${name} takes seconds without a unit, such as ${example}, not "${text}"`,
@@ -119,7 +119,7 @@ function secondsOf(text: string): number | undefined {
 }
 
 /** Takes a TCP port; 0 means a free one. */
-export const port = numberFrom(0, 65_535);
+export const port = integerBetween(0, 65_535);
 
 /** Takes a duration such as `10s`, and returns milliseconds. */
 export const duration: ReadText<number> = (text, name) => parseMs(`--${name}`, text);

@@ -1,6 +1,6 @@
 import { runEtcd as runEtcdProcess } from "@leaderlab/etcd-server";
 import { ReadyFile } from "../files/ready-file.ts";
-import { saveMemoryAtRest } from "../memory-at-rest.ts";
+import { saveMemoryAtRest } from "../process/idle-memory.ts";
 import { bySignal, type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
 /** `leaderlab etcd`: the etcd-compatible server alone, with etcd's flags, log lines and exit codes. */

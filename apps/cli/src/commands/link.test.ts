@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
-import { takenPort } from "../testing/test-parts.ts";
+import { takenPort } from "../testing/fixtures.ts";
 import { runLink } from "./link.ts";
 
 test("a link prints its addresses as JSON, forwards until a fault is injected, and stops on Ctrl-C", async (t) => {

@@ -2,7 +2,7 @@ import { createSeededRandom } from "@leaderlab/clock";
 import { formatLinkName, type LinkName, parseLinkName } from "@leaderlab/cluster/faults";
 import { type Address, startStandaloneLink } from "@leaderlab/cluster/links";
 import { type CommandLine, defineCommand } from "../command-line/command-line.ts";
-import { flag, numberFrom, port, toggle } from "../command-line/flag.ts";
+import { flag, integerBetween, port, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { firstSignal } from "../terminal/terminal.ts";
 
@@ -24,7 +24,7 @@ const flags = {
   seed: flag({
     placeholder: "N",
     help: "Makes jitter repeatable. Default: different each time.",
-    read: numberFrom(0, 0xffff_ffff),
+    read: integerBetween(0, 0xffff_ffff),
   }),
   json: toggle("Print the addresses as one JSON object."),
 };

@@ -6,7 +6,7 @@ import {
   parseLndConfig,
   startLndNode,
 } from "@leaderlab/lnd-sim";
-import { nameFolder } from "../files/name-folder.ts";
+import { addFolderToError } from "../files/name-folder.ts";
 import { ReadyFile } from "../files/ready-file.ts";
 import { isReady, readyNode, splitReadyFile } from "../lnd/ready-node.ts";
 import {
@@ -51,7 +51,7 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
     });
     return await untilExit(await starting, log, terminal);
   } catch (error) {
-    return refuseStart(nameFolder(error, config.lndDir), log, terminal);
+    return refuseStart(addFolderToError(error, config.lndDir), log, terminal);
   }
 }
 

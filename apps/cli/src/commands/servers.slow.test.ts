@@ -11,7 +11,7 @@ import { createRunFolder } from "@leaderlab/lnd-sim/run-folder";
 import { ProcessGroup } from "@leaderlab/race/run";
 import { isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
-import { folderOf, takenPort } from "../testing/test-parts.ts";
+import { takenPort, tempFolder } from "../testing/fixtures.ts";
 import { explainTakenPort } from "../up/explain-taken-port.ts";
 import { planOf } from "../up/network-plan.ts";
 import type { UpOptions } from "../up/up-options.ts";
@@ -39,7 +39,7 @@ const lnd = (folder: string, ...flags: readonly string[]) => [
 ];
 
 test("up opens the planned channels before it is ready, records its timeline, and leaves nothing behind", async (t) => {
-  const path = join(folderOf(t), "run.jsonl");
+  const path = join(tempFolder(t), "run.jsonl");
   const network = "--peer --channel=lnd:alice=100000 --mine-every=10s";
   const flags = `--nodes=1 --ttl=600 --speed=2 --no-web --json --timeline=${path} ${network}`;
   const listen = t.mock.fn(() => () => {});
@@ -89,7 +89,7 @@ test("up names what keeps it from starting, and the flag to change", async (t) =
     [`--port=${port}`, taken("--port"), 1],
     [`--no-web --port=${port}`, taken("--port"), 1],
     [`--etcd-port=${port}`, taken("--etcd-port"), 1],
-    [`--timeline=${folderOf(t)}/none/run.jsonl`, "--timeline: ", 1],
+    [`--timeline=${tempFolder(t)}/none/run.jsonl`, "--timeline: ", 1],
     [`--etcd=127.0.0.1:${port}`, `etcd at 127.0.0.1:${port} does not answer: `, 1],
     ["--lnd-flag=nonsense", "--lnd-flag: failed to load config: unknown flag `nonsense'", 2],
   ] as const) {
@@ -103,7 +103,7 @@ test("up names what keeps it from starting, and the flag to change", async (t) =
 });
 
 test("lnd logs its addresses, keeps a ready file while it runs, and shuts down on Ctrl-C", async (t) => {
-  const folder = folderOf(t);
+  const folder = tempFolder(t);
   const path = join(folder, "ready.json");
   const argv = lnd(folder, "--rpclisten=127.0.0.1:0", "--ready-file", path);
   const { terminal, shows, interrupt, exit } = startAt(argv, { clock });
@@ -146,7 +146,7 @@ test("--ready-file is taken out of lnd's flags, and needs a path", async () => {
 });
 
 test("a node is ready when it serves, is held, or waits for a client to open its wallet", (t) => {
-  const folder = folderOf(t);
+  const folder = tempFolder(t);
   writeFileSync(join(folder, "password"), "password");
   const states: readonly WalletState[] = ["NON_EXISTING", "LOCKED", "RPC_ACTIVE", "SERVER_ACTIVE"];
   const readyStates = (...flags: string[]) => {
@@ -163,7 +163,7 @@ test("a node is ready when it serves, is held, or waits for a client to open its
 });
 
 test("replay --page serves a recording until Ctrl-C; a taken port gives exit code 1, a bad file 2", async (t) => {
-  const path = join(folderOf(t), "run.jsonl");
+  const path = join(tempFolder(t), "run.jsonl");
   writeFileSync(path, timelineHeaderLine());
   const { terminal, shows, interrupt } = startAt(["replay", "--page", "--port=0", path]);
   await shows("Ctrl-C ends it.");
@@ -178,7 +178,7 @@ test("replay --page serves a recording until Ctrl-C; a taken port gives exit cod
 });
 
 test("etcd --control writes its addresses to the ready file, and ends by the signal that stops it", async (t) => {
-  const path = join(folderOf(t), "ready.json");
+  const path = join(tempFolder(t), "ready.json");
   const urls = ["listen", "advertise"].map((name) => `--${name}-client-urls=http://127.0.0.1:0`);
   const virtual = createVirtualClock();
   const argv = ["etcd", ...urls, "--control=0", `--ready-file=${path}`];
@@ -247,7 +247,7 @@ test("a port of the proxy or of a node that cannot be opened is named with its o
 });
 
 test("a network file adds to the peers and channels of the command line", (t) => {
-  const file = join(folderOf(t), "network.yaml");
+  const file = join(tempFolder(t), "network.yaml");
   const channel = { from: "lnd", to: "bob", capacity: 100_000, pushed: 0 };
   const given = { peers: ["alice"], channels: [channel], mineEveryMs: undefined, file };
   assert.throws(() => planOf(given), { name: "InputError", message: /ENOENT/ });

@@ -1,10 +1,10 @@
 import type { SimulatedTimings } from "@leaderlab/cluster";
 import { computeTimings, noticesInTime, type Suggestion } from "@leaderlab/cluster/timing";
 import { defineCommand } from "../command-line/command-line.ts";
+import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { defaultSeeds, type TimingOptions, timingLine } from "../timing/timing-options.ts";
 import { renderSuggestion, renderTimings } from "../timing/timing-table.ts";
-import { createStyle } from "../up/style.ts";
 
 /** `leaderlab timing`. Exits with 0, with 1 when a target cannot be met, with 2 for bad input. */
 export const runTiming = defineCommand(timingLine, async (options, terminal) => {

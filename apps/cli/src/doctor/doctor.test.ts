@@ -5,7 +5,7 @@ import net from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { runAt } from "../testing/fake-terminal.ts";
-import { folderOf, replaceBuiltin } from "../testing/test-parts.ts";
+import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";
 
 /** Replaces this machine's ports: those in `refusals` fail with their code. Returns the ports that are open. */
 function replacePorts(t: TestContext, refusals: Record<number, string>): ReadonlySet<number> {
@@ -40,7 +40,7 @@ test("a port that cannot be opened is a problem, with a flag that avoids it", as
 
 test("a missing program is named with how to get it, and is not a problem", async (t) => {
   replacePorts(t, {});
-  const PATH = folderOf(t);
+  const PATH = tempFolder(t);
   writeFileSync(join(PATH, "curl"), "", { mode: 0o755 });
   const { stdout, ending } = await runAt(["doctor", "--json"], { env: { PATH } });
   const { version, diagnoses } = JSON.parse(stdout);

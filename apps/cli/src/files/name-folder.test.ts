@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nameFolder } from "./name-folder.ts";
+import { addFolderToError } from "./name-folder.ts";
 
 test("a write that fails on a full disk names its folder, once", () => {
   const error = Object.assign(new Error("ENOSPC: no space left on device, write"), {
@@ -8,8 +8,8 @@ test("a write that fails on a full disk names its folder, once", () => {
   });
   const named = "/lnd cannot be written: ENOSPC: no space left on device, write";
   for (let times = 0; times < 2; times++) {
-    assert.equal((nameFolder(error, "/lnd") as Error).message, named);
+    assert.equal((addFolderToError(error, "/lnd") as Error).message, named);
   }
   const other = new Error("other");
-  assert.equal((nameFolder(other, "/lnd") as Error).message, "other");
+  assert.equal((addFolderToError(other, "/lnd") as Error).message, "other");
 });

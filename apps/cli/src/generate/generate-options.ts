@@ -8,7 +8,7 @@ import {
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { flag, repeatedFlag } from "../command-line/flag.ts";
-import { hintAt } from "../command-line/similar-word.ts";
+import { didYouMean } from "../command-line/suggestion.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `leaderlab generate`. */
@@ -61,7 +61,7 @@ export const generateLine: CommandLine<typeof flags, GenerateRequest> = {
     const target = generatorNames.find((one) => one === name);
     if (target === undefined || more.length > 0) {
       throw new UsageError(
-        `expected one of ${generatorNames.join(", ")}${hintAt(name ?? "", generatorNames)}`,
+        `expected one of ${generatorNames.join(", ")}${didYouMean(name ?? "", generatorNames)}`,
       );
     }
     const nodes = node.length === 0 ? generateDefaults.nodes : node;

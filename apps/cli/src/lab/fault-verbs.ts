@@ -7,9 +7,9 @@ import {
   fieldsOfFault,
   parseFaultSpec,
 } from "@leaderlab/cluster/faults";
+import { parseMs } from "../command-line/duration.ts";
 import { anyText, duration, type Flag, flag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { parseMs } from "./duration.ts";
 import type { LabVerb } from "./lab-verb.ts";
 
 /** `latencyMs` is `--latency-ms` on a command line. */

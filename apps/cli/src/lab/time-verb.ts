@@ -1,5 +1,5 @@
+import { parseMs } from "../command-line/duration.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { parseMs } from "./duration.ts";
 import type { LabVerb } from "./lab-verb.ts";
 
 interface TimeReply {

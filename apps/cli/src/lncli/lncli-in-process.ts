@@ -1,7 +1,7 @@
 import type { RunLncli } from "@leaderlab/check/run";
 import type { Clock, Random } from "@leaderlab/clock";
-import { runLncli } from "../commands/lncli.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { runLncli } from "./run-lncli.ts";
 
 /**
  * `leaderlab lncli` for the probes that `check` runs: in this process, so that it responds as fast as lnd's own,

@@ -6,16 +6,16 @@ import {
 } from "@leaderlab/leader-proxy";
 import { contractFlag } from "../check/file-flags.ts";
 import type { CommandLine } from "../command-line/command-line.ts";
+import { parseEtcdEndpoint, parseEtcdUser } from "../command-line/etcd-endpoint.ts";
 import {
   anyText,
   type FlagValues,
   flag,
-  numberFrom,
+  integerBetween,
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { endpointOf, userOf } from "../etcd-endpoint.ts";
 import { readFile } from "../files/read-file.ts";
 
 /** The options of `leaderlab proxy`. */
@@ -55,7 +55,7 @@ export interface ProxyEtcd {
 
 const maxBackends = 100;
 const maxPemBytes = 1024 * 1024;
-const checkMs = numberFrom(10, 600_000);
+const checkMs = integerBetween(10, 600_000);
 
 const flags = {
   backend: repeatedFlag({
@@ -130,7 +130,7 @@ const flags = {
     placeholder: "N",
     help: "The maximum number of clients of each port.",
     initial: "1000",
-    read: numberFrom(1, 100_000),
+    read: integerBetween(1, 100_000),
   }),
   json: toggle("Print each line as a JSON object."),
 };
@@ -236,7 +236,7 @@ function etcdOf(values: Values): ProxyEtcd | undefined {
       "with --etcd every backend needs a name, its --cluster.id: --backend NAME=HOST:PORT",
     );
   }
-  const endpoints = values.etcd.flatMap((text) => text.split(",")).map(endpointOf);
+  const endpoints = values.etcd.flatMap((text) => text.split(",")).map(parseEtcdEndpoint);
   const isTls = endpoints.some((endpoint) => endpoint.isTls);
   if (isTls && !endpoints.every((endpoint) => endpoint.isTls)) {
     throw new UsageError("--etcd takes members that are all https, or all http");
@@ -244,7 +244,7 @@ function etcdOf(values: Values): ProxyEtcd | undefined {
   return {
     endpoints: endpoints.map(({ address }) => address),
     tls: isTls ? etcdTls(values) : undefined,
-    user: userOf(values["etcd-user"]),
+    user: parseEtcdUser(values["etcd-user"]),
     prefix: `${values["etcd-namespace"] ?? ""}${values["etcd-prefix"] ?? "/leader/"}`,
   };
 }

@@ -1,8 +1,8 @@
 import type { LeaderChange, LeaderProxy, LeaderTracker } from "@leaderlab/leader-proxy";
+import { version } from "../process/version.ts";
+import { createStyle } from "../terminal/style.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { timeOfDay } from "../terminal/time-of-day.ts";
-import { createStyle } from "../up/style.ts";
-import { version } from "../version.ts";
 import type { ProxyOptions } from "./proxy-options.ts";
 
 /** What a proxy prints: its addresses, then a line for each change. */

@@ -8,7 +8,7 @@ import type { LeaderChange, LeaderProxy } from "@leaderlab/leader-proxy";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { runProxy } from "../commands/proxy.ts";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
-import { takenPort } from "../testing/test-parts.ts";
+import { takenPort } from "../testing/fixtures.ts";
 import { proxyLine } from "./proxy-options.ts";
 import { createProxyReport } from "./proxy-report.ts";
 

@@ -11,7 +11,7 @@ import {
   anyText,
   duration,
   flag,
-  numberFrom,
+  integerBetween,
   oneOf,
   readVariable,
   repeatedFlag,
@@ -40,7 +40,7 @@ const flags = {
     placeholder: "N",
     help: "How many copies run.",
     initial: "3",
-    read: numberFrom(2, 20),
+    read: integerBetween(2, 20),
   }),
   for: flag({
     placeholder: "D",
@@ -85,13 +85,13 @@ const flags = {
   seed: flag({
     placeholder: "N",
     help: "Repeats the faults of another run. Default: different each time.",
-    read: numberFrom(0, 0xffff_ffff),
+    read: integerBetween(0, 0xffff_ffff),
   }),
   "etcd-members": flag({
     placeholder: "N",
     help: "How many members etcd has; with several, one of them dies, too.",
     initial: "1",
-    read: numberFrom(1, 7),
+    read: integerBetween(1, 7),
   }),
   gap: flag({
     placeholder: "D",

@@ -11,8 +11,8 @@ import {
   shrinkRace,
 } from "@leaderlab/race/run";
 import { InputError } from "../command-line/usage-error.ts";
+import { checkTimelineFile } from "../files/record-timeline.ts";
 import { bySignal, type Ending, type EndSignal, type Terminal } from "../terminal/terminal.ts";
-import { checkTimelineFile } from "../up/record-timeline.ts";
 import type { RaceCommandOptions } from "./race-options.ts";
 import { raceJson, renderRace } from "./race-report.ts";
 

@@ -2,9 +2,9 @@ import { rmSync } from "node:fs";
 import type { Cluster, ScenarioOutcome } from "@leaderlab/cluster";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/cluster/scenarios";
+import { createStyle } from "../terminal/style.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
-import { createStyle } from "../up/style.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
@@ -40,7 +40,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
   const style = createStyle(terminal.hasColor);
   // Listing scenarios must not load everything that a cluster needs.
   const { runScenario } = await import("@leaderlab/cluster");
-  const { renderEvent } = await import("../up/event-line.ts");
+  const { renderEvent } = await import("../terminal/event-line.ts");
   let cluster: Cluster | undefined;
   try {
     cluster = await start(options, folder, terminal);

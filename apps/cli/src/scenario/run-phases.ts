@@ -1,9 +1,9 @@
 import { type PlayedPhase, playPhase } from "@leaderlab/cluster/memory";
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { type Harm, worstHarm } from "@leaderlab/cluster/state";
+import { createStyle } from "../terminal/style.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
-import { createStyle } from "../up/style.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;

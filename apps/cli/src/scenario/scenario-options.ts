@@ -8,10 +8,17 @@ import {
   scenarioNames,
 } from "@leaderlab/cluster/scenarios";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { anyText, choice, flag, numberFrom, repeatedFlag, toggle } from "../command-line/flag.ts";
-import { hintAt } from "../command-line/similar-word.ts";
+import { parseEtcdEndpoint } from "../command-line/etcd-endpoint.ts";
+import {
+  anyText,
+  choice,
+  flag,
+  integerBetween,
+  repeatedFlag,
+  toggle,
+} from "../command-line/flag.ts";
+import { didYouMean } from "../command-line/suggestion.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
-import { endpointOf } from "../etcd-endpoint.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
 
 /** The options of `leaderlab scenario`. */
@@ -46,12 +53,12 @@ const flags = {
     placeholder: "N",
     help: "The seed of a simulation.",
     initial: "1",
-    read: numberFrom(0, 999_999_999_999_999),
+    read: integerBetween(0, 999_999_999_999_999),
   }),
   phases: flag({
     placeholder: "N",
     help: "Run it N times, with the first fault a little later each time, and print the worst time without invoices, with two leaders and with traffic to a wrong node. Simulation only.",
-    read: numberFrom(1, 200),
+    read: integerBetween(1, 200),
   }),
   json: toggle("Print every event and the verdicts as one JSON object per line."),
 };
@@ -77,7 +84,7 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
     }
     const etcd = values.etcd
       .flatMap((text) => text.split(","))
-      .map((url) => ({ ...endpointOf(url), insecureSkipVerify: false }));
+      .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify: false }));
     const runtime = values.runtime ?? values.fabric ?? (etcd.length > 0 ? "sockets" : "memory");
     if (runtime === "memory" && etcd.length > 0)
       throw new UsageError("--etcd requires --runtime sockets");
@@ -110,7 +117,7 @@ function load(name: string): Scenario {
     text = decodeText(readFile(name, maxScenarioBytes));
   } catch (error) {
     if (error instanceof InputError) throw error;
-    const hint = hintAt(name, scenarioNames()) || "; `leaderlab scenario list` shows all";
+    const hint = didYouMean(name, scenarioNames()) || "; `leaderlab scenario list` shows all";
     throw new InputError(
       `there is no scenario and no file ${name} (${(error as Error).message})${hint}`,
     );

@@ -1,9 +1,9 @@
 import type { HeldPorts } from "@leaderlab/check/lab";
 import { type HeldState, heldStates } from "@leaderlab/check/lint";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { anyText, flag, numberFrom, repeatedFlag, toggle } from "../command-line/flag.ts";
+import { anyText, flag, integerBetween, repeatedFlag, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { wholeNumber } from "../command-line/whole-number.ts";
+import { parseInteger } from "../command-line/whole-number.ts";
 
 /** A node to hold. */
 export interface RequestedNode {
@@ -45,13 +45,13 @@ const flags = {
     placeholder: "MS",
     help: "How late a node in the state slow answers, in milliseconds.",
     initial: "1000",
-    read: numberFrom(1, 3_600_000),
+    read: integerBetween(1, 3_600_000),
   }),
   control: flag({
     placeholder: "PORT",
     help: `A port for changing states while it runs, 0 for a free one: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
     initial: "0",
-    read: numberFrom(0, highestPort),
+    read: integerBetween(0, highestPort),
   }),
   json: toggle("Print all addresses as one JSON object."),
 };
@@ -91,8 +91,8 @@ function placesOfStates(
   const names = states.split(",");
   const highestFirst = highestPort - names.length + 1;
   const first = {
-    rest: rest === undefined ? 0 : wholeNumber("rest-port", rest, 1, highestFirst),
-    rpc: rpc === undefined ? 0 : wholeNumber("rpc-port", rpc, 1, highestFirst),
+    rest: rest === undefined ? 0 : parseInteger("rest-port", rest, 1, highestFirst),
+    rpc: rpc === undefined ? 0 : parseInteger("rpc-port", rpc, 1, highestFirst),
   };
   return names.map((name, index) => ({
     name: `lnd-${index + 1}`,
@@ -112,7 +112,7 @@ function placeOf(text: string, index: number): RequestedNode {
       `--ports takes [NAME:]STATE=REST[/GRPC], separated by commas, not "${text}"`,
     );
   }
-  const port = (digits: string) => wholeNumber("ports", digits, 0, highestPort);
+  const port = (digits: string) => parseInteger("ports", digits, 0, highestPort);
   return { name, state: stateOf(state), ports: { rest: port(rest), rpc: port(rpc) } };
 }
 

@@ -1,6 +1,13 @@
 import { type FaultProfile, faultProfiles } from "@leaderlab/cluster/fault-profiles";
 import type { CommandLine } from "../command-line/command-line.ts";
-import { anyText, choice, flag, numberFrom, secondsFrom, toggle } from "../command-line/flag.ts";
+import {
+  anyText,
+  choice,
+  flag,
+  integerBetween,
+  secondsBetween,
+  toggle,
+} from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `leaderlab sim`. */
@@ -33,25 +40,25 @@ const flags = {
     placeholder: "N",
     help: "The seed.",
     initial: "1",
-    read: numberFrom(0, Number.MAX_SAFE_INTEGER),
+    read: integerBetween(0, Number.MAX_SAFE_INTEGER),
   }),
   runs: flag({
     placeholder: "N",
     help: "Try N consecutive seeds, on all cores, and stop at the first that fails.",
     initial: "1",
-    read: numberFrom(1, 1_000_000),
+    read: integerBetween(1, 1_000_000),
   }),
   nodes: flag({
     placeholder: "N",
     help: "The number of nodes, from 1 to 10000.",
     initial: "5",
-    read: numberFrom(1, 10_000),
+    read: integerBetween(1, 10_000),
   }),
   ttl: flag({
     placeholder: "S",
     help: "The election's session TTL in seconds.",
     initial: "10",
-    read: secondsFrom(1, 86_400),
+    read: secondsBetween(1, 86_400),
   }),
   hours: flag({
     placeholder: "H",
@@ -72,13 +79,13 @@ const flags = {
     placeholder: "N",
     help: "The number of members of etcd, from 1 to 7; with chaos and several, also faults on them and on the links between them.",
     initial: "1",
-    read: numberFrom(1, 7),
+    read: integerBetween(1, 7),
   }),
   limit: flag({
     placeholder: "S",
     help: "Stop after this many seconds of real time.",
     initial: "600",
-    read: secondsFrom(1, 1_000_000),
+    read: secondsBetween(1, 1_000_000),
   }),
   timeline: flag({
     placeholder: "FILE",

@@ -9,7 +9,7 @@ import { createVirtualClock, settle } from "@leaderlab/clock";
 import { type SimulationResult, simulate } from "@leaderlab/cluster";
 import { runCommand } from "../run-command.ts";
 import { createFakeTerminal, runAt, startAt } from "../testing/fake-terminal.ts";
-import { folderOf, replaceBuiltin } from "../testing/test-parts.ts";
+import { replaceBuiltin, tempFolder } from "../testing/fixtures.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-sim-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -161,7 +161,7 @@ function scriptWorkers(t: TestContext) {
 test("of several failing seeds the first counts, even when it ends last; it is written for replay", async (t) => {
   const workers = scriptWorkers(t);
   const clock = createVirtualClock();
-  const out = join(folderOf(t), "a", "b");
+  const out = join(tempFolder(t), "a", "b");
   const { terminal, ended } = startAt([...brief, "--runs=9", `--out=${out}`], { clock });
   await workers.answer(1, "message", passing);
   await clock.advance(1000);
@@ -202,7 +202,7 @@ test("at the time limit the workers are stopped, and no further seed is tried", 
 
 test("the summary of a single seed has the spread of its failovers, and each kind of window", async (t) => {
   const workers = scriptWorkers(t);
-  const { terminal, ended } = startAt([...brief, "--runs=2", `--out=${folderOf(t)}`]);
+  const { terminal, ended } = startAt([...brief, "--runs=2", `--out=${tempFolder(t)}`]);
   await workers.answer(1, "message", failing);
   await workers.answer(2, "message", passing);
   await ended;
@@ -223,7 +223,7 @@ test("the error of a worker ends the search with exit code 2", async (t) => {
 });
 
 test("a timeline names the shape of its run, and Ctrl-C discards one that is not complete", async (t) => {
-  const folder = folderOf(t);
+  const folder = tempFolder(t);
   const path = join(folder, "run.jsonl");
   const shapeOf = async (...flags: string[]) => {
     await run(...brief, `--timeline=${path}`, ...flags);

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createFakeTerminal } from "../testing/fake-terminal.ts";
-import { renderEvent } from "../up/event-line.ts";
-import { createStyle } from "../up/style.ts";
+import { renderEvent } from "./event-line.ts";
+import { createStyle } from "./style.ts";
 import type { Terminal } from "./terminal.ts";
 import { visibleTerminal } from "./visible-terminal.ts";
 

@@ -16,9 +16,9 @@ import {
   duration,
   type FlagValues,
   flag,
-  numberFrom,
+  integerBetween,
   type ReadText,
-  secondsFrom,
+  secondsBetween,
   toggle,
 } from "../command-line/flag.ts";
 import { InputError, UsageError } from "../command-line/usage-error.ts";
@@ -51,12 +51,12 @@ const flags = {
   "cluster.leader-session-ttl": flag({
     placeholder: "S",
     help: "The election's session TTL in seconds. lnd's default: 90.",
-    read: forLnd(secondsFrom(0, Number.MAX_SAFE_INTEGER)),
+    read: forLnd(secondsBetween(0, Number.MAX_SAFE_INTEGER)),
   }),
   ttl: flag({
     placeholder: "S",
     help: "The same.",
-    read: forLnd(secondsFrom(0, Number.MAX_SAFE_INTEGER)),
+    read: forLnd(secondsBetween(0, Number.MAX_SAFE_INTEGER)),
   }),
   "healthcheck.leader.interval": flag({
     placeholder: "D",
@@ -66,7 +66,7 @@ const flags = {
   "healthcheck.leader.attempts": flag({
     placeholder: "N",
     help: "How many checks must fail; 0 for no checks. lnd's default: 1.",
-    read: forLnd(numberFrom(0, maxCount)),
+    read: forLnd(integerBetween(0, maxCount)),
   }),
   "healthcheck.leader.timeout": flag({
     placeholder: "D",
@@ -94,13 +94,13 @@ const flags = {
     placeholder: "N",
     help: "How many probes must fail before a node is not ready.",
     initial: `${defaultProbe.failureThreshold}`,
-    read: numberFrom(1, maxCount),
+    read: integerBetween(1, maxCount),
   }),
   "probe.success-threshold": flag({
     placeholder: "N",
     help: "How many probes must pass before a node is ready.",
     initial: `${defaultProbe.successThreshold}`,
-    read: numberFrom(1, maxCount),
+    read: integerBetween(1, maxCount),
   }),
   takeover: flag({
     placeholder: "D",
@@ -121,7 +121,7 @@ const flags = {
   simulate: flag({
     placeholder: "N",
     help: `Simulate clusters with N seeds; 0 for none but a suggestion. Default: ${defaultSeeds.most} seeds, or as many as run in ${defaultSeeds.ms / 1000} s.`,
-    read: numberFrom(0, maxSeeds),
+    read: integerBetween(0, maxSeeds),
   }),
   json: toggle("Print JSON; an unbounded time is null."),
 };

@@ -7,7 +7,7 @@ import {
   seconds,
   type TimingName,
 } from "@leaderlab/cluster/timing";
-import type { Style } from "../up/style.ts";
+import type { Style } from "../terminal/style.ts";
 import type { TimedNode } from "./timing-options.ts";
 
 const lineWidth = 110;

@@ -6,8 +6,8 @@ import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { readCommandLine } from "../command-line/command-line.ts";
 import { runTiming } from "../commands/timing.ts";
+import { createStyle } from "../terminal/style.ts";
 import { createFakeTerminal, runAt } from "../testing/fake-terminal.ts";
-import { createStyle } from "../up/style.ts";
 import { timingLine } from "./timing-options.ts";
 import { renderSuggestion } from "./timing-table.ts";
 

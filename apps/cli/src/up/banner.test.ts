@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Peer } from "@leaderlab/cluster";
 import { startMemoryCluster } from "@leaderlab/cluster/memory";
+import { createStyle } from "../terminal/style.ts";
 import { type BannerFacts, renderBanner } from "./banner.ts";
-import { createStyle } from "./style.ts";
 
 test("the banner mentions a feature only when the playground has it", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 1, proxy: {} });

@@ -1,6 +1,6 @@
 import { dirname } from "node:path";
 import type { ClusterSnapshot, Peer } from "@leaderlab/cluster";
-import type { Style } from "./style.ts";
+import type { Style } from "../terminal/style.ts";
 import { defaultWebPort } from "./up-options.ts";
 
 /** The content of the start-up block. */

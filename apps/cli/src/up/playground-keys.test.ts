@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import { startCluster } from "@leaderlab/cluster";
-import { replaceBuiltin } from "../testing/test-parts.ts";
+import { replaceBuiltin } from "../testing/fixtures.ts";
 import { openPage } from "./open-page.ts";
 import { listenToKeys } from "./playground-keys.ts";
 

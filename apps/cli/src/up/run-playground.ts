@@ -25,19 +25,19 @@ import {
 } from "@leaderlab/lnd-sim";
 import { type Playground, startPlayground } from "@leaderlab/playground";
 import { InputError } from "../command-line/usage-error.ts";
-import { nameFolder } from "../files/name-folder.ts";
+import { addFolderToError } from "../files/name-folder.ts";
+import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
+import { version } from "../process/version.ts";
+import { renderEvent } from "../terminal/event-line.ts";
+import { createStyle } from "../terminal/style.ts";
 import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
-import { version } from "../version.ts";
 import { renderBanner } from "./banner.ts";
 import { checkEtcd } from "./check-etcd.ts";
-import { renderEvent } from "./event-line.ts";
 import { explainTakenPort } from "./explain-taken-port.ts";
 import { openPlanned, planOf } from "./network-plan.ts";
 import { openPage } from "./open-page.ts";
 import { listenToKeys } from "./playground-keys.ts";
-import { checkTimelineFile, recordTimeline } from "./record-timeline.ts";
-import { createStyle } from "./style.ts";
 import { defaultWebPort, type UpOptions } from "./up-options.ts";
 
 const electionPrefix = "cluster-leader";
@@ -96,7 +96,7 @@ async function run(
   } catch (error) {
     const text =
       error instanceof MissingPackageError ? error.message : explainTakenPort(error, options);
-    if (text === undefined) throw nameFolder(error, folder);
+    if (text === undefined) throw addFolderToError(error, folder);
     complain(text);
     return { code: 1 };
   } finally {

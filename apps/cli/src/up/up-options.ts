@@ -1,20 +1,20 @@
 import type { EtcdEndpoint, NetworkPlan, PostgresOptions } from "@leaderlab/cluster";
 import { type ChannelOrder, clusterName, maxFolderBytes } from "@leaderlab/lnd-sim";
 import type { CommandLine } from "../command-line/command-line.ts";
+import { parseEtcdEndpoint, parseEtcdUser } from "../command-line/etcd-endpoint.ts";
 import {
   anyText,
   choice,
   duration,
   type FlagValues,
   flag,
-  numberFrom,
+  integerBetween,
   port,
   repeatedFlag,
-  secondsFrom,
+  secondsBetween,
   toggle,
 } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { endpointOf, userOf } from "../etcd-endpoint.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { versionFlag } from "../lnd/version-flag.ts";
 
@@ -78,13 +78,13 @@ const flags = {
     placeholder: "N",
     help: `The number of nodes, up to ${maxNodes}; with 0 there is only etcd, for your own programs.`,
     initial: "3",
-    read: numberFrom(0, maxNodes),
+    read: integerBetween(0, maxNodes),
   }),
   ttl: flag({
     placeholder: "S",
     help: "The election's session TTL in seconds; lnd's own is 90, and etcd grants at least 2.",
     initial: "3",
-    read: secondsFrom(1, maxTtlSeconds),
+    read: secondsBetween(1, maxTtlSeconds),
   }),
   speed: flag({
     placeholder: "X",
@@ -137,7 +137,7 @@ const flags = {
     placeholder: "N",
     help: `The number of members of the etcd in memory, from 1 to ${maxMembers}, on the ports after the first one's. With several they elect a leader of their own, and each node talks to one of them.`,
     initial: "1",
-    read: numberFrom(1, maxMembers),
+    read: integerBetween(1, maxMembers),
   }),
   "rest-port": flag({
     placeholder: "P",
@@ -224,7 +224,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
   read(values) {
     const { nodes } = values;
     if (nodes === 0) checkWithoutNodes(values);
-    const user = userOf(values["etcd-user"]);
+    const user = parseEtcdUser(values["etcd-user"]);
     const insecureSkipVerify = values["etcd-insecure-skip-verify"];
     const network = networkOptionsOf(values);
     const { timeline, network: planFile } = values;
@@ -253,7 +253,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
       ttlSeconds: values.ttl,
       etcd: values.etcd
         .flatMap((text) => text.split(","))
-        .map((url) => ({ ...endpointOf(url), insecureSkipVerify, ...(user && { user }) })),
+        .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),
       namespace: values.namespace,
       postgres: postgresOf(values),
       webPort: values.port,

@@ -1,9 +1,9 @@
-import { UsageError } from "./command-line/usage-error.ts";
+import { UsageError } from "./usage-error.ts";
 
 const maxPort = 65_535;
 
 /** `host:port` of a URL, and whether it is https. Throws UsageError. */
-export function endpointOf(url: string): { address: string; isTls: boolean } {
+export function parseEtcdEndpoint(url: string): { address: string; isTls: boolean } {
   const [, scheme = "http", host, port] =
     /^(?:(https?):\/\/)?(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})\/?$/.exec(url.trim()) ?? [];
   if (host === undefined || Number(port) > maxPort) {
@@ -13,7 +13,9 @@ export function endpointOf(url: string): { address: string; isTls: boolean } {
 }
 
 /** The name and the password in NAME:PASSWORD. Throws UsageError. */
-export function userOf(text: string | undefined): { name: string; password: string } | undefined {
+export function parseEtcdUser(
+  text: string | undefined,
+): { name: string; password: string } | undefined {
   if (text === undefined) return undefined;
   const colon = text.indexOf(":");
   if (colon < 1) throw new UsageError("--etcd-user takes NAME:PASSWORD");

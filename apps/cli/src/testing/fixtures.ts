@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 
 /** A folder that is removed after the test. */
-export function folderOf(t: TestContext): string {
+export function tempFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   return folder;

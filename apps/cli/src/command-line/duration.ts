@@ -1,5 +1,5 @@
 import { parseGoDuration } from "@leaderlab/golang";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "./usage-error.ts";
 
 const nanosecondsPerMs = 1_000_000;
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { similarWord } from "./similar-word.ts";
+import { findSimilarWord } from "./suggestion.ts";
 
 test("a mistyped word is recognized by few wrong, missing or swapped letters, or by its beginning", () => {
   const known = ["up", "check", "scenario", "serve-lab", "replay", "faults", "fault"];
@@ -19,6 +19,6 @@ test("a mistyped word is recognized by few wrong, missing or swapped letters, or
     "": undefined,
   };
   for (const [typed, word] of Object.entries(meant)) {
-    assert.equal(similarWord(typed, known), word, typed);
+    assert.equal(findSimilarWord(typed, known), word, typed);
   }
 });

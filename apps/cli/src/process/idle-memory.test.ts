@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { saveMemoryAtRest } from "./memory-at-rest.ts";
+import { saveMemoryAtRest } from "./idle-memory.ts";
 
 const [on, off] = ["--optimize-for-size", "--no-optimize-for-size"];
 

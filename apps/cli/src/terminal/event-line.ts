@@ -1,8 +1,8 @@
 import { describeFault, type TimelineEvent } from "@leaderlab/cluster";
 import { type EventTone, eventWords } from "@leaderlab/cluster/state";
-import { timeOfDay } from "../terminal/time-of-day.ts";
-import { visibleValue } from "../terminal/visible-terminal.ts";
 import type { Style } from "./style.ts";
+import { timeOfDay } from "./time-of-day.ts";
+import { visibleValue } from "./visible-terminal.ts";
 
 /** One event as one line: the time of day, the node, what happened. */
 export function renderEvent(happened: TimelineEvent, style: Style): string {
