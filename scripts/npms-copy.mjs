@@ -26,7 +26,7 @@ export function writeDeclarations() {
   const args = [compiler, "-p", join(root, "tsconfig.declarations.json"), "--outDir", out];
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" });
   if (status !== 0) process.exit(status ?? 1);
-  for (const place of ["packages", "apps"]) {
+  for (const place of ["packages", "apps", "compat"]) {
     for (const name of readdirSync(join(out, place))) {
       renameSync(join(out, place, name, "src"), join(root, place, name, "dist"));
     }

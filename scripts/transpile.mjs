@@ -9,7 +9,7 @@ export async function transpile() {
   const { build } = await import("esbuild");
   await build({
     absWorkingDir: root,
-    entryPoints: ["packages", "apps"].flatMap(entriesUnder),
+    entryPoints: ["packages", "apps", "compat"].flatMap(entriesUnder),
     outdir: root,
     bundle: true,
     format: "esm",

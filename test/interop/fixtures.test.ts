@@ -13,7 +13,7 @@ import { truthTable } from "@leaderlab/check/run";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lncliInProcess } from "../../apps/cli/src/lncli/lncli-in-process.ts";
-import { judgeFile } from "../../packages/check/src/judge-file.ts";
+import { judgeFile } from "../../packages/check/src/check/judge-file.ts";
 import { type Fixture, fixtures } from "../../packages/check/src/testing/fixtures.ts";
 import { needs, parts } from "../harness/required-part.ts";
 

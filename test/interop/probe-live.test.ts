@@ -9,8 +9,8 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { awaitEvent, type ClusterNode, startCluster } from "@leaderlab/cluster";
 import { Kubelet } from "../../packages/check/src/play/kubernetes/kubelet.ts";
 import { RunRecord } from "../../packages/check/src/play/kubernetes/run-record.ts";
-import { runExec } from "../../packages/check/src/scripts/real-shell/exec-probe.ts";
-import { ExecSandbox } from "../../packages/check/src/scripts/real-shell/exec-sandbox.ts";
+import { runExec } from "../../packages/check/src/play/scripts/real-shell/exec-probe.ts";
+import { ExecSandbox } from "../../packages/check/src/play/scripts/real-shell/exec-sandbox.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 

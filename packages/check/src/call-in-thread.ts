@@ -1,5 +1,5 @@
 import type { MessagePort, Worker } from "node:worker_threads";
-import { SourceError } from "./files/source-error.ts";
+import { SourceError } from "./model/files/source-error.ts";
 
 /** What the thread answers. */
 type Reply =

@@ -1,9 +1,9 @@
 /** What `leaderlab check` needs. The lab is only loaded when something is run. */
 
 export * from "./check/index.ts";
-export type { SourceText } from "./files/source-text.ts";
-export { isKubernetesVersion } from "./play/kubernetes/kubernetes-version.ts";
-export type { CheckReport } from "./report/check-report.ts";
+export type { CheckReport } from "./model/check-report.ts";
+export { isKubernetesVersion } from "./model/cluster/kubernetes-version.ts";
+export type { SourceText } from "./model/files/source-text.ts";
 export {
   conclusionOf,
   exitCodes,

@@ -2,7 +2,7 @@
 export type {
   /** @deprecated Use `Unfixed`. */
   Unfixed as Unmended,
-} from "./findings/fix/fix-file.ts";
+} from "./check/fix/fix-file.ts";
 export type {
   /** @deprecated Use `HeldNodeSlot`. */
   HeldNodeSlot as HeldPlace,

@@ -1,6 +1,5 @@
 export * from "./check/index.ts";
 export * from "./contracts/index.ts";
-export type { Unmended } from "./deprecated.ts";
 export * from "./findings/rules/index.ts";
 export * from "./lint.ts";
 export * from "./play/over-time/index.ts";

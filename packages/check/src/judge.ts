@@ -2,13 +2,13 @@
  * Names of earlier releases for the results of checks. They block until the check has been played, and need Node.
  */
 import { callInThread } from "./call-in-thread.ts";
-import type { HeldState } from "./report/check-report.ts";
-import type { Judgement } from "./scripts/script-verdict.ts";
-import type { Block } from "./scripts/syntax/syntax.ts";
+import type { HeldState } from "./model/check-report.ts";
+import type { Block } from "./model/scripts/syntax.ts";
+import type { Judgement } from "./play/scripts/script-verdict.ts";
 import { textOfScript } from "./scripts.ts";
 
-export { lndStates } from "./report/check-report.ts";
-export type { Judgement } from "./scripts/script-verdict.ts";
+export { lndStates } from "./model/check-report.ts";
+export type { Judgement } from "./play/scripts/script-verdict.ts";
 
 /** A node, as a check sees it. */
 interface JudgedNode {

@@ -1,4 +1,10 @@
-export { expectationsOf, expectedOf } from "./deployment/expected-of.ts";
+export { type FixedFile, proposeFixes, type Unfixed } from "./check/fix/fix-file.ts";
+export { judgeFile, type LintedFile, type LintFileSettings } from "./check/judge-file.ts";
+export type { Unmended } from "./deprecated.ts";
+export { duplicateIds } from "./findings/settings/duplicate-ids.ts";
+export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
+export * from "./model/check-report.ts";
+export { expectationsOf, expectedOf } from "./model/deployment/expected-of.ts";
 export {
   kubernetesTimings,
   type Probe,
@@ -6,8 +12,8 @@ export {
   type ProbedContainer,
   type ProbeRole,
   type ProbeTimings,
-} from "./deployment/probe.ts";
-export { shellOf } from "./deployment/read-probe.ts";
+} from "./model/deployment/probe.ts";
+export { shellOf } from "./model/deployment/read-probe.ts";
 export {
   type FileKind,
   type Linted,
@@ -15,19 +21,14 @@ export {
   type Shell,
   shells,
   type Unjudged,
-} from "./files/file-kind.ts";
-export { hasLine } from "./files/has-line.ts";
-export { SourceError } from "./files/source-error.ts";
-export { maxSourceBytes, tooLarge } from "./files/source-limit.ts";
-export { sourceOf } from "./files/source-of.ts";
-export { SourcePositions } from "./files/source-positions.ts";
-export type { SourceText } from "./files/source-text.ts";
-export type { Edit, Finding, Notice, Position } from "./findings/finding.ts";
-export { type FixedFile, proposeFixes, type Unfixed } from "./findings/fix/fix-file.ts";
-export { judgeFile, type LintedFile, type LintFileSettings } from "./judge-file.ts";
-export { duplicateIds } from "./manifests/lnd-conf/lnd-conf-kind.ts";
-export { readConf } from "./manifests/lnd-conf/read-conf.ts";
-export * from "./report/check-report.ts";
+} from "./model/file-kind.ts";
+export { hasLine } from "./model/files/has-line.ts";
+export { SourceError } from "./model/files/source-error.ts";
+export { maxSourceBytes, tooLarge } from "./model/files/source-limit.ts";
+export { sourceOf } from "./model/files/source-of.ts";
+export { SourcePositions } from "./model/files/source-positions.ts";
+export type { SourceText } from "./model/files/source-text.ts";
+export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
 export { visibleText } from "./report/visible-text.ts";
 export {
   fileKindOf,

@@ -2,19 +2,15 @@
  * Names of earlier releases for reading shell scripts. They block until the shell's parser has answered, and need Node.
  */
 import { callInThread } from "./call-in-thread.ts";
-import { commandsIn } from "./scripts/syntax/commands-in.ts";
 import {
   type Block,
   literalOf,
   type Range,
   type ShellCommand,
   ShellSyntaxError,
-} from "./scripts/syntax/syntax.ts";
+} from "./model/scripts/syntax.ts";
+import { commandsIn } from "./play/scripts/syntax/commands-in.ts";
 
-export { parseLncli } from "./scripts/programs/lncli.ts";
-export { parseFlags } from "./scripts/programs/parse-flags.ts";
-export { inlineScript, innerCommand } from "./scripts/programs/wrappers.ts";
-export { commandsIn } from "./scripts/syntax/commands-in.ts";
 export {
   type Block,
   type Redirect,
@@ -23,7 +19,11 @@ export {
   type SimpleCommand,
   type Word,
   type WordPart,
-} from "./scripts/syntax/syntax.ts";
+} from "./model/scripts/syntax.ts";
+export { parseLncli } from "./play/scripts/programs/lncli.ts";
+export { parseFlags } from "./play/scripts/programs/parse-flags.ts";
+export { inlineScript, innerCommand } from "./play/scripts/programs/wrappers.ts";
+export { commandsIn } from "./play/scripts/syntax/commands-in.ts";
 
 type Read = Block | { readonly message: string; readonly offset: number };
 

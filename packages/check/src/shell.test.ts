@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { HeldState } from "./model/check-report.ts";
 import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
-import type { HeldState } from "./report/check-report.ts";
-import { PlayableScript } from "./scripts/playable-script.ts";
+import { PlayableScript } from "./play/scripts/playable-script.ts";
 import { judgeIn } from "./shell.ts";
 
 const serves = "lncli state | grep -q SERVER_ACTIVE";

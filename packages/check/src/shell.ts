@@ -1,15 +1,16 @@
 /*
  * The shell in which checks are played: nothing of this machine exists in it, and a node in memory answers.
  */
-import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
-import type { HeldState } from "./report/check-report.ts";
-import { PlayedScript } from "./scripts/played-script.ts";
-import type { Judgement } from "./scripts/script-verdict.ts";
-import { readScript } from "./scripts/syntax/read-script.ts";
-import { type Block, ShellSyntaxError } from "./scripts/syntax/syntax.ts";
 
-export { lndStates } from "./report/check-report.ts";
-export type { Judgement } from "./scripts/script-verdict.ts";
+import type { HeldState } from "./model/check-report.ts";
+import { type Block, ShellSyntaxError } from "./model/scripts/syntax.ts";
+import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
+import { PlayedScript } from "./play/scripts/played-script.ts";
+import type { Judgement } from "./play/scripts/script-verdict.ts";
+import { readScript } from "./play/scripts/syntax/read-script.ts";
+
+export { lndStates } from "./model/check-report.ts";
+export type { Judgement } from "./play/scripts/script-verdict.ts";
 
 /** How a check is asked. */
 export interface CheckAtOptions {

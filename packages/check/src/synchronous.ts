@@ -1,9 +1,9 @@
 import { callInThread } from "./call-in-thread.ts";
-import type { FileKind, LintSettings } from "./files/file-kind.ts";
-import { fileKindOf as kindOf, fileKinds as kinds } from "./files/file-kinds.ts";
-import type { SourceText } from "./files/source-text.ts";
-import type { FixedFile } from "./findings/fix/fix-file.ts";
-import type { LintedFile, LintFileSettings } from "./judge-file.ts";
+import type { FixedFile } from "./check/fix/fix-file.ts";
+import type { LintedFile, LintFileSettings } from "./check/judge-file.ts";
+import { fileKindOf as kindOf, fileKinds as kinds } from "./formats/file-kinds.ts";
+import type { FileKind, LintSettings } from "./model/file-kind.ts";
+import type { SourceText } from "./model/files/source-text.ts";
 
 /**
  * Like `judgeFile`, but blocks until the result is there. Needs Node.

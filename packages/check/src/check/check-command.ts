@@ -1,5 +1,5 @@
 import { checkOptions } from "@leaderlab/options";
-import type { CheckReport } from "../report/check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 

@@ -1,9 +1,9 @@
-import type { Deployment } from "../deployment/deployment.ts";
-import { fileKindOf } from "../files/file-kinds.ts";
-import { SourceError } from "../files/source-error.ts";
-import type { SourceText } from "../files/source-text.ts";
 import { judgeTogether } from "../findings/judge-deployment.ts";
-import type { CheckReport } from "../report/check-report.ts";
+import { fileKindOf } from "../formats/file-kinds.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { SourceError } from "../model/files/source-error.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 import { checkFile } from "./check-file.ts";
 import { type CheckSettings, contractOf } from "./check-settings.ts";
 

@@ -1,10 +1,10 @@
 import type { OptionTable } from "@leaderlab/options";
-import type { ProbeRole } from "../deployment/probe.ts";
-import type { Shell } from "../files/file-kind.ts";
-import type { JudgedObjects } from "../findings/rollouts/judged-cluster.ts";
+import type { CheckContract } from "../model/check-report.ts";
+import type { JudgedObjects } from "../model/cluster/judged-cluster.ts";
+import type { ProbeRole } from "../model/deployment/probe.ts";
+import type { Shell } from "../model/file-kind.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
-import type { RunSettings } from "../play/run/index.ts";
-import type { CheckContract } from "../report/check-report.ts";
+import type { RunSettings } from "../play/run/run-settings.ts";
 
 /** What the URL of a running proxy does not contain. */
 export interface RunningProxySettings {

@@ -1,7 +1,7 @@
 import { checkOptions } from "@leaderlab/options";
-import type { ProbeRole } from "../deployment/probe.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import type { ProbeRole } from "../model/deployment/probe.ts";
 import { portOfUrl } from "../play/url-port.ts";
-import type { CheckReport } from "../report/check-report.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 import { nothing } from "./run-part.ts";

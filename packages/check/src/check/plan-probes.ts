@@ -1,5 +1,5 @@
-import type { ProbedContainer } from "../deployment/probe.ts";
-import type { Notice } from "../findings/finding.ts";
+import type { ProbedContainer } from "../model/deployment/probe.ts";
+import type { Notice } from "../model/finding.ts";
 import type { CheckSettings } from "./check-settings.ts";
 
 /** Which containers' probes also run with the shells of this machine, and for the others why they do not. */

@@ -1,16 +1,13 @@
-import type { Probe, ProbedContainer } from "../deployment/probe.ts";
-import type { Finding, Notice } from "../findings/finding.ts";
-import { startHeldLab } from "../play/lab/index.ts";
+import { durationsOf, timeoutFinding } from "../findings/probes/timeout-finding.ts";
+import type { ScenarioVerdict, TruthTable } from "../model/check-report.ts";
+import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
+import type { Finding, Notice } from "../model/finding.ts";
+import { actionWord } from "../model/verdict-words.ts";
+import { startHeldLab } from "../play/lab/held-lab.ts";
 import { probeOverTime } from "../play/over-time/index.ts";
-import {
-  durationsOf,
-  ProbeProblem,
-  slownessOf,
-  timeoutFinding,
-  truthTable,
-} from "../play/run/index.ts";
-import type { ScenarioVerdict, TruthTable } from "../report/check-report.ts";
-import { actionWord } from "../report/verdict-words.ts";
+import { slownessOf } from "../play/run/machine-speed.ts";
+import { ProbeProblem } from "../play/run/run-settings.ts";
+import { truthTable } from "../play/run/truth-table.ts";
 import { type CheckSettings, contractOf } from "./check-settings.ts";
 import { nothing, type RunPart } from "./run-part.ts";
 

@@ -1,4 +1,4 @@
-import type { CheckReport } from "../report/check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 
 /** What running probes adds to a report. */
 export type RunPart = Pick<

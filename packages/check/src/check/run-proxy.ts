@@ -1,14 +1,14 @@
-import type { SourceText } from "../files/source-text.ts";
-import type { Notice } from "../findings/finding.ts";
-import type { LintedFile } from "../judge-file.ts";
-import { checkProxy, type ProxyUnderTest } from "../play/proxies/check-proxy.ts";
+import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import type { SourceText } from "../model/files/source-text.ts";
+import type { Notice } from "../model/finding.ts";
 import { type ProxyEndpoint, speaksTls } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
 import { portOfUrl } from "../play/url-port.ts";
-import { type ProxyEngineName, proxyEngines } from "../proxies/proxy-formats.ts";
-import type { CheckReport } from "../report/check-report.ts";
+import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
+import type { LintedFile } from "./judge-file.ts";
 import { nothing, type RunPart } from "./run-part.ts";
 
 /**

@@ -1,9 +1,10 @@
-import { fileKindOf } from "../files/file-kinds.ts";
-import { SourceError } from "../files/source-error.ts";
-import type { SourceText } from "../files/source-text.ts";
-import { duplicateIds, lndConfKind } from "../manifests/lnd-conf/lnd-conf-kind.ts";
-import { readConf } from "../manifests/lnd-conf/read-conf.ts";
-import type { CheckReport } from "../report/check-report.ts";
+import { duplicateIds } from "../findings/settings/duplicate-ids.ts";
+import { fileKindOf } from "../formats/file-kinds.ts";
+import { lndConfKind } from "../formats/manifests/lnd-conf/lnd-conf-kind.ts";
+import { readConf } from "../formats/manifests/lnd-conf/read-conf.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import { SourceError } from "../model/files/source-error.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 
 /**
  * Adds a finding to every lnd.conf whose cluster.id another of the checked files also has. One file alone cannot show

@@ -1,7 +1,7 @@
-import type { SourceText } from "../files/source-text.ts";
-import type { Finding } from "../findings/finding.ts";
-import { proposeFixes } from "../findings/fix/fix-file.ts";
-import type { LintFileSettings } from "../judge-file.ts";
+import type { SourceText } from "../model/files/source-text.ts";
+import type { Finding } from "../model/finding.ts";
+import { proposeFixes } from "./fix/fix-file.ts";
+import type { LintFileSettings } from "./judge-file.ts";
 
 /** The findings with the edits that `leaderlab fix` makes for them, after it has played the file with them. */
 export async function withFixes(

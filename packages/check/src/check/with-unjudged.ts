@@ -1,7 +1,7 @@
-import type { LintedFile } from "../judge-file.ts";
-import { proxyFormats } from "../proxies/proxy-formats.ts";
-import { type CheckReport, outcomeOf } from "../report/check-report.ts";
-import { placeWord } from "../report/verdict-words.ts";
+import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
+import { type CheckReport, outcomeOf } from "../model/check-report.ts";
+import { placeWord } from "../model/verdict-words.ts";
+import type { LintedFile } from "./judge-file.ts";
 
 /**
  * A report never says "holds" about something that was not judged: parts that were not judged either are its problems.

@@ -2,12 +2,13 @@ import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
-import type { ProbeRole } from "../deployment/probe.ts";
+import { type CheckContract, type CheckReport, heldStates } from "../model/check-report.ts";
+import { expectedOf } from "../model/deployment/expected-of.ts";
+import type { ProbeRole } from "../model/deployment/probe.ts";
+import { expectedWord } from "../model/verdict-words.ts";
 import { timeScenarios } from "../play/over-time/index.ts";
-import { expectedOf, type RunLncli } from "../play/run/index.ts";
-import { type CheckContract, type CheckReport, heldStates } from "../report/check-report.ts";
+import type { RunLncli } from "../play/run/run-settings.ts";
 import { casesOf, type ReportCase } from "../report/report-case.ts";
-import { expectedWord } from "../report/verdict-words.ts";
 import { type Contract, ContractError } from "./contract.ts";
 
 /** The probe under test. It is checked once, however many cases use the result. */

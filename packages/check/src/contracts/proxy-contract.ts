@@ -1,9 +1,11 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
-import { fileKindOf } from "../files/file-kinds.ts";
-import type { SourceText } from "../files/source-text.ts";
-import { checkProxy, type ProxyUnderTest } from "../play/proxies/check-proxy.ts";
+import { checkProxy, type ProxyUnderTest } from "../check/check-proxy.ts";
+import { fileKindOf } from "../formats/file-kinds.ts";
+import { proxyEngines } from "../formats/proxies/proxy-formats.ts";
+import type { ScenarioVerdict } from "../model/check-report.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 import {
   type LabScenarioName,
   labScenarioNames,
@@ -11,8 +13,6 @@ import {
 } from "../play/proxies/lab-scenarios.ts";
 import type { ProxyEndpoints } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
-import { proxyEngines } from "../proxies/proxy-formats.ts";
-import type { ScenarioVerdict } from "../report/check-report.ts";
 import { type Contract, ContractError } from "./contract.ts";
 
 /** The proxy under test: a configuration of HAProxy, nginx or Caddy, or a running proxy. */

@@ -1,6 +1,6 @@
-import type { Position } from "./finding.ts";
-import type { Severity } from "./rules/rule.ts";
-import type { RuleId } from "./rules/rule-id.ts";
+import type { Position } from "../model/finding.ts";
+import type { Severity } from "../model/rule.ts";
+import type { RuleId } from "../model/rule-id.ts";
 
 /** A rule that a pool breaks, before it becomes a finding. */
 export interface BrokenRule {

@@ -1,4 +1,7 @@
-import type { LintSettings } from "../files/file-kind.ts";
+import { lndStates } from "../model/check-report.ts";
+import { type HttpCheck, isGrpcPort } from "../model/deployment/proxied-pool.ts";
+import type { LintSettings } from "../model/file-kind.ts";
+import type { RuleId } from "../model/rule-id.ts";
 import type { PlayedNodes } from "../play/lab/played-node.ts";
 import {
   type CheckRequest,
@@ -7,10 +10,7 @@ import {
   sendCheck,
   summaryOf,
 } from "../play/proxies/play-check.ts";
-import { type HttpCheck, isGrpcPort } from "../proxies/proxied-pool.ts";
-import { lndStates } from "../report/check-report.ts";
 import type { BrokenRule } from "./broken-rule.ts";
-import type { RuleId } from "./rules/rule-id.ts";
 
 /** A reason why lnd refuses a request, found by changing that and asking again. */
 interface Refusal {

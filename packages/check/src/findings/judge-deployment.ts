@@ -1,13 +1,13 @@
-import type { Deployment } from "../deployment/deployment.ts";
-import { joinDeployments } from "../deployment/join-deployments.ts";
-import type { ReadProbe } from "../deployment/read-probe.ts";
-import type { Linted, LintSettings } from "../files/file-kind.ts";
+import type { JudgedObjects } from "../model/cluster/judged-cluster.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { joinDeployments } from "../model/deployment/join-deployments.ts";
+import type { ReadProbe } from "../model/deployment/read-probe.ts";
+import type { Linted, LintSettings } from "../model/file-kind.ts";
 import { answerFlags } from "../play/lab/answer-flags.ts";
 import { judgePools } from "./judge-pool.ts";
 import { lintProbes } from "./probes/lint-probes.ts";
 import type { PlayedProbe } from "./probes/played-probe.ts";
 import { judgeClusters, judgeRollouts } from "./rollouts/judge-rollouts.ts";
-import type { JudgedObjects } from "./rollouts/judged-cluster.ts";
 import { withStarts } from "./starts/judge-starts.ts";
 import { withoutStandbys } from "./without-standbys.ts";
 

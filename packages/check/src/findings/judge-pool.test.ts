@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeFile } from "../judge-file.ts";
+import { judgeFile } from "../check/judge-file.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 
 /** What is found in a file, in the order of the report: `error PROXY007`. */

@@ -1,11 +1,16 @@
 import { leaderDefaults } from "@leaderlab/lnd-timing";
-import type { Linted, LintSettings } from "../files/file-kind.ts";
+import { leadsToLeaderProxy, lndPools } from "../model/deployment/lnd-pools.ts";
+import {
+  isTooShort,
+  type PoolCheck,
+  type ProxiedPool,
+  peerPort,
+} from "../model/deployment/proxied-pool.ts";
+import type { Linted, LintSettings } from "../model/file-kind.ts";
+import type { Finding, Notice } from "../model/finding.ts";
 import type { PlayedNodes } from "../play/lab/played-node.ts";
 import { playedNodesFor } from "../play/lab/start-played-nodes.ts";
-import { leadsToLeaderProxy, lndPools } from "../proxies/lnd-pools.ts";
-import { isTooShort, type PoolCheck, type ProxiedPool, peerPort } from "../proxies/proxied-pool.ts";
 import type { BrokenRule } from "./broken-rule.ts";
-import type { Finding, Notice } from "./finding.ts";
 import { askedBy, judgeCheck, judgeTransport } from "./judge-requests.ts";
 import { findingOf } from "./rules/finding-of.ts";
 

@@ -1,16 +1,16 @@
-import type { PlayedNodes } from "../play/lab/played-node.ts";
-import { isAnswered, sendCheck, summaryOf } from "../play/proxies/play-check.ts";
+import type { CheckContract } from "../model/check-report.ts";
 import {
   type HttpCheck,
   isGrpcPort,
   isRestPort,
   type ProxiedPool,
   type Transport,
-} from "../proxies/proxied-pool.ts";
-import type { CheckContract } from "../report/check-report.ts";
+} from "../model/deployment/proxied-pool.ts";
+import type { Severity } from "../model/rule.ts";
+import type { PlayedNodes } from "../play/lab/played-node.ts";
+import { isAnswered, sendCheck, summaryOf } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
 import { explainRefusals, explainStates } from "./explain-check.ts";
-import type { Severity } from "./rules/rule.ts";
 
 /** The paths of leader-proxy's own endpoints, where the status alone is enough. */
 const gatePaths = /^\/(leader|ready)$/;

@@ -1,5 +1,5 @@
-import type { ClusterPlan } from "../play/kubernetes/cluster-plan.ts";
-import type { PlayedCluster } from "../play/kubernetes/played-cluster.ts";
+import type { ClusterPlan } from "../model/cluster/cluster-plan.ts";
+import type { PlayedCluster } from "../model/cluster/played-cluster.ts";
 import type { PlannedService, PlayedProject } from "../play/services/play-project.ts";
 import type { PlayedSupervisor } from "../play/services/play-supervisor.ts";
 import type { SupervisorPlan } from "../play/services/supervised-node.ts";

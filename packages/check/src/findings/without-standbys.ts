@@ -1,11 +1,11 @@
-import type { Deployment } from "../deployment/deployment.ts";
-import { electionOf, hasLeaderPicked } from "../deployment/election.ts";
-import type { ProbedContainer } from "../deployment/probe.ts";
-import type { KubernetesObjects } from "../deployment/workload.ts";
-import type { Linted } from "../files/file-kind.ts";
-import { type HeldState, lndStates } from "../report/check-report.ts";
-import type { Finding } from "./finding.ts";
-import type { RuleId } from "./rules/rule-id.ts";
+import { type HeldState, lndStates } from "../model/check-report.ts";
+import type { Deployment } from "../model/deployment/deployment.ts";
+import { electionOf, hasLeaderPicked } from "../model/deployment/election.ts";
+import type { ProbedContainer } from "../model/deployment/probe.ts";
+import type { KubernetesObjects } from "../model/deployment/workload.ts";
+import type { Linted } from "../model/file-kind.ts";
+import type { Finding } from "../model/finding.ts";
+import type { RuleId } from "../model/rule-id.ts";
 
 /** Rules about what a probe says of a standby, for traffic and for restarts. */
 const trafficRules: readonly RuleId[] = ["PROBE002", "PROBE013"];

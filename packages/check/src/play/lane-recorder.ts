@@ -1,4 +1,4 @@
-import type { Lane, LaneSegment } from "../report/check-report.ts";
+import type { Lane, LaneSegment } from "../model/check-report.ts";
 
 /** How a lane looks from a moment on. */
 export interface LaneChange extends Pick<LaneSegment, "label" | "tone"> {

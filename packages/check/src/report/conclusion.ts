@@ -1,4 +1,4 @@
-import { breaks, type CheckOutcome, type CheckReport, outcomeOf } from "./check-report.ts";
+import { breaks, type CheckOutcome, type CheckReport, outcomeOf } from "../model/check-report.ts";
 import { shortText } from "./visible-text.ts";
 
 /** The exit code for each outcome. */

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Log } from "sarif";
 import { ruleTable } from "../findings/rules/rule-table.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import { spanWord } from "../model/verdict-words.ts";
 import { brokenReport, goodReport } from "../testing/sample-reports.ts";
-import type { CheckReport } from "./check-report.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, formatReports } from "./index.ts";
-import { spanWord } from "./verdict-words.ts";
 
 const { target, probes, findings, notices, tables, scenarios } = brokenReport;
 const [fixable, unfixable, warning] = [

@@ -6,9 +6,9 @@ import fc from "fast-check";
 import type { Log } from "sarif";
 import { Parser } from "tap-parser";
 import { validateXML } from "xmllint-wasm";
+import type { CheckReport } from "../model/check-report.ts";
 import { hostileReports } from "../testing/hostile-reports.ts";
 import { brokenReport, goodReport, sampleSource } from "../testing/sample-reports.ts";
-import type { CheckReport } from "./check-report.ts";
 import { casesOf, formatReports, reportFormats } from "./index.ts";
 import { visibleText } from "./visible-text.ts";
 

@@ -1,10 +1,11 @@
-import type { Finding } from "../findings/finding.ts";
 import {
   type CheckReport,
   outcomeOf,
   type ScenarioVerdict,
   type TruthTable,
-} from "./check-report.ts";
+} from "../model/check-report.ts";
+import type { Finding } from "../model/finding.ts";
+import { actionWord, placeWord } from "../model/verdict-words.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { html, lines, type Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
@@ -13,7 +14,6 @@ import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { excerptOf } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
 import { swimlanes } from "./swimlanes.ts";
-import { actionWord, placeWord } from "./verdict-words.ts";
 
 /**
  * One page in one file: it loads nothing and runs no script, and its own policy forbids both. Lanes are drawn as SVG.

@@ -1,4 +1,4 @@
-import type { CheckReport } from "./check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 import { asGithub } from "./github.ts";
 import { asHtml } from "./html.ts";
 import { asJson } from "./json.ts";
@@ -10,13 +10,12 @@ import { asSarif } from "./sarif.ts";
 import { asTable } from "./table.ts";
 import { asTap } from "./tap.ts";
 
+export { actionWord, expectedWord, spanWord } from "../model/verdict-words.ts";
 export { conclusionOf, exitCodes, overallOutcome } from "./conclusion.ts";
 export { jsonSchemaVersion } from "./json.ts";
 export { logLines } from "./log-commands.ts";
 export { casesOf, type ReportCase } from "./report-case.ts";
 export type { ReportContext, ReportFormat } from "./report-format.ts";
-
-export { actionWord, expectedWord, spanWord } from "./verdict-words.ts";
 
 const formats = {
   table: asTable,

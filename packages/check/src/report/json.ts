@@ -1,4 +1,4 @@
-import { type CheckReport, outcomeOf } from "./check-report.ts";
+import { type CheckReport, outcomeOf } from "../model/check-report.ts";
 import { conclusionOf, exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";

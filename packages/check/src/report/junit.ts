@@ -1,4 +1,4 @@
-import type { CheckReport } from "./check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 import { escaped } from "./markup.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { kubernetesTimings } from "../deployment/probe.ts";
-import type { Finding } from "../findings/finding.ts";
 import { ruleTable } from "../findings/rules/index.ts";
+import type { CheckReport, ProbeRun, ScenarioVerdict } from "../model/check-report.ts";
+import { kubernetesTimings } from "../model/deployment/probe.ts";
+import type { Finding } from "../model/finding.ts";
+import { actionWord, exitWord, verdictOf } from "../model/verdict-words.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
-import type { CheckReport, ProbeRun, ScenarioVerdict } from "./check-report.ts";
 import { conclusionOf, overallOutcome, shellWord } from "./conclusion.ts";
 import { casesOf, formatReports, type ReportFormatName } from "./index.ts";
-import { actionWord, exitWord, verdictOf } from "./verdict-words.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 const reportOf = (parts: Partial<CheckReport>): CheckReport => ({

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { CheckReport } from "../model/check-report.ts";
 import { brokenReport } from "../testing/sample-reports.ts";
-import type { CheckReport } from "./check-report.ts";
 import { formatReports, logLines, reportFormats } from "./index.ts";
 
 const said = "::set-output name=a::b\n  ::error::c\n##[add-mask]d ##[error]e";

@@ -1,9 +1,9 @@
-import { type CheckReport, outcomeOf, type TruthTable } from "./check-report.ts";
+import { type CheckReport, outcomeOf, type TruthTable } from "../model/check-report.ts";
+import { placeWord } from "../model/verdict-words.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { isWithinLimit, measureWord } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { stateTable } from "./state-table.ts";
-import { placeWord } from "./verdict-words.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** For a comment on a pull request, or a job's summary: GitHub's Markdown without HTML. */

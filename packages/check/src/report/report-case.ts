@@ -1,4 +1,3 @@
-import type { Finding, Position } from "../findings/finding.ts";
 import { type RuleId, ruleTable } from "../findings/rules/index.ts";
 import {
   breaks,
@@ -7,8 +6,15 @@ import {
   type ScenarioVerdict,
   type StateVerdict,
   type TruthTable,
-} from "./check-report.ts";
-import { exitWord, expectedWord, slowestMs, spanWord, verdictWord } from "./verdict-words.ts";
+} from "../model/check-report.ts";
+import type { Finding, Position } from "../model/finding.ts";
+import {
+  exitWord,
+  expectedWord,
+  slowestMs,
+  spanWord,
+  verdictWord,
+} from "../model/verdict-words.ts";
 
 /** One question of a check, as JUnit, TAP and test runners list them. */
 export interface ReportCase {

@@ -1,4 +1,4 @@
-import type { CheckReport } from "./check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 
 /** What a format needs besides the reports. */
 export interface ReportContext {

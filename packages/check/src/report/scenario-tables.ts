@@ -1,4 +1,4 @@
-import type { Measure, ScenarioVerdict } from "./check-report.ts";
+import type { Measure, ScenarioVerdict } from "../model/check-report.ts";
 import { columns, type Paint } from "./paint.ts";
 import { amountWord, isWithinLimit, measureWord } from "./report-case.ts";
 import { visibleText } from "./visible-text.ts";

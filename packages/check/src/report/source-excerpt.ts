@@ -1,4 +1,4 @@
-import type { Position } from "../findings/finding.ts";
+import type { Position } from "../model/finding.ts";
 
 /** A line of a file, and the part of it to mark. */
 export interface SourceExcerpt {

@@ -1,4 +1,4 @@
-import { breaks, type CheckContract, type TruthTable } from "./check-report.ts";
+import { breaks, type CheckContract, type TruthTable } from "../model/check-report.ts";
 import {
   exitWord,
   expectedWord,
@@ -6,7 +6,7 @@ import {
   slowestMs,
   spanWord,
   verdictWord,
-} from "./verdict-words.ts";
+} from "../model/verdict-words.ts";
 
 /** The columns and cells of a truth table in formats for people. */
 export function stateTable({ role, rows }: TruthTable, contract: CheckContract) {

@@ -1,6 +1,6 @@
-import type { Lane, LaneSegment, ScenarioVerdict } from "./check-report.ts";
+import type { Lane, LaneSegment, ScenarioVerdict } from "../model/check-report.ts";
+import { spanWord } from "../model/verdict-words.ts";
 import { html, type Markup } from "./markup.ts";
-import { spanWord } from "./verdict-words.ts";
 
 const width = 900;
 const nameWidth = 190;

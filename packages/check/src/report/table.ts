@@ -1,12 +1,17 @@
-import type { Finding } from "../findings/finding.ts";
-import { type CheckReport, outcomeOf, type Survival, type TruthTable } from "./check-report.ts";
+import {
+  type CheckReport,
+  outcomeOf,
+  type Survival,
+  type TruthTable,
+} from "../model/check-report.ts";
+import type { Finding } from "../model/finding.ts";
+import { placeWord } from "../model/verdict-words.ts";
 import { conclusionOf, count, overallOutcome } from "./conclusion.ts";
 import { columns, createPaint, type Paint } from "./paint.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { scenarioTables } from "./scenario-tables.ts";
 import { excerptOf } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
-import { placeWord } from "./verdict-words.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 /**

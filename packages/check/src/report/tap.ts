@@ -1,8 +1,8 @@
-import type { CheckReport } from "./check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
+import { placeWord } from "../model/verdict-words.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
-import { placeWord } from "./verdict-words.ts";
 import { visibleText } from "./visible-text.ts";
 
 /** For test harnesses, TAP 14: a subtest for each target, a test point for each case, details as YAML below it. */

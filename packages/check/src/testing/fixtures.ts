@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import type { ProbeRole } from "../deployment/probe.ts";
-import type { SourceText } from "../files/source-text.ts";
 import type { RuleId } from "../findings/rules/index.ts";
-import type { HeldState, TrafficContract } from "../report/check-report.ts";
+import type { HeldState, TrafficContract } from "../model/check-report.ts";
+import type { ProbeRole } from "../model/deployment/probe.ts";
+import type { SourceText } from "../model/files/source-text.ts";
 
 /** A check that people really use, and what is known of it. */
 export interface Fixture {

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { CheckReport } from "../report/check-report.ts";
+import type { CheckReport } from "../model/check-report.ts";
 import { brokenReport } from "./sample-reports.ts";
 
 const nasty = [

@@ -1,5 +1,5 @@
-import type { ProxiedPool } from "../proxies/proxied-pool.ts";
-import type { ProxyFormat } from "../proxies/proxy-format.ts";
+import type { ProxyFormat } from "../formats/proxies/proxy-format.ts";
+import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
 import { edited, textIn } from "./source-ranges.ts";
 
 /** The first pool of a configuration, with each aspect as a short text. */

@@ -1,6 +1,6 @@
-import { expectationsOf } from "../deployment/expected-of.ts";
-import { kubernetesTimings } from "../deployment/probe.ts";
-import type { CheckReport, StateVerdict } from "../report/check-report.ts";
+import type { CheckReport, StateVerdict } from "../model/check-report.ts";
+import { expectationsOf } from "../model/deployment/expected-of.ts";
+import { kubernetesTimings } from "../model/deployment/probe.ts";
 
 const file = "deploy/lnd.yaml";
 const probe = "Deployment lnd, container lnd, readinessProbe";

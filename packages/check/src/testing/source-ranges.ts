@@ -1,7 +1,7 @@
-import { SourceError } from "../files/source-error.ts";
-import { SourcePositions } from "../files/source-positions.ts";
-import type { Edit, Position } from "../findings/finding.ts";
-import { applyEdits } from "../findings/fix/apply-edits.ts";
+import { applyEdits } from "../check/fix/apply-edits.ts";
+import { SourceError } from "../model/files/source-error.ts";
+import { SourcePositions } from "../model/files/source-positions.ts";
+import type { Edit, Position } from "../model/finding.ts";
 
 /** The part of a text that a position covers. */
 export function textIn(text: string, position: Position | undefined): string | undefined {

@@ -1,5 +1,5 @@
+import type { HeldState } from "../model/check-report.ts";
 import type { HttpReply, HttpRequest, PlayedNode } from "../play/lab/played-node.ts";
-import type { HeldState } from "../report/check-report.ts";
 
 /** A node with fixed answers, which records what it is asked. */
 export interface StubNode extends PlayedNode {

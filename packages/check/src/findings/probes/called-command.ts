@@ -1,11 +1,5 @@
-import type { ReadProbe, ShellProgram } from "../../deployment/read-probe.ts";
-import type { PlayedScript } from "../../scripts/played-script.ts";
-import { parseLncli } from "../../scripts/programs/lncli.ts";
-import { lndClients } from "../../scripts/programs/lnd-clients.ts";
-import { urlIn } from "../../scripts/programs/web-request.ts";
-import { inlineScript, innerCommand } from "../../scripts/programs/wrappers.ts";
-import type { ScriptText } from "../../scripts/script-text.ts";
-import { partsOf } from "../../scripts/syntax/commands-in.ts";
+import type { ReadProbe, ShellProgram } from "../../model/deployment/read-probe.ts";
+import type { ScriptText } from "../../model/scripts/script-text.ts";
 import {
   type Block,
   literalOf,
@@ -13,7 +7,13 @@ import {
   type ShellCommand,
   type SimpleCommand,
   type Word,
-} from "../../scripts/syntax/syntax.ts";
+} from "../../model/scripts/syntax.ts";
+import type { PlayedScript } from "../../play/scripts/played-script.ts";
+import { parseLncli } from "../../play/scripts/programs/lncli.ts";
+import { lndClients } from "../../play/scripts/programs/lnd-clients.ts";
+import { urlIn } from "../../play/scripts/programs/web-request.ts";
+import { inlineScript, innerCommand } from "../../play/scripts/programs/wrappers.ts";
+import { partsOf } from "../../play/scripts/syntax/commands-in.ts";
 
 /** A program call anywhere in a script: in a pipeline, a condition, `$(…)`, `sh -c` or `docker exec`. */
 export interface CalledCommand {

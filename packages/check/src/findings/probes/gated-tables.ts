@@ -1,5 +1,5 @@
-import type { ReadContainer } from "../../deployment/read-probe.ts";
-import type { TruthTable } from "../../report/check-report.ts";
+import type { TruthTable } from "../../model/check-report.ts";
+import type { ReadContainer } from "../../model/deployment/read-probe.ts";
 
 /**
  * Kubernetes asks a liveness probe only once the startup probe has passed: what it would say of a node on which the

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expectationsOf } from "../../deployment/expected-of.ts";
-import type { ProbeRole } from "../../deployment/probe.ts";
-import type { ReadProbe } from "../../deployment/read-probe.ts";
-import type { PlayedScript } from "../../scripts/played-script.ts";
-import { readScriptFile } from "../../scripts/read-script-file.ts";
+import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
+import { expectationsOf } from "../../model/deployment/expected-of.ts";
+import type { ProbeRole } from "../../model/deployment/probe.ts";
+import type { ReadProbe } from "../../model/deployment/read-probe.ts";
+import type { PlayedScript } from "../../play/scripts/played-script.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { edited, textIn } from "../../testing/source-ranges.ts";
 import { findingOf } from "../rules/finding-of.ts";

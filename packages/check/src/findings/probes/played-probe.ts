@@ -1,17 +1,17 @@
-import type { ConfEntry } from "../../deployment/lnd-settings.ts";
-import { missedBy, type ReadProbe } from "../../deployment/read-probe.ts";
-import type { LintSettings } from "../../files/file-kind.ts";
+import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
+import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
+import { missedBy, type ReadProbe } from "../../model/deployment/read-probe.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { Position } from "../../model/finding.ts";
+import type { Block } from "../../model/scripts/syntax.ts";
 import { answerFlags } from "../../play/lab/answer-flags.ts";
 import { playedNodesFor } from "../../play/lab/start-played-nodes.ts";
 import { type NetworkOutcome, playNetwork } from "../../play/run/play-probe.ts";
-import { type HeldState, heldStates, lndStates } from "../../report/check-report.ts";
-import { onlyAsks } from "../../scripts/asked-node.ts";
-import { isAboutLightning } from "../../scripts/lnd-addresses.ts";
-import { PlayedScript } from "../../scripts/played-script.ts";
-import { parseLncli } from "../../scripts/programs/lncli.ts";
-import type { Judgement } from "../../scripts/script-verdict.ts";
-import type { Block } from "../../scripts/syntax/syntax.ts";
-import type { Position } from "../finding.ts";
+import { onlyAsks } from "../../play/scripts/asked-node.ts";
+import { isAboutLightning } from "../../play/scripts/lnd-addresses.ts";
+import { PlayedScript } from "../../play/scripts/played-script.ts";
+import { parseLncli } from "../../play/scripts/programs/lncli.ts";
+import type { Judgement } from "../../play/scripts/script-verdict.ts";
 import { asksFor, type CalledCommand, calledBy } from "./called-command.ts";
 
 /** The states in which every probe is played: lnd's six, and no lnd. */

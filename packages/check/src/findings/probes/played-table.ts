@@ -1,7 +1,7 @@
 import { getsTraffic } from "@leaderlab/lnd-timing";
-import { expectationsOf } from "../../deployment/expected-of.ts";
-import type { HeldState, ProbeRun, TruthTable } from "../../report/check-report.ts";
-import { verdictOf } from "../../report/verdict-words.ts";
+import type { HeldState, ProbeRun, TruthTable } from "../../model/check-report.ts";
+import { expectationsOf } from "../../model/deployment/expected-of.ts";
+import { verdictOf } from "../../model/verdict-words.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 
 const maxOutput = 1000;

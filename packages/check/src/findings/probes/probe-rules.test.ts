@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { LintSettings } from "../../files/file-kind.ts";
-import { judgeFile } from "../../judge-file.ts";
+import { judgeFile } from "../../check/judge-file.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import type { Finding } from "../../model/finding.ts";
+import type { RuleId } from "../../model/rule-id.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { manifest } from "../../testing/manifest.ts";
 import { textIn } from "../../testing/source-ranges.ts";
-import type { Finding } from "../finding.ts";
-import type { RuleId } from "../rules/rule-id.ts";
 
 /** Lints scripts and manifests, and shows only what these rules find: a new rule never changes the tests of others. */
 function linterOf(...ids: readonly RuleId[]) {

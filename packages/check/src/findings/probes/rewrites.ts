@@ -1,8 +1,8 @@
-import type { Deployment } from "../../deployment/deployment.ts";
-import type { LintSettings, Rewrite } from "../../files/file-kind.ts";
-import { lndClients } from "../../scripts/programs/lnd-clients.ts";
-import type { Block, Range, ShellCommand } from "../../scripts/syntax/syntax.ts";
-import type { Edit } from "../finding.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { LintSettings, Rewrite } from "../../model/file-kind.ts";
+import type { Edit } from "../../model/finding.ts";
+import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
+import { lndClients } from "../../play/scripts/programs/lnd-clients.ts";
 import type { CalledCommand } from "./called-command.ts";
 import { PlayedProbe } from "./played-probe.ts";
 import { rightCheck } from "./right-check.ts";

@@ -1,6 +1,6 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
-import { parseLncli } from "../../scripts/programs/lncli.ts";
-import { urlIn } from "../../scripts/programs/web-request.ts";
+import { parseLncli } from "../../play/scripts/programs/lncli.ts";
+import { urlIn } from "../../play/scripts/programs/web-request.ts";
 import { asksFor, type CalledCommand } from "./called-command.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 

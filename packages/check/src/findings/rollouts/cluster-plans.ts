@@ -1,6 +1,13 @@
-import { clientServices, electionOf, selects } from "../../deployment/election.ts";
-import { lastOf } from "../../deployment/lnd-settings.ts";
-import type { ReadProbe } from "../../deployment/read-probe.ts";
+import type { HeldState } from "../../model/check-report.ts";
+import type { PlannedProbe } from "../../model/cluster/cluster-plan.ts";
+import type { PlannedCluster } from "../../model/cluster/judged-cluster.ts";
+import {
+  defaultKubernetesVersion,
+  kubernetesVersion,
+} from "../../model/cluster/kubernetes-version.ts";
+import { clientServices, electionOf, selects } from "../../model/deployment/election.ts";
+import { lastOf } from "../../model/deployment/lnd-settings.ts";
+import type { ReadProbe } from "../../model/deployment/read-probe.ts";
 import type {
   DisruptionBudget,
   KubernetesObject,
@@ -8,16 +15,9 @@ import type {
   PodContainer,
   Service,
   Workload,
-} from "../../deployment/workload.ts";
-import type { LintSettings } from "../../files/file-kind.ts";
-import type { PlannedProbe } from "../../play/kubernetes/cluster-plan.ts";
-import {
-  defaultKubernetesVersion,
-  kubernetesVersion,
-} from "../../play/kubernetes/kubernetes-version.ts";
-import type { HeldState } from "../../report/check-report.ts";
+} from "../../model/deployment/workload.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
 import { type PlayedProbe, playedStates } from "../probes/played-probe.ts";
-import type { PlannedCluster } from "./judged-cluster.ts";
 
 /** Whether it is the headless Service of a StatefulSet. */
 const namesPods = ({ name, isHeadless }: Service, { serviceName }: Workload) =>

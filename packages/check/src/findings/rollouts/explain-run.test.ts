@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readManifest } from "../../manifests/kubernetes/read-manifest.ts";
-import type { PlayedCluster } from "../../play/kubernetes/played-cluster.ts";
+import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
+import type { PlayedCluster } from "../../model/cluster/played-cluster.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { clusterPlans } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";

@@ -1,15 +1,19 @@
-import { clientServices } from "../../deployment/election.ts";
+import type {
+  ExplainedFault,
+  PlannedCluster,
+  ScenarioName,
+} from "../../model/cluster/judged-cluster.ts";
+import type { PlayedCluster } from "../../model/cluster/played-cluster.ts";
+import { clientServices } from "../../model/deployment/election.ts";
 import type {
   FieldValues,
   KubernetesObject,
   KubernetesObjects,
   Workload,
-} from "../../deployment/workload.ts";
-import type { PlayedCluster } from "../../play/kubernetes/played-cluster.ts";
-import { spanWord } from "../../report/verdict-words.ts";
-import type { Finding } from "../finding.ts";
+} from "../../model/deployment/workload.ts";
+import type { Finding } from "../../model/finding.ts";
+import { spanWord } from "../../model/verdict-words.ts";
 import { findingOf } from "../rules/finding-of.ts";
-import type { ExplainedFault, PlannedCluster, ScenarioName } from "./judged-cluster.ts";
 import type { rolloutRules } from "./rollout-rules.ts";
 
 /** A failover by a graceful stop takes seconds; this is the time of a session that has to expire. */

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { joinDeployments } from "../../deployment/join-deployments.ts";
-import { judgeFile } from "../../judge-file.ts";
-import { readManifest } from "../../manifests/kubernetes/read-manifest.ts";
-import { breaks } from "../../report/check-report.ts";
-import { proposeFixes } from "../fix/fix-file.ts";
+import { proposeFixes } from "../../check/fix/fix-file.ts";
+import { judgeFile } from "../../check/judge-file.ts";
+import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
+import { breaks } from "../../model/check-report.ts";
+import { joinDeployments } from "../../model/deployment/join-deployments.ts";
 import { judgeDeployment } from "../judge-deployment.ts";
 
 const ready = `{exec: {command: [sh, -c, "timeout 4 lncli state | grep -q SERVER_ACTIVE"]}, timeoutSeconds: 5}`;

@@ -1,12 +1,12 @@
-import type { Deployment } from "../../deployment/deployment.ts";
-import type { ReadProbe } from "../../deployment/read-probe.ts";
-import type { KubernetesObjects, Workload } from "../../deployment/workload.ts";
-import type { Linted, LintSettings } from "../../files/file-kind.ts";
+import type { JudgedCluster, JudgedObjects } from "../../model/cluster/judged-cluster.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { ReadProbe } from "../../model/deployment/read-probe.ts";
+import type { KubernetesObjects, Workload } from "../../model/deployment/workload.ts";
+import type { Linted, LintSettings } from "../../model/file-kind.ts";
 import { playCluster } from "../play-once.ts";
 import type { PlayedProbe } from "../probes/played-probe.ts";
 import { clusterPlans } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";
-import type { JudgedCluster, JudgedObjects } from "./judged-cluster.ts";
 import { survivalOf, verdictsOf } from "./verdicts.ts";
 
 /** Plays each cluster on Kubernetes, and explains what went wrong. */

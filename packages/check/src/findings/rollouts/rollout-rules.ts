@@ -1,4 +1,4 @@
-import type { Rule } from "../rules/rule.ts";
+import type { Rule } from "../../model/rule.ts";
 
 /** Rules that explain what happened to a cluster that was played on Kubernetes. */
 export const rolloutRules = {

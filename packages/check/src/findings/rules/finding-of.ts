@@ -1,6 +1,6 @@
-import type { Edit, Finding, Position } from "../finding.ts";
-import type { Severity } from "./rule.ts";
-import type { RuleId } from "./rule-id.ts";
+import type { Edit, Finding, Position } from "../../model/finding.ts";
+import type { Severity } from "../../model/rule.ts";
+import type { RuleId } from "../../model/rule-id.ts";
 import { ruleTable } from "./rule-table.ts";
 
 /** What is known of a finding; severity and advice are those of its rule, if it has none of its own. */

@@ -1,5 +1,5 @@
-import { nearest } from "../../files/near-names.ts";
-import { type RuleId, ruleIds } from "./rule-id.ts";
+import { nearest } from "../../model/files/near-names.ts";
+import { type RuleId, ruleIds } from "../../model/rule-id.ts";
 
 /** The rule with this id, in any letter case; undefined when it does not exist. */
 export function ruleIdOf(text: string): RuleId | undefined {

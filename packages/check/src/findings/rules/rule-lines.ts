@@ -1,4 +1,4 @@
-import type { RuleId } from "./rule-id.ts";
+import type { RuleId } from "../../model/rule-id.ts";
 import { ruleTable } from "./rule-table.ts";
 
 /** A rule in full, for a terminal; lines have at most `width` characters, except in examples. */

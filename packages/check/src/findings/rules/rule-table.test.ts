@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeFile } from "../../judge-file.ts";
+import { judgeFile } from "../../check/judge-file.ts";
+import { ruleIds } from "../../model/rule-id.ts";
 import { judgeIn } from "../../shell.ts";
-import { ruleIds } from "./rule-id.ts";
 import { ruleTable } from "./rule-table.ts";
 
 /** Those whose examples are scripts as a whole. */

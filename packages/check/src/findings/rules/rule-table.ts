@@ -1,8 +1,8 @@
+import type { Rule } from "../../model/rule.ts";
+import type { RuleId } from "../../model/rule-id.ts";
 import { probeRules } from "../probes/probe-rules/all-probe-rules.ts";
 import { rolloutRules } from "../rollouts/rollout-rules.ts";
 import { startRules } from "../starts/start-rules.ts";
-import type { Rule } from "./rule.ts";
-import type { RuleId } from "./rule-id.ts";
 
 const otherRules = {
   PROBE015: {

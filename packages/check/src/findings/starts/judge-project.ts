@@ -1,9 +1,9 @@
-import type { ComposeProject, ComposeService } from "../../deployment/compose-project.ts";
-import type { Linted } from "../../files/file-kind.ts";
+import type { TruthTable } from "../../model/check-report.ts";
+import type { ComposeProject, ComposeService } from "../../model/deployment/compose-project.ts";
+import type { Linted } from "../../model/file-kind.ts";
+import type { Finding } from "../../model/finding.ts";
+import { spanWord } from "../../model/verdict-words.ts";
 import type { MissedStart } from "../../play/services/play-project.ts";
-import type { TruthTable } from "../../report/check-report.ts";
-import { spanWord } from "../../report/verdict-words.ts";
-import type { Finding } from "../finding.ts";
 import { playProject, playSupervisor } from "../play-once.ts";
 import { findingOf } from "../rules/finding-of.ts";
 import { clusterIn, planProject } from "./plan-project.ts";

@@ -1,6 +1,6 @@
-import type { Deployment } from "../../deployment/deployment.ts";
-import type { Linted } from "../../files/file-kind.ts";
-import { unknownOptions } from "../../manifests/lnd-conf/unknown-options.ts";
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import type { Linted } from "../../model/file-kind.ts";
+import { unknownOptions } from "../settings/unknown-options.ts";
 import { judgeProject } from "./judge-project.ts";
 import { judgeUnit } from "./judge-unit.ts";
 

@@ -1,10 +1,10 @@
-import type { ServiceUnit } from "../../deployment/service-unit.ts";
-import type { Linted } from "../../files/file-kind.ts";
+import type { TruthTable } from "../../model/check-report.ts";
+import type { ServiceUnit } from "../../model/deployment/service-unit.ts";
+import type { Linted } from "../../model/file-kind.ts";
+import type { Finding } from "../../model/finding.ts";
+import { spanWord } from "../../model/verdict-words.ts";
 import type { PlayedSupervisor } from "../../play/services/play-supervisor.ts";
 import type { EndReason, SupervisorPlan } from "../../play/services/supervised-node.ts";
-import type { TruthTable } from "../../report/check-report.ts";
-import { spanWord } from "../../report/verdict-words.ts";
-import type { Finding } from "../finding.ts";
 import { playSupervisor } from "../play-once.ts";
 import { findingOf } from "../rules/finding-of.ts";
 

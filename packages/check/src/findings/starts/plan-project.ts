@@ -1,6 +1,6 @@
-import type { ComposeService } from "../../deployment/compose-project.ts";
+import type { TruthTable } from "../../model/check-report.ts";
+import type { ComposeService } from "../../model/deployment/compose-project.ts";
 import type { PlannedService } from "../../play/services/play-project.ts";
-import type { TruthTable } from "../../report/check-report.ts";
 
 /** Stands for the nodes on other machines. */
 const otherNode = "a node elsewhere";

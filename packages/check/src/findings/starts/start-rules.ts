@@ -1,4 +1,4 @@
-import type { Rule } from "../rules/rule.ts";
+import type { Rule } from "../../model/rule.ts";
 
 /** Rules about how compose and systemd start nodes, and about what lnd refuses. */
 export const startRules = {

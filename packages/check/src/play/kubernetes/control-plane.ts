@@ -1,7 +1,11 @@
 import { createSeededRandom, type Random, type Timer } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/cluster";
+import type {
+  ClusterPlan,
+  PlannedProbe,
+  PlannedWorkload,
+} from "../../model/cluster/cluster-plan.ts";
 import { startIdleCluster } from "../start-idle-cluster.ts";
-import type { ClusterPlan, PlannedProbe, PlannedWorkload } from "./cluster-plan.ts";
 import { ReplicaSets } from "./deployment.ts";
 import { mayEvict } from "./disruption-budget.ts";
 import { type NewPod, Pod, type PodChanges } from "./pod.ts";

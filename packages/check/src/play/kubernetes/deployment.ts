@@ -1,4 +1,4 @@
-import { type DeploymentControl, podsOf } from "../../deployment/workload.ts";
+import { type DeploymentControl, podsOf } from "../../model/deployment/workload.ts";
 import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChanges } from "./pod.ts";
 
 type DeploymentView = ControllerView<DeploymentControl>;

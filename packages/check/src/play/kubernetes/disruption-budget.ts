@@ -1,5 +1,5 @@
-import { podsOf } from "../../deployment/workload.ts";
-import type { ClusterPlan, PlannedBudget } from "./cluster-plan.ts";
+import type { ClusterPlan, PlannedBudget } from "../../model/cluster/cluster-plan.ts";
+import { podsOf } from "../../model/deployment/workload.ts";
 import type { Pod } from "./pod.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { PlannedService } from "./cluster-plan.ts";
+import type { PlannedService } from "../../model/cluster/cluster-plan.ts";
 import type { Pod } from "./pod.ts";
 
 /** The pods that a Service leads to, and whose names it knows. Mirrors: kubernetes endpointslice controller. */

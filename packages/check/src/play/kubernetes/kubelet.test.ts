@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { CrashLoop, type ProbeAnswer } from "@leaderlab/cluster";
-import { kubernetesTimings } from "../../deployment/probe.ts";
-import type { TimedProbe } from "./cluster-plan.ts";
+import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
+import { kubernetesTimings } from "../../model/deployment/probe.ts";
 import { Kubelet } from "./kubelet.ts";
 
 const well: ProbeAnswer = { isSuccess: true, durationMs: 5 };

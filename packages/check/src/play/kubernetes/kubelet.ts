@@ -1,6 +1,6 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
 import { CrashLoop, type ProbeAnswer, ProbeWorker } from "@leaderlab/cluster/memory";
-import type { TimedProbe } from "./cluster-plan.ts";
+import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
 
 /** A container, as its kubelet controls it. */
 export interface ContainerControl {

@@ -1,6 +1,6 @@
 import type { Random } from "@leaderlab/clock";
 import type { ProbeAnswer } from "@leaderlab/cluster";
-import type { HeldState, TruthTable } from "../../report/check-report.ts";
+import type { HeldState, TruthTable } from "../../model/check-report.ts";
 
 /**
  * A probe's result and its duration in a state, as they were measured. Where runs disagreed, one is picked at random. A

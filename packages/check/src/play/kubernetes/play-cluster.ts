@@ -1,8 +1,13 @@
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
+import type {
+  PlayedCluster,
+  PlayedDrain,
+  PlayedScenario,
+  PlayedUpdate,
+} from "../../model/cluster/played-cluster.ts";
 import { sessionTtlSeconds } from "../start-idle-cluster.ts";
-import type { ClusterPlan } from "./cluster-plan.ts";
 import { ControlPlane } from "./control-plane.ts";
 import { endpointsOf } from "./endpoints.ts";
-import type { PlayedCluster, PlayedDrain, PlayedScenario, PlayedUpdate } from "./played-cluster.ts";
 import type { Pod } from "./pod.ts";
 
 /** How long a stopped standby stays in the election's queue. */

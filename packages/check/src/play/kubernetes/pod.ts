@@ -1,9 +1,9 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
 import type { ClusterNode, ProbeAnswer } from "@leaderlab/cluster";
-import type { HeldState } from "../../report/check-report.ts";
-import type { PlannedProbe, PlannedWorkload } from "./cluster-plan.ts";
+import type { HeldState } from "../../model/check-report.ts";
+import type { PlannedProbe, PlannedWorkload } from "../../model/cluster/cluster-plan.ts";
+import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.ts";
 import { Kubelet } from "./kubelet.ts";
-import type { KubernetesVersion } from "./kubernetes-version.ts";
 import { measuredAnswer } from "./measured-answer.ts";
 
 /** A pod that a controller wants. */

@@ -1,10 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { kubernetesTimings } from "../../deployment/probe.ts";
-import type { DeploymentControl, StatefulSetControl } from "../../deployment/workload.ts";
-import type { ClusterPlan, PlannedBudget, PlannedProbe, PlannedWorkload } from "./cluster-plan.ts";
+import type {
+  ClusterPlan,
+  PlannedBudget,
+  PlannedProbe,
+  PlannedWorkload,
+} from "../../model/cluster/cluster-plan.ts";
+import { kubernetesVersion } from "../../model/cluster/kubernetes-version.ts";
+import { kubernetesTimings } from "../../model/deployment/probe.ts";
+import type { DeploymentControl, StatefulSetControl } from "../../model/deployment/workload.ts";
 import { ControlPlane } from "./control-plane.ts";
-import { kubernetesVersion } from "./kubernetes-version.ts";
 import { playCluster } from "./play-cluster.ts";
 
 const onlyLeader: PlannedProbe = {

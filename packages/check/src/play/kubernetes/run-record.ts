@@ -1,5 +1,5 @@
-import { expectedOf } from "../../deployment/expected-of.ts";
-import type { CheckContract, HeldState, Lane } from "../../report/check-report.ts";
+import type { CheckContract, HeldState, Lane } from "../../model/check-report.ts";
+import { expectedOf } from "../../model/deployment/expected-of.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 
 /** The state of one node from a moment on. */

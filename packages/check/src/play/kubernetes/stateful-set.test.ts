@@ -1,20 +1,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createSeededRandom } from "@leaderlab/clock";
-import { kubernetesTimings } from "../../deployment/probe.ts";
+import type { ProbeRun, StateVerdict } from "../../model/check-report.ts";
+import type { PlannedBudget, PlannedWorkload } from "../../model/cluster/cluster-plan.ts";
+import {
+  type KubernetesVersion,
+  kubernetesVersion,
+} from "../../model/cluster/kubernetes-version.ts";
+import { kubernetesTimings } from "../../model/deployment/probe.ts";
 import {
   type DeploymentControl,
   podsOf,
   type StatefulSetControl,
-} from "../../deployment/workload.ts";
-import type { ProbeRun, StateVerdict } from "../../report/check-report.ts";
+} from "../../model/deployment/workload.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { ContainerHealth } from "../services/container-health.ts";
-import type { PlannedBudget, PlannedWorkload } from "./cluster-plan.ts";
 import { ReplicaSets } from "./deployment.ts";
 import { mayEvict } from "./disruption-budget.ts";
 import { endpointsOf } from "./endpoints.ts";
-import { type KubernetesVersion, kubernetesVersion } from "./kubernetes-version.ts";
 import { measuredAnswer } from "./measured-answer.ts";
 import { isAvailable, type Pod, type PodChanges } from "./pod.ts";
 import { RunRecord } from "./run-record.ts";

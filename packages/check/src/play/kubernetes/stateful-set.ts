@@ -1,4 +1,4 @@
-import { podsOf, type StatefulSetControl } from "../../deployment/workload.ts";
+import { podsOf, type StatefulSetControl } from "../../model/deployment/workload.ts";
 import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChanges } from "./pod.ts";
 
 type StatefulSetView = ControllerView<StatefulSetControl>;

@@ -1,4 +1,4 @@
-import type { ConfEntry } from "../../deployment/lnd-settings.ts";
+import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
 import { readConfig } from "./played-machine.ts";
 
 const switches =

@@ -8,7 +8,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { ListenError } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import { startHeldLab } from "./held-lab.ts";
 import type { HeldNode } from "./held-node.ts";
 

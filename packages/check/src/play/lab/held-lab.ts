@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import { takePorts } from "./held-node-ports.ts";
 import { holdState } from "./hold-state.ts";

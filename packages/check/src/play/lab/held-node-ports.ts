@@ -1,4 +1,4 @@
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import type { Hold } from "./hold-state.ts";
 import { placesIn } from "./lnd-folder.ts";

@@ -1,4 +1,4 @@
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 
 /** A node's addresses; both on 127.0.0.1. */
 export interface HeldPorts {

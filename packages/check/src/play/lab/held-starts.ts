@@ -1,6 +1,6 @@
 import type { WalletState } from "@leaderlab/lnd-sim";
 import { lndStates } from "@leaderlab/lnd-timing";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 
 /** How lnd is started so that it stays in a state. */
 export interface HeldStart {

@@ -7,7 +7,7 @@ import { type Relay, startRelay } from "@leaderlab/cluster/links";
 import type { WalletState } from "@leaderlab/lnd-sim";
 import { lndStates } from "@leaderlab/lnd-timing";
 import { createCertificate } from "@leaderlab/rpc/certificate";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import { freePort } from "../free-port.ts";
 import { startForeignPage, startGarbagePort } from "./garbage-port.ts";
 import { startHeldLnd } from "./held-lnd.ts";

@@ -1,7 +1,7 @@
 import type { PortInMemory } from "@leaderlab/lncli";
 import { stateTable } from "@leaderlab/lnd-timing";
 import { answerInMemory, plainHttpRefusal } from "@leaderlab/rpc";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import { clientFiles } from "./client-files.ts";
 import type { HeldPorts } from "./held-node.ts";
 import { runPlayedLncli } from "./played-lncli.ts";

@@ -7,7 +7,7 @@ import { after, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { runAt } from "@leaderlab/lncli/testing";
-import { heldStates } from "../../report/check-report.ts";
+import { heldStates } from "../../model/check-report.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { onLine } from "../../testing/source-ranges.ts";
 import { answerFlags } from "./answer-flags.ts";

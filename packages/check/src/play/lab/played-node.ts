@@ -1,4 +1,4 @@
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import type { HeldPorts } from "./held-node.ts";
 
 /** A request to a node's REST port. */

@@ -1,6 +1,6 @@
 import { createSeededRandom } from "@leaderlab/clock";
 import type { LndConfig } from "@leaderlab/lnd-sim";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import { addOtherNetworks } from "./client-files.ts";
 import { type HeldStart, heldStarts } from "./held-starts.ts";
 import { InMemoryNode } from "./in-memory-node.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { kubernetesTimings, type ProbeRole } from "../../deployment/probe.ts";
+import { kubernetesTimings, type ProbeRole } from "../../model/deployment/probe.ts";
 import type { ControlPlane, ProbeRestart } from "../kubernetes/control-plane.ts";
 import { RunRecord } from "../kubernetes/run-record.ts";
 import { type FinishedRun, judgeRun } from "./judge-run.ts";

@@ -1,7 +1,7 @@
-import { expectedOf } from "../../deployment/expected-of.ts";
-import type { Probe, ProbedContainer, ProbeRole } from "../../deployment/probe.ts";
-import type { Measure, ScenarioVerdict } from "../../report/check-report.ts";
-import { spanWord } from "../../report/verdict-words.ts";
+import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
+import { expectedOf } from "../../model/deployment/expected-of.ts";
+import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
+import { spanWord } from "../../model/verdict-words.ts";
 import type { ControlPlane, ProbeRestart } from "../kubernetes/control-plane.ts";
 import type { NodeStateChange, RunRecord } from "../kubernetes/run-record.ts";
 import type { TimeScenario } from "./time-scenarios.ts";

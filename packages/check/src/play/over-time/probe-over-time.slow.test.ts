@@ -1,18 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expectedOf } from "../../deployment/expected-of.ts";
-import {
-  kubernetesTimings,
-  type Probe,
-  type ProbedContainer,
-  type ProbeRole,
-} from "../../deployment/probe.ts";
 import {
   type HeldState,
   heldStates,
   type ScenarioVerdict,
   type TruthTable,
-} from "../../report/check-report.ts";
+} from "../../model/check-report.ts";
+import { expectedOf } from "../../model/deployment/expected-of.ts";
+import {
+  kubernetesTimings,
+  type Probe,
+  type ProbedContainer,
+  type ProbeRole,
+} from "../../model/deployment/probe.ts";
 import { probeOverTime } from "./probe-over-time.ts";
 
 const serving: readonly HeldState[] = ["SERVER_ACTIVE"];

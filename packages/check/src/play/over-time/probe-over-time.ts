@@ -1,7 +1,7 @@
 import { createSeededRandom } from "@leaderlab/clock";
-import type { ProbedContainer } from "../../deployment/probe.ts";
-import type { CheckContract, ScenarioVerdict, TruthTable } from "../../report/check-report.ts";
-import type { ClusterPlan } from "../kubernetes/cluster-plan.ts";
+import type { CheckContract, ScenarioVerdict, TruthTable } from "../../model/check-report.ts";
+import type { ClusterPlan } from "../../model/cluster/cluster-plan.ts";
+import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import { ControlPlane } from "../kubernetes/control-plane.ts";
 import { judgeRun } from "./judge-run.ts";
 import { timeScenarios } from "./time-scenarios.ts";

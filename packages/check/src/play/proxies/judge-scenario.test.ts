@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ScenarioVerdict } from "../../report/check-report.ts";
+import type { ScenarioVerdict } from "../../model/check-report.ts";
 import type { Answer } from "./answers.ts";
 import { judgeScenario } from "./judge-scenario.ts";
 import type { LabScenario } from "./lab-scenarios.ts";

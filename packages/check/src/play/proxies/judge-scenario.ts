@@ -1,5 +1,5 @@
 import type { TimelineEvent } from "@leaderlab/cluster";
-import type { Measure, ScenarioVerdict } from "../../report/check-report.ts";
+import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
 import type { Answer } from "./answers.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import { lanesOf } from "./lanes.ts";

@@ -1,5 +1,5 @@
 import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
-import type { Lane } from "../../report/check-report.ts";
+import type { Lane } from "../../model/check-report.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 import type { Answer } from "./answers.ts";
 import type { Observation } from "./observation.ts";

@@ -1,4 +1,4 @@
-import type { HttpCheck, Transport } from "../../proxies/proxied-pool.ts";
+import type { HttpCheck, Transport } from "../../model/deployment/proxied-pool.ts";
 import type { HttpReply, PlayedNode } from "../lab/played-node.ts";
 
 /** What a proxy's health check sends to lnd. */

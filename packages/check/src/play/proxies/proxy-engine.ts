@@ -1,6 +1,6 @@
-import type { Replacement } from "../../files/replace-ranges.ts";
-import type { SourceText } from "../../files/source-text.ts";
-import type { ProxiedPool } from "../../proxies/proxied-pool.ts";
+import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
+import type { Replacement } from "../../model/files/replace-ranges.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
 import type { Protocol } from "./answers.ts";
 import type { Program } from "./program.ts";
 import type { NodeAddresses } from "./proxy-lab.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { caddyEngine } from "../../proxies/caddy/run-caddy.ts";
-import { haproxyEngine } from "../../proxies/haproxy/run-haproxy.ts";
-import { nginxEngine } from "../../proxies/nginx/run-nginx.ts";
+import { caddyEngine } from "../../formats/proxies/caddy/run-caddy.ts";
+import { haproxyEngine } from "../../formats/proxies/haproxy/run-haproxy.ts";
+import { nginxEngine } from "../../formats/proxies/nginx/run-nginx.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import type { ProxyEngine } from "./proxy-engine.ts";
 import { rewriteForLab } from "./rewrite-for-lab.ts";

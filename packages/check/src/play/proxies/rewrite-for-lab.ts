@@ -1,8 +1,8 @@
-import { type Replacement, replaceRanges } from "../../files/replace-ranges.ts";
-import { SourcePositions } from "../../files/source-positions.ts";
-import type { SourceText } from "../../files/source-text.ts";
-import { leadsToLeaderProxy, lndPools } from "../../proxies/lnd-pools.ts";
-import { isTooShort, type ProxiedPool, peerPort } from "../../proxies/proxied-pool.ts";
+import { leadsToLeaderProxy, lndPools } from "../../model/deployment/lnd-pools.ts";
+import { isTooShort, type ProxiedPool, peerPort } from "../../model/deployment/proxied-pool.ts";
+import { type Replacement, replaceRanges } from "../../model/files/replace-ranges.ts";
+import { SourcePositions } from "../../model/files/source-positions.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
 import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engine.ts";
 import type { NodeAddresses } from "./proxy-lab.ts";
 import { ProxyProblem } from "./proxy-problem.ts";

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import type { SourceText } from "../../files/source-text.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
 import { freePort } from "../free-port.ts";
 import { RunningProgram, validate } from "./program.ts";
 import { listens, type ProxyEndpoints, speaksTls } from "./proxy-endpoints.ts";

@@ -1,4 +1,4 @@
-import { isGrpcPort, isRestPort } from "../../proxies/proxied-pool.ts";
+import { isGrpcPort, isRestPort } from "../../model/deployment/proxied-pool.ts";
 import type { Protocol } from "./answers.ts";
 
 /** Clues about which of lnd's two protocols something carries. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expectationsOf, expectedOf } from "../../deployment/expected-of.ts";
-import type { ProbeRole } from "../../deployment/probe.ts";
-import { type CheckContract, heldStates } from "../../report/check-report.ts";
+import { type CheckContract, heldStates } from "../../model/check-report.ts";
+import { expectationsOf, expectedOf } from "../../model/deployment/expected-of.ts";
+import type { ProbeRole } from "../../model/deployment/probe.ts";
 
 const statesWith = (role: ProbeRole, contract: CheckContract, expected: string) =>
   heldStates.filter((state) => expectedOf(role, state, contract) === expected);

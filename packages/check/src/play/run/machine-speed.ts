@@ -1,5 +1,5 @@
-import { machinePath } from "../../scripts/real-shell/exec-sandbox.ts";
-import { runCommand } from "../../scripts/real-shell/run-command.ts";
+import { machinePath } from "../scripts/real-shell/exec-sandbox.ts";
+import { runCommand } from "../scripts/real-shell/run-command.ts";
 import type { RunSettings } from "./run-settings.ts";
 
 /**

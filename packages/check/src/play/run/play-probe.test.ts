@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import type { HeldState } from "../../report/check-report.ts";
+import type { HeldState } from "../../model/check-report.ts";
 import type { HttpRequest, PlayedNode } from "../lab/played-node.ts";
 import { startPlayedNodes } from "../lab/start-played-nodes.ts";
 import { type NetworkAction, playAction } from "./play-probe.ts";

@@ -1,5 +1,5 @@
-import type { ProbeAction } from "../../deployment/probe.ts";
-import { type HeldState, heldStates } from "../../report/check-report.ts";
+import { type HeldState, heldStates } from "../../model/check-report.ts";
+import type { ProbeAction } from "../../model/deployment/probe.ts";
 import type { PlayedNode, PlayedNodes } from "../lab/played-node.ts";
 import { portOfUrl } from "../url-port.ts";
 

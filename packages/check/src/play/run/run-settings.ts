@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { Shell } from "../../files/file-kind.ts";
-import type { CheckContract } from "../../report/check-report.ts";
-import type { HeldPorts } from "../lab/index.ts";
+import type { CheckContract } from "../../model/check-report.ts";
+import type { Shell } from "../../model/file-kind.ts";
+import type { HeldPorts } from "../lab/held-node.ts";
 
 /** A probe's call of lncli. */
 export interface LncliCall {

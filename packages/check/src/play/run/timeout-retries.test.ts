@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ProbeRun } from "../../report/check-report.ts";
+import type { ProbeRun } from "../../model/check-report.ts";
 import { TimeoutRetries } from "./timeout-retries.ts";
 
 const late: ProbeRun = {

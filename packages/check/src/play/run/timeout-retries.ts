@@ -1,4 +1,4 @@
-import type { ProbeRun } from "../../report/check-report.ts";
+import type { ProbeRun } from "../../model/check-report.ts";
 
 /** A run that a repeated one may replace. */
 export interface RetriableRun {

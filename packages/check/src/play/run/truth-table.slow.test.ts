@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import { startHeldLab } from "../../lab.ts";
+import { breaks, type HeldState, type TruthTable } from "../../model/check-report.ts";
 import {
   kubernetesTimings,
   type Probe,
   type ProbeAction,
   type ProbeRole,
-} from "../../deployment/probe.ts";
-import { breaks, type HeldState, type TruthTable } from "../../report/check-report.ts";
-import { startHeldLab } from "../lab/index.ts";
+} from "../../model/deployment/probe.ts";
 import { ProbeProblem } from "./run-settings.ts";
 import { limitOf, truthTable } from "./truth-table.ts";
 

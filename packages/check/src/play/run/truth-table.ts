@@ -1,17 +1,17 @@
 import { setMaxListeners } from "node:events";
-import { expectationsOf } from "../../deployment/expected-of.ts";
-import type { Probe } from "../../deployment/probe.ts";
-import type { HeldState, ProbeRun, StateVerdict, TruthTable } from "../../report/check-report.ts";
-import { verdictOf } from "../../report/verdict-words.ts";
+import type { HeldState, ProbeRun, StateVerdict, TruthTable } from "../../model/check-report.ts";
+import { expectationsOf } from "../../model/deployment/expected-of.ts";
+import type { Probe } from "../../model/deployment/probe.ts";
+import { verdictOf } from "../../model/verdict-words.ts";
+import type { HeldLab } from "../lab/held-lab.ts";
+import { playedNodesFor } from "../lab/start-played-nodes.ts";
 import {
   describeVariant,
   type ExecVariant,
   execVariants,
   runExec,
-} from "../../scripts/real-shell/exec-probe.ts";
-import { ExecSandbox } from "../../scripts/real-shell/exec-sandbox.ts";
-import type { HeldLab } from "../lab/index.ts";
-import { playedNodesFor } from "../lab/start-played-nodes.ts";
+} from "../scripts/real-shell/exec-probe.ts";
+import { ExecSandbox } from "../scripts/real-shell/exec-sandbox.ts";
 import { ConcurrencyLimit } from "./concurrency-limit.ts";
 import { playNetwork } from "./play-probe.ts";
 import { ProbeProblem, type RunSettings, type TruthTableOptions } from "./run-settings.ts";

@@ -1,4 +1,4 @@
-import type { ProbeTimings } from "../../deployment/probe.ts";
+import type { ProbeTimings } from "../../model/deployment/probe.ts";
 
 /** How Docker sees a container that has a healthcheck. */
 export type HealthStatus = "starting" | "healthy" | "unhealthy";

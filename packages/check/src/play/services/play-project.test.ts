@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeProject } from "../../findings/starts/judge-project.ts";
-import { readCompose } from "../../manifests/compose/read-compose.ts";
+import { readCompose } from "../../formats/manifests/compose/read-compose.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { type PlannedService, playProject } from "./play-project.ts";
 

@@ -1,7 +1,7 @@
 import type { ClusterNode } from "@leaderlab/cluster";
-import type { StartCondition } from "../../deployment/compose-project.ts";
-import type { ProbeTimings } from "../../deployment/probe.ts";
-import type { HeldState, Lane } from "../../report/check-report.ts";
+import type { HeldState, Lane } from "../../model/check-report.ts";
+import type { StartCondition } from "../../model/deployment/compose-project.ts";
+import type { ProbeTimings } from "../../model/deployment/probe.ts";
 import { LaneRecorder } from "../lane-recorder.ts";
 import { startIdleCluster } from "../start-idle-cluster.ts";
 import { ContainerHealth } from "./container-health.ts";

@@ -1,4 +1,4 @@
-import type { Lane } from "../../report/check-report.ts";
+import type { Lane } from "../../model/check-report.ts";
 import { LaneRecorder } from "../lane-recorder.ts";
 import { startIdleCluster } from "../start-idle-cluster.ts";
 import { type SupervisedEnd, SupervisedNode, type SupervisorPlan } from "./supervised-node.ts";

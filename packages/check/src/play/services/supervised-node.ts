@@ -1,6 +1,6 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster";
-import type { Supervision } from "../../deployment/service-unit.ts";
+import type { Supervision } from "../../model/deployment/service-unit.ts";
 
 /** How a node is treated. Only plain values, so that equal ones are played once. */
 export interface SupervisorPlan extends Supervision {

@@ -1,4 +1,4 @@
-import { parseLncli } from "../../../scripts/programs/lncli.ts";
+import { parseLncli } from "../../../play/scripts/programs/lncli.ts";
 import { asksFor } from "../called-command.ts";
 import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
 

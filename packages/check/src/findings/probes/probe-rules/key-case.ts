@@ -1,4 +1,4 @@
-import { parseGrep } from "../../../scripts/programs/grep.ts";
+import { parseGrep } from "../../../play/scripts/programs/grep.ts";
 import { type CalledCommand, rangeInWord } from "../called-command.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import { type ProbeRule, type RuleMatch, stateUrl } from "./probe-rule.ts";

@@ -1,4 +1,4 @@
-import { lndClients } from "../../../scripts/programs/lnd-clients.ts";
+import { lndClients } from "../../../play/scripts/programs/lnd-clients.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
 

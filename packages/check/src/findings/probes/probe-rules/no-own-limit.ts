@@ -1,4 +1,4 @@
-import { lndClients } from "../../../scripts/programs/lnd-clients.ts";
+import { lndClients } from "../../../play/scripts/programs/lnd-clients.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE017: when a probe takes too long, only its first process is killed. */

@@ -1,4 +1,4 @@
-import { parseGrep } from "../../../scripts/programs/grep.ts";
+import { parseGrep } from "../../../play/scripts/programs/grep.ts";
 import { asksFor, type CalledCommand, rangeInWord } from "../called-command.ts";
 import { type PlayedProbe, playedStates } from "../played-probe.ts";
 import type { ProbeRule, RuleMatch } from "./probe-rule.ts";

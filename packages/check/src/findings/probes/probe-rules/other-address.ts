@@ -1,4 +1,4 @@
-import { missedBy } from "../../../deployment/read-probe.ts";
+import { missedBy } from "../../../model/deployment/read-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE018: the kubelet asks the pod's address, and lnd listens on localhost unless it is told otherwise. */

@@ -1,4 +1,4 @@
-import { innerPrograms } from "../../../scripts/adapt-script.ts";
+import { innerPrograms } from "../../../play/scripts/adapt-script.ts";
 import { asksFor } from "../called-command.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";

@@ -1,4 +1,4 @@
-import type { Edit } from "../../finding.ts";
+import type { Edit } from "../../../model/finding.ts";
 import type { CalledCommand } from "../called-command.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import { officialVersion } from "./missing-program.ts";

@@ -1,6 +1,6 @@
-import type { Edit, Position } from "../../finding.ts";
-import type { Rule, Severity } from "../../rules/rule.ts";
-import type { RuleId } from "../../rules/rule-id.ts";
+import type { Edit, Position } from "../../../model/finding.ts";
+import type { Rule, Severity } from "../../../model/rule.ts";
+import type { RuleId } from "../../../model/rule-id.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 
 /** A rule's finding; missing parts come from its row in the table of rules. */

@@ -1,4 +1,4 @@
-import { msOf } from "../../../scripts/programs/parse-flags.ts";
+import { msOf } from "../../../play/scripts/programs/parse-flags.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE009, as far as the text shows it: a probe that sleeps longer than its timeout. Runs measure the rest. */

@@ -1,4 +1,4 @@
-import { parseGrep } from "../../../scripts/programs/grep.ts";
+import { parseGrep } from "../../../play/scripts/programs/grep.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE005: a pattern for LOCKED that also matches UNLOCKED, although the author did not write UNLOCKED. */

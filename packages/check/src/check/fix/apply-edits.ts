@@ -1,0 +1,15 @@
+import { type Replacement, replaceRanges } from "../../model/files/replace-ranges.ts";
+import { SourcePositions } from "../../model/files/source-positions.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import type { Edit } from "../../model/finding.ts";
+
+/** The text with its edits; everything else stays byte for byte. Of two that overlap, the first one given wins. */
+export function applyEdits(source: SourceText, edits: readonly Edit[]): string {
+  const positions = new SourcePositions(source);
+  const kept: Replacement[] = [];
+  for (const { position, text } of edits) {
+    const [from, to] = positions.offsetsOf(position);
+    if (kept.every((other) => to < other.from || from > other.to)) kept.push({ from, to, text });
+  }
+  return replaceRanges(source.text, kept);
+}

@@ -1,0 +1,142 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { PlayedProbe, playedStates } from "../../findings/probes/played-probe.ts";
+import { rewritesOf } from "../../findings/probes/rewrites.ts";
+import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
+import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
+import { expectedOf } from "../../model/deployment/expected-of.ts";
+import { assertRows } from "../../testing/assert-rows.ts";
+import { fixtures } from "../../testing/fixtures.ts";
+import { edited } from "../../testing/source-ranges.ts";
+import { judgeFile } from "../judge-file.ts";
+import { proposeFixes } from "./fix-file.ts";
+
+const fixtureOf = (id: string) => {
+  const fixture = fixtures.find((one) => one.id === id);
+  assert.ok(fixture !== undefined);
+  return fixture;
+};
+
+/** These do more than to check: they are left, with the reason. */
+const left: { readonly [id: string]: RegExp } = { F6: /it also prints something/ };
+
+test("every check that breaks a rule is fixed, or left with the reason", async () => {
+  for (const { id, source, contract, rules } of fixtures) {
+    const { text, diff, mended, unmended } = await proposeFixes(source, { contract });
+    if (left[id] !== undefined) {
+      assert.match(unmended[0]?.reason ?? "", left[id]);
+      continue;
+    }
+    assert.deepEqual(unmended, [], id);
+    assert.equal(text === source.text, rules.length === 0, id);
+    assert.deepEqual([...new Set(mended.map(({ rule }) => rule))], rules);
+    assert.equal(diff === "", rules.length === 0);
+    const after = (await judgeFile({ ...source, text }, { contract })).findings;
+    assert.deepEqual(
+      after.filter(({ severity }) => severity !== "note"),
+      [],
+      id,
+    );
+    assert.equal(
+      (await proposeFixes({ ...source, text }, { contract })).text,
+      text,
+      `${id} is fixed once`,
+    );
+  }
+});
+
+test("the guide's probe, once fixed, gives the result that the contract expects in every state", async () => {
+  for (const contract of ["leader", "serving"] as const) {
+    const { source } = fixtureOf("F1");
+    const { text } = await proposeFixes(source, { contract });
+    const read = readManifest({ ...source, text }).containers[0]?.probes[0];
+    assert.ok(read !== undefined);
+    const probe = await PlayedProbe.play(read, { contract });
+    for (const state of playedStates) {
+      assert.equal(probe.verdict(state), expectedOf("readiness", state, contract), state);
+    }
+    assert.doesNotMatch(text, /pipefail|curl|jq/);
+    assert.match(text, /periodSeconds: 1/);
+  }
+});
+
+test("a patch shows what changes, with three lines around it", async () => {
+  const { source } = fixtureOf("F12");
+  assert.equal(
+    (await proposeFixes(source, { contract: "serving" })).diff,
+    `--- F12.yaml
++++ F12.yaml
+@@ -18,5 +18,4 @@
+             exec:
+               command: [pidof, lnd]
+           readinessProbe:
+-            tcpSocket:
+-              port: 10009
++            exec: {command: ["/bin/sh", "-c", "lncli state | grep -q SERVER_ACTIVE"]}
+`,
+  );
+});
+
+test("a script's own lncli, with its flags and what wraps it, is what asks", async () => {
+  const fixed = async (text: string) =>
+    (await proposeFixes({ file: "x.sh", text }, { contract: "serving" })).text;
+  assert.equal(
+    await fixed("docker exec lnd lncli -n regtest --lnddir=/data getinfo >/dev/null\n"),
+    "docker exec lnd lncli -n regtest --lnddir=/data state | grep -q SERVER_ACTIVE\n",
+  );
+  assert.equal(
+    await fixed(
+      "#!/bin/sh\n# waits\nwhile ! lncli state | grep -q RPC_ACTIVE\ndo\n  echo waiting\n  sleep 3\ndone\nexec app\n",
+    ),
+    "#!/bin/sh\n# waits\nwhile ! lncli state | grep -q SERVER_ACTIVE\ndo\n  echo waiting\n  sleep 3\ndone\nexec app\n",
+  );
+  assert.equal(
+    await fixed(`lncli state | grep -q '"state": "SERVER_ACTIVE"'\n`),
+    `lncli state | grep -q '"state": *"SERVER_ACTIVE"'\n`,
+  );
+});
+
+test("a script is rewritten to ask lnd the way it did, unless it does something else too", async () => {
+  const rewritten = async (text: string) => {
+    const deployment = readScriptFile(
+      { file: "f", text },
+      { role: /^(while|until)/.test(text) ? "waiter" : "readiness" },
+    );
+    const [{ candidates, obstacle } = assert.fail()] = await rewritesOf(deployment, {
+      contract: "serving",
+    });
+    return [
+      obstacle ?? [],
+      candidates.map((edits) => edited(text, edits).replace(" | grep -q SERVER_ACTIVE", " ✓")),
+    ].flat();
+  };
+  const url = "https://lnd:8080/v1/state";
+  await assertRows(rewritten, [
+    [`wget -q ${url} || exit 1`, [`wget -q -O - --no-check-certificate ${url} ✓`]],
+    [`curl --cacert /c.pem ${url}`, [`curl -s --cacert /c.pem ${url} ✓`]],
+    [`curl --cacert 'a b' ${url}`, []],
+    [
+      "while ! lncli state; do sleep 2; done",
+      ["while ! lncli state ✓; do sleep 2; done", "until lncli state ✓; do sleep 1; done"],
+    ],
+    [
+      "until lncli state; do :; done; touch a",
+      ["it also calls touch", "until lncli state ✓; do :; done; touch a"],
+    ],
+    ["lncli state || exit 2", ["it also exits with 2"]],
+    ["f() { :; }; lncli state", ["it also does something in the background"]],
+    ["lncli state; if", ["its script is not understood"]],
+  ]);
+});
+
+test("the edits of each fixed finding produce the fixed text, also after several rounds", async () => {
+  const text = `backend lnd\n  option httpchk\n  server a a:8080 check\n  server b b:8080 check\n`;
+  const fixed = await proposeFixes({ file: "haproxy.cfg", text }, { contract: "serving" });
+  assert.deepEqual([fixed.unmended, fixed.mended.length > 1], [[], true]);
+  for (const { edits } of fixed.mended) assert.equal(edited(text, edits), fixed.text);
+  const caddy = { file: "Caddyfile", text: "a\nreverse_proxy lnd:8080\n" };
+  assert.deepEqual((await proposeFixes(caddy, { contract: "serving" })).unmended, []);
+  const pool = { file: "Caddyfile", text: "a\nreverse_proxy https://lnd-1 https://lnd-2\n" };
+  const { unmended } = await proposeFixes(pool, { contract: "serving" });
+  assert.equal(unmended[0]?.reason, "the right fix depends on more than this file shows");
+});

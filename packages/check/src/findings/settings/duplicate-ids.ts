@@ -1,0 +1,12 @@
+import { readConf } from "../../formats/manifests/lnd-conf/read-conf.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import type { Finding } from "../../model/finding.ts";
+import { sameIdFindings } from "./judge-settings.ts";
+
+/** Several files whose nodes would have the same id: a finding in each of them except the first. */
+export function duplicateIds(sources: readonly SourceText[]): readonly Finding[] {
+  const nodes = sources.map((source) => ({ subject: source.file, entries: readConf(source) }));
+  return sameIdFindings(nodes, ({ subject }) => subject).map((finding) => {
+    return { ...finding, subject: "lnd.conf" };
+  });
+}

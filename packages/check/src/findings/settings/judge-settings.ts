@@ -1,0 +1,142 @@
+import { leaderSettingFlags, readLeaderSettings } from "@leaderlab/lnd-sim/leader-settings";
+import {
+  defaultProbe,
+  defaultTakeover,
+  type ElectionSettings,
+  electionOptions,
+  explainBadCheck,
+  explainLateNotice,
+  noticesInTime,
+  suggestSettings,
+  worstCaseOf,
+} from "@leaderlab/lnd-timing";
+import {
+  type ConfEntry,
+  isElected,
+  type LndSettings,
+  lastOf,
+} from "../../model/deployment/lnd-settings.ts";
+import type { Edit, Finding } from "../../model/finding.ts";
+import { findingOf } from "../rules/finding-of.ts";
+
+/** Whether the settings of these nodes fit together, and whether each has its own id. */
+export function judgeSettings(settings: LndSettings): readonly Finding[] {
+  if (!isElected(settings.entries)) return [];
+  return [...timeFindings(settings), ...idFindings(settings)];
+}
+
+/** A finding about one entry. */
+export const settingFinding = (
+  subject: string,
+  rule: "TIME001" | "TIME002" | "START006",
+  message: string,
+  { position }: ConfEntry,
+  more: Pick<Finding, "edits"> & { readonly severity?: Finding["severity"] } = {},
+): Finding => findingOf(rule, { subject, message, position, ...more });
+
+function timeFindings(settings: LndSettings): readonly Finding[] {
+  const { subject, entries } = settings;
+  const given = leaderSettingFlags.flatMap((name) => lastOf(entries, name) ?? []);
+  const unreadable = given.find((entry) => electionOf([entry]) === undefined);
+  if (unreadable !== undefined) {
+    const { name, value } = unreadable;
+    const message = `lnd refuses to start: it cannot read ${name}=${value}`;
+    // Variables have their values only when the node starts.
+    return /\$|\{\{/.test(value) ? [] : [settingFinding(subject, "TIME001", message, unreadable)];
+  }
+  const election = electionOf(given);
+  if (election === undefined) return [];
+  const badCheck = explainBadCheck(election);
+  if (badCheck === undefined && noticesInTime(election)) return [];
+  const checks = given.filter(({ name }) => name.startsWith("healthcheck."));
+  const place =
+    (election.leaderCheck.attempts <= 0
+      ? lastOf(entries, "healthcheck.leader.attempts")
+      : lastOf(entries, "cluster.leader-session-ttl")) ??
+    checks.at(-1) ??
+    lastOf(entries, "cluster.enable-leader-election");
+  if (place === undefined) return [];
+  if (badCheck !== undefined) {
+    const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? place;
+    return [settingFinding(subject, "TIME001", badCheck, culprit)];
+  }
+  const edits = editsFor(election, settings, place);
+  return [settingFinding(subject, "TIME001", explainLateNotice(election), place, { edits })];
+}
+
+/** Undefined when lnd cannot read one of the values. */
+function electionOf(entries: readonly ConfEntry[]): ElectionSettings | undefined {
+  try {
+    const given = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+    const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, given);
+    return { ttlSeconds: sessionTtlSeconds, leaderCheck };
+  } catch {
+    return undefined;
+  }
+}
+
+/** What `leaderlab timing` suggests: any TTL, or one that is no longer when only the checks can be changed. */
+function editsFor(
+  election: ElectionSettings,
+  { entries, isFile }: LndSettings,
+  place: ConfEntry,
+): readonly Edit[] {
+  const present = { ...election, probe: defaultProbe, takeover: defaultTakeover };
+  const before = Object.values(electionOptions(present));
+  for (const target of [{}, { maxOutageMs: worstCaseOf(present).outageMs }]) {
+    const after = Object.entries(electionOptions(suggestSettings(present, target).settings));
+    const changed = after.filter(([, value], index) => value !== before[index]);
+    const edits = changed.flatMap(([name, text]) => {
+      const entry = lastOf(entries, name);
+      if (entry !== undefined) return [{ position: entry.valuePosition, text }];
+      return isFile === true ? [lineUnder(place, `${name}=${text}`)] : [];
+    });
+    if (edits.length === changed.length) return edits;
+  }
+  return [];
+}
+
+function lineUnder({ position }: ConfEntry, line: string) {
+  const { file, endLine, endColumn } = position;
+  const at = { file, line: endLine, column: endColumn, endLine, endColumn };
+  return { position: at, text: `\n${line}` };
+}
+
+/** Without a setting the id is the hostname, which containers of one image and cloned machines share. */
+function idFindings({
+  subject,
+  entries,
+  nodes = 1,
+  hasOwnHostname = false,
+}: LndSettings): readonly Finding[] {
+  const enabled = lastOf(entries, "cluster.enable-leader-election");
+  const id = lastOf(entries, "cluster.id");
+  if (enabled === undefined) return [];
+  if (id === undefined) {
+    if (hasOwnHostname) return [];
+    const message =
+      "cluster.id is not set: it defaults to the hostname, and two nodes with the same hostname would both lead";
+    return [settingFinding(subject, "TIME002", message, enabled, { severity: "warning" })];
+  }
+  if (nodes < 2 || id.isOwn === true) return [];
+  const message = `each of the ${nodes} nodes has the cluster.id ${id.value}: all of them would believe that they lead`;
+  return [settingFinding(subject, "TIME002", message, id)];
+}
+
+/** Nodes that have the id of an earlier one. `nameOf` says how a message begins; default: it. */
+export function sameIdFindings(
+  all: readonly LndSettings[],
+  nameOf: (node: LndSettings) => string = () => "it",
+): readonly Finding[] {
+  const seen = new Map<string, string>();
+  return all.flatMap((node) => {
+    const { subject, entries } = node;
+    const id = lastOf(entries, "cluster.id");
+    if (id === undefined || id.isOwn === true || !isElected(entries)) return [];
+    const first = seen.get(id.value);
+    seen.set(id.value, first ?? subject);
+    if (first === undefined) return [];
+    const message = `${nameOf(node)} has the cluster.id ${id.value} of ${first}: both would believe that they lead`;
+    return [settingFinding(subject, "TIME002", message, id)];
+  });
+}

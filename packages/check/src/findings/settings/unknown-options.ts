@@ -1,0 +1,30 @@
+import { lndFlagRows } from "@leaderlab/lnd-sim";
+import type { LndSettings } from "../../model/deployment/lnd-settings.ts";
+import { nearest } from "../../model/files/near-names.ts";
+import type { Finding } from "../../model/finding.ts";
+import { settingFinding } from "./judge-settings.ts";
+
+const known = new Set(
+  lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),
+);
+/** Options of builds for lnd's own tests. */
+const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease)$/;
+
+/** Options with which lnd refuses to start. One without a similar name may belong to another version. */
+export function unknownOptions({ subject, entries }: LndSettings): readonly Finding[] {
+  return entries.flatMap((entry) => {
+    const { name, namePosition } = entry;
+    const option = (message: string, more: Parameters<typeof settingFinding>[4]) => [
+      settingFinding(subject, "START006", message, { ...entry, position: namePosition }, more),
+    ];
+    if (testOptions.test(name)) {
+      return option(`only builds for lnd's own tests have ${name}`, { severity: "warning" });
+    }
+    // A template's placeholder stands for another name.
+    if (known.has(name) || /[{<$%]/.test(name)) return [];
+    const meant = [...known].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, known);
+    if (meant === undefined) return option(`lnd 0.21 has no ${name}`, { severity: "warning" });
+    const edits = [{ position: namePosition, text: meant }];
+    return option(`lnd has no ${name} (did you mean ${meant}?)`, { edits });
+  });
+}

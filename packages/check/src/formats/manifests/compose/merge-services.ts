@@ -1,0 +1,38 @@
+import { entryOf, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+
+/** Lists that a later file replaces; it adds to others. */
+const replaced = /^(command|entrypoint|test)$/;
+
+/** Merges part of a compose file with the same part of a later one, as compose does. */
+export function mergeParts(base: YamlNode, later: YamlNode, key = ""): YamlNode {
+  if (base.kind === "list" && later.kind === "list" && !replaced.test(key)) {
+    return { ...later, items: [...base.items, ...later.items] };
+  }
+  if (base.kind !== "map" || later.kind !== "map") return later;
+  const own = base.entries.map((entry) => {
+    const other = entryOf(later, entry.key);
+    return other === undefined
+      ? entry
+      : { ...other, value: mergeParts(entry.value, other.value, entry.key) };
+  });
+  const added = later.entries.filter(({ key: name }) => entryOf(base, name) === undefined);
+  return { ...later, entries: [...own, ...added] };
+}
+
+const maxDepth = 10;
+
+/** A service together with those that it extends. `read` gives the root of another file. */
+export function extendedService(
+  service: YamlNode,
+  root: YamlNode,
+  read: (file: string) => YamlNode | undefined,
+  depth = 0,
+): YamlNode {
+  const name = textAt(service, "extends", "service") ?? textAt(service, "extends");
+  if (name === undefined || depth > maxDepth) return service;
+  const file = textAt(service, "extends", "file");
+  const home = file === undefined ? root : read(file);
+  const base = nodeAt(home, "services", name);
+  if (home === undefined || base === undefined) return service;
+  return mergeParts(extendedService(base, home, read, depth + 1), service);
+}

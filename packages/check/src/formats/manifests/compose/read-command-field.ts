@@ -1,0 +1,49 @@
+import { shellOf } from "../../../model/deployment/read-probe.ts";
+import type { YamlNode } from "../../../model/files/yaml-node.ts";
+import type { Position } from "../../../model/finding.ts";
+import { type ReadCommand, readCommand } from "../../../play/scripts/read-command.ts";
+import type { ComposeScript, ComposeTexts } from "./compose-texts.ts";
+
+/** What a container runs. */
+export interface ContainerCommand extends ReadCommand {
+  readonly lost: ComposeScript["lost"];
+  /** The part that has the script, or else the first one. */
+  readonly position: Position;
+}
+
+/**
+ * The command of a container: its entrypoint, followed by the words of its command. A text is split into words as a
+ * shell does; a list has whole scripts.
+ */
+export function commandOf(
+  texts: ComposeTexts,
+  fields: readonly (YamlNode | undefined)[],
+  inside: Iterable<string> = [],
+): ContainerCommand | undefined {
+  const given = fields.flatMap((field) => field ?? []);
+  const [only] = given;
+  if (given.length === 1 && only?.kind === "scalar" && only.value !== null) {
+    const { text, lost } = texts.script(only, inside);
+    const read = readCommand(text, [0, text.text.length]);
+    return read && { ...read, lost, position: only.position };
+  }
+  const words = given.flatMap((field) =>
+    (field.kind === "list" ? field.items : [field]).flatMap((part) => {
+      if (part.kind !== "scalar" || part.value === null) return [];
+      const { text, lost } = texts.script(part, inside);
+      const isSplit = part === field;
+      const argv = isSplit ? readCommand(text, [0, text.text.length])?.argv : [text.text];
+      return (argv ?? []).map((word) => ({ word, text, lost, isSplit, position: part.position }));
+    }),
+  );
+  const [first] = words;
+  if (first === undefined) return undefined;
+  const argv = words.map(({ word }) => word);
+  const shell = shellOf(argv);
+  const found = words[shell?.index ?? -1];
+  const lost = words.flatMap((word) => word.lost);
+  const { position } = found ?? first;
+  return shell === undefined || found === undefined || found.isSplit
+    ? { argv, lost, position }
+    : { argv, lost, position, script: { text: found.text, shell: shell.shell } };
+}

@@ -1,0 +1,129 @@
+import { parseGoDuration, toMs } from "@leaderlab/golang";
+import type { ProbeTimings } from "../../../model/deployment/probe.ts";
+import type { ReadProbe } from "../../../model/deployment/read-probe.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
+import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { Notice, Position } from "../../../model/finding.ts";
+import { type FindScript, withScriptFile } from "../../../play/scripts/script-file.ts";
+import { dockerTimings, graceOf } from "../dockerfile/docker-timings.ts";
+import { unknownField } from "../kubernetes/check-fields.ts";
+import type { ComposeTexts } from "./compose-texts.ts";
+import { type ContainerCommand, commandOf } from "./read-command-field.ts";
+
+const fields = "test interval timeout retries start_period start_interval disable".split(" ");
+
+/** A service's healthcheck as a probe; undefined when it has none or turns off that of its image. */
+export function readHealthcheck(
+  healthcheck: YamlMap,
+  name: string,
+  {
+    texts,
+    given,
+    find,
+  }: {
+    readonly texts: ComposeTexts;
+    readonly given: Iterable<string>;
+    readonly find: FindScript;
+  },
+): ReadProbe | undefined {
+  const test = nodeAt(healthcheck, "test");
+  const written = test && !isOff(healthcheck) ? testOf(texts, test, given) : undefined;
+  if (test === undefined || written === undefined) return undefined;
+  const command = withScriptFile(written, find);
+  return {
+    probe: {
+      name: `${name}, healthcheck`,
+      role: "readiness",
+      action: { kind: "exec", command: command.argv },
+      timings: timingsOf(healthcheck, texts),
+      position: healthcheck.position,
+    },
+    ...(command.script !== undefined && { script: command.script }),
+    lostVariables: command.lost,
+    fields: positionsOf(healthcheck),
+    handler: {
+      position: test.position,
+      write: (script) => `["CMD-SHELL", ${JSON.stringify(script.replaceAll("$", "$$$$"))}]`,
+    },
+  };
+}
+
+/** Fields of a healthcheck that compose does not know. */
+export function unknownFields(healthcheck: YamlMap, name: string): readonly Notice[] {
+  return healthcheck.entries
+    .filter(({ key }) => !fields.includes(key) && !key.startsWith("x-"))
+    .map(({ key, keyPosition }) => ({
+      message: unknownField(key, `${name}.healthcheck`, fields),
+      position: keyPosition,
+    }));
+}
+
+/** Whether a healthcheck is turned off. */
+export function isOff(healthcheck: YamlNode): boolean {
+  const test = nodeAt(healthcheck, "test");
+  return textAt(healthcheck, "disable") === "true" || (textAt(test, 0) ?? textAt(test)) === "NONE";
+}
+
+function testOf(
+  texts: ComposeTexts,
+  test: YamlNode,
+  given: Iterable<string>,
+): ContainerCommand | undefined {
+  const inShell = (scalar: YamlNode | undefined) => {
+    if (scalar?.kind !== "scalar")
+      throw new SourceError("test must be a string or a list of strings", test.position);
+    const { text, lost } = texts.script(scalar, given);
+    const script = { text, shell: "sh" } as const;
+    return { argv: ["/bin/sh", "-c", text.text], script, lost, position: scalar.position };
+  };
+  if (test.kind !== "list") return inShell(test);
+  const [kind, ...words] = test.items;
+  if (textAt(kind) === "CMD-SHELL") {
+    if (words.length !== 1) throw new SourceError("CMD-SHELL takes one string", test.position);
+    return inShell(words[0]);
+  }
+  if (textAt(kind) !== "CMD" || words.length === 0) {
+    const message = "test must be a string, or a list that begins with CMD, CMD-SHELL or NONE";
+    throw new SourceError(message, test.position);
+  }
+  return commandOf(texts, [{ ...test, items: words }], given);
+}
+
+function timingsOf(healthcheck: YamlNode, texts: ComposeTexts): ProbeTimings {
+  const span = (name: string, otherwise: number) => {
+    const text = texts.at(healthcheck, name);
+    if (text === undefined || text.includes("$")) return otherwise;
+    try {
+      const ms = toMs(parseGoDuration(text));
+      if (ms >= 0) return ms === 0 ? otherwise : ms;
+    } catch {
+      // Reported below.
+    }
+    throw new SourceError(
+      `${name} takes a duration such as 30s or 1m30s, not "${text}"`,
+      nodeAt(healthcheck, name)?.position,
+    );
+  };
+  const retries = texts.at(healthcheck, "retries") ?? "0";
+  const count = retries.includes("$") ? 0 : Number(retries);
+  if (!Number.isInteger(count) || count < 0) {
+    throw new SourceError("retries takes a whole number", nodeAt(healthcheck, "retries")?.position);
+  }
+  return {
+    initialDelayMs: 0,
+    ...graceOf(span("start_period", 0)),
+    periodMs: span("interval", dockerTimings.periodMs),
+    timeoutMs: span("timeout", dockerTimings.timeoutMs),
+    successThreshold: 1,
+    failureThreshold: count === 0 ? dockerTimings.failureThreshold : count,
+  };
+}
+
+/** The positions of its fields, under the names that Kubernetes has for them. */
+function positionsOf({ entries }: YamlMap): ReadonlyMap<string, Position> {
+  const names = new Map([
+    ["timeout", "timeoutSeconds"],
+    ["retries", "failureThreshold"],
+  ]);
+  return new Map(entries.map(({ key, value }) => [names.get(key) ?? key, value.position]));
+}

@@ -1,0 +1,161 @@
+import type {
+  ComposeService,
+  ServiceDependency,
+} from "../../../model/deployment/compose-project.ts";
+import { electionUseOf } from "../../../model/deployment/election.ts";
+import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
+import {
+  isAboutLnd,
+  type ReadContainer,
+  type ReadProbe,
+  waiterOf,
+} from "../../../model/deployment/read-probe.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { Notice } from "../../../model/finding.ts";
+import { withScriptFile } from "../../../play/scripts/script-file.ts";
+import { flagEntries } from "../lnd-conf/flag-entries.ts";
+import type { ComposeTexts } from "./compose-texts.ts";
+import { type ContainerCommand, commandOf } from "./read-command-field.ts";
+import { isOff, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
+import {
+  mountedScripts,
+  mountedSettings,
+  mountsSettings,
+  runsLnd,
+  variablesOf,
+} from "./service-facts.ts";
+
+/** What a service of a compose file says. */
+export interface ReadService {
+  readonly containers: readonly ReadContainer[];
+  readonly settings: LndSettings;
+  readonly service: ComposeService;
+  readonly notices: readonly Notice[];
+}
+
+/** What is known outside of the service. */
+export interface ServiceContext {
+  readonly texts: ComposeTexts;
+  /** Reads a file of the project. */
+  readFile(path: string): string | undefined;
+  /** Whether a container restarts those that are unhealthy, which Docker itself does not do. */
+  readonly hasAutoheal: boolean;
+}
+
+/** Reads a service of a compose file: its healthcheck, the script that it waits with, and what decides its start. */
+export function readService(name: string, node: YamlNode, context: ServiceContext): ReadService {
+  const { texts } = context;
+  const subject = `service ${name}`;
+  const image = texts.at(node, "image");
+  const env = variablesOf(node, texts);
+  const given = [...env].filter(([, { isGiven }]) => isGiven).map(([variable]) => variable);
+  const find = mountedScripts(node, context);
+  const started = commandOf(texts, [nodeAt(node, "entrypoint"), nodeAt(node, "command")], given);
+  const command = started && withScriptFile(started, find);
+  const settings = settingsOf(subject, node, texts);
+  const isLnd = runsLnd(node, command?.argv ?? [], texts);
+  const files = isLnd ? mountedSettings(node, context) : [];
+  const election = isLnd ? electionUseOf([...files, ...settings.entries]) : undefined;
+  const healthcheck = nodeAt(node, "healthcheck");
+  const notices = healthcheck?.kind === "map" ? [...unknownFields(healthcheck, subject)] : [];
+  const values = new Map([...env].map(([variable, { value }]) => [variable, value]));
+  const parts = { ...(image !== undefined && { image }), env: values };
+  const read =
+    healthcheck?.kind === "map"
+      ? readHealthcheck(healthcheck, subject, { texts, given, find })
+      : undefined;
+  const asked = read?.probe.action.kind === "exec" ? read.probe.action.command.join(" ") : "";
+  const isAsked = read !== undefined && (isLnd || isAboutLnd(asked));
+  if (read !== undefined && !isAsked) {
+    const message = `${subject} does not look like lnd; its healthcheck is not checked`;
+    notices.push({ message, position: read.probe.position ?? node.position });
+  }
+  const role = context.hasAutoheal ? "liveness" : "readiness";
+  const probes = [
+    ...(isAsked
+      ? [{ ...read, ...(isLnd ? parts : { env: values }), probe: { ...read.probe, role } as const }]
+      : []),
+    ...(command !== undefined && !isLnd ? waitersIn(subject, node, command) : []),
+  ];
+  return {
+    containers: probes.length === 0 ? [] : [{ name: subject, ...parts, probes }],
+    settings,
+    notices,
+    service: {
+      name,
+      image: image ?? "",
+      hasOtherSettings: isLnd && files.length === 0 && mountsSettings(node, texts),
+      ...(election !== undefined && { election }),
+      healthcheck:
+        read?.probe ?? (healthcheck !== undefined && isOff(healthcheck) ? "none" : ofImage(image)),
+      dependsOn: dependenciesOf(node),
+      restart:
+        texts.at(node, "restart") ??
+        texts.at(node, "deploy", "restart_policy", "condition") ??
+        "no",
+      position: node.position,
+    },
+  };
+}
+
+/** lnd's own image has no healthcheck. */
+const ofImage = (image = "") =>
+  /^(?:docker\.io\/)?lightninglabs\/lnd\b/.test(image) ? "none" : "image";
+
+/**
+ * A service with the flags in its command. A container's id is its hostname, unless it uses its machine's. What differs
+ * between containers has to be written with `$$`, as a command, or as a template of Docker Swarm.
+ */
+function settingsOf(subject: string, node: YamlNode, texts: ComposeTexts): LndSettings {
+  const words = ["entrypoint", "command"].flatMap((field) => {
+    const given = nodeAt(node, field);
+    const parts = given?.kind === "list" ? given.items : [given];
+    return parts.flatMap((word) => (word?.kind === "scalar" ? [word] : []));
+  });
+  const hasOwn = words.some(({ text }) => /\$\$|\$\(|\{\{/.test(text));
+  return {
+    subject,
+    entries: flagEntries(
+      words.map((word) => texts.script(word).text),
+      (value) => hasOwn && /\$|\{\{/.test(value),
+    ),
+    nodes: Number(texts.at(node, "deploy", "replicas") ?? texts.at(node, "scale") ?? 1) || 1,
+    hasOwnHostname: textAt(node, "network_mode") !== "host",
+  };
+}
+
+/** Loops, and programs that wait for a port. */
+const waits = /\b(?:while|until|for)\b|\b(?:wait-for|wait-on|dockerize)\b/;
+
+/** The command of a service that waits for an lnd, as an init container does. */
+function waitersIn(
+  subject: string,
+  node: YamlNode,
+  command: ContainerCommand,
+): readonly ReadProbe[] {
+  const { argv, script, lost, position } = command;
+  const text = script?.text.text ?? argv.join(" ");
+  if (!waits.test(text) || !isAboutLnd(text)) return [];
+  const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
+  return [waiterOf(`${subject}, ${field}`, command, position, { lostVariables: lost })];
+}
+
+function dependenciesOf(node: YamlNode): readonly ServiceDependency[] {
+  const given = nodeAt(node, "depends_on");
+  if (given?.kind !== "map") {
+    return itemsAt(node, "depends_on").flatMap((item) =>
+      item.kind === "scalar"
+        ? [{ service: item.text, until: "started" as const, position: item.position }]
+        : [],
+    );
+  }
+  return given.entries.map(({ key, value }) => {
+    const condition = textAt(value, "condition") ?? "service_started";
+    const until = /healthy/.test(condition)
+      ? "healthy"
+      : /completed/.test(condition)
+        ? "completed"
+        : "started";
+    return { service: key, until, position: value.position };
+  });
+}

@@ -1,0 +1,102 @@
+import type { Deployment } from "../../../model/deployment/deployment.ts";
+import type { ProbeTimings } from "../../../model/deployment/probe.ts";
+import {
+  isAboutLnd,
+  type ReadContainer,
+  type ReadProbe,
+} from "../../../model/deployment/read-probe.ts";
+import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
+import { hasLine } from "../../../model/files/has-line.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import type { Notice } from "../../../model/finding.ts";
+import { type ScriptText, scriptOfFile } from "../../../model/scripts/script-text.ts";
+import { readCommand } from "../../../play/scripts/read-command.ts";
+import {
+  type FindScript,
+  scriptsNamed,
+  withScriptFile,
+} from "../../../play/scripts/script-file.ts";
+import { virtualServers } from "../../proxies/keepalived/virtual-servers.ts";
+
+/** Configurations of keepalived: which machine takes a floating address. */
+export const keepalivedKind: FileKind = {
+  name: "keepalived",
+  recognises: ({ text }) => hasLine(text, /^\s*(vrrp_(script|instance)|virtual_server)\s+[^{]*\{/),
+  read: readKeepalived,
+};
+
+/** A `vrrp_script` block with its name; it has no blocks of its own. */
+const blocks = /^[ \t]*vrrp_script[ \t]+(\S+)[ \t]*\{((?:"[^"]*"|'[^']*'|[^}"'])*)\}/gm;
+
+/**
+ * The scripts of a keepalived configuration: the machine on which one passes takes the floating address. A script in a
+ * file of its own is only known if it is next to the configuration.
+ */
+function readKeepalived(
+  source: SourceText,
+  { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
+): Deployment {
+  const text = scriptOfFile(source, new SourcePositions(source));
+  const containers: ReadContainer[] = [];
+  const notices: Notice[] = [];
+  const unjudged: Notice[] = [];
+  const find = scriptsNamed(source, readFile);
+  for (const found of source.text.matchAll(blocks)) {
+    const [whole, name = "", body = ""] = found;
+    const from = found.index + whole.length - 1 - body.length;
+    const probe = checkOf(text, name, { body, from, find });
+    if (probe?.probe.action.kind !== "exec") continue;
+    const { command } = probe.probe.action;
+    const container = { name: probe.probe.name, probes: [probe] };
+    if (isAboutLnd(probe.script?.text.text ?? command.join(" "))) containers.push(container);
+    else {
+      const position = text.position([from, from + body.length]);
+      const message = `${container.name} runs ${command[0]}: check that file`;
+      (command.length === 1 ? unjudged : notices).push({ message, position });
+    }
+  }
+  return { containers, pools: virtualServers(source), notices, unjudged };
+}
+
+function checkOf(
+  text: ScriptText,
+  name: string,
+  { body, from, find }: { readonly body: string; readonly from: number; readonly find: FindScript },
+): ReadProbe | undefined {
+  const given = /^([ \t]*script[ \t]+)("[^"]*"|.*)$/m.exec(body);
+  if (given === null) return undefined;
+  const quotes = given[2]?.startsWith('"') === true ? 1 : 0;
+  const start = from + given.index + (given[1]?.length ?? 0) + quotes;
+  const end = start + (given[2]?.trimEnd().length ?? 0) - 2 * quotes;
+  const written = readCommand(text, [start, end]);
+  if (written === undefined) return undefined;
+  const command = withScriptFile(written, find);
+  const subject = `vrrp_script ${name}`;
+  const probe = {
+    name: subject,
+    role: "readiness" as const,
+    action: { kind: "exec" as const, command: command.argv },
+    timings: timingsOf(body),
+    position: text.position([start, end]),
+  };
+  return {
+    probe,
+    fields: new Map(),
+    ...(command.script !== undefined && { script: command.script }),
+  };
+}
+
+/** keepalived's defaults: every second, one result is enough, and a script may take as long as its interval. */
+function timingsOf(body: string): ProbeTimings {
+  const number = (name: string, otherwise: number) =>
+    Number(new RegExp(`^[ \\t]*${name}[ \\t]+([\\d.]+)`, "m").exec(body)?.[1] ?? otherwise);
+  const interval = number("interval", 1);
+  return {
+    initialDelayMs: 0,
+    periodMs: interval * 1000,
+    timeoutMs: number("timeout", interval) * 1000,
+    successThreshold: number("rise", 1),
+    failureThreshold: number("fall", 1),
+  };
+}

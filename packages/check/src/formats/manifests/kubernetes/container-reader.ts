@@ -1,0 +1,287 @@
+import type { ProbeRole } from "../../../model/deployment/probe.ts";
+import {
+  isAboutLnd,
+  type ReadContainer,
+  type ReadProbe,
+  shellOf,
+  waiterOf,
+} from "../../../model/deployment/read-probe.ts";
+import type { PodContainer, ProxiedProbe } from "../../../model/deployment/workload.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import {
+  entryOf,
+  itemsAt,
+  nodeAt,
+  plainOf,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
+import type { Notice } from "../../../model/finding.ts";
+import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import type { ReadCommand } from "../../../play/scripts/read-command.ts";
+import { withScriptFile } from "../../../play/scripts/script-file.ts";
+import {
+  imageOf,
+  isLnd,
+  lncliFlagsOf,
+  localPortsOf,
+  variablesIn,
+  variablesOf,
+} from "./container-facts.ts";
+import { mountedScripts } from "./mounted-scripts.ts";
+import { type ProxyContainer, proxyContainer } from "./proxy-container.ts";
+import type { PodSource } from "./read-pods.ts";
+import { actionOf, fieldPositions, handlers, namedPorts, timingsOf } from "./read-probe-field.ts";
+
+/** The fields with probes, and their roles. */
+export const probeFields: readonly (readonly [field: string, role: ProbeRole])[] = [
+  ["startupProbe", "startup"],
+  ["livenessProbe", "liveness"],
+  ["readinessProbe", "readiness"],
+];
+
+/** What a pod's containers have in common. */
+interface PodContext {
+  readonly proxies: readonly ProxyContainer[];
+  readonly usesHostNetwork: boolean;
+  /** Whether the file around it is about lnd: then lnd's port is enough. */
+  readonly isInLndsFile?: boolean;
+  /** Takes the probes that a proxy answers. */
+  readonly proxied: ProxiedProbe[];
+  /** Undefined when the pod is not in the file. */
+  readonly podSpec?: YamlNode;
+}
+
+/** The surroundings of a container whose pod is not in the file. */
+export const noPod: PodContext = { proxies: [], usesHostNetwork: false, proxied: [] };
+
+/** The containers of a pod. */
+export interface ReadPod {
+  /** Those with probes of lnd. */
+  readonly containers: readonly ReadContainer[];
+  /** All that run for as long as the pod, lnd's first. */
+  readonly parts: readonly PodContainer[];
+  readonly proxies: readonly ProxyContainer[];
+}
+
+/** Reads the probes and waiters in the containers of a file. */
+export class ContainerReader {
+  readonly #source: SourceText;
+  readonly #positions: SourcePositions;
+  readonly notices: Notice[];
+  readonly #names = new Map<string, number>();
+
+  constructor(source: SourceText, notices: Notice[]) {
+    this.#source = source;
+    this.#positions = new SourcePositions(source);
+    this.notices = notices;
+  }
+
+  /** The containers of a pod: those with probes of lnd, and what decides whether the pod is ready. */
+  podOf({ name: owner, podSpec }: PodSource): ReadPod {
+    const [init, main] = [itemsAt(podSpec, "initContainers"), itemsAt(podSpec, "containers")];
+    const proxies = [...init, ...main].flatMap((node) => proxyContainer(node) ?? []);
+    const usesHostNetwork = textAt(podSpec, "hostNetwork") === "true";
+    const context: PodContext = { proxies, usesHostNetwork, proxied: [], podSpec };
+    const containers: ReadContainer[] = [];
+    const parts: (PodContainer & { readonly isLnd: boolean })[] = [];
+    const read = (node: YamlNode, kind: string) => {
+      const proxied: ProxiedProbe[] = [];
+      const name = this.#nameOf(node, `${owner}, ${kind}`);
+      const container = this.container(node, name, { ...context, proxied });
+      if (container !== undefined) containers.push(container);
+      // An app that waits before it starts.
+      containers.push(...this.#waiter(node, name, podSpec, /\b(?:while|until|for)\b/));
+      const probes = container?.probes.filter(({ isHook }) => isHook !== true) ?? [];
+      parts.push({ probes, proxied, isLnd: isLnd(node) });
+    };
+    for (const node of init) {
+      if (textAt(node, "restartPolicy") === "Always") read(node, "sidecar");
+      else {
+        this.#refuseProbes(node);
+        const name = this.#nameOf(node, `${owner}, init container`);
+        containers.push(...this.#waiter(node, name, podSpec));
+      }
+    }
+    for (const node of main) read(node, "container");
+    for (const node of itemsAt(podSpec, "ephemeralContainers")) this.#refuseProbes(node);
+    return {
+      containers,
+      parts: parts.toSorted((one, other) => Number(other.isLnd) - Number(one.isLnd)),
+      proxies,
+    };
+  }
+
+  /** A container with its probes; undefined, with a notice, when it has none of lnd. */
+  container(node: YamlNode, name: string, pod = noPod): ReadContainer | undefined {
+    const written = probeFields.flatMap(([field, role]) => {
+      const at = nodeAt(node, field);
+      return at?.kind === "map" && !this.#asksProxy(node, role, at, pod)
+        ? [{ field, role, at }]
+        : [];
+    });
+    if (written.length === 0 && nodeAt(node, "lifecycle", "postStart") === undefined) {
+      return undefined;
+    }
+    const signs =
+      pod.isInLndsFile === true ? /\b(lncli|lnd|10009)\b|\/v1\/state\b/ : /\b(lncli|lnd)\b/;
+    if (!isLnd(node) && !written.some(({ at }) => signs.test(JSON.stringify(plainOf(at))))) {
+      this.notices.push({
+        message: `${name} does not look like lnd; its probes are not checked`,
+        position: node.position,
+      });
+      return undefined;
+    }
+    const probes = written.flatMap(({ field, role, at }) =>
+      this.#probe(node, name, field, role, at, pod),
+    );
+    const all = [...probes, ...this.#hook(node, name, pod)];
+    const env = variablesIn(node);
+    return all.length === 0 ? undefined : { name, ...imageOf(node), env, probes: all };
+  }
+
+  /** Whether a probe's port belongs to a `leaderlab proxy` in the same pod, which then answers it. */
+  #asksProxy(
+    node: YamlNode,
+    role: ProbeRole,
+    at: YamlNode,
+    { proxies, proxied }: PodContext,
+  ): boolean {
+    const handler = ["httpGet", "grpc", "tcpSocket"].find((name) => nodeAt(at, name) !== undefined);
+    if (handler === undefined || role === "waiter") return false;
+    const written = textAt(at, handler, "port") ?? "";
+    const port = namedPorts(node).get(written) ?? Number(written);
+    const proxy = proxies.find(({ adminPort }) => adminPort === port);
+    if (proxy === undefined) return false;
+    proxied.push({ role, timings: timingsOf(at, role), knowsAll: proxy.knowsAll });
+    return true;
+  }
+
+  /** A postStart hook that calls lnd. */
+  #hook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ReadProbe[] {
+    const at = nodeAt(container, "lifecycle", "postStart", "exec");
+    const run = this.#command(container, itemsAt(at, "command"), podSpec);
+    if (at === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
+      return [];
+    const more = { ...imageOf(container), env: variablesIn(container), isHook: true };
+    return [waiterOf(`${name}, postStart`, run, at.position, more)];
+  }
+
+  #probe(
+    container: YamlNode,
+    name: string,
+    field: string,
+    role: ProbeRole,
+    at: YamlNode,
+    pod: PodContext,
+  ): readonly ReadProbe[] {
+    const timings = timingsOf(at, role);
+    const action = actionOf(at, namedPorts(container), this.notices);
+    if (action === undefined) return [];
+    const words = itemsAt(at, "exec", "command");
+    const run = action.kind === "exec" ? this.#command(container, words, pod.podSpec) : undefined;
+    const expanded = run === undefined ? action : { kind: "exec" as const, command: run.argv };
+    const probe = {
+      name: `${name}, ${field}`,
+      role,
+      action: expanded,
+      timings,
+      position: at.position,
+    };
+    return [
+      {
+        probe,
+        ...imageOf(container),
+        ...(run?.script !== undefined && { script: run.script }),
+        lncliFlags: lncliFlagsOf(container),
+        isContainer: true,
+        env: variablesIn(container),
+        localPorts: asksMachine(at) && pod.usesHostNetwork ? [] : localPortsOf(container),
+        asksMachine: asksMachine(at) && !pod.usesHostNetwork,
+        fields: fieldPositions(at),
+        ...handlerOf(at, this.#source, this.#positions),
+      },
+    ];
+  }
+
+  /** A container whose script waits for lnd, with a loop or, before the pod starts, with anything. */
+  #waiter(
+    node: YamlNode,
+    name: string,
+    podSpec: YamlNode,
+    loop = /(?:)/,
+  ): readonly ReadContainer[] {
+    const words = [...itemsAt(node, "command"), ...itemsAt(node, "args")];
+    const command = this.#command(node, words, podSpec);
+    const text = command.script?.text.text ?? command.argv.join(" ");
+    if (!loop.test(text) || !/\blncli\b|\/v1\/state\b|\b10009\b/.test(text)) return [];
+    const parts = { ...imageOf(node), env: variablesIn(node) };
+    const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
+    return [{ name, ...parts, probes: [waiterOf(`${name}, command`, command, position, parts)] }];
+  }
+
+  #command(
+    container: YamlNode,
+    words: readonly YamlNode[],
+    podSpec: YamlNode | undefined,
+  ): ReadCommand {
+    const substitution = variablesOf(container);
+    const scripts = words.map((word) =>
+      word.kind === "scalar"
+        ? scriptOfScalar(this.#source, this.#positions, word, substitution)
+        : undefined,
+    );
+    const argv = scripts.map((script) => script?.text ?? "");
+    const shell = shellOf(argv);
+    const text = scripts[shell?.index ?? -1];
+    const command = {
+      argv,
+      ...(shell !== undefined && text !== undefined && { script: { text, shell: shell.shell } }),
+    };
+    return withScriptFile(command, mountedScripts(this.#source, podSpec, container));
+  }
+
+  #refuseProbes(node: YamlNode): void {
+    for (const [field] of probeFields) {
+      const at = nodeAt(node, field);
+      if (at === undefined) continue;
+      this.notices.push({
+        message: `Kubernetes does not allow ${field} here: only containers, and init containers with restartPolicy Always, have probes`,
+        position: at.position,
+      });
+    }
+  }
+
+  #nameOf(node: YamlNode, prefix: string): string {
+    const name = `${prefix} ${textAt(node, "name") ?? "without a name"}`;
+    const count = (this.#names.get(name) ?? 0) + 1;
+    this.#names.set(name, count);
+    return count === 1 ? name : `${name} (${count})`;
+  }
+}
+
+/** From the handler's name to its end; the replacement fits into maps of either style. */
+function handlerOf(
+  field: YamlNode,
+  { text }: SourceText,
+  positions: SourcePositions,
+): Pick<ReadProbe, "handler"> {
+  const entry = handlers.map((name) => entryOf(field, name)).find((found) => found !== undefined);
+  if (entry === undefined) return {};
+  const [start] = positions.offsetsOf(entry.keyPosition);
+  const [, end] = positions.offsetsOf(entry.value.position);
+  const written = text.slice(start, end).trimEnd();
+  return {
+    handler: {
+      position: positions.between(start, start + written.length),
+      write: (script) => `exec: {command: ["/bin/sh", "-c", ${JSON.stringify(script)}]}`,
+    },
+  };
+}
+
+/** Whether the kubelet connects to its own machine: that is where it runs a probe with this host. */
+function asksMachine(field: YamlNode): boolean {
+  const host = textAt(field, "tcpSocket", "host") ?? textAt(field, "httpGet", "host") ?? "";
+  return /^(localhost|127\.|::1)/.test(host);
+}

@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
+import { judgeFile } from "../../../check/judge-file.ts";
+import { readYaml } from "../../../model/files/yaml-document.ts";
+import { itemsAt, plainOf } from "../../../model/files/yaml-node.ts";
+import { generateDefaults } from "../../generate/generate-options.ts";
+import { generateKubernetes } from "./generate-kubernetes.ts";
+
+const source = { file: "lnd.yaml", text: generateKubernetes(generateDefaults) };
+
+test("the generated cluster survives a failover, a new version and a drain, on each version of Kubernetes", async () => {
+  for (const kubernetes of ["1.34", "1.35", "1.37"]) {
+    const { survivals = [] } = await judgeFile(source, { contract: "serving", kubernetes });
+    assert.deepEqual(
+      survivals.flatMap(({ answers }) =>
+        answers.map(({ question, holds }) => `${question} ${holds}`),
+      ),
+      ["failover true", "rollout true", "drain true"],
+    );
+  }
+});
+
+test("lnd accepts the generated flags, with the variables and the file that its pod has", () => {
+  const root = readYaml(source)
+    .map((document) => document.root)
+    .find((one) => itemsAt(one, "spec", "template", "spec", "containers").length > 0);
+  const [container] = itemsAt(root, "spec", "template", "spec", "containers");
+  const names = itemsAt(container, "env").map((entry) => (plainOf(entry) as { name: string }).name);
+  const args = itemsAt(container, "args").map((arg) =>
+    String(plainOf(arg)).replace(/\$\((\w+)\)/g, (_whole, name) => {
+      assert.ok(names.includes(name), name);
+      return name.toLowerCase();
+    }),
+  );
+  const files = { "/secrets/wallet-password": "a password" };
+  const outcome = loadLndConfig(args, createFakeEnvironment({ hostName: "lnd-0", files }));
+  assert.equal(outcome.outcome, "config", JSON.stringify(outcome));
+});

@@ -1,0 +1,35 @@
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { yamlRoots } from "../../../model/files/yaml-document.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import type { FindScript } from "../../../play/scripts/script-file.ts";
+
+/** Finds the scripts that a container mounts from a ConfigMap of the same file. */
+export function mountedScripts(
+  source: SourceText,
+  podSpec: YamlNode | undefined,
+  container: YamlNode,
+): FindScript {
+  return (path) => {
+    const mount = itemsAt(container, "volumeMounts").find((one) => {
+      const place = textAt(one, "mountPath") ?? "";
+      return path === place || path.startsWith(place.replace(/\/*$/, "/"));
+    });
+    const volume = itemsAt(podSpec, "volumes").find(
+      (one) => textAt(one, "name") === textAt(mount, "name"),
+    );
+    const file =
+      textAt(mount, "subPath") ??
+      path.slice(textAt(mount, "mountPath")?.length ?? 0).replace(/^\//, "");
+    const item = itemsAt(volume, "configMap", "items").find((one) => textAt(one, "path") === file);
+    const map = yamlRoots(source).find(
+      (root) =>
+        textAt(root, "kind") === "ConfigMap" &&
+        textAt(root, "metadata", "name") === textAt(volume, "configMap", "name"),
+    );
+    const script = nodeAt(map, "data", textAt(item, "key") ?? file);
+    if (mount === undefined || volume === undefined || script?.kind !== "scalar") return undefined;
+    return scriptOfScalar(source, new SourcePositions(source), script);
+  };
+}

@@ -1,0 +1,100 @@
+import type {
+  FieldValue,
+  FieldValues,
+  KubernetesObject,
+} from "../../../model/deployment/workload.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import {
+  entryOf,
+  nodeAt,
+  textAt,
+  type YamlMap,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
+import type { Edit } from "../../../model/finding.ts";
+
+/** Writes fields into the objects of a file. */
+export class ObjectWriter {
+  readonly #source: SourceText;
+  readonly #positions: SourcePositions;
+
+  constructor(source: SourceText) {
+    this.#source = source;
+    this.#positions = new SourcePositions(source);
+  }
+
+  /** An object with its name; new fields of its spec come before the field `next`. */
+  objectOf(root: YamlNode, next: string): KubernetesObject {
+    const kind = entryOf(root, "kind")?.value ?? root;
+    const name = textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName");
+    const namespace = textAt(root, "metadata", "namespace");
+    return {
+      name: `${textAt(root, "kind") ?? "object"} ${name ?? "without a name"}`,
+      ...(namespace !== undefined && { namespace }),
+      position: kind.position,
+      write: (fields) => this.fields(nodeAt(root, "spec"), fields, next),
+    };
+  }
+
+  /**
+   * Sets fields of a map: one that is there is replaced in its place, and new ones come before the entry `next`, or at
+   * the end. Each gets one line.
+   */
+  fields(map: YamlNode | undefined, fields: FieldValues, next?: string): readonly Edit[] {
+    if (map?.kind !== "map") return [];
+    const positions = this.#positions;
+    const first = map.entries[0]?.keyPosition ?? map.position;
+    const isJson = this.#source.text[positions.offsetsOf(first)[0]] === '"';
+    const edits: Edit[] = [];
+    const added: string[] = [];
+    for (const [name, value] of Object.entries(fields)) {
+      const entry = entryOf(map, name);
+      const line = isJson ? `"${name}": ${JSON.stringify(value)}` : `${name}: ${yamlOf(value)}`;
+      if (entry === undefined) {
+        added.push(line);
+        continue;
+      }
+      const [start] = positions.offsetsOf(entry.keyPosition);
+      const [, end] = positions.offsetsOf(entry.value.position);
+      const written = this.#source.text.slice(start, end).trimEnd();
+      const position = positions.between(start, start + written.length);
+      edits.push({ position, text: line });
+    }
+    if (added.length === 0) return edits;
+    const separator = separatorIn(map);
+    const before = next === undefined ? undefined : entryOf(map, next);
+    const at = before === undefined ? this.#endOf(map) : positions.offsetsOf(before.keyPosition)[0];
+    const text = added.map((line) =>
+      before === undefined ? `${separator}${line}` : `${line}${separator}`,
+    );
+    return [...edits, { position: positions.between(at, at), text: text.join("") }];
+  }
+
+  /** The end of a map's last value. */
+  #endOf(map: YamlMap): number {
+    const last = map.entries.at(-1)?.value ?? map;
+    const [start, end] = this.#positions.offsetsOf(last.position);
+    return start + this.#source.text.slice(start, end).trimEnd().length;
+  }
+}
+
+/** A value on one line of YAML. */
+function yamlOf(value: FieldValue): string {
+  if (typeof value === "string") return /^[\w./%-]+$/.test(value) ? value : JSON.stringify(value);
+  if (typeof value !== "object") return String(value);
+  if (isList(value)) return `[${value.map(yamlOf).join(", ")}]`;
+  const entries = Object.entries(value).map(([name, inner]) => `${name}: ${yamlOf(inner)}`);
+  return `{${entries.join(", ")}}`;
+}
+
+const isList = (value: object): value is readonly FieldValue[] => Array.isArray(value);
+
+/** What separates two entries of a map: a comma in one with braces, and a new line where each entry has its own. */
+function separatorIn({ position, entries }: YamlMap): string {
+  const first = entries[0]?.keyPosition ?? position;
+  const hasLines = position.line < first.line || position.column === first.column;
+  const hasBraces = position.line < first.line || position.column < first.column;
+  const line = hasLines ? `\n${" ".repeat(first.column - 1)}` : " ";
+  return hasBraces ? `,${line}` : line;
+}

@@ -1,0 +1,59 @@
+import type { PodCount, Workload } from "../../../model/deployment/workload.ts";
+import { nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+
+/** How a workload creates and replaces its pods, with Kubernetes' defaults. */
+export function controlOf(kind: string, spec: YamlNode | undefined): Workload["control"] {
+  if (kind === "StatefulSet") {
+    const rolling = nodeAt(spec, "updateStrategy", "rollingUpdate");
+    return {
+      kind,
+      isParallel: textAt(spec, "podManagementPolicy") === "Parallel",
+      update: oneOf(textAt(spec, "updateStrategy", "type"), [
+        "RollingUpdate",
+        "OnDelete",
+        "Recreate",
+      ]),
+      partition: numberAt(rolling, "partition", 0),
+      maxUnavailable: countAt(rolling, "maxUnavailable") ?? 1,
+    };
+  }
+  if (kind === "DaemonSet") {
+    const maxUnavailable = countAt(
+      nodeAt(spec, "updateStrategy", "rollingUpdate"),
+      "maxUnavailable",
+    );
+    const update = oneOf(textAt(spec, "updateStrategy", "type"), ["RollingUpdate", "OnDelete"]);
+    return { kind, isParallel: true, update, partition: 0, maxUnavailable: maxUnavailable ?? 1 };
+  }
+  if (kind === "Deployment") {
+    const rolling = nodeAt(spec, "strategy", "rollingUpdate");
+    return {
+      kind,
+      update: oneOf(textAt(spec, "strategy", "type"), ["RollingUpdate", "Recreate"]),
+      maxSurge: countAt(rolling, "maxSurge") ?? "25%",
+      maxUnavailable: countAt(rolling, "maxUnavailable") ?? "25%",
+    };
+  }
+  return { kind: "plain" };
+}
+
+/** A number or percentage of pods; undefined if the field holds neither. */
+export function countAt(node: YamlNode | undefined, field: string): PodCount | undefined {
+  const text = textAt(node, field);
+  if (text === undefined) return undefined;
+  if (/^\d+%$/.test(text)) return text as PodCount;
+  return /^\d+$/.test(text) ? Number(text) : undefined;
+}
+
+/** An integer from 0; the default if the field holds anything else. */
+export function numberAt(node: YamlNode | undefined, field: string, otherwise: number): number {
+  const value = Number(textAt(node, field) ?? otherwise);
+  return Number.isInteger(value) && value >= 0 ? value : otherwise;
+}
+
+function oneOf<Name extends string>(
+  text: string | undefined,
+  names: readonly [Name, ...Name[]],
+): Name {
+  return names.find((name) => name === text) ?? names[0];
+}

@@ -1,0 +1,99 @@
+import type { Deployment } from "../../../model/deployment/deployment.ts";
+import { isElected, type LndSettings } from "../../../model/deployment/lnd-settings.ts";
+import type { ReadContainer } from "../../../model/deployment/read-probe.ts";
+import type { FileKind } from "../../../model/file-kind.ts";
+import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
+import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import { embeddedFiles } from "../../embedded-files.ts";
+import { flagEntries } from "../lnd-conf/flag-entries.ts";
+import { settingsIn } from "../lnd-conf/read-conf.ts";
+import { ContainerReader, noPod, probeFields } from "./container-reader.ts";
+
+/** The values of a Helm chart: probes that the chart puts into its pods, and files that it mounts. */
+export const valuesKind: FileKind = {
+  name: "helm-values",
+  recognises: (source) =>
+    yamlRoots(source).length === 1 &&
+    (hasNode(readValues(source)) || embeddedFiles(source).length > 0),
+  read: (source) => readValues(source),
+};
+
+const hasNode = ({ containers, nodes = [] }: Deployment) =>
+  containers.length > 0 || nodes.some(({ entries }) => isElected(entries));
+
+const maxDepth = 8;
+
+/**
+ * The probes in a chart's values, which are the whole file unless said otherwise: each map with one stands for a
+ * container. Throws a SourceError.
+ */
+export function readValues(
+  source: SourceText,
+  roots: readonly YamlNode[] = readYaml(source).map(({ root }) => root),
+): Deployment {
+  const reader = new ContainerReader(source, []);
+  const pod = { ...noPod, isInLndsFile: source.isInLndsFile === true || mentionsLnd(source.text) };
+  const containers: ReadContainer[] = [];
+  const nodes: LndSettings[] = [];
+  const positions = new SourcePositions(source);
+  const visit = (node: YamlNode, path: string, depth: number) => {
+    if (node.kind !== "map" || depth > maxDepth) return;
+    if (probeFields.some(([field]) => nodeAt(node, field)?.kind === "map")) {
+      const container = containerOf(reader, node, path, pod);
+      if (container !== undefined) containers.push(container);
+    }
+    nodes.push(settingsOf(source, positions, node, path));
+    for (const { key, value } of node.entries)
+      visit(value, path === "" ? key : `${path}.${key}`, depth + 1);
+  };
+  for (const root of roots) visit(root, "", 0);
+  const files = settingsIn(
+    embeddedFiles(source).map(({ name, text }) => ({ file: name, text: text.text })),
+  );
+  const isAlone =
+    files.length > 0 && ![files, ...nodes.map(({ entries }) => entries)].some(isElected);
+  return {
+    containers: isAlone ? containers.map((one) => ({ ...one, standbys: "none" })) : containers,
+    notices: reader.notices,
+    nodes,
+  };
+}
+
+/** The flags in lists such as `extraArgs`; a pod's hostname is its own. */
+function settingsOf(
+  source: SourceText,
+  positions: SourcePositions,
+  node: YamlMap,
+  path: string,
+): LndSettings {
+  const words = node.entries.flatMap(({ key, value }) =>
+    /(args|flags|command)$/i.test(key) && value.kind === "list" ? value.items : [],
+  );
+  const texts = words.flatMap((word) =>
+    word.kind === "scalar" ? [scriptOfScalar(source, positions, word)] : [],
+  );
+  const entries = flagEntries(texts, (value) => value.includes("$"));
+  const replicas = ["replicas", "replicaCount"].flatMap((key) => textAt(node, key) ?? []);
+  const subject = path === "" ? "the chart's container" : path;
+  return { subject, entries, nodes: Number(replicas[0] ?? 1) || 1, hasOwnHostname: true };
+}
+
+/** A chart's own probes may lack what its templates add: those are left out. */
+function containerOf(
+  reader: ContainerReader,
+  node: YamlNode,
+  path: string,
+  pod: typeof noPod,
+): ReadContainer | undefined {
+  try {
+    return reader.container(node, path === "" ? "the chart's container" : path, pod);
+  } catch (error) {
+    if (error instanceof SourceError) return undefined;
+    throw error;
+  }
+}

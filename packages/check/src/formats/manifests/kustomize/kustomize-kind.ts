@@ -1,0 +1,53 @@
+import type { Deployment } from "../../../model/deployment/deployment.ts";
+import type { FileKind } from "../../../model/file-kind.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { yamlRoots } from "../../../model/files/yaml-document.ts";
+import { entryOf, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { readValues } from "../kubernetes/read-values.ts";
+
+/** Fields that only a kustomization has. */
+const fields =
+  /^(resources|patches|patchesStrategicMerge|patchesJson6902|configMapGenerator|bases|components|helmCharts)$/;
+
+/** Whether a document is a list of changes by paths, as in RFC 6902. */
+const isJsonPatch = (root: YamlNode) =>
+  root.kind === "list" &&
+  root.items.length > 0 &&
+  root.items.every(
+    (item) => entryOf(item, "op") !== undefined && entryOf(item, "path") !== undefined,
+  );
+
+/** Kustomizations, whose patches are files inside the file, and patches that consist of changes by paths. */
+export const kustomizeKind: FileKind = {
+  name: "kustomization",
+  recognises: (source) =>
+    yamlRoots(source).some(isJsonPatch) ||
+    (/(^|\/)kustomization\.ya?ml$/.test(source.file) &&
+      yamlRoots(source).some(
+        (root) => root.kind === "map" && root.entries.some(({ key }) => fields.test(key)),
+      )),
+  read: readPatch,
+};
+
+function readPatch(source: SourceText): Deployment {
+  const changes = yamlRoots(source).flatMap((root) =>
+    isJsonPatch(root) && root.kind === "list" ? root.items : [],
+  );
+  return readValues(source, changes.flatMap(changedPart));
+}
+
+/** What a change puts into a container, under the names of the fields that its path has. */
+function changedPart(change: YamlNode): readonly YamlNode[] {
+  const path = textAt(change, "path") ?? "";
+  const value = nodeAt(change, "value");
+  const names = /\/((?:initC|c)ontainers\/(?:\d+|-))(\/.*)?$/.exec(path);
+  if (value === undefined || names === null) return [];
+  const [, container = "", rest = ""] = names;
+  const keys = [container, ...rest.split("/").slice(1)];
+  return [
+    keys.reduceRight<YamlNode>((inner, key) => {
+      const { position } = inner;
+      return { kind: "map", position, entries: [{ key, keyPosition: position, value: inner }] };
+    }, value),
+  ];
+}

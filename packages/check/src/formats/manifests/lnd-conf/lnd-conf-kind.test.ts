@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { judgeFile } from "../../../check/judge-file.ts";
+import { duplicateIds } from "../../../findings/settings/duplicate-ids.ts";
+import { judgeSettings } from "../../../findings/settings/judge-settings.ts";
+import { rulesFoundIn } from "../../../testing/rules-found.ts";
+import { edited } from "../../../testing/source-ranges.ts";
+import { lndConfKind } from "./lnd-conf-kind.ts";
+import { readConf } from "./read-conf.ts";
+
+const elected = "[cluster]\ncluster.enable-leader-election=true\ncluster.id=lnd-1\n";
+
+test("lnd's own times go together", async () => {
+  assert.deepEqual(await rulesFoundIn(lndConfKind, elected), []);
+});
+
+test("a lease that expires before a leader notices is reported with the numbers, and fixed", async () => {
+  const text = `${elected}cluster.leader-session-ttl = 60\nhealthcheck.leader.attempts=3\n`;
+  const { findings } = await judgeFile(
+    { file: "lnd.conf", text },
+    { contract: "serving", kind: "lnd.conf" },
+  );
+  const [found] = findings;
+  assert.equal(found?.rule, "TIME001");
+  assert.match(found?.message ?? "", /after 60 s.*85 s.*timeout 5 s × 3 \+ backoff 5 s × 2/);
+  assert.deepEqual(found?.edits?.[0]?.position, {
+    file: "lnd.conf",
+    line: 4,
+    column: 30,
+    endLine: 4,
+    endColumn: 32,
+  });
+});
+
+test("times that lnd cannot use are reported where they are, and variables are not", async () => {
+  const ttl = (value: string) => `${elected}cluster.leader-session-ttl=${value}\n`;
+  assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("90s")), ["TIME001 line 4"]);
+  assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("$(TTL)")), []);
+  const noTime = `${ttl("90")}healthcheck.leader.timeout=0s\n`;
+  assert.deepEqual(await rulesFoundIn(lndConfKind, noTime), ["TIME001 line 5"]);
+});
+
+test("a node without an id is warned of, one without an election is not", async () => {
+  const text = "cluster.enable-leader-election=1\n";
+  assert.deepEqual(await rulesFoundIn(lndConfKind, text), ["TIME002 line 1"]);
+  assert.deepEqual(await rulesFoundIn(lndConfKind, "bitcoin.mainnet=true\n"), []);
+});
+
+test("of two files with the same id, the second is reported", () => {
+  const other = elected.replace("lnd-1", "lnd-2");
+  const files = [elected, other, elected].map((text, index) => ({ file: `${index}.conf`, text }));
+  const found = duplicateIds(files);
+  assert.deepEqual(
+    found.map(({ rule, position }) => `${rule} ${position?.file}:${position?.line}`),
+    ["TIME002 2.conf:3"],
+  );
+});
+
+test("an option that lnd does not have is named with the one that is meant", async () => {
+  const text =
+    "protocol.no-anchors=1\n[cluster]\nenable-leader-election=1\ndb.etcd.certfile=/a\ndev.unsafeconnect=1\n";
+  const { findings } = await judgeFile(
+    { file: "lnd.conf", text },
+    { contract: "serving", kind: "lnd.conf" },
+  );
+  const found = findings.map(({ severity, edits }) => `${severity} ${edits?.[0]?.text ?? ""}`);
+  assert.deepEqual(found, [
+    "error cluster.enable-leader-election",
+    "error db.etcd.cert_file",
+    "warning ",
+  ]);
+});
+
+test("the edits of TIME001 leave times that fit, and add lines only to a file", () => {
+  const findingsIn = (text: string, isFile: boolean) =>
+    judgeSettings({ subject: "", isFile, entries: readConf({ file: "f", text }) });
+  for (const setting of ["cluster.leader-session-ttl=30", "healthcheck.leader.interval=5m"]) {
+    const text = `${elected}${setting}\n`;
+    for (const isFile of [true, false]) {
+      const [{ edits, position } = assert.fail()] = findingsIn(text, isFile);
+      const fixed = edited(text, edits);
+      assert.deepEqual([position?.line, findingsIn(fixed, isFile)], [4, []], fixed);
+      assert.ok(isFile || fixed.split("\n").length === 5, fixed);
+    }
+  }
+});

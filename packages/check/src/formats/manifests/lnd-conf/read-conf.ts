@@ -1,0 +1,50 @@
+import { ConfLineError, type ConfProblem, readConfLines } from "@leaderlab/lnd-timing";
+import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+
+/** Reads an lnd.conf as lnd does. Throws a SourceError for a line that lnd refuses. */
+export function readConf(source: SourceText): readonly ConfEntry[] {
+  const positions = new SourcePositions(source);
+  try {
+    return readConfLines(source.text).lines.map(
+      ({ name, value, range, nameRange, valueRange }) => ({
+        name,
+        value,
+        position: positions.between(...range),
+        namePosition: positions.between(...nameRange),
+        valuePosition: positions.between(...valueRange),
+      }),
+    );
+  } catch (error) {
+    if (!(error instanceof ConfLineError)) throw error;
+    throw new SourceError(reasonOf(error.problem), positions.between(...error.range));
+  }
+}
+
+/** The settings in those texts that are an lnd.conf; one that lnd refuses has none. */
+export function settingsIn(sources: readonly SourceText[]): readonly ConfEntry[] {
+  const isConf = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
+  return sources.flatMap((source) => {
+    try {
+      return isConf.test(source.text) ? readConf(source) : [];
+    } catch (error) {
+      if (error instanceof SourceError) return [];
+      throw error;
+    }
+  });
+}
+
+function reasonOf(problem: ConfProblem): string {
+  switch (problem.kind) {
+    case "section":
+      return "this heading has no ]";
+    case "emptySection":
+      return "this heading is empty";
+    case "noEquals":
+      return "expected NAME=VALUE or [Section]";
+    case "value":
+      return `lnd cannot read this value: ${problem.message}`;
+  }
+}

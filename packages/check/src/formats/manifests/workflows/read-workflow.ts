@@ -1,0 +1,67 @@
+import type { Deployment } from "../../../model/deployment/deployment.ts";
+import { isAboutLnd, type ReadContainer, waiterOf } from "../../../model/deployment/read-probe.ts";
+import type { FileKind } from "../../../model/file-kind.ts";
+import { SourcePositions } from "../../../model/files/source-positions.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
+import { itemsAt, nodeAt, type YamlNode, type YamlScalar } from "../../../model/files/yaml-node.ts";
+import { type Substitution, scriptOfScalar } from "../../../model/scripts/script-text.ts";
+
+/** Workflows of GitHub, GitLab and CircleCI: steps that wait for an lnd. */
+export const workflowKind: FileKind = {
+  name: "workflow",
+  recognises: (source) => yamlRoots(source).some((root) => stepsIn(root).length > 0),
+  read: readWorkflow,
+};
+
+/** A script that a job runs. */
+interface Step {
+  readonly name: string;
+  readonly script: YamlScalar;
+}
+
+/** The scripts of a workflow in their order: `run` of GitHub and CircleCI, `script` of GitLab. */
+function stepsIn(root: YamlNode): readonly Step[] {
+  const jobs = nodeAt(root, "jobs");
+  const parts = [
+    ...(jobs?.kind === "map" ? jobs.entries : []),
+    ...(root.kind === "map" ? root.entries : []),
+  ];
+  return parts.flatMap(({ key, value }) => {
+    const runs = itemsAt(value, "steps").flatMap(
+      (step) => nodeAt(step, "run", "command") ?? nodeAt(step, "run") ?? [],
+    );
+    const scripts = ["before_script", "script", "after_script"].flatMap((field) => {
+      const given = nodeAt(value, field);
+      return given?.kind === "list" ? given.items : (given ?? []);
+    });
+    return [...runs, ...scripts].flatMap((script, index) =>
+      script.kind === "scalar" ? [{ name: `job ${key}, step ${index + 1}`, script }] : [],
+    );
+  });
+}
+
+/** GitHub inserts the value of an expression before a shell runs: `${{ matrix.os }}`. */
+const expressions: Substitution = {
+  pattern: /\$\{\{[^}]*?(\w+)\s*\}\}/g,
+  replace: ([, name]) => name,
+  escape: (text) => text,
+};
+
+/** The steps of a workflow that wait for an lnd. Its nodes are for tests, and alone unless it says otherwise. */
+export function readWorkflow(source: SourceText): Deployment {
+  const positions = new SourcePositions(source);
+  const isCluster = source.text.includes("enable-leader-election");
+  const steps = readYaml(source).flatMap(({ root }) => stepsIn(root));
+  const containers = steps.flatMap(({ name, script }): readonly ReadContainer[] => {
+    const text = scriptOfScalar(source, positions, script, expressions);
+    if (!/\b(?:while|until|for)\b/.test(text.text) || !isAboutLnd(text.text)) return [];
+    const command = {
+      argv: ["/bin/bash", "-e", "-c", text.text],
+      script: { text, shell: "bash" as const },
+    };
+    const read = waiterOf(name, command, script.position);
+    return [{ name, ...(!isCluster && { standbys: "none" }), probes: [read] }];
+  });
+  return { containers, notices: [] };
+}

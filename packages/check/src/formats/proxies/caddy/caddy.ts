@@ -1,0 +1,33 @@
+import type { ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { hasLine } from "../../../model/files/has-line.ts";
+import type { ProxyFormat } from "../proxy-format.ts";
+import { caddyPools } from "./caddy-pools.ts";
+import { generateCaddy } from "./generate-caddy.ts";
+import { isCaddyJson } from "./read-caddy-json.ts";
+import { readCaddyfile } from "./read-caddyfile.ts";
+import { caddyEngine } from "./run-caddy.ts";
+
+/** Caddy, by its Caddyfile or its JSON, for which there are no edits. */
+export const caddy = {
+  name: "caddy",
+  fileNames: /(^|\/)[^/]*caddyfile[^/]*$/i,
+  extensions: ["json"],
+  recognises: ({ text }) =>
+    hasLine(text, /^\s*reverse_proxy\s[^;]*$/) ||
+    (isCaddyJson(text) && /"handler"\s*:\s*"reverse_proxy"/.test(text)),
+  read(source) {
+    const file = readCaddyfile(source);
+    const pools = caddyPools(file);
+    return {
+      pools: isCaddyJson(source.text) ? pools.map(withoutEdits) : pools,
+      included: file.foreignImports.map(({ from, to }) => file.at(from, to)),
+    };
+  },
+  generate: generateCaddy,
+  engine: caddyEngine,
+} as const satisfies ProxyFormat;
+
+function withoutEdits(pool: ProxiedPool): ProxiedPool {
+  const advices = Object.entries(pool.fixes).map(([rule, { advice }]) => [rule, { advice }]);
+  return { ...pool, fixes: Object.fromEntries(advices) };
+}

@@ -1,0 +1,80 @@
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { type ConfigText, configText, type Word } from "../text/config-text.ts";
+import { directiveIn, readBlocks } from "../text/read-blocks.ts";
+import type { CaddySegment, CaddySite } from "./caddy-site.ts";
+import { isCaddyJson, sitesInJson } from "./read-caddy-json.ts";
+
+/** A parsed Caddyfile; snippets are inserted where they are imported. */
+export interface Caddyfile extends ConfigText {
+  readonly options: CaddySegment | undefined;
+  readonly sites: readonly CaddySite[];
+  /** Imports of other files, which are not read. */
+  readonly foreignImports: readonly CaddySegment[];
+}
+
+/** How often snippets may import others. */
+const maxDepth = 30;
+
+/** Reads sites, blocks and snippets, also as JSON. Throws a SourceError for a quote or a block without an end. */
+export function readCaddyfile(source: SourceText): Caddyfile {
+  const file = configText(source);
+  if (isCaddyJson(file.text)) {
+    return { ...file, options: undefined, sites: sitesInJson(source), foreignImports: [] };
+  }
+  const segments = readBlocks(file, { end: "\n", quotes: '"`' });
+  const [first] = segments;
+  const hasOptions = first?.words.length === 0;
+  const rest = hasOptions ? segments.slice(1) : segments;
+  const snippets = new Map<string, readonly CaddySegment[]>();
+  for (const { name, block } of rest) {
+    if (isSnippet(name) && block !== undefined) snippets.set(name.text.slice(1, -1), block);
+  }
+  const foreignImports = new Set<CaddySegment>();
+  const expand = (all: readonly CaddySegment[], depth: number): readonly CaddySegment[] =>
+    all.flatMap((segment): readonly CaddySegment[] => {
+      const { name, args, block } = segment;
+      if (name.text !== "import") {
+        return [block === undefined ? segment : { ...segment, block: expand(block, depth) }];
+      }
+      const snippet = snippets.get(args[0]?.text ?? "");
+      if (snippet !== undefined && depth < maxDepth) return expand(snippet, depth + 1);
+      foreignImports.add(segment);
+      return [];
+    });
+  const sites = sitesOf(rest, (block) => expand(block, 0));
+  // What is imported beside the sites are more sites.
+  expand(
+    rest.filter(({ name }) => name.text === "import"),
+    0,
+  );
+  return {
+    ...file,
+    options: hasOptions ? first : undefined,
+    sites,
+    foreignImports: [...foreignImports],
+  };
+}
+
+const isSnippet = ({ text }: Word) => /^\(.+\)$/.test(text);
+
+function sitesOf(
+  segments: readonly CaddySegment[],
+  expand: (block: readonly CaddySegment[]) => readonly CaddySegment[],
+): readonly CaddySite[] {
+  const sites: CaddySite[] = [];
+  for (const [index, { name, words, block, from, blockFrom, to }] of segments.entries()) {
+    if (isSnippet(name) || name.text === "import" || words.length === 0) continue;
+    const addresses = words.filter(({ text }) => text !== ",");
+    if (block !== undefined && blockFrom !== undefined) {
+      sites.push({ addresses, segments: expand(block), from, bodyFrom: blockFrom });
+      continue;
+    }
+    // Without braces the whole file is one site.
+    sites.push({ addresses, segments: expand(segments.slice(index + 1)), from, bodyFrom: to });
+    break;
+  }
+  return sites;
+}
+
+/** The segment of a block that begins with this word. */
+export const segmentOf = directiveIn;

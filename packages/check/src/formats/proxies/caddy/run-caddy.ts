@@ -1,0 +1,114 @@
+import type { Replacement } from "../../../model/files/replace-ranges.ts";
+import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
+import { trafficOf } from "../../../play/proxies/traffic-of.ts";
+import { allDirectives } from "../text/read-blocks.ts";
+import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
+import type { CaddySite } from "./caddy-site.ts";
+import { type Caddyfile, readCaddyfile, segmentOf } from "./read-caddyfile.ts";
+
+/** Global options that need privileges, other files or other machines. */
+const droppedOptions =
+  /^(admin|http_port|https_port|auto_https|email|acme_\w+|cert_issuer|storage\w*|log|debug|default_bind|skip_install_trust|ocsp_\w+|on_demand_tls|local_certs|key_type|pki|preferred_chains|persist_config)$/;
+/** The same for directives of a site. */
+const droppedDirectives = /^(tls|log|bind|basic_auth|basicauth)$/;
+
+/** Caddy, in the foreground, with its data in the folder. */
+export const caddyEngine: ProxyEngine = {
+  program: { name: "caddy", debianPackage: "caddy" },
+  fileName: "Caddyfile",
+  onlyRead: {
+    pattern: /^\s*\{\s*"/,
+    reason: "is Caddy's JSON, so it is only read: check the Caddyfile",
+  },
+  forLab(source, targets) {
+    const file = readCaddyfile(source);
+    const pools = caddyPools(file).map((pool) => ({
+      ...pool,
+      traffic: trafficOfPool(pool),
+      addresses: pool.upstreams.map((upstream, index) => ({
+        host: upstream.host,
+        replace: (place: string) => [placeFor(upstream, place, index)],
+      })),
+    }));
+    return {
+      pools,
+      fronts: file.sites.map((site) => ({
+        pools: pools.filter((pool) => pool.site === site),
+        listen: (port) => listenAt(site, port, targets),
+      })),
+      changes: [...optionChanges(file), ...pools.flatMap((pool) => proxyChanges(pool, targets))],
+      hint: "no site has a `reverse_proxy` to what looks like lnd",
+    };
+  },
+  validateArgs: (path) => ["validate", "--config", path, "--adapter", "caddyfile"],
+  runArgs: (path) => ["run", "--config", path, "--adapter", "caddyfile"],
+  env: (folder) => ({ XDG_DATA_HOME: `${folder}/data`, XDG_CONFIG_HOME: `${folder}/config` }),
+};
+
+/** The upstreams of a `dynamic` are written in its line instead. */
+function placeFor({ word, scheme, dynamic }: CaddyUpstream, place: string, index: number) {
+  if (dynamic === undefined) return { ...word, text: `${scheme}${place}` };
+  const { from, to } = dynamic;
+  return index === 0 ? { from, to, text: `to ${place}` } : { from: to, to, text: ` ${place}` };
+}
+
+function trafficOfPool({ upstreams, segment, site }: CaddyPool) {
+  const versions = segmentOf(segmentOf(segment.block, "transport")?.block, "versions");
+  const isHttp2 =
+    upstreams.some(({ scheme }) => scheme === "h2c://") ||
+    (versions !== undefined && !versions.args.some(({ text }) => text === "1.1"));
+  return trafficOf({
+    ports: upstreams.map(({ port }) => port),
+    names: [site.addresses[0]?.text ?? "", ...upstreams.map(({ host }) => host)],
+    otherwise: isHttp2 ? "grpc" : "rest",
+  });
+}
+
+function optionChanges({ options }: Caddyfile): readonly Replacement[] {
+  const own = "\n\tadmin off\n\tauto_https disable_redirects\n\tskip_install_trust\n";
+  const at = options?.blockFrom ?? 0;
+  return [
+    { from: at, to: at, text: options === undefined ? `{${own}}\n` : own },
+    ...(options?.block ?? [])
+      .filter(({ name }) => droppedOptions.test(name.text))
+      .map(({ from, to }) => ({ from, to, text: "" })),
+  ];
+}
+
+function proxyChanges({ segment, check }: CaddyPool, targets: RewriteTargets): Replacement[] {
+  const asksGate = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
+  const values: { readonly [name: string]: string } = {
+    health_port: String(asksGate ? targets.leaderProxy.adminPort : targets.nodes[0]?.restPort),
+    tls_trusted_ca_certs: targets.nodeCertificates,
+    tls_server_name: "localhost",
+  };
+  return allDirectives(segment.block ?? []).flatMap(({ name, args: [value] }) => {
+    const text = values[name.text];
+    return value === undefined || text === undefined ? [] : [{ ...value, text }];
+  });
+}
+
+/** Whether Caddy would serve a site over TLS. */
+function isTls({ addresses, segments }: CaddySite): boolean {
+  const address = addresses[0]?.text.replace(/,$/, "") ?? "";
+  if (address.startsWith("http://")) return false;
+  if (address.startsWith("https://") || segmentOf(segments, "tls") !== undefined) return true;
+  const port = /:(\d+)$/.exec(address)?.[1];
+  return port === "443" || (port !== "80" && !/^:\d+$/.test(address));
+}
+
+function listenAt(site: CaddySite, port: number, { certificate }: RewriteTargets): Replacement[] {
+  const { addresses, segments, bodyFrom } = site;
+  const [first, last] = [addresses[0], addresses.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const isSecure = isTls(site);
+  const tls = isSecure ? `\ttls ${certificate.cert} ${certificate.key}\n` : "";
+  const address = `${isSecure ? "https" : "http"}://127.0.0.1:${port}`;
+  return [
+    { from: first.from, to: last.to, text: address },
+    { from: bodyFrom, to: bodyFrom, text: `\n\tbind 127.0.0.1\n${tls}` },
+    ...segments
+      .filter(({ name }) => droppedDirectives.test(name.text))
+      .map(({ from, to }) => ({ from, to, text: "" })),
+  ];
+}

@@ -1,0 +1,26 @@
+import { type SerialChecks, takenOutMs } from "@leaderlab/lnd-timing";
+import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
+import type { Position } from "../../model/finding.ts";
+
+/** How a proxy repeats its health checks. */
+export interface CheckSchedule extends SerialChecks {
+  /** Whether the next check starts even if the last one has not ended. */
+  readonly overlaps?: boolean;
+  /** Where it is set; undefined: the proxy's defaults. */
+  readonly position?: Position | undefined;
+}
+
+/** How long a server that hangs may still get traffic, and why. */
+export function detectionOf(
+  schedule: CheckSchedule,
+): Pick<ProxiedPool, "detectMs" | "detectFormula" | "detectPosition"> {
+  const { intervalMs, timeoutMs, failures, overlaps = false, position } = schedule;
+  const [interval, timeout] = [`interval ${intervalMs / 1000} s`, `timeout ${timeoutMs / 1000} s`];
+  return {
+    detectMs: overlaps ? intervalMs * failures + timeoutMs : takenOutMs(schedule),
+    detectFormula: overlaps
+      ? `${failures} × ${interval} + ${timeout}`
+      : `${failures} × (${interval} + ${timeout})`,
+    ...(position !== undefined && { detectPosition: position }),
+  };
+}

@@ -1,0 +1,184 @@
+import type {
+  BodyMatch,
+  HttpCheck,
+  PoolCheck,
+  Transport,
+} from "../../../model/deployment/proxied-pool.ts";
+import type { Position } from "../../../model/finding.ts";
+import { requestIn } from "../text/http-request.ts";
+import type { HaproxyServer } from "./haproxy-server.ts";
+import {
+  type HaproxyFile,
+  type HaproxyLine,
+  type HaproxySection,
+  type HaproxyWord,
+  linesWithDefaults,
+  startsWith,
+} from "./read-haproxy.ts";
+
+/** The lines that define a backend's check. */
+export interface CheckLines {
+  /** `option httpchk`, or another `option …chk`. */
+  readonly option: HaproxyLine | undefined;
+  /** The kind of check: httpchk, tcp-check, ssl-hello-chk … */
+  readonly kind: string | undefined;
+  readonly sends: readonly HaproxyLine[];
+  readonly connects: readonly HaproxyLine[];
+  readonly expects: readonly HaproxyLine[];
+}
+
+/** A section's own `http-check` or `tcp-check` lines replace those of its defaults. */
+export function checkLinesOf(section: HaproxySection): CheckLines {
+  let option: HaproxyLine | undefined;
+  for (const line of linesWithDefaults(section)) {
+    const [first, second, third] = line.words.map(({ text }) => text);
+    if (first === "option" && /chk$|-check$/.test(second ?? "")) option = line;
+    if (first === "no" && second === "option" && option?.words[1]?.text === third) {
+      option = undefined;
+    }
+  }
+  const kind = option?.words[1]?.text;
+  const isRule = (line: HaproxyLine) =>
+    startsWith(line, kind === "tcp-check" ? "tcp-check" : "http-check");
+  const own = section.lines.filter(isRule);
+  const rules = own.length > 0 ? own : (section.defaults?.lines.filter(isRule) ?? []);
+  const ofAction = (action: RegExp) =>
+    rules.filter(({ words }) => action.test(words[1]?.text ?? ""));
+  return {
+    option,
+    kind,
+    sends: ofAction(/^send(-lf)?$/),
+    connects: ofAction(/^connect$/),
+    expects: ofAction(/^expect$/),
+  };
+}
+
+/** The request of an HTTP check: from `option httpchk [method] path`, and from `http-check send`. */
+export function requestOf({ option, sends }: CheckLines): {
+  readonly method: HaproxyWord | undefined;
+  readonly path: HaproxyWord | undefined;
+} {
+  const given = option?.words.slice(2, 4) ?? [];
+  const sent = sends.flatMap(({ words }) => words);
+  const after = (name: RegExp) => sent[sent.findLastIndex(({ text }) => name.test(text)) + 1];
+  const has = (name: RegExp) => sent.some(({ text }) => name.test(text));
+  return {
+    method: has(/^meth$/) ? after(/^meth$/) : given.length === 2 ? given[0] : undefined,
+    path: has(/^uri(-lf)?$/) ? after(/^uri(-lf)?$/) : given.at(-1),
+  };
+}
+
+/** What responses must have: `expect [! ] string …`, `status 200-299`. */
+function expectationsOf(
+  expects: readonly HaproxyLine[],
+): Pick<HttpCheck, "bodies" | "acceptsStatus"> {
+  const bodies: BodyMatch[] = [];
+  let acceptsStatus: HttpCheck["acceptsStatus"];
+  for (const { words } of expects) {
+    const at = words.findIndex(({ text }) => /^r?(string|status|binary)(-lf)?$/.test(text));
+    const pattern = words[at + 1]?.text;
+    const kind = words[at]?.text.replace("-lf", "") ?? "";
+    if (at < 0 || pattern === undefined) continue;
+    const isNegated = words[at - 1]?.text === "!";
+    const isRegex = kind.startsWith("r");
+    if (kind.endsWith("status")) {
+      acceptsStatus = (status) =>
+        (isRegex ? new RegExp(pattern).test(String(status)) : isInRanges(status, pattern)) !==
+        isNegated;
+    } else {
+      const text = kind === "binary" ? Buffer.from(pattern, "hex").toString() : pattern;
+      bodies.push({ pattern: text, isRegex, isNegated });
+    }
+  }
+  return { bodies, ...(acceptsStatus !== undefined && { acceptsStatus }) };
+}
+
+/** `200,300-399` */
+function isInRanges(status: number, ranges: string): boolean {
+  return ranges.split(",").some((range) => {
+    const [first, last = first] = range.split("-").map(Number);
+    return first !== undefined && last !== undefined && status >= first && status <= last;
+  });
+}
+
+/** How the servers of a backend are checked, if they are. */
+export function checkOf(
+  lines: CheckLines,
+  servers: readonly HaproxyServer[],
+  { head, trustsAll }: { readonly head: HaproxyLine; readonly trustsAll: boolean },
+  { at }: HaproxyFile,
+): PoolCheck {
+  const placeOf = ({ from, to }: HaproxyLine): Position => at(from, to);
+  const { option, kind, sends, connects, expects } = lines;
+  const agent = servers.flatMap(({ options }) => options.get("agent-check") ?? [])[0];
+  if (agent !== undefined) {
+    const position = at(agent.option.from, agent.option.to);
+    return { kind: "unknown", position, reason: "does what an agent says (agent-check)" };
+  }
+  if (!servers.every(({ options }) => options.has("check") || options.has("track"))) {
+    return { kind: "none", position: placeOf(head) };
+  }
+  const position = placeOf(expects.at(-1) ?? option ?? head);
+  if (kind === "external-check") {
+    return { kind: "unknown", position, reason: "asks a program (external-check)" };
+  }
+  const { method, path } = requestOf(lines);
+  const sent = kind === "tcp-check" ? sends.at(-1) : undefined;
+  const text = sends.map(({ words }) => words[2]?.text).join("");
+  const request =
+    kind === "httpchk"
+      ? { method: method?.text ?? "OPTIONS", path: path?.text.replace(/\?.*$/, "") ?? "/" }
+      : requestIn(text);
+  if (sent !== undefined && expects.length > 0 && request === undefined) {
+    const reason = "sends custom data (tcp-check send)";
+    return { kind: "unknown", position: placeOf(sent), reason };
+  }
+  const port = portOf(connects, servers[0]);
+  if (request === undefined || (kind === "tcp-check" && expects.length === 0)) {
+    return { kind: "tcp", position, ...(port !== undefined && { port }) };
+  }
+  const expected = expectationsOf(expects);
+  return {
+    kind: "http",
+    position: expected.bodies.length === 0 ? placeOf(option ?? head) : position,
+    requestPosition: placeOf(sends.at(-1) ?? option ?? head),
+    ...request,
+    ...(port !== undefined && { port }),
+    transport: transportOf(connects, servers[0], trustsAll),
+    ...expected,
+    hasMacaroon: [...(option?.words ?? []), ...sends.flatMap(({ words }) => words)].some(
+      ({ text }) => /macaroon/i.test(text),
+    ),
+  };
+}
+
+function portOf(connects: readonly HaproxyLine[], server: HaproxyServer | undefined) {
+  const words = connects.flatMap((line) => line.words.map(({ text }) => text));
+  const text = words.includes("port")
+    ? words[words.lastIndexOf("port") + 1]
+    : server?.options.get("port")?.value;
+  const port = Number(text);
+  return text === undefined || Number.isNaN(port) ? undefined : port;
+}
+
+/** A check uses the TLS of the traffic, unless it has its own port or address. */
+function transportOf(
+  connects: readonly HaproxyLine[],
+  server: HaproxyServer | undefined,
+  trustsAll: boolean,
+): Transport {
+  const has = (name: string) => server?.options.has(name) === true;
+  const words = connects.flatMap((line) => line.words.slice(2).map(({ text }) => text));
+  const isOwn =
+    has("check-ssl") || (has("ssl") && !has("port") && !has("addr") && !has("no-check-ssl"));
+  const isTls =
+    words.includes("ssl") || ((words.length === 0 || words.includes("default")) && isOwn);
+  if (!isTls) return "plain";
+  return trustsAll || acceptsLnd(server) ? "tls" : "public-tls";
+}
+
+/** Whether a server's certificate is accepted when lnd has signed it itself. */
+export function acceptsLnd(server: HaproxyServer | undefined): boolean {
+  const { options } = server ?? {};
+  return options?.get("verify")?.value === "none" || options?.has("ca-file") === true;
+}

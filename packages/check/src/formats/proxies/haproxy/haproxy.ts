@@ -1,0 +1,22 @@
+import { hasLine } from "../../../model/files/has-line.ts";
+import type { Notice } from "../../../model/finding.ts";
+import type { ProxyFormat } from "../proxy-format.ts";
+import { generateHaproxy } from "./generate-haproxy.ts";
+import { haproxyPools } from "./haproxy-pools.ts";
+import { readHaproxy } from "./read-haproxy.ts";
+import { haproxyEngine } from "./run-haproxy.ts";
+
+/** HAProxy. */
+export const haproxy = {
+  name: "haproxy",
+  fileNames: /(^|\/)haproxy[^/]*\.(cfg|conf)$/,
+  recognises: ({ text }) =>
+    hasLine(text, /^\s*(frontend|backend|listen)\s+\S*[^\s;{](\s+(from\s+)?[^\s;{]+)?\s*(#.*)?$/) &&
+    hasLine(text, /^\s+(server|bind|mode)\s/),
+  read(source) {
+    const notices: Notice[] = [];
+    return { pools: haproxyPools(readHaproxy(source), notices), notices };
+  },
+  generate: generateHaproxy,
+  engine: haproxyEngine,
+} as const satisfies ProxyFormat;

@@ -1,0 +1,165 @@
+import type { Replacement } from "../../../model/files/replace-ranges.ts";
+import type { LabPlace, ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
+import { trafficOf } from "../../../play/proxies/traffic-of.ts";
+import type { HaproxyPool } from "./haproxy-pool.ts";
+import { frontendsOf, haproxyPools } from "./haproxy-pools.ts";
+import type { HaproxyServer } from "./haproxy-server.ts";
+import {
+  type HaproxyFile,
+  type HaproxyLine,
+  type HaproxySection,
+  readHaproxy,
+  startsWith,
+} from "./read-haproxy.ts";
+
+/** Lines of `global` that need privileges, other files or other machines, and that do not affect requests. */
+const droppedGlobals =
+  /^(daemon|chroot|user|group|uid|gid|pidfile|stats|log-tag|log-send-hostname|master-worker|nbproc|nbthread|cpu-map|ca-base|crt-base|ssl-dh-param-file|server-state-base|server-state-file|localpeer|setcap|ulimit-n|node)$/;
+/** The same in any section. */
+const dropped =
+  /^(log|errorfile|errorfiles|email-alert|load-server-state-from-file|server-state-file-name)$/;
+/** Sections that are left out completely: they use other machines or programs. */
+const droppedSections = /^(peers|mailers|program|ring|log-forward|resolvers)$/;
+/** Options of servers and of `bind` that only mean something on the user's own machines. */
+const ownOptions =
+  /^(resolvers|init-addr|addr|resolve-prefer|resolve-net|resolve-opts|source|user|uid|group|gid|mode|interface)$/;
+
+/** HAProxy, in the foreground and without privileges. */
+export const haproxyEngine: ProxyEngine = {
+  program: { name: "haproxy", debianPackage: "haproxy" },
+  fileName: "haproxy.cfg",
+  runsPrograms: /^\s*(external-check\s+command|lua-load(-per-thread)?)\s/,
+  forLab(source, targets) {
+    const file = readHaproxy(source);
+    const pools = haproxyPools(file, []).map((pool) => {
+      const traffic = trafficOfPool(pool, file);
+      const addresses = pool.haproxyServers.map((server) => ({
+        host: server.host,
+        replace: (address: string, place: LabPlace | undefined) =>
+          serverAt(server, pool, { address, place, traffic, targets }),
+      }));
+      return { ...pool, traffic, addresses };
+    });
+    const binds = file.sections
+      .filter(({ kind }) => kind === "frontend" || kind === "listen")
+      .flatMap((section) =>
+        section.lines
+          .filter((line) => startsWith(line, "bind"))
+          .map((line) => ({ section, words: line.words })),
+      );
+    const leadsTo = (section: HaproxySection) => (pool: HaproxyPool) =>
+      pool.section === section || frontendsOf(pool.section, file).includes(section);
+    const fronts = binds.map(({ section, words: [, address] }) => ({
+      pools: pools.filter(leadsTo(section)),
+      listen: (port: number) =>
+        address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],
+    }));
+    // The frontend of a backend may be in another file.
+    const alone = pools.filter((pool) => !fronts.some((front) => front.pools.includes(pool)));
+    return {
+      pools,
+      fronts: [...fronts, ...alone.map((pool) => frontFor(pool, source.text.length))],
+      changes: file.sections.flatMap((section) => changesOf(section, targets)),
+      hint: "no frontend with a `bind` uses a backend that belongs to lnd",
+    };
+  },
+  validateArgs: (path) => ["-c", "-f", path],
+  runArgs: (path) => ["-db", "-f", path],
+};
+
+function frontFor<Pool extends HaproxyPool>(pool: Pool, end: number) {
+  const { mode, section } = pool;
+  const head = `\nfrontend for_${section.name}\n    mode ${mode}\n    default_backend ${section.name}`;
+  return {
+    pools: [pool],
+    listen: (port: number) => [
+      { from: end, to: end, text: `${head}\n    bind 127.0.0.1:${port}\n` },
+    ],
+  };
+}
+
+function trafficOfPool(pool: HaproxyPool, file: HaproxyFile) {
+  const places = [...frontendsOf(pool.section, file), pool.section];
+  const binds = places.flatMap(({ lines }) =>
+    lines
+      .filter((line) => startsWith(line, "bind"))
+      .map(({ words }) => Number(/:(\d+)$/.exec(words[1]?.text ?? "")?.[1])),
+  );
+  const isHttp2 = pool.haproxyServers.some(({ options }) => options.get("proto")?.value === "h2");
+  return trafficOf({
+    ports: [...pool.servers.map(({ port }) => port), ...binds],
+    names: places.map(({ name }) => name ?? ""),
+    otherwise: isHttp2 || pool.mode === "tcp" ? "grpc" : "rest",
+  });
+}
+
+interface ServerPlace {
+  readonly address: string;
+  /** Undefined for a backend that does not belong to lnd. */
+  readonly place: LabPlace | undefined;
+  readonly traffic: "grpc" | "rest";
+  readonly targets: RewriteTargets;
+}
+
+function serverAt(
+  { address: word, count, line, name, options }: HaproxyServer,
+  { check }: HaproxyPool,
+  { address, place, traffic, targets }: ServerPlace,
+): readonly Replacement[] {
+  if (place === undefined) return [{ ...word, text: address }];
+  const asksGate = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
+  const gatePort = asksGate ? place.adminPort : undefined;
+  const checked = gatePort ?? (options.has("port") ? place.restPort : undefined);
+  const port = checked === undefined ? "" : ` port ${checked}`;
+  if (count === 1) {
+    return [
+      { ...word, text: address },
+      { from: line.to, to: line.to, text: port },
+    ];
+  }
+  // A template creates as many servers as the lab has nodes.
+  const given = line.words.slice(4).map(({ text }) => text);
+  const rest = given.filter(
+    (text, at) => !ownOptions.test(text) && !ownOptions.test(given[at - 1] ?? ""),
+  );
+  const servers = targets.nodes.map((node, index) => {
+    const at = `${node.host}:${traffic === "grpc" ? node.grpcPort : node.restPort}`;
+    return `${line.indent}server ${name}${index + 1} ${at} ${rest.join(" ")}${port}`;
+  });
+  return [{ from: line.from - line.indent.length, to: line.to, text: servers.join("\n") }];
+}
+
+function changesOf(
+  { kind, head, lines }: HaproxySection,
+  targets: RewriteTargets,
+): readonly Replacement[] {
+  const without = ({ from, to }: HaproxyLine) => ({ from, to, text: "" });
+  if (droppedSections.test(kind)) return [head, ...lines].map(without);
+  return lines.flatMap((line) => {
+    const name = line.words[0]?.text ?? "";
+    const isDropped = dropped.test(name) || (kind === "global" && droppedGlobals.test(name));
+    return isDropped ? [without(line)] : optionChanges(line, targets);
+  });
+}
+
+/** Replaces certificates, and leaves out what other machines have. */
+function optionChanges(
+  { words }: HaproxyLine,
+  { nodeCertificates, certificate, nodes }: RewriteTargets,
+): readonly Replacement[] {
+  const name = words[0]?.text ?? "";
+  const isConnect = /^(http|tcp)-check$/.test(name) && words[1]?.text === "connect";
+  const isBind = name === "bind";
+  if (!isBind && !isConnect && !/^(server|default-server|server-template)$/.test(name)) return [];
+  return words.flatMap((word, index): readonly Replacement[] => {
+    const value = words[index + 1];
+    if (index === 0 || value === undefined) return [];
+    const put = (text: string) => [{ from: word.from, to: value.to, text }];
+    if (ownOptions.test(word.text)) return put("");
+    if (word.text === "port" && isConnect) return put(`port ${nodes[0]?.restPort}`);
+    if (word.text === "crt" || word.text === "crt-list") return put(`crt ${certificate.both}`);
+    if (word.text === "ca-file") return put(isBind ? "" : `ca-file ${nodeCertificates}`);
+    if (word.text === "verify" && isBind) return put("");
+    return word.text === "verifyhost" ? put("verifyhost localhost") : [];
+  });
+}

@@ -1,0 +1,73 @@
+import type { BodyMatch, PoolCheck, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { type ConfigText, configText, withComment } from "../text/config-text.ts";
+import { allDirectives, type Directive, directiveIn, readBlocks } from "../text/read-blocks.ts";
+
+/** The `virtual_server` blocks of a keepalived configuration: the kernel spreads connections over their servers. */
+export function virtualServers(source: SourceText): readonly ProxiedPool[] {
+  const file = configText({ ...source, text: source.text.replace(/^([ \t]*)!/gm, "$1#") });
+  try {
+    return readBlocks(file, { end: "\n", quotes: `"'` })
+      .filter(({ name }) => name.text === "virtual_server")
+      .map((server) => poolOf(server, file));
+  } catch (error) {
+    // The scripts of such a file are judged anyway.
+    if (error instanceof SourceError) return [];
+    throw error;
+  }
+}
+
+function poolOf({ words, block = [], from, to }: Directive, file: ConfigText): ProxiedPool {
+  const subject = words.map(({ text }) => text).join(" ");
+  const position = file.at(from, words.at(-1)?.to ?? to);
+  const real = block.filter(({ name }) => name.text === "real_server");
+  const servers = real.map(({ args: [host, port], from: start, words: all }) => ({
+    name: host?.text ?? "",
+    host: host?.text ?? "",
+    port: Number(port?.text ?? 0),
+    position: file.at(start, all.at(-1)?.to ?? start),
+  }));
+  const advice =
+    "Use SSL_GET on /v1/state with `regex SERVER_ACTIVE`, or forward to `leaderlab proxy`.";
+  return {
+    subject,
+    position,
+    servers,
+    check: checkOf(real[0], file) ?? { kind: "none", position },
+    // Whether the kernel ends them is a setting of its own: net.ipv4.vs.expire_nodest_conn.
+    cutsSessions: true,
+    idleLimits: [],
+    ownText: withComment(file, from, to),
+    fileText: file.text,
+    fixes: { PROXY001: { advice }, PROXY007: { advice } },
+  };
+}
+
+function checkOf(server: Directive | undefined, file: ConfigText): PoolCheck | undefined {
+  const found = server?.block?.find(({ name }) => /^[A-Z]+_(CHECK|GET)$/.test(name.text));
+  if (found === undefined) return undefined;
+  const { name, block } = found;
+  const position = file.at(found.from, name.to);
+  const port = Number(directiveIn(block, "connect_port")?.args[0]?.text ?? 0);
+  const at = { position, ...(port > 0 && { port }) };
+  if (name.text === "TCP_CHECK") return { kind: "tcp", ...at };
+  if (!name.text.endsWith("_GET")) {
+    return { kind: "unknown", position, reason: `asks a program (${name.text})` };
+  }
+  const url = allDirectives(block ?? []);
+  const textOf = (key: string) => directiveIn(url, key)?.args[0]?.text;
+  const pattern = textOf("regex");
+  const bodies: readonly BodyMatch[] =
+    pattern === undefined ? [] : [{ pattern, isRegex: true, isNegated: false }];
+  return {
+    kind: "http",
+    ...at,
+    requestPosition: position,
+    method: "GET",
+    path: textOf("path") ?? "/",
+    transport: name.text === "SSL_GET" ? "tls" : "plain",
+    bodies,
+    hasMacaroon: false,
+  };
+}

@@ -1,0 +1,67 @@
+import type { IdleLimit, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { spanOr } from "../time-span.ts";
+
+const prefix = "nginx.ingress.kubernetes.io/";
+/** nginx' own default, which the controller keeps. */
+const defaultMs = 60_000;
+
+/**
+ * The backends of an Ingress that nginx serves, with the idle times of its annotations. Which pod gets a request is
+ * decided by the Service behind it.
+ */
+export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
+  if (textAt(root, "kind") !== "Ingress" || !isNginx(root)) return [];
+  const name = textAt(root, "metadata", "name") ?? "without a name";
+  const backends = [
+    nodeAt(root, "spec", "defaultBackend"),
+    ...itemsAt(root, "spec", "rules").flatMap((rule) =>
+      itemsAt(rule, "http", "paths").map((path) => nodeAt(path, "backend")),
+    ),
+  ];
+  const annotation = (key: string) => textAt(root, "metadata", "annotations", `${prefix}${key}`);
+  const isPassed = annotation("ssl-passthrough") === "true";
+  const isTls = /^(HTTPS|GRPCS)$/i.test(annotation("backend-protocol") ?? "HTTP");
+  return backends.flatMap((backend): readonly ProxiedPool[] => {
+    const service = nodeAt(backend, "service");
+    const host = textAt(service, "name");
+    if (service === undefined || host === undefined) return [];
+    const port = Number(textAt(service, "port", "number"));
+    const { position } = service;
+    return [
+      {
+        subject: `Ingress ${name}, service ${host}`,
+        position,
+        servers: [{ name: host, host, ...(port > 0 && { port }), position }],
+        check: { kind: "none", position },
+        choosesElsewhere: true,
+        ...(!isPassed && { transport: isTls ? "tls" : "plain" }),
+        cutsSessions: true,
+        idleLimits: isPassed ? [] : [idleLimit(root, service)],
+        fixes: {
+          PROXY004: { advice: `Set the annotation ${prefix}proxy-read-timeout: "86400".` },
+          PROXY007: {
+            advice: `Set the annotation ${prefix}backend-protocol: HTTPS for REST, or GRPCS for gRPC.`,
+          },
+        },
+      },
+    ];
+  });
+}
+
+function idleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
+  const set = entryOf(nodeAt(root, "metadata", "annotations"), `${prefix}proxy-read-timeout`);
+  const value = set?.value.kind === "scalar" ? set.value.text : undefined;
+  const position = set?.keyPosition ?? backend.position;
+  return { ...spanOr("proxy-read-timeout", value, defaultMs), position, passesPings: false };
+}
+
+function isNginx(root: YamlNode): boolean {
+  const annotations = nodeAt(root, "metadata", "annotations");
+  const names = annotations?.kind === "map" ? annotations.entries.map(({ key }) => key) : [];
+  const kind =
+    textAt(root, "spec", "ingressClassName") ??
+    textAt(annotations, "kubernetes.io/ingress.class") ??
+    "";
+  return kind.includes("nginx") || names.some((name) => name.startsWith(prefix));
+}

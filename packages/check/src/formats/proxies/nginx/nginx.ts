@@ -1,0 +1,31 @@
+import { hasLine } from "../../../model/files/has-line.ts";
+import type { Notice } from "../../../model/finding.ts";
+import type { ProxyFormat } from "../proxy-format.ts";
+import { allDirectives } from "../text/read-blocks.ts";
+import { generateNginx } from "./generate-nginx.ts";
+import { nginxPools } from "./nginx-pools.ts";
+import { readNginx } from "./read-nginx.ts";
+import { nginxEngine } from "./run-nginx.ts";
+
+/** nginx, by a whole configuration or that of a site. */
+export const nginx = {
+  name: "nginx",
+  fileNames: /(^|\/)nginx[^/]*\.conf$/,
+  recognises: ({ text }) =>
+    hasLine(text, /^\s*(upstream\s+\S+|server|events|http|stream|location\s[^{]*)\s*(\{|$)/) &&
+    hasLine(
+      text,
+      /^(?:.*[{;])?\s*(proxy_pass|grpc_pass|listen|include|worker_connections)\s[^;{}]*;/,
+    ),
+  read(source) {
+    const file = readNginx(source);
+    const notices: Notice[] = [];
+    const pools = nginxPools(file, notices);
+    const included = allDirectives(file.directives)
+      .filter(({ name }) => name.text === "include")
+      .map(({ from, to }) => file.at(from, to));
+    return { pools, included, notices };
+  },
+  generate: generateNginx,
+  engine: nginxEngine,
+} as const satisfies ProxyFormat;

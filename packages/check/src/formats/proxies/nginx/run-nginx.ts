@@ -1,0 +1,129 @@
+import type { Replacement } from "../../../model/files/replace-ranges.ts";
+import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
+import { trafficOf } from "../../../play/proxies/traffic-of.ts";
+import { addressIn } from "../text/address.ts";
+import { allDirectives } from "../text/read-blocks.ts";
+import type { NginxPass } from "./nginx-pass.ts";
+import { type NginxPool, nginxPools } from "./nginx-pools.ts";
+import { around, type NginxDirective, readNginx } from "./read-nginx.ts";
+
+/** Directives that need privileges or other system paths, and do not affect requests. */
+const dropped =
+  /^(user|pid|daemon|master_process|error_log|access_log|lock_file|ssl_dhparam|ssl_stapling\w*|resolver|auth_basic\w*|\w+_temp_path|worker_cpu_affinity|worker_processes|worker_priority|worker_rlimit_\w+)$/;
+
+/** nginx, in the foreground and without privileges. */
+export const nginxEngine: ProxyEngine = {
+  program: { name: "nginx", debianPackage: "nginx" },
+  fileName: "nginx.conf",
+  runsPrograms: /^[^#]*\b(\w+_by_lua(_\w+)?|perl(_\w+)?|js_import|js_include)\s/,
+  onlyRead: {
+    pattern: /\$\{[A-Z][A-Z0-9_]*\}/,
+    reason: "is a template, so it is only read: check the output of envsubst",
+  },
+  forLab(source, targets) {
+    const file = readNginx(source);
+    const all = allDirectives(file.directives);
+    const pools = nginxPools(file, []).map((pool) => ({
+      ...pool,
+      traffic: trafficOfPool(pool),
+      addresses: addressesOf(pool),
+    }));
+    const listens = all.filter(
+      ({ name, parent }) => name.text === "listen" && parent?.name.text === "server",
+    );
+    return {
+      pools,
+      fronts: listens.map(({ args: [address], parent }) => {
+        const isIn = ({ directive }: NginxPass) => around(directive, "server") === parent;
+        return {
+          pools: pools.filter(({ passes }) => passes.some(isIn)),
+          restPrefix: pools
+            .flatMap(({ passes }) => passes.filter(isIn).map(prefixOf))
+            .find(Boolean),
+          listen: (port) =>
+            address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],
+        };
+      }),
+      changes: all.flatMap((directive) => changesOf(directive, targets)),
+      hint: "no server with a `listen` passes to what looks like lnd",
+      finish: (text) => wholeConfig(text, file.directives, targets),
+    };
+  },
+  // Errors before the configuration has been read also go to stderr.
+  validateArgs: (path, folder) => ["-t", "-p", folder, "-c", path, "-e", "stderr"],
+  runArgs: (path, folder) => ["-p", folder, "-c", path, "-e", "stderr"],
+};
+
+function trafficOfPool({ passes, servers, upstream }: NginxPool) {
+  if (passes.some(({ kind }) => kind === "grpc")) return "grpc";
+  if (!passes.some(({ kind }) => kind === "stream")) return "rest";
+  const listens = passes.flatMap(({ directive }) =>
+    (around(directive, "server")?.block ?? [])
+      .filter(({ name }) => name.text === "listen")
+      .map(({ args }) => Number(/(\d+)$/.exec(args[0]?.text ?? "")?.[1])),
+  );
+  return trafficOf({
+    ports: [...servers.map(({ port }) => port), ...listens],
+    names: [upstream?.args[0]?.text ?? ""],
+    otherwise: "grpc",
+  });
+}
+
+function addressesOf({ passes, upstream, serverLines, servers }: NginxPool) {
+  if (upstream === undefined) {
+    const replace = (place: string) =>
+      passes.flatMap(({ directive: { args }, scheme, path }) =>
+        args[0] === undefined ? [] : [{ ...args[0], text: `"${scheme}${place}${path}"` }],
+      );
+    // Of several values of a variable, clients get the first.
+    return servers.slice(0, 1).map(({ host }) => ({ host, replace }));
+  }
+  return serverLines.flatMap(({ args: [word] }) => {
+    if (word === undefined) return [];
+    const { host } = addressIn(word.text);
+    return [{ host, replace: (text: string) => [{ ...word, text }] }];
+  });
+}
+
+/** A location's path precedes lnd's own where proxy_pass has a path that replaces it. */
+function prefixOf({ directive, path }: NginxPass): string | undefined {
+  const location = around(directive, "location");
+  const place = location?.args.at(-1)?.text;
+  if (place === undefined || place === "/" || !place.startsWith("/")) return undefined;
+  const isReplaced = path === "/" || location?.block?.some(({ name }) => name.text === "rewrite");
+  return isReplaced ? place.replace(/\/$/, "") : undefined;
+}
+
+function changesOf(
+  { name, args: [value], from, to }: NginxDirective,
+  { certificate, nodeCertificates }: RewriteTargets,
+): readonly Replacement[] {
+  if (dropped.test(name.text)) return [{ from, to, text: "" }];
+  const values: { readonly [name: string]: string } = {
+    ssl_certificate: certificate.cert,
+    ssl_certificate_key: certificate.key,
+    proxy_ssl_trusted_certificate: nodeCertificates,
+    grpc_ssl_trusted_certificate: nodeCertificates,
+    proxy_ssl_name: "localhost",
+    grpc_ssl_name: "localhost",
+  };
+  const text = values[name.text];
+  return text === undefined || value === undefined ? [] : [{ ...value, text }];
+}
+
+/** Adds the missing outer blocks, and redirects nginx's files to the folder. */
+function wholeConfig(
+  text: string,
+  directives: readonly NginxDirective[],
+  { folder }: RewriteTargets,
+): string {
+  const has = (name: string) => directives.some((one) => one.name.text === name);
+  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+    .map((name) => `${name}_temp_path ${folder}/${name};`)
+    .join(" ");
+  const head = `daemon off; pid ${folder}/nginx.pid; error_log stderr warn;${has("events") ? "" : " events {}"}`;
+  const http = `access_log off; ${temporary}`;
+  return has("http") || has("stream")
+    ? `${head}\n${text.replace(/(^|[\s;}])http\s*\{/, (found) => `${found} ${http}`)}`
+    : `${head}\nhttp { ${http}\n${text}\n}\n`;
+}

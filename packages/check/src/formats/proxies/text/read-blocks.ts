@@ -1,0 +1,198 @@
+import { SourceError } from "../../../model/files/source-error.ts";
+import type { ConfigText, Word } from "./config-text.ts";
+
+/** Words, and the block in braces that may follow them. */
+export interface Directive {
+  /** Its first word; empty for a block without one. */
+  readonly name: Word;
+  readonly args: readonly Word[];
+  /** The name and the arguments. */
+  readonly words: readonly Word[];
+  /** The directives between its braces; undefined without a block. */
+  readonly block: readonly Directive[] | undefined;
+  /** From its first word to its end: the closing brace, or a semicolon, inclusive. */
+  readonly from: number;
+  readonly to: number;
+  /** After the opening brace; only for a block. */
+  readonly blockFrom?: number;
+  /** The block that contains it. */
+  readonly parent: Directive | undefined;
+  /** The blanks before it on its line. */
+  readonly indent: string;
+}
+
+/** How a language of words and blocks is written. */
+export interface BlockSyntax {
+  /** What ends a directive without a block. */
+  readonly end: ";" | "\n";
+  /** The quotes that enclose a word. */
+  readonly quotes: string;
+  /** Blocks with this name contain another language. */
+  readonly foreignBlocks?: RegExp;
+}
+
+/** Deeper than any real configuration. */
+const maxDepth = 50;
+
+/** Reads directives and blocks. Throws a SourceError for a quote, a block or a directive without an end. */
+export function readBlocks(file: ConfigText, syntax: BlockSyntax): readonly Directive[] {
+  return new BlockReader(file, syntax).readBlock(undefined, 0);
+}
+
+class BlockReader {
+  readonly #file: ConfigText;
+  readonly #text: string;
+  readonly #syntax: BlockSyntax;
+  readonly #endsAtLine: boolean;
+  #offset = 0;
+
+  constructor(file: ConfigText, syntax: BlockSyntax) {
+    this.#file = file;
+    this.#text = file.text;
+    this.#syntax = syntax;
+    this.#endsAtLine = syntax.end === "\n";
+  }
+
+  /** Up to the closing brace, or the end of the text when nothing was opened. */
+  readBlock(parent: Directive | undefined, depth: number): readonly Directive[] {
+    if (depth > maxDepth) this.#fail(`nested more than ${maxDepth} levels deep`, this.#offset);
+    const directives: Directive[] = [];
+    for (;;) {
+      this.#skip(/\s/);
+      const char = this.#text[this.#offset];
+      if (char === undefined) {
+        if (parent === undefined) return directives;
+        this.#fail("this block has no }", parent.from);
+      }
+      if (char === "}" && (!this.#endsAtLine || /^\}(\s|$)/.test(this.#ahead(2)))) {
+        if (parent === undefined) this.#fail("this } closes nothing", this.#offset);
+        return directives;
+      }
+      directives.push(this.#readDirective(parent, depth));
+    }
+  }
+
+  #readDirective(parent: Directive | undefined, depth: number): Directive {
+    const from = this.#offset;
+    const lineFrom = this.#text.lastIndexOf("\n", from - 1) + 1;
+    const indent = /^[ \t]*/.exec(this.#text.slice(lineFrom, from))?.[0] ?? "";
+    const words: Word[] = [];
+    while (!this.#isAtEnd(words)) words.push(this.#readWord());
+    const name = words[0] ?? { text: "", from, to: from };
+    const head = { name, args: words.slice(1), words, from, parent, indent };
+    if (this.#text[this.#offset] !== "{") {
+      if (!this.#endsAtLine) this.#offset += 1;
+      const to = this.#endsAtLine ? (words.at(-1)?.to ?? from) : this.#offset;
+      return { ...head, block: undefined, to };
+    }
+    this.#offset += 1;
+    const block: Directive[] = [];
+    const directive = { ...head, block, blockFrom: this.#offset, to: this.#offset };
+    if (this.#syntax.foreignBlocks?.test(name.text) === true) this.#skipForeign(from);
+    else block.push(...this.readBlock(directive, depth + 1));
+    this.#offset += 1;
+    directive.to = this.#offset;
+    return directive;
+  }
+
+  /** Whether a directive's words end here, before its block or its end. */
+  #isAtEnd(words: readonly Word[]): boolean {
+    const last = words.at(-1);
+    if (this.#endsAtLine) {
+      // After a comma at the end of a line, more words follow.
+      this.#skip(last?.text.endsWith(",") === true ? /\s/ : /[ \t\r]/);
+      const char = this.#text[this.#offset];
+      if (char === "{") return /^\{[ \t\r]*(#.*)?$/.test(this.#restOfLine());
+      return char === undefined || char === "\n";
+    }
+    this.#skip(/\s/);
+    const char = this.#text[this.#offset];
+    if (char === undefined) this.#fail("this directive has no ;", words[0]?.from ?? this.#offset);
+    if (char === "}") this.#fail("a ; is missing before this }", this.#offset);
+    if (char !== ";" && char !== "{") return false;
+    if (last === undefined) this.#fail(`a name is missing before this ${char}`, this.#offset);
+    return true;
+  }
+
+  #readWord(): Word {
+    const from = this.#offset;
+    const quote = this.#text[from] ?? "";
+    if (this.#syntax.quotes.includes(quote)) return this.#readQuoted(from, quote);
+    const ends = this.#endsAtLine ? /\s/ : /[\s;]/;
+    for (;;) {
+      const char = this.#text[this.#offset];
+      if (char === undefined || ends.test(char)) break;
+      // `${name}` is a variable; another brace opens a block.
+      if (char === "{" && !this.#endsAtLine && this.#text[this.#offset - 1] !== "$") break;
+      this.#offset += char === "\\" && this.#text[this.#offset + 1] !== undefined ? 2 : 1;
+    }
+    if (this.#offset === from) this.#offset += 1;
+    return { text: this.#text.slice(from, this.#offset), from, to: this.#offset };
+  }
+
+  /** A backslash only escapes quotes; in nginx also itself. */
+  #readQuoted(from: number, quote: string): Word {
+    const escapable = quote === "`" ? "" : this.#endsAtLine ? quote : `${quote}\\`;
+    let text = "";
+    for (let at = from + 1; ; at += 1) {
+      const char = this.#text[at];
+      if (char === undefined) this.#fail(`this ${quote} is not closed`, from);
+      if (char === quote) {
+        this.#offset = at + 1;
+        return { text, from, to: at + 1 };
+      }
+      const next = this.#text[at + 1] ?? " ";
+      if (char === "\\" && escapable.includes(next)) at += 1;
+      text += this.#text[at];
+    }
+  }
+
+  /** Another language between braces: only the braces are counted. */
+  #skipForeign(from: number): void {
+    for (let depth = 1; ; this.#offset += 1) {
+      const char = this.#text[this.#offset];
+      if (char === undefined) this.#fail("this block has no }", from);
+      if (char === "{") depth += 1;
+      if (char === "}") depth -= 1;
+      if (depth === 0) return;
+    }
+  }
+
+  /** Skips blanks, comments, and line ends behind a backslash. */
+  #skip(blanks: RegExp): void {
+    for (;;) {
+      const char = this.#text[this.#offset];
+      if (char === "#") this.#offset += this.#restOfLine().length;
+      else if (char !== undefined && blanks.test(char)) this.#offset += 1;
+      else if (this.#endsAtLine && /^\\\r?\n/.test(this.#ahead(3))) {
+        this.#offset += this.#restOfLine().length + 1;
+      } else return;
+    }
+  }
+
+  #ahead(length: number): string {
+    return this.#text.slice(this.#offset, this.#offset + length);
+  }
+
+  #restOfLine(): string {
+    const end = this.#text.indexOf("\n", this.#offset);
+    return this.#text.slice(this.#offset, end < 0 ? undefined : end);
+  }
+
+  #fail(message: string, at: number): never {
+    throw new SourceError(message, this.#file.at(at, at + 1));
+  }
+}
+
+/** Every directive, including those in blocks, in the order of the text. */
+export function allDirectives(directives: readonly Directive[]): readonly Directive[] {
+  return directives.flatMap((one) => [one, ...allDirectives(one.block ?? [])]);
+}
+
+/** The directive of a block with this name. */
+export function directiveIn(
+  block: readonly Directive[] | undefined,
+  name: string,
+): Directive | undefined {
+  return block?.find((one) => one.name.text === name);
+}

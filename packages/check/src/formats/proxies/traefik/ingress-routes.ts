@@ -1,0 +1,33 @@
+import type { ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { entryOf, itemsAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { servicePool } from "./traefik-pools.ts";
+
+/**
+ * The routes of Traefik's own objects in Kubernetes. One Service chooses among its pods by their readiness; several in
+ * one route, such as one for each node, all get traffic.
+ */
+export function ingressRoutePools(root: YamlNode): readonly ProxiedPool[] {
+  const kind = textAt(root, "kind") ?? "";
+  if (!/^IngressRoute(TCP)?$/.test(kind)) return [];
+  const subject = `${kind} ${textAt(root, "metadata", "name") ?? "without a name"}`;
+  const protocol = kind === "IngressRouteTCP" ? "tcp" : "http";
+  const advice = "Name one Service whose pods have a readiness probe that asks for the state.";
+  return itemsAt(root, "spec", "routes").flatMap((route): readonly ProxiedPool[] => {
+    const services = itemsAt(route, "services");
+    const [first] = services;
+    if (first === undefined) return [];
+    const { position } = first;
+    const scheme = textAt(first, "scheme");
+    // The transport of a Service's own TLS is in another object.
+    const transport = protocol === "tcp" ? undefined : scheme === "https" ? "tls" : "plain";
+    const servers = services.map((service) => {
+      const host = textAt(service, "name") ?? "";
+      const port = Number(textAt(service, "port"));
+      return { name: host, host, ...(port > 0 && { port }), position: service.position };
+    });
+    const balancer = services.find((service) => entryOf(service, "healthCheck")) ?? first;
+    const pool = servicePool({ subject, protocol, position, balancer, servers, transport });
+    const fixes = { ...pool.fixes, PROXY001: { advice }, PROXY003: { advice } };
+    return [{ ...pool, choosesElsewhere: services.length === 1, fixes }];
+  });
+}

@@ -1,0 +1,104 @@
+import type { PooledServer, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
+import { nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { servicePool } from "./traefik-pools.ts";
+
+interface Label {
+  /** `tcp service lnd` */
+  readonly subject: string;
+  readonly protocol: "http" | "tcp";
+  /** `healthcheck.path`, in lower case: Traefik ignores it. */
+  readonly option: string;
+  readonly value: YamlNode;
+  /** The container that has it, by its service in the compose file. */
+  readonly container: string;
+}
+
+const pattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$/i;
+
+/**
+ * The services that Traefik makes from the labels of a compose file's containers: those that name one service are its
+ * servers. Traefik leaves out a container whose healthcheck fails, but keeps open connections to it.
+ */
+export function labelledPools(root: YamlNode): readonly ProxiedPool[] {
+  const services = nodeAt(root, "services");
+  const containers = services?.kind === "map" ? services.entries : [];
+  const labels = containers.flatMap(({ key, value }) => labelsOf(key, value));
+  const subjects = new Set(labels.map(({ subject }) => subject));
+  return [...subjects].flatMap((subject) =>
+    poolOf(
+      labels.filter((label) => label.subject === subject),
+      services,
+    ),
+  );
+}
+
+function labelsOf(container: string, service: YamlNode): readonly Label[] {
+  const labels = nodeAt(service, "labels") ?? nodeAt(service, "deploy", "labels");
+  const pairs =
+    labels?.kind === "map"
+      ? labels.entries.map(({ key, value }) => [key, value] as const)
+      : (labels?.kind === "list" ? labels.items : []).map((item) => {
+          const [, name = "", text = ""] =
+            (item.kind === "scalar" && /^([^=]*)=?(.*)$/s.exec(item.text)) || [];
+          return [name, { ...item, kind: "scalar", value: text, text } as YamlNode] as const;
+        });
+  return pairs.flatMap(([name, value]) => {
+    const [, protocol, service, option] = pattern.exec(name) ?? [];
+    if (service === undefined || option === undefined) return [];
+    const isTcp = protocol?.toLowerCase() === "tcp";
+    const subject = `${isTcp ? "tcp" : "http"} service ${service}`;
+    const known = {
+      subject,
+      protocol: isTcp ? "tcp" : "http",
+      option: option.toLowerCase(),
+    } as const;
+    return [{ ...known, value, container }];
+  });
+}
+
+function poolOf(labels: readonly Label[], services: YamlNode | undefined): readonly ProxiedPool[] {
+  const [first] = labels;
+  if (first === undefined) return [];
+  const { subject, protocol, value } = first;
+  const { position } = value;
+  const textOf = (option: string) => textAt(labels.find((label) => label.option === option)?.value);
+  const containers = [...new Set(labels.map(({ container }) => container))];
+  const servers = containers.flatMap((name): readonly PooledServer[] => {
+    const own = labels.find((one) => one.container === name && one.option === "server.port");
+    const port = Number(textAt(own?.value));
+    const count = Number(textAt(services, name, "deploy", "replicas") ?? 1) || 1;
+    const server = {
+      name,
+      host: name,
+      ...(port > 0 && { port }),
+      position: own?.value.position ?? position,
+    };
+    return Array.from({ length: count }, () => server);
+  });
+  const isTls = textOf("server.scheme") === "https" || textOf("server.tls") === "true";
+  // Whose certificates are accepted is in another file.
+  const transport = isTls ? "tls" : protocol === "http" ? "plain" : undefined;
+  const pool = servicePool({
+    ...{ subject, protocol, position, servers, transport },
+    balancer: asBalancer(labels, position),
+    ownText: containers.map((name) => textAt(services, name, "image")).join(" "),
+  });
+  const isChecked = containers.every((name) => nodeAt(services, name, "healthcheck", "test"));
+  if (!isChecked) return [pool];
+  const reason = "uses the containers whose healthcheck passes";
+  return [{ ...pool, check: { kind: "unknown", position, reason } }];
+}
+
+/** The health check that labels describe, as the dynamic configuration has it. */
+function asBalancer(labels: readonly Label[], position: YamlNode["position"]): YamlNode {
+  const checks = labels.filter(({ option }) => option.startsWith("healthcheck."));
+  const entries = checks.map(({ option, value }) => ({
+    key: option.slice("healthcheck.".length),
+    keyPosition: value.position,
+    value,
+  }));
+  const check: YamlNode = { kind: "map", entries, position };
+  const keyPosition = checks[0]?.value.position ?? position;
+  const found = checks.length === 0 ? [] : [{ key: "healthCheck", keyPosition, value: check }];
+  return { kind: "map", entries: found, position };
+}

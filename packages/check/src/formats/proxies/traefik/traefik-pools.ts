@@ -1,0 +1,165 @@
+import type {
+  PoolCheck,
+  PooledServer,
+  ProxiedPool,
+  Transport,
+} from "../../../model/deployment/proxied-pool.ts";
+import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { Position } from "../../../model/finding.ts";
+import { type CheckSchedule, detectionOf } from "../detection.ts";
+import { addressIn } from "../text/address.ts";
+import { spanMs } from "../time-span.ts";
+
+/** The services of a dynamic configuration that have servers. */
+export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
+  return (["http", "tcp"] as const).flatMap((protocol) => {
+    const services = nodeAt(root, protocol, "services");
+    if (services?.kind !== "map") return [];
+    return services.entries.flatMap(({ key, keyPosition, value }): readonly ProxiedPool[] => {
+      const balancers = balancersOf(value, services);
+      const [balancer] = balancers;
+      if (balancer === undefined) return [];
+      const named = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
+      const connection = nodeAt(root, protocol, "serversTransports", named ?? "");
+      const subject = `${protocol} service ${key}`;
+      const routers = nodeAt(root, protocol, "routers");
+      const leading = (routers?.kind === "map" ? routers.entries : []).filter(
+        (router) => textAt(router.value, "service")?.replace(/@.*/, "") === key,
+      );
+      const ownText = leading.map((router) => `${router.key} ${textAt(router.value, "rule")}`);
+      const servers = balancers.flatMap(serversOf);
+      const transport = transportOf(protocol, balancer, connection);
+      const service = { subject, protocol, position: keyPosition, balancer, servers, transport };
+      return [servicePool({ ...service, ownText: ownText.join(" ") })];
+    });
+  });
+}
+
+/** What has the servers of a service: its own balancer, or those of the services among which it chooses. */
+function balancersOf(service: YamlNode, services: YamlNode, isNested = false): readonly YamlNode[] {
+  const balancer = nodeAt(service, "loadBalancer");
+  if (balancer !== undefined) return [balancer];
+  if (isNested) return [];
+  const names = [
+    ...itemsAt(service, "weighted", "services").map((one) => textAt(one, "name")),
+    ...["service", "fallback"].map((key) => textAt(service, "failover", key)),
+  ];
+  return names.flatMap((name) =>
+    balancersOf(nodeAt(services, name ?? "") ?? service, services, true),
+  );
+}
+
+/** A service of Traefik, from wherever it is configured. */
+export interface TraefikService {
+  /** `tcp service lnd`. */
+  readonly subject: string;
+  readonly protocol: "http" | "tcp";
+  readonly position: Position;
+  /** Its `healthCheck` and other settings, with the names of the dynamic configuration. */
+  readonly balancer: YamlNode;
+  readonly servers: readonly PooledServer[];
+  readonly transport: Transport | undefined;
+  /** What leads to it, which may name lnd. */
+  readonly ownText?: string;
+}
+
+/** The pool of a service. */
+export function servicePool(service: TraefikService): ProxiedPool {
+  const { subject, position, balancer, servers, transport, ownText = "" } = service;
+  const check = entryOf(balancer, "healthCheck") ?? entryOf(balancer, "healthcheck");
+  const advice =
+    "Traefik only checks the HTTP status, and does not close open connections to a server that it marks down: let it forward to " +
+    "`leaderlab proxy`, as `leaderlab generate traefik` writes it.";
+  const put = (key: string, text: string) => {
+    const node = nodeAt(check?.value, key);
+    return { edits: node === undefined ? [] : [{ position: node.position, text }] };
+  };
+  return {
+    subject,
+    position,
+    servers,
+    check: checkOf(service, check),
+    ...(check !== undefined && detectionOf(scheduleOf(check))),
+    ...(transport !== undefined && { transport }),
+    cutsSessions: false,
+    ownText,
+    idleLimits: [],
+    fixes: {
+      PROXY001: { advice },
+      PROXY002: put("interval", '"2s"'),
+      PROXY003: { advice },
+      PROBE011: { advice },
+      PROXY005: put("method", '"GET"'),
+      PROXY006: put("path", '"/v1/state"'),
+      PROXY007: {
+        advice:
+          "Use https:// and a serversTransport with `insecureSkipVerify: true`, or with lnd's tls.cert in `rootCAs`.",
+      },
+    },
+  };
+}
+
+function serversOf(balancer: YamlNode): readonly PooledServer[] {
+  return itemsAt(balancer, "servers").flatMap((server) => {
+    const entry = entryOf(server, "url") ?? entryOf(server, "address");
+    if (entry?.value.kind !== "scalar") return [];
+    const { text, position } = entry.value;
+    const { host, port } = addressIn(text);
+    return [{ name: text, host, ...(port !== undefined && { port }), position }];
+  });
+}
+
+/** HTTP services connect as their URLs say; TCP services only use TLS of their own with `tls: true`. */
+function transportOf(
+  protocol: "http" | "tcp",
+  balancer: YamlNode,
+  connection: YamlNode | undefined,
+): Transport | undefined {
+  const [server] = itemsAt(balancer, "servers");
+  const settings = nodeAt(connection, "tls") ?? connection;
+  const isTls = /^https:/.test(textAt(server, "url") ?? "") || textAt(server, "tls") === "true";
+  if (!isTls) return protocol === "http" ? "plain" : undefined;
+  // The static configuration, which is another file, can turn verification off for all services.
+  const isTrusting =
+    settings === undefined ||
+    textAt(settings, "insecureSkipVerify") === "true" ||
+    nodeAt(settings, "rootCAs") !== undefined;
+  return isTrusting ? "tls" : "public-tls";
+}
+
+type Check = ReturnType<typeof entryOf>;
+
+function checkOf({ protocol, position, transport }: TraefikService, check: Check): PoolCheck {
+  if (check === undefined) return { kind: "none", position };
+  const place = check.keyPosition;
+  if (protocol === "tcp") return { kind: "tcp", position: place };
+  const { value } = check;
+  if (textAt(value, "mode") === "grpc") return { kind: "grpc", position: place };
+  const asked = entryOf(value, "method") ?? entryOf(value, "path");
+  const headers = nodeAt(value, "headers");
+  const port = Number(textAt(value, "port"));
+  const scheme = textAt(value, "scheme");
+  const own = scheme === undefined ? transport : scheme === "https" ? "tls" : "plain";
+  return {
+    kind: "http",
+    position: place,
+    requestPosition: asked?.keyPosition ?? place,
+    method: textAt(value, "method") ?? "GET",
+    path: (textAt(value, "path") ?? "/").replace(/\?.*$/, ""),
+    ...(port > 0 && { port }),
+    ...(own !== undefined && { transport: own }),
+    bodies: [],
+    hasMacaroon:
+      headers?.kind === "map" && headers.entries.some(({ key }) => /macaroon/i.test(key)),
+  };
+}
+
+/** Traefik's defaults: every 30 s, for 5 s; one failure is enough. */
+function scheduleOf({ value, keyPosition }: NonNullable<Check>): CheckSchedule {
+  return {
+    intervalMs: spanMs(textAt(value, "interval") ?? "", "s") ?? 30_000,
+    timeoutMs: spanMs(textAt(value, "timeout") ?? "", "s") ?? 5000,
+    failures: 1,
+    position: entryOf(value, "interval")?.keyPosition ?? keyPosition,
+  };
+}

@@ -1,0 +1,52 @@
+import { hasLine } from "../../../model/files/has-line.ts";
+import { readToml } from "../../../model/files/read-toml.ts";
+import { SourceError } from "../../../model/files/source-error.ts";
+import type { SourceText } from "../../../model/files/source-text.ts";
+import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
+import { entryOf, nodeAt, withKeys, type YamlNode } from "../../../model/files/yaml-node.ts";
+import type { ProxyFormat } from "../proxy-format.ts";
+import { generateTraefik } from "./generate-traefik.ts";
+import { traefikPools } from "./traefik-pools.ts";
+
+/** Traefik, by its dynamic configuration in YAML or TOML. Labels of containers are read with the compose file. */
+export const traefik = {
+  name: "traefik",
+  extensions: ["yaml", "json", "toml"],
+  recognises: (source) =>
+    isToml(source)
+      ? hasLine(source.text, /^\s*\[+(http|tcp)\.(services|routers)[.\]]/)
+      : /^(http|tcp):/m.test(source.text) &&
+        yamlRoots(source).some((root) => isDynamic(named(root))),
+  read(source) {
+    const roots = isToml(source)
+      ? [named(readToml(source))]
+      : readYaml(source).map(({ root }) => named(root));
+    if (roots.some((root) => entryOf(root, "entryPoints")) && !roots.some(isDynamic)) {
+      throw new SourceError(
+        "this is Traefik's static configuration; services are in the dynamic one: check that",
+      );
+    }
+    return { pools: roots.flatMap(traefikPools) };
+  },
+  generate: generateTraefik,
+} as const satisfies ProxyFormat;
+
+const names = new Map(
+  [
+    ...["loadBalancer", "healthCheck", "serversTransport", "serversTransports"],
+    ...["insecureSkipVerify", "rootCAs"],
+  ].map((name) => [name.toLowerCase(), name]),
+);
+
+/** Traefik ignores the case of its fields. */
+const named = (root: YamlNode) => withKeys(root, (key) => names.get(key.toLowerCase()) ?? key);
+
+function isToml({ file, text }: SourceText): boolean {
+  return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
+}
+
+function isDynamic(root: YamlNode): boolean {
+  return ["http", "tcp"].some(
+    (protocol) => nodeAt(root, protocol, "services") ?? nodeAt(root, protocol, "routers"),
+  );
+}

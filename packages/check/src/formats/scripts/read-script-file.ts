@@ -1,0 +1,49 @@
+import type { Deployment } from "../../model/deployment/deployment.ts";
+import { kubernetesTimings } from "../../model/deployment/probe.ts";
+import type { ShellProgram } from "../../model/deployment/read-probe.ts";
+import type { LintSettings } from "../../model/file-kind.ts";
+import { SourcePositions } from "../../model/files/source-positions.ts";
+import type { SourceText } from "../../model/files/source-text.ts";
+import { scriptOfFile, unixLines } from "../../model/scripts/script-text.ts";
+import { flagsOfScript } from "../../model/scripts/shell-arguments.ts";
+
+/** A script or a command as one probe. Without a given role, a script with a loop is a waiter. */
+export function readScriptFile(
+  source: SourceText,
+  { role, timeoutMs }: Pick<LintSettings, "role" | "timeoutMs">,
+): Deployment {
+  const positions = new SourcePositions(source);
+  const text = scriptOfFile(source, positions, unixLines());
+  const program = /^#!\s*\S*?(?:env\s+)?\b(bash|dash|ash|sh)\b/.exec(text.text)?.[1] ?? "sh";
+  const shell = program as ShellProgram;
+  const isLoop =
+    begins("while|until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", text.text) ||
+    (begins("for", text.text) &&
+      begins("sleep", text.text) &&
+      /\b(?:break|exit|return)\b/.test(text.text));
+  const probe = {
+    name: source.file,
+    role: role ?? (isLoop ? ("waiter" as const) : ("readiness" as const)),
+    action: {
+      kind: "exec" as const,
+      command: [`/bin/${shell}`, ...flagsOfScript(text.text), "-c", text.text],
+    },
+    timings: { ...kubernetesTimings, ...(timeoutMs !== undefined && { timeoutMs }) },
+    position: positions.between(0, source.text.trimEnd().length),
+  };
+  const read = {
+    probe,
+    script: { text, shell },
+    fields: new Map(),
+    hasNoLimit: role === undefined,
+  };
+  const message = "its Windows line endings, which Linux shells do not accept";
+  const notices = source.text.includes("\r\n") ? [{ message }] : [];
+  return { containers: [{ name: source.file, probes: [read] }], notices };
+}
+
+/** Whether one of these words is where a command begins, and not in a comment or a message. */
+function begins(words: string, script: string): boolean {
+  const before = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
+  return new RegExp(`${before}\\s*(?:${words})\\s`, "m").test(script);
+}

@@ -1,0 +1,16 @@
+import type { FileKind } from "../../model/file-kind.ts";
+import { readScriptFile } from "./read-script-file.ts";
+
+/** Whether a text's first line names a shell. */
+export function startsShell(text: string): boolean {
+  return /^#!.*\b(sh|bash|dash|ash)\b/.test(text);
+}
+
+/** Shell scripts and single commands. */
+export const scriptKind: FileKind = {
+  name: "script",
+  recognises: ({ file, text }) =>
+    !/\.(ya?ml|json|toml|cfg|conf)$/.test(file) &&
+    /\b(lncli|curl|nc|grep|jq|pidof|pgrep|grpc_health_probe)\b/.test(text),
+  read: readScriptFile,
+};

@@ -1,0 +1,83 @@
+import type { ProbeRun, StateVerdict } from "./check-report.ts";
+import type { ProbeAction, ProbeRole } from "./deployment/probe.ts";
+import type { Position } from "./finding.ts";
+
+/** The column heading and the cell texts for each role of a probe. */
+const words: {
+  readonly [Role in ProbeRole]: {
+    readonly question: string;
+    readonly yes: string;
+    readonly no: string;
+  };
+} = {
+  readiness: { question: "ready", yes: "ready", no: "not ready" },
+  liveness: { question: "live", yes: "live", no: "restarted" },
+  startup: { question: "started", yes: "started", no: "not started" },
+  waiter: { question: "continues", yes: "continues", no: "waits" },
+};
+
+/** The heading of a column of verdicts. */
+export function questionOf(role: ProbeRole): string {
+  return words[role].question;
+}
+
+/** The verdict of a state's runs: `mixed` when they disagree. */
+export function verdictOf(runs: readonly ProbeRun[]): StateVerdict["verdict"] {
+  const passed = runs.filter(({ outcome }) => outcome === "success").length;
+  return passed === runs.length ? "yes" : passed === 0 ? "no" : "mixed";
+}
+
+/** `ready`, `not ready`, `ready in some runs only`. */
+export function verdictWord(role: ProbeRole, verdict: StateVerdict["verdict"]): string {
+  return verdict === "mixed" ? `${words[role].yes} in some runs only` : words[role][verdict];
+}
+
+/** `ready`, `not ready`, `either`. */
+export function expectedWord(role: ProbeRole, expected: StateVerdict["expected"]): string {
+  return expected === "either" ? "either" : words[role][expected];
+}
+
+/** The exit codes of a state's runs, each once: `1`, `0 or 1`, `timeout`, `–` without any. */
+export function exitWord(runs: readonly ProbeRun[]): string {
+  const each = runs.map(({ outcome, exitCode }) =>
+    outcome === "timeout" ? "timeout" : exitCode === null ? "–" : String(exitCode),
+  );
+  return [...new Set(each)].join(" or ") || "–";
+}
+
+/** The duration of the slowest run. */
+export function slowestMs(runs: readonly ProbeRun[]): number {
+  return Math.max(0, ...runs.map(({ durationMs }) => durationMs));
+}
+
+/** `12 ms`, `1.5 s`, `2 min 3 s`, `1 h 30 min`. */
+export function spanWord(ms: number): string {
+  if (ms >= Number.MAX_SAFE_INTEGER) return "forever";
+  if (ms < 999.5) return `${Math.round(ms)} ms`;
+  if (ms < 59_950) return `${Number((ms / 1000).toFixed(1))} s`;
+  const wholeSeconds = Math.round(ms / 1000);
+  const [large, unit, small, part] =
+    wholeSeconds < 3600
+      ? [Math.floor(wholeSeconds / 60), "min", wholeSeconds % 60, "s"]
+      : [Math.floor(wholeSeconds / 3600), "h", Math.floor((wholeSeconds % 3600) / 60), "min"];
+  return small === 0 ? `${large} ${unit}` : `${large} ${unit} ${small} ${part}`;
+}
+
+/** `lnd.yaml:12:9`. */
+export function placeWord({ file, line, column }: Position): string {
+  return `${file}:${line}:${column}`;
+}
+
+/** A probe in one line: its command, its URL, or its port. */
+export function actionWord(action: ProbeAction): string {
+  switch (action.kind) {
+    case "exec":
+      return action.command.join(" ");
+    case "http":
+      return `GET ${action.scheme}://${action.host ?? "localhost"}:${action.port}${action.path}`;
+    case "tcp":
+      return `connects to port ${action.port}`;
+    case "grpc":
+      return `grpc.health.v1 at port ${action.port}${action.service === "" ? "" : `, service ${action.service}`}`;
+  }
+}

@@ -1,0 +1,78 @@
+import type { Block } from "../../model/scripts/syntax.ts";
+import { adaptScript, setOptions } from "./adapt-script.ts";
+import { usesOf } from "./command-uses.ts";
+import type { ScriptNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
+import { observeLine } from "./observe-line.ts";
+import { outerVariables, visit } from "./outer-variables.ts";
+import type { PlayOptions, PreparedScript, StartedCommand } from "./prepared-script.ts";
+import type { ScriptRun } from "./script-run.ts";
+import { ShellSession } from "./shell-session.ts";
+import { locateScript } from "./syntax/read-script.ts";
+
+/** Variables that every container has. */
+const usualVariables = { HOME: "/root", HOSTNAME: "localhost", POD_IP: "127.0.0.1", USER: "root" };
+
+/** A script that can be played any number of times. */
+export class PlayableScript implements PreparedScript {
+  readonly text: string;
+  readonly block: Block;
+  readonly env: ReadonlyMap<string, string>;
+  readonly comparesUnknown: boolean;
+  readonly functions: readonly StatementNode[];
+  readonly jobs: readonly StatementNode[];
+  readonly script: ScriptNode;
+  #last: Promise<unknown> = Promise.resolve();
+  /** Called when a command begins. */
+  #listener: ((started: StartedCommand | undefined) => void) | undefined;
+
+  private constructor(
+    text: string,
+    { script, block, commands }: Awaited<ReturnType<typeof locateScript>>,
+    given: ReadonlyMap<string, string>,
+    options: readonly string[],
+  ) {
+    const known = new Map([...Object.entries(usualVariables), ...given]);
+    const outer = outerVariables(script, known);
+    const uses = usesOf(script.statements);
+    const jobs: StatementNode[] = [];
+    this.text = text;
+    this.block = block;
+    this.env = new Map([...known, ...outer.values]);
+    this.comparesUnknown = outer.isCompared;
+    adaptScript(script, jobs);
+    setOptions(script, options);
+    visit([script, jobs], (node) => {
+      const command = commands.get(node as SimpleCommandNode);
+      const use = uses.get(node as SimpleCommandNode) ?? { isTested: true, isRead: false };
+      const started = command && { command, use };
+      observeLine(node, () => this.#listener?.(started));
+    });
+    this.script = script;
+    this.jobs = jobs;
+    this.functions = script.statements.filter(
+      ({ pipelines: [first] }) => first?.commands[0]?.type === "FunctionDef",
+    );
+  }
+
+  /** Reads a script, with the known variables and the options of its shell. Rejects with a ShellSyntaxError. */
+  static async read(
+    text: string,
+    env: ReadonlyMap<string, string> = new Map(),
+    options: readonly string[] = [],
+  ): Promise<PlayableScript> {
+    return new PlayableScript(text, await locateScript(text), env, options);
+  }
+
+  /** Plays it at a node, after all runs that were asked for before. */
+  play(options: PlayOptions): Promise<ScriptRun> {
+    const run = this.#last.then(() => this.#play(options));
+    this.#last = run.catch(() => {});
+    return run;
+  }
+
+  async #play(options: PlayOptions): Promise<ScriptRun> {
+    const session = await ShellSession.open(this, options);
+    this.#listener = (started) => session.begin(started);
+    return session.run();
+  }
+}

@@ -1,0 +1,31 @@
+import type { SimpleCommand } from "../../model/scripts/syntax.ts";
+import type { PlayedNode } from "../lab/played-node.ts";
+import type { ScriptNode, StatementNode } from "./just-bash.ts";
+import type { CommandUse } from "./machine.ts";
+
+/** How a script is played. */
+export interface PlayOptions {
+  readonly node: PlayedNode;
+  /** Spaces after a colon in lncli's output; default 2. */
+  readonly spaces?: 1 | 2;
+  /** Whether programs that are not known succeed; default true. */
+  readonly unknownSucceeds?: boolean;
+}
+
+/** A command of a script, and what the script does with its result. */
+export interface StartedCommand {
+  readonly command: SimpleCommand;
+  readonly use: CommandUse;
+}
+
+/** What a shell needs to run a script. */
+export interface PreparedScript {
+  readonly text: string;
+  readonly env: ReadonlyMap<string, string>;
+  /** Whether it compares something with a variable that it expects from outside. */
+  readonly comparesUnknown: boolean;
+  /** The functions of its top level, which its background jobs know too. */
+  readonly functions: readonly StatementNode[];
+  readonly jobs: readonly StatementNode[];
+  readonly script: ScriptNode;
+}

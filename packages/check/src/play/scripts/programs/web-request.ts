@@ -1,0 +1,81 @@
+import type { HttpReply } from "../../lab/played-node.ts";
+import { isLndUrl } from "../lnd-addresses.ts";
+import type { ProgramCall } from "./program.ts";
+
+/** A request that curl or wget makes. */
+export interface WebRequest {
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: readonly (readonly [name: string, value: string])[];
+  readonly body: string;
+  /** Whether the server's certificate is checked, and against which file: the system's without one. */
+  readonly trust: "any" | { readonly file: string | undefined };
+  readonly limitMs: number | undefined;
+}
+
+/** Why there is no response. */
+export type WebFailure = "refused" | "late" | "garbage" | "distrusted";
+
+/** What a request gets: a response, a reason, or `foreign` from a server that is not lnd. */
+export type WebOutcome = Exclude<HttpReply, string> | WebFailure | "foreign";
+
+/** The URL that an argument means; undefined when it is none. */
+export function urlOf(text: string | undefined): URL | undefined {
+  if (text === undefined || text === "") return undefined;
+  const whole = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
+  return URL.canParse(whole) ? new URL(whole) : undefined;
+}
+
+/** The URL among the arguments of curl or wget. */
+export function urlIn(args: readonly (string | undefined)[]): URL | undefined {
+  return args
+    .map((arg) => (/^https?:\/\//i.test(arg ?? "") ? urlOf(arg) : undefined))
+    .find(Boolean);
+}
+
+/** Headers as they are given on a command line. */
+export function headersOf(lines: readonly string[]): WebRequest["headers"] {
+  return lines.flatMap((line) => {
+    const [, name, value = ""] = /^([^:]+):\s*(.*)$/.exec(line) ?? [];
+    return name === undefined ? [] : [[name, value] as const];
+  });
+}
+
+/** Asks lnd's REST port. */
+export async function askWeb(call: ProgramCall, request: WebRequest): Promise<WebOutcome> {
+  const { machine } = call;
+  const { url, method, headers, body, trust, limitMs } = request;
+  if (!isLndUrl(url, machine.isAboutLnd)) return "foreign";
+  const { node, time } = machine;
+  const isTls = url.protocol === "https:";
+  machine.asksLnd = true;
+  const reply = await node.rest({
+    ...{ isTls, method, headers, body },
+    port: node.connects(Number(url.port)) ? Number(url.port) : node.ports.rest,
+    path: `${url.pathname}${url.search}`,
+  });
+  const tookMs =
+    reply === "silent"
+      ? Number.POSITIVE_INFINITY
+      : typeof reply === "string"
+        ? 0
+        : (reply.tookMs ?? 0);
+  time.pass(Math.min(tookMs, limitMs ?? tookMs));
+  if (reply === "silent" || tookMs > (limitMs ?? tookMs)) return "late";
+  if (typeof reply === "string") return reply;
+  return isTls && !(await isTrusted(call, trust)) ? "distrusted" : reply;
+}
+
+/** lnd signs its certificate itself: only who has the file trusts it. */
+async function isTrusted(call: ProgramCall, trust: WebRequest["trust"]): Promise<boolean> {
+  if (trust === "any") return true;
+  const { node } = call.machine;
+  const file = trust.file ?? call.env.get("SSL_CERT_FILE") ?? call.env.get("CURL_CA_BUNDLE");
+  const given = file === undefined ? undefined : await call.readFile(file);
+  const [, certificate] = [...node.files].find(([path]) => path.endsWith("/tls.cert")) ?? [];
+  return (
+    node.state !== "tls-changed" &&
+    given !== undefined &&
+    given === new TextDecoder().decode(certificate)
+  );
+}

@@ -1,0 +1,85 @@
+import { readShellArguments } from "../../../model/scripts/shell-arguments.ts";
+import { msOf } from "./parse-flags.ts";
+import { endedWith, type ShellProgram } from "./program.ts";
+
+type Arguments = readonly (string | undefined)[];
+
+/** ProgramFlags with a value, of programs that run another one. */
+const valued: ReadonlyMap<string, string> = new Map([
+  ["timeout", "-s -k --signal --kill-after"],
+  ["sudo", "-u -g -h -p -C --user --group"],
+  ["runuser", "-u -g --user --group"],
+  ["doas", "-u -C"],
+  ["env", "-u -C --unset --chdir"],
+  ["nice", "-n"],
+  ["ionice", "-c -n --class --classdata"],
+  ["stdbuf", "-i -o -e"],
+  ["docker", "-H --context --host -c"],
+  ["podman", "-H --url --connection"],
+  ["docker-compose", "-f -p --file --project-name --profile --env-file"],
+]);
+const execValued = "-u -e -w --user --env --workdir --env-file --index";
+
+/** The command that another command runs; undefined when it runs none. */
+export function innerCommand(name: string, args: Arguments): Arguments | undefined {
+  const rest = dropFlags(args, valued.get(name) ?? "");
+  if (/^(?:timeout|gosu|su-exec|s6-setuidgid)$/.test(name)) return rest.slice(1);
+  if (name === "docker" || name === "podman" || name === "docker-compose") {
+    const compose = valued.get("docker-compose") ?? "";
+    const verb = rest[0] === "compose" ? dropFlags(rest.slice(1), compose) : rest;
+    return verb[0] === "exec" ? dropFlags(verb.slice(1), execValued).slice(1) : undefined;
+  }
+  if (name === "kubectl" || name === "oc") {
+    const at = args.indexOf("--");
+    return args.includes("exec") && at >= 0 ? args.slice(at + 1) : undefined;
+  }
+  if (name === "env") {
+    const at = rest.findIndex((arg) => arg === undefined || !/^\w+=/.test(arg));
+    return at < 0 ? undefined : rest.slice(at);
+  }
+  return /^(?:sudo|doas|runuser|command|exec|nice|nohup|time|stdbuf|setsid|ionice)$/.test(name)
+    ? rest
+    : undefined;
+}
+
+function dropFlags(args: Arguments, flags: string): Arguments {
+  const names = new Set(flags.split(" "));
+  let at = 0;
+  while (args[at]?.startsWith("-") === true && args[at - 1] !== "--") {
+    at += names.has(args[at] ?? "") ? 2 : 1;
+  }
+  return args.slice(at);
+}
+
+/** `sudo lncli state`, `docker exec lnd lncli state`: like the command inside. */
+export const wrapper: ShellProgram = (call) => {
+  const inner = innerCommand(call.name, call.args);
+  const argv = inner?.flatMap((arg) => arg ?? []) ?? [];
+  return argv.length === 0 ? call.machine.guess(call) : call.run(argv);
+};
+
+/** `su -c 'lncli state' lnd`. */
+export const su: ShellProgram = (call) => {
+  const script = call.args[call.args.findIndex((arg) => /^(?:-\w*c|--command)$/.test(arg)) + 1];
+  return call.args.some((arg) => /^(?:-\w*c|--command)$/.test(arg)) && script !== undefined
+    ? call.run(["sh", "-c", script])
+    : endedWith(0);
+};
+
+/** timeout: the lab's time ends the command. */
+export const timeout: ShellProgram = async (call) => {
+  const [limit] = dropFlags(call.args, valued.get("timeout") ?? "");
+  const argv = innerCommand("timeout", call.args)?.flatMap((arg) => arg ?? []) ?? [];
+  const limitMs = msOf(limit);
+  if (argv.length === 0 || limitMs === undefined) return endedWith(125);
+  return call.run(argv, limitMs === 0 ? undefined : limitMs);
+};
+
+/** The script of `sh -c`; undefined for other calls. */
+export function inlineScript(
+  args: Arguments,
+): { readonly script: string; readonly index: number } | undefined {
+  const { isInline, index } = readShellArguments(args);
+  const script = args[index];
+  return isInline && script !== undefined ? { script, index } : undefined;
+}

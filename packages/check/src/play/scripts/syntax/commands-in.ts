@@ -1,0 +1,41 @@
+import type { Block, ShellCommand } from "../../../model/scripts/syntax.ts";
+
+/** Every command of a block, including nested ones, but not those in `$(…)`. */
+export function* commandsIn(...blocks: readonly Block[]): Iterable<ShellCommand> {
+  for (const { items } of blocks) {
+    for (const item of items) yield* withInner(item);
+  }
+}
+
+function* withInner(command: ShellCommand): Iterable<ShellCommand> {
+  yield command;
+  for (const part of partsOf(command)) yield* withInner(part);
+}
+
+/** The commands directly in a command, in their order, but not those in `$(…)`. */
+export function partsOf(command: ShellCommand): readonly ShellCommand[] {
+  switch (command.kind) {
+    case "simple":
+      return [];
+    case "pipeline":
+      return command.commands;
+    case "and-or":
+      return [command.first, ...command.rest.map((next) => next.command)];
+    case "background":
+      return [command.command];
+    case "function":
+      return [command.body];
+    case "if": {
+      const { clauses, otherwise } = command;
+      const tried = clauses.flatMap(({ condition, body }) => [...condition.items, ...body.items]);
+      return [...tried, ...(otherwise?.items ?? [])];
+    }
+    case "loop":
+      return [...command.condition.items, ...command.body.items];
+    case "group":
+    case "for":
+      return command.body.items;
+    case "case":
+      return command.clauses.flatMap(({ body }) => body.items);
+  }
+}
