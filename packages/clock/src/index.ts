@@ -1,4 +1,6 @@
+export { AsyncQueue, type AsyncQueueOptions } from "./async-queue.ts";
 export { type Clock, nothingSettled, type Timer } from "./clock.ts";
+export { formatRoundedSeconds, formatSeconds } from "./format-duration.ts";
 export { createHostClock, type HostClock, type HostClockOptions } from "./host-clock.ts";
 export { createSeededRandom, createSystemRandom, type Random } from "./random.ts";
 export { createRealClock } from "./real-clock.ts";
@@ -10,3 +12,4 @@ export {
   type VirtualClock,
   type VirtualClockOptions,
 } from "./virtual-clock.ts";
+export { Wakeup } from "./wakeup.ts";

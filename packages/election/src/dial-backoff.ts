@@ -1,7 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import { ExponentialBackoff } from "./exponential-backoff.ts";
 
-const firstDelayMs = 1000;
-const multiplier = 1.6;
 const maxDelayMs = 120_000;
 const jitter = 0.2;
 
@@ -17,7 +16,11 @@ export const longestReconnectMs = maxDelayMs * (1 + jitter);
 export class DialBackoff {
   readonly #clock: Pick<Clock, "now">;
   readonly #random: Pick<Random, "nextFloat">;
-  #delayMs = firstDelayMs;
+  readonly #delays = new ExponentialBackoff({
+    initialMs: 1000,
+    multiplier: 1.6,
+    maxMs: maxDelayMs,
+  });
   #nextAttemptMs: number | undefined;
 
   constructor(clock: Pick<Clock, "now">, random: Pick<Random, "nextFloat">) {
@@ -33,16 +36,16 @@ export class DialBackoff {
   /** Schedules the next attempt. Go also dials while no call waits, so attempts that were missed count as refused. */
   refused(): void {
     const nowMs = this.#clock.now();
-    this.#nextAttemptMs ??= nowMs + firstDelayMs;
+    this.#nextAttemptMs ??= nowMs + this.#delays.next();
     while (this.#nextAttemptMs <= nowMs) {
-      this.#delayMs = Math.min(maxDelayMs, this.#delayMs * multiplier);
-      this.#nextAttemptMs += this.#delayMs * (1 + jitter * (2 * this.#random.nextFloat() - 1));
+      this.#nextAttemptMs +=
+        this.#delays.next() * (1 + jitter * (2 * this.#random.nextFloat() - 1));
     }
   }
 
   /** The next outage starts with the shortest delay again. */
   connected(): void {
-    this.#delayMs = firstDelayMs;
+    this.#delays.reset();
     this.#nextAttemptMs = undefined;
   }
 }

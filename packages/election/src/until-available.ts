@@ -1,5 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import { EtcdClientError } from "./errors.ts";
+import { ExponentialBackoff } from "./exponential-backoff.ts";
 
 /** Waits between attempts, twice as long each time up to a limit. */
 export interface Backoff {
@@ -17,18 +18,11 @@ export function createBackoff(
   signal?: AbortSignal,
   { firstMs = 25, longestMs = 500 } = {},
 ): Backoff {
-  let delayMs = firstMs;
-  const next = () => {
-    const nowMs = Math.min(delayMs, longestMs);
-    delayMs = nowMs * 2;
-    return nowMs;
-  };
+  const delays = new ExponentialBackoff({ initialMs: firstMs, multiplier: 2, maxMs: longestMs });
   return {
-    wait: () => clock.sleep(next(), signal),
-    next,
-    reset() {
-      delayMs = firstMs;
-    },
+    wait: () => clock.sleep(delays.next(), signal),
+    next: () => delays.next(),
+    reset: () => delays.reset(),
   };
 }
 
