@@ -11,7 +11,7 @@ import { startEtcd } from "@leaderlab/etcd-server";
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as etcd from "@leaderlab/proto/etcd";
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { flagTable } from "../packages/etcd-server/src/config/flag-table.ts";
+import { flagTable } from "../packages/etcd-server/src/command/config/flag-table.ts";
 import { lndFlagRows } from "../packages/lnd-sim/src/config/lnd-flags.ts";
 import { type Difference, etcdDifferences, lndDifferences } from "./fidelity/differences.ts";
 import { renderLndMethods } from "./fidelity/lnd-methods.ts";

@@ -23,7 +23,7 @@ export interface CommandLineOutcome {
 
 /** Where what the real etcd made of each command line is recorded: a JSON array a line. */
 export const recordedCommandLines = new URL(
-  "../../packages/etcd-server/src/config/recorded-command-lines.jsonl",
+  "../../packages/etcd-server/src/command/config/recorded-command-lines.jsonl",
   import.meta.url,
 );
 

@@ -2,4 +2,4 @@
 export type {
   /** @deprecated Use `EtcdExit`. */
   EtcdExit as EtcdEnding,
-} from "./process/run-etcd.ts";
+} from "./command/run-etcd.ts";

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import { EtcdError } from "@leaderlab/etcd-core";
 import { formatGoMs } from "@leaderlab/golang";
-import type { Log } from "../log/log.ts";
+import type { Log } from "../common/log.ts";
 import type { Store } from "./store.ts";
 
 /** How much history is kept: a period, or a number of revisions. */

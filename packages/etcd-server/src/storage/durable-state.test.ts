@@ -3,8 +3,8 @@ import { lstatSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
-import { StateFileError } from "../backend/state-file-error.ts";
-import { startEtcd } from "../etcd-server.ts";
+import { startEtcd } from "../server/etcd-server.ts";
+import { StateFileError } from "./backend/state-file-error.ts";
 
 let folder: string;
 beforeEach(() => {

@@ -2,14 +2,14 @@ import { constants } from "node:fs";
 import { access } from "node:fs/promises";
 import { dirname } from "node:path";
 import { realPathForWriting } from "@leaderlab/files";
-import { adaptState } from "../backend/adapt-state.ts";
-import { hasMemberFolder, loadMemberFolder } from "../backend/member-folder.ts";
-import { loadStateFile, saveStateFile } from "../backend/state-file.ts";
-import { StateFileError } from "../backend/state-file-error.ts";
-import type { RestoredState } from "../backend/state-of-buckets.ts";
-import { messageOf } from "../log/log.ts";
-import { logFacts } from "../services/maintenance.ts";
-import { keepStateFile, type OwnFileOptions, ownStateFile } from "./own-state-file.ts";
+import { errorMessage } from "../common/log.ts";
+import { adaptState } from "./backend/adapt-state.ts";
+import type { RestoredState } from "./backend/decode-buckets.ts";
+import { hasMemberFolder, loadMemberFolder } from "./backend/member-folder.ts";
+import { loadStateFile, saveStateFile } from "./backend/state-file.ts";
+import { StateFileError } from "./backend/state-file-error.ts";
+import { snapshotPosition } from "./snapshot-position.ts";
+import { keepStateFile, type OwnFileOptions, ownStateFile } from "./state-file-lock.ts";
 import type { Store } from "./store.ts";
 
 export interface DurableStateOptions extends OwnFileOptions {
@@ -89,7 +89,7 @@ async function loadMember(
 
 async function saveTo(path: string, { store, log }: DurableStateOptions): Promise<void> {
   const state = store.applyAsServer((core) => core.exportState());
-  await saveStateFile(path, state, logFacts(store));
+  await saveStateFile(path, state, snapshotPosition(store));
   log("info", "wrote the snapshot for the next run", { path, revision: state.revision });
 }
 
@@ -104,7 +104,7 @@ function takeOver(
     const state = adaptState(restored, { memberId: store.memberId, electionTimeoutMs });
     store.applyAsServer((core) => core.importState(state));
   } catch (error) {
-    const reason = messageOf(error);
+    const reason = errorMessage(error);
     throw new StateFileError(
       `${place} holds no state that can be: ${reason}. It was left as it is`,
     );
@@ -118,7 +118,7 @@ async function findStateFile(path: string): Promise<string> {
     await access(dirname(found), constants.W_OK | constants.X_OK);
     return found;
   } catch (error) {
-    const reason = messageOf(error);
+    const reason = errorMessage(error);
     throw new StateFileError(`no snapshot can be written into ${dirname(path)}: ${reason}`);
   }
 }

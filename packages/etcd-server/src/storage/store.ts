@@ -2,9 +2,8 @@ import type { Clock } from "@leaderlab/clock";
 import type { Caller, Etcd } from "@leaderlab/etcd-core";
 import type * as etcd from "@leaderlab/proto/etcd";
 import { type Awaitable, after, type Call } from "@leaderlab/rpc";
-import type { Callers } from "../auth/callers.ts";
-import type { Header } from "../listeners/wire.ts";
-import type { MemberIdentity } from "../process/member-identity.ts";
+import type { MemberIdentity } from "../common/member-identity.ts";
+import type { Header } from "../common/wire.ts";
 import type { Consensus } from "./consensus.ts";
 import type { Ticker } from "./ticker.ts";
 
@@ -52,7 +51,7 @@ export interface StoreParts {
   readonly ticker: Ticker;
   readonly identity: MemberIdentity;
   /** Default: every caller is anonymous. */
-  readonly callers?: Pick<Callers, "callerOf">;
+  readonly callers?: { callerOf(call: Call, authRevision: number): Caller };
 }
 
 /** Combines a core with the clock that drives it and the ids in its responses. */

@@ -1,4 +1,4 @@
-import { configTexts } from "../config/config-texts.ts";
+import { configTexts } from "../common/config-texts.ts";
 
 /** Log messages that show how the configuration was read; of level info only these are compared. */
 const infoOf = new Set([

@@ -1,6 +1,6 @@
 import { createRpcClient, type RpcClient, type RpcError } from "@leaderlab/rpc/client";
-import type { EtcdOptions } from "../etcd-options.ts";
-import { type EtcdServer, startEtcd } from "../etcd-server.ts";
+import type { EtcdOptions } from "../server/etcd-options.ts";
+import { type EtcdServer, startEtcd } from "../server/etcd-server.ts";
 
 /** A server and a client of it; both end with the scope. */
 export async function embeddedEtcd(

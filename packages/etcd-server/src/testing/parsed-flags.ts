@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { createVirtualClock } from "@leaderlab/clock";
-import { parseEtcdFlags } from "../config/parse-etcd-flags.ts";
-import type { Log } from "../log/log.ts";
-import { createServerLog } from "../log/server-log.ts";
+import { parseEtcdFlags } from "../command/config/parse-etcd-flags.ts";
+import { createServerLog } from "../command/log/server-log.ts";
+import type { Log } from "../common/log.ts";
 
 /** A log that keeps its lines. */
 export function keptLog() {

@@ -1,6 +1,6 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
-import { type EtcdExit, runEtcd } from "../process/run-etcd.ts";
+import { type EtcdExit, runEtcd } from "../command/run-etcd.ts";
 
 type LogLine = Readonly<Record<string, unknown>> & { readonly msg: string };
 

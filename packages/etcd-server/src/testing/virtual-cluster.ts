@@ -1,7 +1,7 @@
 import * as etcd from "@leaderlab/proto/etcd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import type { ClusterMember } from "../cluster-member.ts";
-import type { EtcdCluster } from "../etcd-cluster.ts";
+import type { ClusterMember } from "../server/members/cluster-member.ts";
+import type { EtcdCluster } from "../server/members/etcd-cluster.ts";
 import { whileTimePasses as advanceUntil } from "../storage/server-time.ts";
 
 /** A step of virtual time, and how many a test waits at most: sockets take real time meanwhile. */

@@ -1,0 +1,54 @@
+import { fileDescriptorLimit } from "../../common/process-stats.ts";
+import type { Store } from "../../storage/store.ts";
+import { type HttpHandler, onGet, send } from "./exchange.ts";
+
+/**
+ * /debug/vars. Mirrors: etcd server/etcdserver/api/etcdhttp/debug.go. Deviates: of Go's memory statistics only those
+ * that exist in Node, too.
+ */
+export function debugVarsEndpoint(store: Store, commandLine: readonly string[]): HttpHandler {
+  return onGet((exchange) => {
+    const variables = {
+      cmdline: commandLine,
+      file_descriptor_limit: fileDescriptorLimit(),
+      memstats: memoryStatistics(),
+      "raft.status": raftStatus(store),
+    };
+    const lines = Object.entries(variables).map(
+      ([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`,
+    );
+    const type = { "Content-Type": "application/json; charset=utf-8" };
+    send(exchange, 200, type, `{\n${lines.join(",\n")}\n}\n`);
+  });
+}
+
+function memoryStatistics() {
+  const { heapUsed, heapTotal, rss } = process.memoryUsage();
+  return {
+    Alloc: heapUsed,
+    Sys: rss,
+    HeapAlloc: heapUsed,
+    HeapSys: heapTotal,
+    HeapIdle: heapTotal - heapUsed,
+    HeapInuse: heapUsed,
+  };
+}
+
+/** The vote is that for the leader; of the others' progress nothing is shown. */
+function raftStatus({ memberId, consensus }: Store) {
+  const { term, leaderId, commitIndex, appliedIndex } = consensus.position;
+  const id = memberId.toString(16);
+  const isLeader = leaderId === memberId;
+  const progress = { match: commitIndex, next: commitIndex + 1, state: "StateReplicate" };
+  return {
+    id,
+    term,
+    vote: leaderId.toString(16),
+    commit: commitIndex,
+    lead: leaderId.toString(16),
+    raftState: isLeader ? "StateLeader" : "StateFollower",
+    applied: appliedIndex,
+    progress: isLeader ? { [id]: progress } : {},
+    leadtransferee: "0",
+  };
+}

@@ -1,0 +1,37 @@
+import type { MetricFamily } from "@leaderlab/golang";
+import type { Store } from "../../storage/store.ts";
+import { GrpcMetrics } from "./grpc-metrics.ts";
+import { HealthMetrics } from "./health-metrics.ts";
+import { idleFamilies } from "./idle-families.ts";
+import { OperationMetrics } from "./operation-metrics.ts";
+import { processFamilies } from "./process-metrics.ts";
+import { storeFamilies } from "./store-families.ts";
+
+/** All metrics of one server. */
+export interface Metrics {
+  readonly grpc: GrpcMetrics;
+  readonly operations: OperationMetrics;
+  readonly health: HealthMetrics;
+  /** All current values. */
+  families(store: Store): readonly MetricFamily[];
+}
+
+/** All counters at 0. `isExtensive`: also measures the duration of gRPC calls. */
+export function createMetrics(options: { readonly isExtensive?: boolean } = {}): Metrics {
+  const grpc = new GrpcMetrics(options.isExtensive);
+  const operations = new OperationMetrics();
+  const health = new HealthMetrics();
+  return {
+    grpc,
+    operations,
+    health,
+    families: (store) => [
+      ...grpc.families(),
+      ...operations.families(),
+      ...health.families(),
+      ...storeFamilies(store),
+      ...idleFamilies(),
+      ...processFamilies(),
+    ],
+  };
+}

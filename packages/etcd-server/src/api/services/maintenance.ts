@@ -1,0 +1,92 @@
+import { type ClusterVersion, EtcdError } from "@leaderlab/etcd-core";
+import * as etcd from "@leaderlab/proto/etcd";
+import { after, type Implementation, implement } from "@leaderlab/rpc";
+import { alarmRequest, alarmText, wireAlarm } from "../../common/alarm-wire.ts";
+import { version } from "../../common/version.ts";
+import { toNumber } from "../../common/wire.ts";
+import { backendHash } from "../../storage/backend/backend-hash.ts";
+import { encodeBuckets, firstNamedVersion } from "../../storage/backend/encode-buckets.ts";
+import { encodeSnapshot } from "../../storage/backend/snapshot-file.ts";
+import { snapshotPosition } from "../../storage/snapshot-position.ts";
+import type { Store } from "../../storage/store.ts";
+import { snapshotMessages } from "./snapshot-stream.ts";
+
+/** etcd's Maintenance service over a store. */
+export function createMaintenanceService(store: Store): Implementation {
+  const { apply, write, core, header, consensus } = store;
+  return implement(etcd.maintenance, {
+    Alarm: (request, call) =>
+      after(
+        write(call, (each) => each.alarm(alarmRequest(request))),
+        (alarms) => ({ header: header(core.revision), alarms: alarms.map(wireAlarm) }),
+      ),
+    Status: (_request, call) => apply(call, () => statusOf(store)),
+    Defragment(_request, call) {
+      apply(call, () => core.defragment());
+      return {};
+    },
+    HashKV(request, call) {
+      const { hash, compactRevision, revision } = apply(call, () =>
+        core.hashKv(toNumber(request.revision)),
+      );
+      return {
+        header: header(core.revision),
+        hash,
+        compact_revision: compactRevision,
+        hash_revision: revision,
+      };
+    },
+    Hash(_request, call) {
+      const state = apply(call, () => core.exportState());
+      const buckets = encodeBuckets(state, snapshotPosition(store));
+      return { header: header(state.revision), hash: backendHash(buckets) };
+    },
+    async *Snapshot(_request, call) {
+      const state = apply(call, () => core.exportState());
+      const { version: storageVersion } = state.clusterVersion;
+      const named = storageVersion < firstNamedVersion ? "" : storageVersion;
+      yield* snapshotMessages(encodeSnapshot(state, snapshotPosition(store)), named);
+    },
+    MoveLeader: ({ targetID }, call) =>
+      after(consensus.moveLeader(BigInt(targetID), call.signal), () => ({})),
+    Downgrade(request, call) {
+      const before = apply(call, () => core.clusterVersion.version);
+      return after(
+        write(call, ({ clusterVersion }) => downgrade(clusterVersion, request)),
+        () => ({ header: header(core.revision), version: before.replace(/\.0$/, "") }),
+      );
+    },
+  });
+}
+
+function statusOf({ core, header, consensus }: Store): etcd.StatusResponseInput {
+  const { leaderId, commitIndex, appliedIndex, term, isLearner } = consensus.position;
+  const problems = leaderId === 0n ? ["etcdserver: no leader"] : [];
+  const { downgradeTarget, version: clusterVersion } = core.clusterVersion;
+  return {
+    header: header(core.revision),
+    version,
+    dbSize: core.sizeBytes,
+    dbSizeInUse: core.sizeInUseBytes,
+    dbSizeQuota: core.quotaBytes,
+    storageVersion: clusterVersion,
+    leader: leaderId.toString(),
+    raftIndex: commitIndex,
+    raftAppliedIndex: appliedIndex,
+    raftTerm: term,
+    isLearner,
+    errors: [...problems, ...core.alarms.map(alarmText)],
+    downgradeInfo:
+      downgradeTarget === undefined ? {} : { enabled: true, targetVersion: downgradeTarget },
+  };
+}
+
+function downgrade(
+  version: ClusterVersion,
+  { action, version: target }: etcd.DowngradeRequest,
+): void {
+  if (action === "VALIDATE") version.validateDowngrade(target);
+  else if (action === "ENABLE") version.enableDowngrade(target);
+  else if (action === "CANCEL") version.cancelDowngrade();
+  else throw new EtcdError("unknownMethod");
+}

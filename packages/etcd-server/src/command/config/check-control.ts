@@ -1,0 +1,17 @@
+import { configTexts } from "../../common/config-texts.ts";
+import { FlagError } from "../../common/flag-error.ts";
+import { isUnixUrl } from "./etcd-url.ts";
+import type { Settings } from "./settings.ts";
+
+const lastPort = 65_535;
+
+/** Refuses a --control that is no port, and one of an etcd that only listens on unix sockets. Throws FlagError. */
+export function checkControl(settings: Settings): void {
+  const given = settings.text("control");
+  if (given === "" && !settings.has("control")) return;
+  if (!/^\d{1,5}$/.test(given) || Number(given) > lastPort) {
+    throw new FlagError(configTexts.control(given));
+  }
+  const [first] = settings.urls("listen-client-urls");
+  if (first === undefined || isUnixUrl(first)) throw new FlagError(configTexts.controlNeedsPort);
+}
