@@ -2,8 +2,6 @@
 // `leaderlab`. When only the packages for running the lab are installed, it does so without types; `--no-types`
 // asks for that quicker build.
 import { spawnSync } from "node:child_process";
-import { rmSync } from "node:fs";
-import { createRequire } from "node:module";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundle } from "./bundle.mjs";
@@ -13,8 +11,6 @@ import { linkItself } from "./link-itself.mjs";
 import { isNpmsCopy, isPacked, writeDeclarations } from "./npms-copy.mjs";
 import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
-
-const { nodeBuild } = createRequire(import.meta.url)("../apps/cli/bin/run-bundle.js");
 
 /** Builds the workspace; ends the process with an exit code when that fails. */
 export async function build({ withTypes = true } = {}) {
@@ -27,10 +23,6 @@ export async function build({ withTypes = true } = {}) {
     copyDeclarations();
   } else {
     await transpile();
-    // These come with the full build, and would run instead of the new code.
-    for (const name of ["etcd.cjs", "check.cjs"]) {
-      rmSync(join(root, "apps", "cli", "dist", name), { force: true });
-    }
   }
   await bundle();
   await buildSite();
@@ -45,7 +37,6 @@ function compile() {
     ...process.env,
     // The packages' scripts run with the same Node as this one; their results are cached for it only.
     PATH: [dirname(process.execPath), process.env.PATH].join(delimiter),
-    LEADERLAB_NODE_BUILD: nodeBuild(),
     TURBO_TELEMETRY_DISABLED: "1",
     TURBO_NO_UPDATE_NOTIFIER: "1",
   };
