@@ -63,7 +63,7 @@ const takeLong = [
   "packages/etcd-server/src/server/slow-watcher.slow.test.ts",
   "packages/lncli/src/channels.slow.test.ts",
   "packages/lncli/src/dialogues.slow.test.ts",
-  "packages/lnd-sim/src/db/postgres-store.slow.test.ts",
+  "packages/lnd-node/src/db/postgres-store.slow.test.ts",
   "packages/lnd-sim/src/embedded/start-lnd.slow.test.ts",
   "packages/proto/src/schema-codec.slow.test.ts",
   "test/conformance/differential.slow.test.ts",

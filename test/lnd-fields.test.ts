@@ -8,23 +8,25 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { schema } from "@leaderlab/proto";
 import { apiStatus } from "@leaderlab/proto/lnd-history";
-import { rulesOf } from "../packages/lnd-sim/src/fields/refuse-fields.ts";
-import {
-  createLndEndpoints,
-  type LndServicesParts,
-} from "../packages/lnd-sim/src/services/lnd-services.ts";
-import { inactiveServices } from "../packages/lnd-sim/src/services/smaller-services.ts";
-import { hasMethod } from "../packages/lnd-sim/src/versions/as-version.ts";
+import { rulesOf } from "../packages/lnd-lightning/src/fields/refuse-fields.ts";
+import { listEndpoints } from "../packages/lnd-lightning/src/services/list-endpoints.ts";
+import { inactiveServices } from "../packages/lnd-lightning/src/services/smaller-services.ts";
+import { hasMethod } from "../packages/lnd-lightning/src/versions/as-version.ts";
 
-const folder = new URL("../packages/lnd-sim/src/", import.meta.url);
-const withoutHandlers = /^(fields|errors|config|embedded|testing|versions)|\.test\.ts$|describe-/;
+const sources = ["lnd-node", "lnd-lightning"].flatMap((name) => {
+  const folder = new URL(`../packages/${name}/src/`, import.meta.url);
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  return paths.map((path) => ({ folder, path }));
+});
+const withoutHandlers =
+  /^(fields|errors|config|testing|versions|services.legacy)|\.test\.ts$|describe-/;
 /** The first line of a function, class, method or handler, and in a lookahead the lines that are indented under it. */
 const declaration =
   /^( *)(?:export )?(?:async )?(?:(?:function\*?|class) (\w+)|const (\w+)(?=.*(?:=>|= (?:async )?\($))|([A-Z]\w+):|\*?#?(\w+)(?=\((?:.*\{)?$))(?=(.*(?:\n(?:\1[ )}].*)?$)*))/gm;
 
 /** The words in each declaration, by its name. */
 const wordsIn = new Map<string, string[]>();
-for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+for (const { folder, path } of sources) {
   if (!path.endsWith(".ts") || withoutHandlers.test(path)) continue;
   const text = readFileSync(new URL(path, folder), "utf8").replaceAll(
     /\/\*.*?\*\/|\/\/ [^\n]*/gs,
@@ -64,19 +66,17 @@ function ignoredFields(
   });
 }
 
-test("each field of a served request is read by its handler, or listed in packages/lnd-sim/src/fields", () => {
-  const ignored = createLndEndpoints({} as LndServicesParts).flatMap(
-    ({ service, method, handler }) => {
-      if (handler === undefined || !hasMethod("master", method.path)) return [];
-      if (inactiveServices.some((one) => one.service === service)) return [];
-      const listed = rulesOf(method).flatMap(({ refused = [], noEffect = {} }) => [
-        ...refused,
-        ...Object.keys(noEffect),
-      ]);
-      const fields = ignoredFields(method.requestType, wordsReachedFrom(method.name), listed);
-      return fields.length === 0 ? [] : [`${method.path}: ${fields.join(" ")}`];
-    },
-  );
+test("each field of a served request is read by its handler, or listed in packages/lnd-lightning/src/fields", () => {
+  const ignored = listEndpoints().flatMap(({ service, method, handler }) => {
+    if (handler === undefined || !hasMethod("master", method.path)) return [];
+    if (inactiveServices.some((one) => one.service === service)) return [];
+    const listed = rulesOf(method).flatMap(({ refused = [], noEffect = {} }) => [
+      ...refused,
+      ...Object.keys(noEffect),
+    ]);
+    const fields = ignoredFields(method.requestType, wordsReachedFrom(method.name), listed);
+    return fields.length === 0 ? [] : [`${method.path}: ${fields.join(" ")}`];
+  });
   assert.equal(ignored.length, 0, `neither read nor listed:\n${ignored.join("\n")}`);
 });
 

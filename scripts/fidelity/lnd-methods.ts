@@ -1,11 +1,8 @@
 import { apiStatus, lndVersions, methodKey } from "@leaderlab/proto/lnd-history";
 import type { Endpoint } from "@leaderlab/rpc";
-import { rulesOf } from "../../packages/lnd-sim/src/fields/refuse-fields.ts";
-import {
-  createLndEndpoints,
-  type LndServicesParts,
-} from "../../packages/lnd-sim/src/services/lnd-services.ts";
-import { inactiveServices } from "../../packages/lnd-sim/src/services/smaller-services.ts";
+import { rulesOf } from "../../packages/lnd-lightning/src/fields/refuse-fields.ts";
+import { listEndpoints } from "../../packages/lnd-lightning/src/services/list-endpoints.ts";
+import { inactiveServices } from "../../packages/lnd-lightning/src/services/smaller-services.ts";
 import { lndRefusals } from "./differences.ts";
 import { codeList, table } from "./markdown.ts";
 
@@ -18,7 +15,7 @@ const meanings = {
 
 /** A summary, then a table for each service with a row for each method. */
 export function renderLndMethods(): string {
-  const endpoints = createLndEndpoints({} as LndServicesParts);
+  const endpoints = listEndpoints();
   const summary = Object.entries(meanings).map(([status, meaning]) => {
     const { length } = endpoints.filter((endpoint) => supportOf(endpoint).status === status);
     return [status, String(length), meaning];

@@ -1,9 +1,8 @@
 import { workInTurns } from "@leaderlab/clock";
 import type { ChainBlock, Channel, Ledger } from "@leaderlab/ledger";
+import { networkParams, scriptOfAddress } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
-import { networkParams } from "../chain/network-params.ts";
-import { scriptOfAddress } from "../chain/script.ts";
 
 /** A node of a lab that can be asked over gRPC. */
 export interface LabNode {

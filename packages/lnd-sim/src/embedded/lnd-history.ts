@@ -1,5 +1,5 @@
+import type { ApiUsage, ApiUse, UsageCounter } from "@leaderlab/lnd-lightning";
 import type { RequestHistory } from "@leaderlab/rpc";
-import type { ApiUsage, ApiUse, UsageCounter } from "../versions/api-usage.ts";
 
 /** The calls of a node, and which of them an upgrade of lnd affects. The counts are not subject to the history's limits. */
 export interface LndHistory extends RequestHistory {

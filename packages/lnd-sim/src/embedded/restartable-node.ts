@@ -1,8 +1,6 @@
 import type { ScaledClock } from "@leaderlab/clock";
-import type { LndConfig } from "../config/lnd-config.ts";
-import type { LndNode } from "../node/lnd-node.ts";
+import type { LndConfig, LndNode, OverrideSettings } from "@leaderlab/lnd-node";
 import { type StartUntilParts, startLndNodeUntil } from "../node/start-lnd-node-until.ts";
-import type { OverrideSettings } from "../overrides/override-settings.ts";
 
 /** Addresses for `--rpclisten` and `--restlisten`. */
 export interface NodePorts {

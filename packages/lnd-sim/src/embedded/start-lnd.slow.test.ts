@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { createLightningNetwork } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { createLightningNetwork } from "../payments/lightning-network.ts";
 import { type Lnd, type LndOptions, startLnd } from "./start-lnd.ts";
 
 const { AddInvoice, GetInfo, LookupInvoice } = lnd.lightning.methods;

@@ -8,23 +8,29 @@ import {
 } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { durationMs } from "@leaderlab/golang";
+import {
+  createLightningNetwork,
+  type DecidePayment,
+  type LightningNetwork,
+  payFromOutside,
+  ScriptedPayments,
+  UsageCounter,
+} from "@leaderlab/lnd-lightning";
+import {
+  type LndConfig,
+  type OverrideSettings,
+  parseLndConfig,
+  scratchMachine,
+  silentLog,
+  type WalletState,
+} from "@leaderlab/lnd-node";
+import { createRunFolder } from "@leaderlab/lnd-node/run-folder";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRequestHistory, type HistoryLimits } from "@leaderlab/rpc";
-import { parseLndConfig } from "../config/config.ts";
-import type { LndConfig } from "../config/lnd-config.ts";
-import { scratchMachine } from "../host/this-machine.ts";
-import { silentLog } from "../log/log.ts";
-import type { OverrideSettings } from "../overrides/override-settings.ts";
-import { createLightningNetwork, type LightningNetwork } from "../payments/lightning-network.ts";
-import { payFromOutside } from "../payments/pay-from-outside.ts";
-import { createRunFolder } from "../run-folder/create-run-folder.ts";
-import { UsageCounter } from "../versions/api-usage.ts";
-import type { WalletState } from "../wallet/wallet-state.ts";
 import { createLndHistory, type LndHistory } from "./lnd-history.ts";
 import { nodeOptionTable } from "./option-tables.ts";
 import { type NodePorts, RestartableNode } from "./restartable-node.ts";
-import { type DecidePayment, ScriptedPayments } from "./scripted-payments.ts";
 
 /** Fields with passwords, seeds and macaroons, which the history does not keep. */
 const secrets: ReadonlySet<string> = new Set([

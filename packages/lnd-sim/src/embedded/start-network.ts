@@ -1,11 +1,10 @@
 import { createScaledClock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { durationMs } from "@leaderlab/golang";
+import { createChainNetwork, type FailureReason } from "@leaderlab/lnd-lightning";
 import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRpcClient } from "@leaderlab/rpc/client";
-import { createChainNetwork } from "../payments/lightning-network.ts";
-import type { FailureReason } from "../payments/payment-record.ts";
 import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
 import { nodeOptionTable } from "./option-tables.ts";
 import { type Lnd, type LndOptions, startLndWith } from "./start-lnd.ts";

@@ -1,6 +1,4 @@
-import type { LndConfig } from "../config/lnd-config.ts";
-import type { WalletState } from "../wallet/wallet-state.ts";
-import type { LndNode } from "./lnd-node.ts";
+import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-node";
 import { type LndNodeParts, startLndNode } from "./start-lnd-node.ts";
 
 /** What a node needs, and the error's text when it ends too early, from the node's last message. */

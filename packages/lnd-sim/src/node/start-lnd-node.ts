@@ -1,12 +1,18 @@
-import type { LndConfig } from "../config/lnd-config.ts";
-import { openLocalStore } from "../db/open-local-store.ts";
-import { formerMachine, type Surroundings } from "../deprecated.ts";
-import type { HostEnvironment } from "../host/host-environment.ts";
-import { thisMachine } from "../host/this-machine.ts";
-import { createFolderNetwork } from "../payments/folder-network.ts";
-import type { LightningNetwork } from "../payments/lightning-network.ts";
-import { reportingCounters } from "../versions/usage-files.ts";
-import { type HostedNodeParts, type LndNode, startHostedNode } from "./lnd-node.ts";
+import {
+  createFolderNetwork,
+  type LightningNetwork,
+  reportingCounters,
+} from "@leaderlab/lnd-lightning";
+import {
+  type HostEnvironment,
+  type LndConfig,
+  type LndNode,
+  openLocalStore,
+  type Surroundings,
+  thisMachine,
+} from "@leaderlab/lnd-node";
+import { formerMachine } from "./former-machine.ts";
+import { type HostedNodeParts, startHostedNode } from "./start-hosted-node.ts";
 
 /** What a node needs besides its configuration. */
 export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightning"> {

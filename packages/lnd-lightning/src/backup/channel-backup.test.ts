@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { createSeededRandom } from "@leaderlab/clock";
+import { createMemoryStore, createNodeKeys, diskFiles } from "@leaderlab/lnd-node";
+import {
+  backUpChannelsAtStop,
+  createChannelBackup,
+  keepBackupFile,
+  refreshBackupFile,
+} from "./channel-backup.ts";
+
+const backupOf = (seed: number) =>
+  createChannelBackup(createNodeKeys(Buffer.alloc(16, seed), 1), createSeededRandom(seed));
+
+test("an empty backup has 45 bytes, and only its own wallet can read it", () => {
+  const sealed = backupOf(1).seal();
+  assert.equal(sealed.length, 45);
+  assert.equal(backupOf(1).isOwn(sealed), true);
+  assert.equal(backupOf(2).isOwn(sealed), false);
+  assert.equal(backupOf(1).isOwn(Buffer.alloc(3)), false);
+  assert.equal(backupOf(1).isOwn(Buffer.alloc(30)), false);
+});
+
+test("a folder with another wallet's backup is refused, and the file stays unchanged", () => {
+  const folder = mkdtempSync(join(tmpdir(), "leaderlab-backup-"));
+  try {
+    const path = join(folder, "channel.backup");
+    refreshBackupFile(diskFiles, path, backupOf(1));
+    const first = readFileSync(path);
+    assert.equal(statSync(path).size, 45);
+    assert.throws(
+      () => refreshBackupFile(diskFiles, path, backupOf(2)),
+      /^Error: unable to start server: .*chacha20poly1305: message authentication failed$/,
+    );
+    assert.deepEqual(readFileSync(path), first);
+    const backup = backupOf(1);
+    backup.seal();
+    refreshBackupFile(diskFiles, path, backup);
+    assert.notDeepEqual(readFileSync(path), first);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
+
+test("a backup that fails while the node runs or stops is logged, and ends nothing", async () => {
+  const lines: string[] = [];
+  const log = (...line: string[]) => lines.push(line.join(" "));
+  const refresh = () => assert.fail("the disk is full");
+  const store = createMemoryStore();
+  const away = { ...store, view: () => Promise.reject(new Error("etcd is away")) };
+  await keepBackupFile(
+    (async function* () {
+      yield;
+      yield;
+    })(),
+    refresh,
+    log,
+  );
+  await backUpChannelsAtStop({ store, log, refresh });
+  await backUpChannelsAtStop({ store: away, log, refresh });
+  for (const line of lines.splice(0, 2)) {
+    assert.match(line, /^ERR CHBU unable to update backup file: .*disk is full/);
+  }
+  assert.deepEqual(lines, [
+    "WRN SRVR Manual update of channel backup failed",
+    "WRN SRVR failed to fetch channel states: etcd is away",
+  ]);
+});

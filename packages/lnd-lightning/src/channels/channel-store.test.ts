@@ -1,0 +1,83 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Channel } from "@leaderlab/ledger";
+import { createMemoryStore } from "@leaderlab/lnd-node";
+import { ChannelKeeper } from "./channel-keeper.ts";
+import { type ChannelStore, createChannelStore } from "./channel-store.ts";
+import { pointOf } from "./describe-channel.ts";
+
+const [own, peer] = ["02aa", "03bb"] as const;
+
+function openChannel(index: number): Channel {
+  const channel = new Channel({
+    point: { txid: "cd".repeat(32), index },
+    capacity: 1_000_000n,
+    funder: own,
+    fundee: peer,
+    pushed: 0n,
+    isPrivate: false,
+    memo: "",
+    pendingId: "ef".repeat(32),
+    confirmations: 1,
+  });
+  channel.status = "open";
+  return channel;
+}
+
+const pay = (channel: Channel) =>
+  channel.addHtlc({ from: own, amountMsat: 1000n, hash: "00", expiry: 1, origin: undefined });
+
+test("a store has the newest state of each open channel", async () => {
+  const store = createChannelStore(createMemoryStore(), own);
+  assert.deepEqual(await store.read(), new Map());
+  const [first, second] = [openChannel(0), openChannel(1)];
+  const old = openChannel(0);
+  pay(first);
+  await store.save([first, second]);
+  await store.save([old]);
+  assert.deepEqual(
+    await store.read(),
+    new Map([
+      [pointOf(first), 1],
+      [pointOf(second), 0],
+    ]),
+  );
+  first.status = "closed";
+  await store.save([first]);
+  assert.deepEqual([...(await store.read()).keys()], [pointOf(second)]);
+});
+
+test("changes during a write are written together after it, and those that failed with the next one", async () => {
+  const saves: string[][] = [];
+  const writes: { readonly resolve: () => void; readonly reject: (error: Error) => void }[] = [];
+  const saved: number[] = [];
+  const store: ChannelStore = {
+    read: async () => new Map(),
+    save(channels) {
+      saves.push(channels.map(pointOf));
+      return new Promise((resolve, reject) => writes.push({ resolve, reject }));
+    },
+  };
+  const { signal } = new AbortController();
+  const keeper = new ChannelKeeper({
+    store,
+    signal,
+    onSaved: (_channel, updates) => saved.push(updates),
+  });
+  const channels = [0, 1, 2].map(openChannel);
+  for (const channel of channels) keeper.note(channel);
+  pay(channels[0] as Channel);
+  writes[0]?.resolve();
+  await turn();
+  const names = channels.map(pointOf);
+  assert.deepEqual(saves, [[names[0]], [names[1], names[2]]]);
+  assert.deepEqual(saved, [0], "the state that was written, not the one since");
+  writes[1]?.reject(new Error("away"));
+  await turn();
+  assert.equal(saves.length, 2);
+  keeper.note(channels[0] as Channel);
+  assert.deepEqual(saves[2]?.toSorted(), names);
+});
+
+/** Lets every promise that can settle do so. */
+const turn = () => new Promise((resolve) => setImmediate(resolve));

@@ -1,0 +1,107 @@
+import type { Channel, ChannelPolicy, GraphChange, Ledger } from "@leaderlab/ledger";
+import { describeFeatures } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { describeAddresses } from "./announcement.ts";
+import { pointBytes, pointOf } from "./describe-channel.ts";
+
+/** Whether a node knows a channel: all know the announced ones, and each its own. */
+export function isKnown(channel: Channel, identity: string): boolean {
+  return channel.status === "open" && (channel.isAnnounced || channel.has(identity));
+}
+
+/** A node of the graph. */
+export function describeLedgerNode(
+  ledger: Ledger,
+  identity: string,
+): lnd.LightningNodeInput | undefined {
+  const node = ledger.nodeOf(identity);
+  if (node === undefined) return undefined;
+  return {
+    last_update: ledger.chain.tip.timestamp,
+    pub_key: identity,
+    alias: node.alias,
+    color: node.color,
+    addresses: describeAddresses(node.addresses),
+    features: describeFeatures(node.features ?? []),
+  };
+}
+
+/** A channel of the graph. */
+export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
+  const [node1, node2] = [channel.terms.funder, channel.terms.fundee].sort() as [string, string];
+  const policies = [node1, node2].map((side) => channel.policies.get(side));
+  const [first, second] = policies;
+  return {
+    channel_id: graphId(channel),
+    chan_point: pointOf(channel),
+    last_update: Math.max(...policies.map((policy) => policy?.updatedAt ?? 0)),
+    node1_pub: node1,
+    node2_pub: node2,
+    capacity: String(channel.terms.capacity),
+    ...(first !== undefined && { node1_policy: describePolicy(first) }),
+    ...(second !== undefined && { node2_policy: describePolicy(second) }),
+  };
+}
+
+/** A zero-conf channel has its alias in the graph until it is announced. */
+function graphId({ isAnnounced, confirmedId, id }: Channel): string {
+  return isAnnounced ? confirmedId : id;
+}
+
+function describePolicy(policy: ChannelPolicy): lnd.RoutingPolicyInput {
+  return {
+    time_lock_delta: policy.timeLockDelta,
+    min_htlc: String(policy.minHtlcMsat),
+    fee_base_msat: String(policy.baseFeeMsat),
+    fee_rate_milli_msat: String(policy.feeRate),
+    inbound_fee_base_msat: Number(policy.inboundBaseFeeMsat),
+    inbound_fee_rate_milli_msat: Number(policy.inboundFeeRate),
+    disabled: policy.isDisabled,
+    max_htlc_msat: String(policy.maxHtlcMsat),
+    last_update: policy.updatedAt,
+  };
+}
+
+/** What SubscribeChannelGraph sends. */
+export function describeGraphChange(
+  ledger: Ledger,
+  change: GraphChange,
+): lnd.GraphTopologyUpdateInput {
+  if (change.kind === "node") {
+    const node = ledger.nodeOf(change.identity);
+    return {
+      node_updates: [
+        {
+          identity_key: change.identity,
+          alias: node?.alias ?? "",
+          color: node?.color ?? "",
+          addresses: node?.addresses ?? [],
+          node_addresses: describeAddresses(node?.addresses),
+          features: describeFeatures(node?.features ?? []),
+        },
+      ],
+    };
+  }
+  const { channel } = change;
+  const known = {
+    chan_id: graphId(channel),
+    capacity: String(channel.terms.capacity),
+    chan_point: pointBytes(channel),
+  };
+  if (change.kind === "closed") {
+    return { closed_chans: [{ ...known, closed_height: change.height }] };
+  }
+  const policy = channel.policies.get(change.from);
+  return {
+    channel_updates: [
+      {
+        ...known,
+        ...(policy !== undefined && {
+          routing_policy: { ...describePolicy(policy), last_update: 0 },
+        }),
+        advertising_node: change.from,
+        connecting_node: channel.peerOf(change.from),
+      },
+    ],
+  };
+}

@@ -1,0 +1,143 @@
+import type { Channel, Ledger } from "@leaderlab/ledger";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { pointOf } from "./describe-channel.ts";
+
+const fundingExpiryBlocks = 2016;
+
+/** The channels that are being opened or closed. Mirrors: lnd rpcserver PendingChannels. */
+export function describePending(
+  ledger: Ledger,
+  identity: string,
+  hasRawTx: boolean,
+): lnd.PendingChannelsResponseInput {
+  const all = ledger.channelsOf(identity);
+  const { height } = ledger.chain.tip;
+  // The other side of a forced close has nothing to wait for once that is in a block.
+  const waiting = all.filter(
+    ({ status, closing }) =>
+      status === "closing" &&
+      !(closing?.isForced && closing.by !== identity && closing.height !== undefined),
+  );
+  const forced = all.filter(
+    ({ status, closing }) => status === "closed" && closing?.by === identity && !closing.isSwept,
+  );
+  const limbo =
+    sum(waiting.map((channel) => balanceOf(channel, identity))) +
+    sum(forced.map((channel) => limboOf(channel, identity)));
+  return {
+    total_limbo_balance: String(limbo),
+    pending_open_channels: all
+      .filter(({ status }) => status === "pending")
+      .map((channel) => {
+        const { commitFee, commitWeight } = channel.viewOf(identity);
+        const { fundingHeight, terms } = channel;
+        const done = fundingHeight === undefined ? 0 : height - fundingHeight + 1;
+        return {
+          channel: describe(channel, identity),
+          commit_fee: String(commitFee),
+          commit_weight: String(commitWeight),
+          fee_per_kw: 500,
+          funding_expiry_blocks: fundingExpiryBlocks - done,
+          confirmations_until_active: terms.confirmations - done,
+          confirmation_height: fundingHeight ?? 0,
+        };
+      }),
+    waiting_close_channels: waiting.map((channel) => {
+      const { closing } = channel;
+      const done = closing?.height === undefined ? 0 : height - closing.height + 1;
+      return {
+        channel: describe(channel, identity),
+        limbo_balance: String(balanceOf(channel, identity)),
+        closing_txid: closing?.txid ?? "",
+        blocks_til_close_confirmed: channel.closeConfirmations - done,
+        closing_tx_hex: hasRawTx ? closingHex(ledger, channel) : "",
+        close_height: closing?.height ?? 0,
+        commitments: describeCommitments(channel, identity),
+      };
+    }),
+    pending_force_closing_channels: forced.map((channel) => {
+      const { closing } = channel;
+      const maturity = closing?.maturity ?? 0;
+      return {
+        channel: {
+          ...describe(channel, identity),
+          ...{ local_chan_reserve_sat: 0, remote_chan_reserve_sat: 0, chan_status_flags: "" },
+        },
+        closing_txid: closing?.txid ?? "",
+        limbo_balance: String(limboOf(channel, identity)),
+        maturity_height: maturity,
+        blocks_til_maturity: maturity - height,
+        anchor: "LIMBO",
+      };
+    }),
+  };
+}
+
+function closingHex({ chain }: Ledger, { closing }: Channel): string {
+  return Buffer.from(chain.transaction(closing?.txid ?? "")?.raw ?? []).toString("hex");
+}
+
+function sum(amounts: readonly bigint[]): bigint {
+  return amounts.reduce((total, amount) => total + amount, 0n);
+}
+
+function balanceOf(channel: Channel, identity: string): bigint {
+  return channel.viewOf(identity).localMsat / 1000n;
+}
+
+function describeCommitments(
+  channel: Channel,
+  identity: string,
+): lnd.PendingChannelsResponse_CommitmentsInput {
+  const fee = String(channel.commitmentFee);
+  return {
+    local_txid: commitmentOf(channel, identity),
+    remote_txid: commitmentOf(channel, channel.peerOf(identity)),
+    local_commit_fee_sat: fee,
+    remote_commit_fee_sat: fee,
+  };
+}
+
+/** The id of a side's last commitment. Only the one that a side has published exists as a transaction. */
+function commitmentOf(channel: Channel, side: string): string {
+  const { closing, updates } = channel;
+  if (closing?.isForced && closing.by === side) return closing.txid;
+  return sha256(Buffer.from(`${pointOf(channel)} ${side} ${updates}`)).toString("hex");
+}
+
+/** What a node has not back yet: its balance, and its anchor. */
+function limboOf({ closing, anchor }: Channel, identity: string): bigint {
+  return (closing?.payouts.get(identity) ?? 0n) + anchor;
+}
+
+function describe(
+  channel: Channel,
+  identity: string,
+): lnd.PendingChannelsResponse_PendingChannelInput {
+  const { capacity, funder, isPrivate, memo } = channel.terms;
+  const { localMsat, remoteMsat } = channel.viewOf(identity);
+  const isClosing = channel.closing !== undefined;
+  return {
+    remote_node_pub: channel.peerOf(identity),
+    channel_point: pointOf(channel),
+    capacity: String(capacity),
+    local_balance: String(localMsat / 1000n),
+    remote_balance: String(remoteMsat / 1000n),
+    local_chan_reserve_sat: String(channel.limitsOf(identity).reserve),
+    remote_chan_reserve_sat: String(channel.limitsOf(channel.peerOf(identity)).reserve),
+    initiator: funder === identity ? "INITIATOR_LOCAL" : "INITIATOR_REMOTE",
+    commitment_type: channel.commitment,
+    chan_status_flags: isClosing ? statusFlags(channel, identity) : "",
+    private: isPrivate,
+    memo: funder === identity ? memo : "",
+  };
+}
+
+/** Mirrors: lnd channeldb ChannelStatus. */
+function statusFlags({ closing }: Channel, identity: string): string {
+  const side = closing?.by === identity ? "Local" : "Remote";
+  const kind =
+    closing?.isForced === true ? "ChanStatusCommitBroadcasted" : "ChanStatusCoopBroadcasted";
+  return `${kind}|ChanStatus${side}CloseInitiator`;
+}

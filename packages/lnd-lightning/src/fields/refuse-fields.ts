@@ -1,0 +1,32 @@
+import { LndError } from "@leaderlab/lnd-node";
+import type { MethodDefinition } from "@leaderlab/proto";
+import { type Endpoint, mapMessages } from "@leaderlab/rpc";
+import { channelFields } from "./channel-fields.ts";
+import type { MethodFieldRule } from "./field-rules.ts";
+import { nodeFields } from "./node-fields.ts";
+import { paymentFields } from "./payment-fields.ts";
+import { setFields } from "./set-fields.ts";
+
+const allRules = [...nodeFields, ...paymentFields, ...channelFields];
+
+/** The rules of all areas for a method. */
+export function rulesOf({ path }: MethodDefinition): readonly MethodFieldRule[] {
+  return allRules.filter(({ method }) => method.path === path);
+}
+
+/** The endpoint, refusing every request that sets a field that is not simulated. */
+export function refuseFields(endpoint: Endpoint, rules = rulesOf(endpoint.method)): Endpoint {
+  const refused = new Set(rules.flatMap((rule) => rule.refused ?? []));
+  if (refused.size === 0) return endpoint;
+  const { name, requestType } = endpoint.method;
+  return mapMessages(endpoint, () => ({
+    request(request) {
+      for (const { path, field, value } of setFields(requestType, request)) {
+        const names = field.kind === "enum" ? [path, `${path}=${value}`] : [path];
+        const found = names.find((one) => refused.has(one));
+        if (found !== undefined) throw new LndError("notSimulated", `${name} with ${found}`);
+      }
+      return request;
+    },
+  }));
+}

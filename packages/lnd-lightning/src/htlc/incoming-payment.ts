@@ -1,0 +1,56 @@
+import type { CustomRecords, HtlcRefusal, InvoiceRefusal } from "@leaderlab/ledger";
+import type { AmpShare } from "./amp.ts";
+
+/** An HTLC that reaches its payee: a payment, or one part of it. */
+export interface IncomingPayment {
+  readonly hash: string;
+  /** Empty without an MPP record. */
+  readonly paymentAddr: string;
+  readonly amountMsat: bigint;
+  /** The sum of all parts, in decimal; default: this is the only one. */
+  readonly totalMsat?: string | undefined;
+  readonly amp?: AmpShare | undefined;
+  readonly htlc: {
+    readonly chanId: string;
+    readonly htlcIndex: number;
+    readonly acceptHeight: number;
+    readonly expiryHeight: number;
+  };
+  /** From the payer, inside the onion. */
+  readonly records?: CustomRecords | undefined;
+  /** From the last peer, outside the onion. */
+  readonly wireRecords?: CustomRecords | undefined;
+  /** The payer's index of the payment, which all its parts share. */
+  readonly paymentIndex?: number;
+}
+
+/** The result of an HTLC: settled with a preimage, or refused because it does not fit the invoice. */
+export type PaymentOutcome =
+  | { readonly outcome: "settled"; readonly preimage: string }
+  | { readonly outcome: "refused"; readonly detail?: InvoiceRefusal };
+
+/** lnd's `failure_string` in HTLC events. */
+const refusalTexts: Readonly<Record<InvoiceRefusal, string>> = {
+  UNKNOWN_INVOICE: "invoice not found",
+  INVOICE_CANCELED: "canceled",
+  INVOICE_UNDERPAID: "amount too low",
+  INVOICE_NOT_OPEN: "invoice no longer open",
+  INVOICE_EXPIRY_TOO_SOON: "expiry too soon",
+  MPP_INVOICE_TIMEOUT: "mpp timeout",
+  MPP_IN_PROGRESS: "mpp reception in progress",
+  ADDRESS_MISMATCH: "payment address mismatch",
+  SET_TOTAL_MISMATCH: "htlc total amt doesn't match set total",
+  SET_TOTAL_TOO_LOW: "set total too low for invoice",
+  INVALID_KEYSEND: "invalid keysend parameters",
+  HTLC_INVOICE_TYPE_MISMATCH: "htlc invoice type mismatch",
+  AMP_ERROR: "invalid amp parameters",
+  AMP_RECONSTRUCTION: "amp reconstruction failed",
+  EXTERNAL_VALIDATION_FAILED: "external validation failed",
+};
+
+/** A payee hides its reason from the payer, unless parts were missing. */
+export function payeeRefusal(detail: InvoiceRefusal = "UNKNOWN_INVOICE"): Required<HtlcRefusal> {
+  const code =
+    detail === "MPP_INVOICE_TIMEOUT" ? "MPP_TIMEOUT" : "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS";
+  return { code, detail, text: refusalTexts[detail] };
+}

@@ -1,0 +1,20 @@
+// The entry point for lnd-sim. Programs import `leaderlab/lnd` instead.
+export { networkParams } from "./chain/network-params.ts";
+export { scriptOfAddress } from "./chain/script.ts";
+export {
+  createChainNetwork,
+  createLightningNetwork,
+  type LightningNetwork,
+} from "./htlc/lightning-network.ts";
+export type { FailureReason } from "./htlc/payment-record.ts";
+export { createFolderNetwork } from "./payments/folder-network.ts";
+export { payFromOutside } from "./payments/pay-from-outside.ts";
+export {
+  type DecidePayment,
+  type OutgoingPayment,
+  type PaymentResult,
+  ScriptedPayments,
+} from "./payments/scripted-payments.ts";
+export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
+export { type ApiUsage, type ApiUse, UsageCounter } from "./versions/api-usage.ts";
+export { readUsage, reportingCounters, usageVariable } from "./versions/usage-files.ts";

@@ -1,0 +1,133 @@
+import type { Random } from "@leaderlab/clock";
+import type { Channel, ChannelPolicy, Ledger } from "@leaderlab/ledger";
+import { LndError } from "@leaderlab/lnd-node";
+import { publicKeyOf } from "@leaderlab/lnd-node/crypto";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { isKnown } from "../channels/describe-graph.ts";
+import { readVertex } from "../htlc/check-limits.ts";
+import { hopBytes } from "../payment-request/encode-payment-request.ts";
+import type { BlindedPaymentPath, HopHint } from "../payment-request/payment-request.ts";
+import { maskHop } from "../routing/blinded-route.ts";
+
+/** The invoice that blinded paths lead to. */
+export interface BlindingOrder {
+  readonly identity: string;
+  readonly ledger: Ledger | undefined;
+  readonly random: Pick<Random, "nextBytes">;
+  readonly config: lnd.BlindedPathConfig | null;
+  readonly amountMsat: bigint;
+  readonly paymentAddr: Buffer;
+  readonly finalCltvDelta: number;
+}
+
+/** A node that forwards towards the payee. */
+interface Relay {
+  readonly node: string;
+  readonly channel: Channel;
+  readonly policy: ChannelPolicy;
+}
+
+/** lnd rounds policies by these factors, so that they do not give the channels away. */
+const margin = { up: 1.1, down: 0.9 } as const;
+/** The search stops growing at this many partial paths. */
+const maxCandidates = 2000;
+const defaultPolicy = { baseFeeMsat: 1000n, feeRate: 1n, timeLockDelta: 80 } as const;
+
+/** The blinded paths of an invoice, the shortest first. Throws LndError. Mirrors: lnd BuildBlindedPaymentPaths. */
+export function buildBlindedPaths(order: BlindingOrder): readonly BlindedPaymentPath[] {
+  const limits = readLimits(order.config);
+  const found = findRelays(order, limits).slice(0, limits.maxPaths);
+  if (found.length === 0) throw new LndError("noBlindedRoutes");
+  return found.map((relays) => blind(relays, limits.hops, order));
+}
+
+function readLimits(config: lnd.BlindedPathConfig | null) {
+  const { min_num_real_hops = 1, num_hops = 2, max_num_paths = 3 } = config ?? {};
+  const lastChannels = config?.incoming_channel_list ?? [];
+  if (max_num_paths === 0) throw new LndError("noBlindedPathsWanted");
+  const omitted = config?.node_omission_list.map(readVertex) ?? [];
+  // lnd uses only 8 bits of each.
+  const [realHops, hops] = [
+    min_num_real_hops & 0xff,
+    Math.max(num_hops & 0xff, lastChannels.length),
+  ];
+  if (realHops < lastChannels.length)
+    throw new LndError("blindedChainTooLong", realHops, lastChannels.length);
+  if (realHops > hops) throw new LndError("blindedHopsTooFew");
+  if (hops >= maxBlindedHops) throw new LndError("tooManyBlindedHops", hops + 1, maxBlindedHops);
+  return { realHops, hops, maxPaths: max_num_paths & 0xff, omitted, lastChannels };
+}
+
+/** What fits into one field of a payment request. */
+const maxBlindedHops = 6;
+
+/** Searches from the payee backwards. A path does not begin at a node that payers could not reach from outside it. */
+function findRelays(
+  { identity, ledger, amountMsat }: BlindingOrder,
+  { realHops, hops, omitted, lastChannels }: ReturnType<typeof readLimits>,
+): readonly (readonly Relay[])[] {
+  const channelsOf = (node: string) =>
+    ledger?.channelsOf(node).filter((one) => isKnown(one, identity)) ?? [];
+  const candidates: (readonly Relay[])[] = [[]];
+  for (const relays of candidates) {
+    if (relays.length >= hops || candidates.length >= maxCandidates) break;
+    const next = relays[0]?.node ?? identity;
+    const wanted = lastChannels[relays.length];
+    const channels = channelsOf(next).filter(({ id }) => wanted === undefined || id === wanted);
+    if (wanted !== undefined && channels.length === 0)
+      throw new LndError("blindedChannelUnknown", wanted, next);
+    const excluded = [identity, ...omitted, ...relays.map(({ node }) => node)];
+    for (const channel of channels) {
+      const node = channel.peerOf(next);
+      const policy = channel.policies.get(node);
+      if (!policy || excluded.includes(node) || amountMsat > channel.terms.capacity * 1000n)
+        continue;
+      if (ledger?.nodeOf(node)?.features?.includes(25))
+        candidates.push([{ node, channel, policy }, ...relays]);
+    }
+  }
+  return candidates.filter(
+    ({ length, 0: first }) =>
+      length >= realHops &&
+      (length === lastChannels.length || channelsOf(first?.node ?? "").length > 1),
+  );
+}
+
+/** Pads a path with dummy hops inside the payee, and sums up its policies (BOLT 4). */
+function blind(relays: readonly Relay[], length: number, order: BlindingOrder): BlindedPaymentPath {
+  const { identity, random, amountMsat } = order;
+  const randomKey = () => publicKeyOf(random.nextBytes(32)).toString("hex");
+  const raise = (value: bigint | number) =>
+    Math.min(Math.floor(Number(value) * margin.up), 2 ** 32 - 1);
+  const hints = Array.from({ length }, (_hop, index): HopHint => {
+    const policy = (relays[index] ?? relays.at(-1))?.policy ?? defaultPolicy;
+    return {
+      nodeId: Buffer.from(relays[index]?.node ?? identity, "hex"),
+      channelId: BigInt(relays[index]?.channel.id ?? 0),
+      feeBaseMsat: raise(policy.baseFeeMsat),
+      feeProportionalMillionths: raise(policy.feeRate),
+      cltvExpiryDelta: raise(policy.timeLockDelta),
+    };
+  });
+  const compound = (feeOf: (hint: HopHint) => number) =>
+    hints.reduceRight(
+      (sum, hint) => feeOf(hint) + sum + Math.ceil((sum * hint.feeProportionalMillionths) / 1e6),
+      0,
+    );
+  const largest = relays.map(({ policy }) => Math.floor(Number(policy.maxHtlcMsat) * margin.down));
+  const least = Math.max(0, ...relays.map(({ policy }) => raise(policy.minHtlcMsat)));
+  const blindingPoint = randomKey();
+  const final = Buffer.concat([Buffer.from(identity, "hex"), order.paymentAddr]);
+  return {
+    baseFeeMsat: compound((hint) => hint.feeBaseMsat),
+    feeRate: compound((hint) => hint.feeProportionalMillionths),
+    cltvDelta: hints.reduce((sum, hint) => sum + hint.cltvExpiryDelta, order.finalCltvDelta),
+    minHtlcMsat: String(amountMsat > 0n && amountMsat < least ? amountMsat : least),
+    maxHtlcMsat: String(Math.min(Number.MAX_SAFE_INTEGER, ...largest)),
+    blindingPoint,
+    hops: [...hints.map(hopBytes), final].map((data, position) => ({
+      node: position === 0 ? (relays[0]?.node ?? identity) : randomKey(),
+      data: maskHop(data, blindingPoint, position).toString("hex"),
+    })),
+  };
+}

@@ -1,0 +1,105 @@
+import { describeFeatures } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { writeAddress } from "../chain/address.ts";
+import type { NetworkParams } from "../chain/network-params.ts";
+import { describeShare } from "../htlc/amp.ts";
+import { accountableRecord, bytesByType, encodeRecords } from "../htlc/custom-records.ts";
+import { readOwnRequest } from "../payment-request/request-fields.ts";
+import { describeRouteHints } from "../payment-request/route-hints.ts";
+import { paidMsat } from "./htlc-sets.ts";
+import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
+
+/**
+ * An invoice in the form of lnd's responses; with a set id, only the HTLCs of that AMP payment. Mirrors: lnd
+ * invoicesrpc.CreateRPCInvoice.
+ */
+export function describeInvoice(
+  invoice: InvoiceRecord,
+  network: NetworkParams,
+  setId?: string,
+): lnd.InvoiceInput {
+  // A payment that came without an invoice has no request.
+  const request =
+    invoice.paymentRequest === "" ? undefined : readOwnRequest(invoice.paymentRequest);
+  const routeHints = describeRouteHints(request?.routeHints ?? []);
+  const state = invoice.settledSets === undefined ? invoice.state : "SETTLED";
+  const htlcs = invoice.htlcs
+    .filter(({ amp }) => setId === undefined || amp === undefined || amp.setId === setId)
+    .sort((one, other) => one.htlcIndex - other.htlcIndex);
+  return {
+    memo: invoice.memo,
+    r_preimage: Buffer.from(invoice.preimage, "hex"),
+    r_hash: Buffer.from(invoice.hash, "hex"),
+    value: String(BigInt(invoice.valueMsat) / 1000n),
+    value_msat: invoice.valueMsat,
+    settled: state === "SETTLED",
+    creation_date: Math.floor(invoice.createdUnixMs / 1000),
+    settle_date: invoice.settledUnix,
+    payment_request: invoice.paymentRequest,
+    description_hash: request?.descriptionHash ?? Buffer.alloc(0),
+    expiry: invoice.expirySeconds,
+    fallback_addr: request?.fallback === undefined ? "" : writeAddress(request.fallback, network),
+    cltv_expiry: invoice.finalCltvDelta,
+    route_hints: routeHints,
+    private: routeHints.length > 0,
+    add_index: invoice.addIndex,
+    settle_index: invoice.settleIndex,
+    amt_paid: invoice.amountPaidMsat,
+    amt_paid_sat: String(BigInt(invoice.amountPaidMsat) / 1000n),
+    amt_paid_msat: invoice.amountPaidMsat,
+    state,
+    htlcs: htlcs.map((htlc) => describeHtlc(htlc, invoice)),
+    features: describeFeatures(invoice.features),
+    payment_addr: Buffer.from(invoice.paymentAddr.padEnd(64, "0"), "hex"),
+    is_amp: isAmp(invoice),
+    amp_invoice_state: describeSets(invoice),
+    is_blinded: invoice.features.includes(262),
+    is_keysend: invoice.isKeysend === true,
+  };
+}
+
+function describeHtlc(htlc: InvoiceHtlc, invoice: InvoiceRecord): lnd.InvoiceHTLCInput {
+  return {
+    chan_id: htlc.chanId,
+    htlc_index: htlc.htlcIndex,
+    amt_msat: htlc.amountMsat,
+    accept_height: htlc.acceptHeight,
+    accept_time: htlc.acceptUnix,
+    resolve_time: htlc.resolveUnix,
+    expiry_height: htlc.expiryHeight,
+    state: htlc.state,
+    mpp_total_amt_msat: htlc.totalMsat ?? (invoice.isKeysend === true ? 0 : htlc.amountMsat),
+    ...(htlc.amp && {
+      amp: {
+        ...describeShare(htlc.amp),
+        hash: Buffer.from(htlc.amp.hash, "hex"),
+        preimage: Buffer.from(htlc.amp.preimage, "hex"),
+      },
+    }),
+    custom_records: bytesByType({ ...accountableRecord, ...htlc.records }),
+    custom_channel_data: encodeRecords({ ...accountableRecord, ...htlc.records }),
+  };
+}
+
+/** Go's zero time, which lnd shows for a set that is not settled. */
+const neverUnix = -62_135_596_800;
+
+function describeSets({
+  htlcs,
+  settledSets,
+}: InvoiceRecord): Record<string, lnd.AMPInvoiceStateInput> {
+  const setIds = new Set(htlcs.flatMap(({ amp }) => amp?.setId ?? []));
+  return Object.fromEntries(
+    [...setIds].map((setId) => {
+      const set = htlcs.filter(({ amp }) => amp?.setId === setId);
+      const live = set.find(({ state }) => state !== "CANCELED");
+      const described = {
+        state: live?.state ?? "CANCELED",
+        settle_index: settledSets?.[setId] ?? 0,
+        settle_time: live?.resolveUnix || neverUnix,
+        amt_paid_msat: String(paidMsat(set)),
+      };
+      return [setId, described];
+    }),
+  );
+}

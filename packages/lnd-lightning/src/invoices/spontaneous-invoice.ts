@@ -1,0 +1,46 @@
+import type { InvoiceRefusal } from "@leaderlab/ledger";
+import { keysendType } from "../htlc/custom-records.ts";
+import type { IncomingPayment } from "../htlc/incoming-payment.ts";
+import { isValidKeysend, rejectDelta } from "./htlc-sets.ts";
+import type { NewInvoice } from "./invoice-record.ts";
+
+/** `--accept-keysend` and `--accept-amp` */
+export interface SpontaneousSettings {
+  readonly acceptsKeysend: boolean;
+  readonly acceptsAmp: boolean;
+}
+
+/** The invoice that a keysend or AMP payment creates for itself, or why it is invalid; undefined for other payments. */
+export function spontaneousInvoice(
+  payment: IncomingPayment,
+  { acceptsKeysend, acceptsAmp }: SpontaneousSettings,
+  nowUnixMs: number,
+): NewInvoice | InvoiceRefusal | undefined {
+  const { hash, paymentAddr, htlc } = payment;
+  const isKeysend = payment.amp === undefined;
+  const preimage = isKeysend ? payment.records?.[keysendType] : "";
+  if (preimage === undefined || !(isKeysend ? acceptsKeysend : acceptsAmp)) return undefined;
+  const isValid = isKeysend ? isValidKeysend(payment) && paymentAddr === "" : paymentAddr !== "";
+  if (!isValid || htlc.expiryHeight < htlc.acceptHeight + rejectDelta) {
+    return isKeysend ? "INVALID_KEYSEND" : "AMP_ERROR";
+  }
+  return {
+    hash,
+    preimage,
+    paymentAddr,
+    paymentRequest: "",
+    memo: "",
+    valueMsat: payment.totalMsat ?? String(payment.amountMsat),
+    amountPaidMsat: "0",
+    settleIndex: 0,
+    createdUnixMs: nowUnixMs,
+    settledUnix: 0,
+    expirySeconds: 0,
+    finalCltvDelta: rejectDelta,
+    features: isKeysend ? [] : [8, 15, 30],
+    isHold: false,
+    isKeysend,
+    state: "OPEN",
+    htlcs: [],
+  };
+}

@@ -1,0 +1,121 @@
+import type { Ledger, Outpoint, PsbtParts, Transaction, TxOutput } from "@leaderlab/ledger";
+import { type ChannelSettings, LndError, readHex } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import type { NetworkParams } from "../chain/network-params.ts";
+import { scriptOfAddress } from "../chain/script.ts";
+import type { CoinChoice } from "./coins.ts";
+
+/** A fee rate of 1 sat/vbyte in satoshis per thousand weight units. */
+export const oneSatPerVbyte = 250n;
+/** The lowest rate that is relayed, and the estimate for every target. */
+export const floorSatPerKw = 253n;
+const psbtMagic = Buffer.from("psbt\xff", "latin1");
+const maxLabelBytes = 500;
+
+/** The ways in which requests name a fee. */
+interface FeeRequest {
+  readonly sat_per_vbyte?: string | undefined;
+  readonly sat_per_byte?: string;
+  readonly sat_per_kw?: string | undefined;
+  readonly target_conf?: number | undefined;
+}
+
+/** Satoshis per thousand weight units. Throws LndError. Mirrors: lnd lnrpc.CalculateFeeRate. */
+export function readFeeRate(request: FeeRequest): bigint {
+  const { sat_per_vbyte = "0", sat_per_byte = "0", sat_per_kw = "0", target_conf = 0 } = request;
+  if (sat_per_vbyte !== "0" && sat_per_byte !== "0") throw new LndError("twoByteRates");
+  const rate =
+    (BigInt(sat_per_vbyte) || BigInt(sat_per_byte)) * oneSatPerVbyte || BigInt(sat_per_kw);
+  if (rate !== 0n && target_conf !== 0) throw new LndError("feePreferenceConflict");
+  return rate > floorSatPerKw ? rate : floorSatPerKw;
+}
+
+/** What requests that spend coins have in common. */
+interface SpendRequest extends FeeRequest {
+  readonly min_confs: number;
+  readonly spend_unconfirmed: boolean;
+  readonly coin_selection_strategy?: lnd.CoinSelectionStrategy;
+  readonly outpoints?: readonly lnd.OutPoint[];
+}
+
+/** Throws LndError. Mirrors: lnd lnrpc.ExtractMinConfs. */
+export function readCoinChoice(
+  request: SpendRequest,
+  { picksRandomCoins }: ChannelSettings,
+): CoinChoice {
+  const {
+    min_confs,
+    spend_unconfirmed,
+    coin_selection_strategy: strategy,
+    outpoints = [],
+  } = request;
+  const satPerKw = readFeeRate(request);
+  if (min_confs < 0) throw new LndError("negativeMinConfs");
+  if (min_confs > 0 && spend_unconfirmed) throw new LndError("unconfirmedAndMinConfs");
+  return {
+    satPerKw,
+    minConfirmations: spend_unconfirmed ? 0 : Math.max(1, min_confs),
+    isRandom:
+      strategy === "STRATEGY_RANDOM" || (strategy !== "STRATEGY_LARGEST" && picksRandomCoins),
+    from: outpoints.map(readOutpoint),
+  };
+}
+
+/** Throws LndError. Mirrors: lnd walletrpc.UnmarshallOutPoint. */
+export function readOutpoint(outpoint: lnd.OutPoint | null): Outpoint {
+  if (outpoint === null) throw new LndError("noOutpoint");
+  const { txid_bytes: bytes, txid_str: text, output_index: index } = outpoint;
+  if (bytes.length === 0 && text === "") throw new LndError("noOutpointTxid");
+  const txid = bytes.length > 0 ? Buffer.from(bytes).reverse() : readHex(text);
+  return { txid: txid.toString("hex"), index };
+}
+
+/** Throws LndError. Mirrors: lnd labels.ValidateAPI. */
+export function readLabel(label: string): string {
+  const bytes = Buffer.byteLength(label);
+  if (bytes > maxLabelBytes) throw new LndError("labelTooLong", bytes, maxLabelBytes);
+  return label || "external";
+}
+
+/** The script of an address that is to be paid. Throws LndError. */
+export function readScript(address: string, network: NetworkParams): string {
+  const script = scriptOfAddress(address, network);
+  if (script === undefined) throw new LndError("addressOtherNetwork", address, network.name);
+  return script;
+}
+
+/** The same for an address that may be empty. */
+export function readOptionalScript(address: string, network: NetworkParams): string | undefined {
+  return address === "" ? undefined : readScript(address, network);
+}
+
+/** Outputs from amounts by address. Throws LndError. */
+export function readOutputs(
+  amounts: Readonly<Record<string, string>>,
+  network: NetworkParams,
+): readonly TxOutput[] {
+  return Object.entries(amounts).map(([address, amount]) => ({
+    amount: BigInt(amount),
+    script: readScript(address, network),
+  }));
+}
+
+/** Throws LndError for invalid bytes. */
+export function readPsbt(bytes: Uint8Array, ledger: Ledger): PsbtParts {
+  if (bytes.length === 0) throw new LndError("refusedValue", "EOF");
+  if (!psbtMagic.equals(bytes.subarray(0, psbtMagic.length))) throw new LndError("psbtMagic");
+  try {
+    return ledger.psbt.read(bytes);
+  } catch {
+    throw new LndError("psbtFormat");
+  }
+}
+
+/** Throws LndError for invalid bytes. */
+export function readTransaction(bytes: Uint8Array, ledger: Ledger): Transaction {
+  try {
+    return ledger.read(bytes);
+  } catch {
+    throw new LndError("refusedValue", "unexpected EOF");
+  }
+}

@@ -1,0 +1,162 @@
+import type { Clock, Timer } from "@leaderlab/clock";
+import type { Channel, Ledger, PsbtParts, Transaction, TxOutput } from "@leaderlab/ledger";
+import { Deferred, LndError, wrapError } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { type Coins, outpointText, worthOf } from "../onchain/coins.ts";
+import { readPsbt, readTransaction } from "../onchain/read-spending.ts";
+import { type Agreement, fundChannel } from "./agreement.ts";
+
+/** How long a peer waits for the funding. Mirrors: lnd chanfunding.DefaultReservationTimeout. */
+const reservationMs = 600_000;
+const maxWaiting = 1000;
+
+interface Funding {
+  readonly agreement: Agreement;
+  readonly isWithheld: boolean;
+  readonly channel: Deferred<Channel>;
+  readonly timer: Timer;
+  verified?: PsbtParts;
+}
+
+/** What fundings need of their node. */
+export interface PsbtFundingsParts {
+  readonly ledger: Ledger;
+  readonly coins: Coins;
+  readonly clock: Clock;
+  /** Aborts when the node must stop. */
+  readonly signal: AbortSignal;
+}
+
+/**
+ * The channels that wait for a transaction from outside. They outlive the call that began them, but not the process.
+ * Each step throws LndError. Mirrors: lnd chanfunding.PsbtIntent.
+ */
+export class PsbtFundings {
+  readonly #parts: PsbtFundingsParts;
+  /** By temporary id. */
+  readonly #waiting = new Map<string, Funding>();
+
+  constructor(parts: PsbtFundingsParts) {
+    this.#parts = parts;
+    parts.signal.addEventListener("abort", () => this.dropPeer(), { once: true });
+  }
+
+  /** Resolves when the channel is pending. */
+  begin(agreement: Agreement, isWithheld: boolean): Promise<Channel> {
+    const { pendingId: id, fundee } = agreement.terms;
+    if (this.#parts.signal.aborted) throw new LndError("peerNotOnline", fundee);
+    if (this.#waiting.has(id)) throw new LndError("pendingIdTaken", id);
+    if (this.#waiting.size >= maxWaiting) throw new LndError("tooManyPending");
+    const channel = new Deferred<Channel>();
+    const timer = this.#parts.clock.setTimer(reservationMs, () => {
+      const refusal = new LndError(
+        "peerRefused",
+        fundee,
+        id,
+        new LndError("peerInternalError").message,
+      );
+      this.#take(id).channel.reject(new LndError("peerCanceled", refusal.message));
+    });
+    this.#waiting.set(id, { agreement, isWithheld, channel, timer });
+    return channel.promise;
+  }
+
+  cancel({ pending_chan_id }: lnd.FundingShimCancel): void {
+    this.#take(pending_chan_id.toString("hex")).channel.reject(new LndError("fundingCanceled"));
+  }
+
+  /** Ends the fundings with a peer that has gone, or with all peers. */
+  dropPeer(peer?: string): void {
+    for (const [id, { agreement }] of this.#waiting) {
+      const { fundee } = agreement.terms;
+      if ((peer ?? fundee) === fundee)
+        this.#take(id).channel.reject(new LndError("peerNotOnline", fundee));
+    }
+  }
+
+  async verify({
+    pending_chan_id,
+    funded_psbt,
+    skip_finalize,
+  }: lnd.FundingPsbtVerify): Promise<void> {
+    const { ledger, coins } = this.#parts;
+    const psbt = wrapError("fundingPsbtUnreadable", () => readPsbt(funded_psbt, ledger));
+    const shortfall = await coins.shortfall(psbt, 1);
+    const id = pending_chan_id.toString("hex");
+    const funding = this.#waiting.get(id);
+    if (funding === undefined) throw new LndError("noReservation", id);
+    if (skip_finalize && !funding.isWithheld) throw new LndError("skipFinalizeAlone");
+    wrapError("psbtUnverified", () => checkPays(psbt, funding));
+    if (funding.agreement.needsReserve && shortfall > 0n) throw new LndError("reserveInvalidated");
+    funding.verified = psbt;
+    if (skip_finalize) this.#open(id, ledger.read(psbt.unsigned));
+  }
+
+  finalize({ pending_chan_id, signed_psbt, final_raw_tx }: lnd.FundingPsbtFinalize): void {
+    const { ledger } = this.#parts;
+    const isRaw = final_raw_tx.length > 0;
+    if (isRaw && signed_psbt.length > 0) throw new LndError("psbtAndRawTx");
+    if (!isRaw && signed_psbt.length === 0) throw new LndError("nothingToFinalize");
+    const raw = isRaw
+      ? wrapError("fundingTxUnreadable", () => readTransaction(final_raw_tx, ledger))
+      : undefined;
+    if (!isRaw) wrapError("fundingPsbtUnreadable", () => readPsbt(signed_psbt, ledger));
+    const id = pending_chan_id.toString("hex");
+    const { verified } = this.#find(id);
+    const transaction = wrapError(isRaw ? "rawTxUnfinished" : "psbtUnfinished", () => {
+      if (verified === undefined) throw new LndError("fundingState", "output_known", "verified");
+      const signed = raw ?? ledger.psbt.finalize(signed_psbt).transaction;
+      checkUnchanged(signed, verified);
+      const unsigned = ledger.findUnsignedInput(signed);
+      if (unsigned >= 0) throw new LndError("fundingUnsigned", unsigned);
+      return signed;
+    });
+    this.#open(id, transaction);
+  }
+
+  #open(id: string, transaction: Transaction): void {
+    const { agreement, isWithheld } = this.#find(id);
+    const channel = fundChannel(this.#parts.ledger, agreement, transaction, isWithheld);
+    this.#take(id).channel.resolve(channel);
+  }
+
+  #find(id: string): Funding {
+    const funding = this.#waiting.get(id);
+    if (funding === undefined) throw new LndError("noFundingIntent", id);
+    return funding;
+  }
+
+  #take(id: string): Funding {
+    const funding = this.#find(id);
+    funding.timer.cancel();
+    this.#waiting.delete(id);
+    return funding;
+  }
+}
+
+function checkPays({ outputs, spent }: PsbtParts, { verified, agreement }: Funding): void {
+  if (verified !== undefined) throw new LndError("fundingState", "verified", "output_known");
+  if (!outputs.some((output) => isSameOutput(output, agreement.output)))
+    throw new LndError("noFundingOutput");
+  if (spent.length === 0) throw new LndError("noFundingInputs");
+  const known = spent.filter((output) => output !== undefined);
+  if (known.length < spent.length)
+    throw new LndError("fundingInputUnknown", spent.indexOf(undefined));
+  if (worthOf(known) <= worthOf(outputs)) throw new LndError("fundingWithoutFee");
+}
+
+function checkUnchanged(signed: Transaction, verified: PsbtParts): void {
+  for (const part of ["outputs", "inputs"] as const) {
+    if (signed[part].length !== verified[part].length)
+      throw new LndError("fundingCountDiffers", part);
+  }
+  const output = signed.outputs.findIndex((one, at) => !isSameOutput(one, verified.outputs[at]));
+  if (output >= 0) throw new LndError("fundingOutputDiffers", output);
+  const points = verified.inputs.map(outpointText);
+  const input = signed.inputs.findIndex((one, at) => outpointText(one) !== points[at]);
+  if (input >= 0) throw new LndError("fundingInputDiffers", input);
+}
+
+function isSameOutput(one: TxOutput, other: TxOutput | undefined): boolean {
+  return one.amount === other?.amount && one.script === other.script;
+}

@@ -1,0 +1,76 @@
+import { LndError, recoverPublicKey, verifyDigest } from "@leaderlab/lnd-node";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
+import { decodeBech32, toBytes, wordsToNumber } from "../encoding/bech32-words.ts";
+import { decodeAmount } from "./amount.ts";
+import {
+  defaultExpirySeconds,
+  defaultFinalCltvDelta,
+  maxRequestLength,
+  type PaymentRequest,
+} from "./payment-request.ts";
+import { readRequestFields, signatureWords, timestampWords } from "./request-fields.ts";
+
+/** A decoded payment request, with its payee and all defaults filled in. */
+export interface DecodedRequest extends PaymentRequest {
+  /** A compressed public key, 33 bytes. */
+  readonly destination: Buffer;
+  readonly expirySeconds: number;
+  readonly minFinalCltvDelta: number;
+}
+
+/** The expected network of a request. */
+export interface RequestNetwork {
+  readonly name: string;
+  /** `bcrt` of `lnbcrt`. */
+  readonly prefix: string;
+}
+
+/** Decodes a payment request. Throws LndError for the first error. Mirrors: lnd zpay32 Decode. */
+export function decodePaymentRequest(text: string, network: RequestNetwork): DecodedRequest {
+  if (text.length > maxRequestLength) throw new LndError("requestTooLarge");
+  const { prefix, words } = decodeBech32(text);
+  if (prefix.length < 3) throw new LndError("requestPrefixTooShort");
+  if (!prefix.startsWith("ln")) throw new LndError("requestPrefix");
+  if (!prefix.startsWith(network.prefix, 2)) throw new LndError("requestNetwork", network.name);
+  const amount = prefix.slice(2 + network.prefix.length);
+  const amountMsat = amount === "" ? undefined : decodeAmount(amount);
+  if (words.length < signatureWords) throw new LndError("shortRequest");
+  const signedWords = words.slice(0, -signatureWords);
+  if (signedWords.length < timestampWords)
+    throw new LndError("shortRequestData", signedWords.length);
+  const fields = readRequestFields(signedWords.slice(timestampWords));
+  const signed = Buffer.concat([Buffer.from(prefix), toBytes(signedWords, true)]);
+  const signature = toBytes(words.slice(-signatureWords), true);
+  const digest = sha256(signed);
+  const destination = payeeOf(fields.destination, digest, signature);
+  const { paymentHash, description, descriptionHash } = fields;
+  if (paymentHash === undefined) throw new LndError("requestWithoutHash");
+  if (description !== undefined && descriptionHash !== undefined) {
+    throw new LndError("requestDescribedTwice");
+  }
+  if (description === undefined && descriptionHash === undefined) {
+    throw new LndError("requestNotDescribed");
+  }
+  return {
+    features: [],
+    expirySeconds: defaultExpirySeconds,
+    minFinalCltvDelta: defaultFinalCltvDelta,
+    ...fields,
+    networkPrefix: network.prefix,
+    ...(amountMsat !== undefined && { amountMsat }),
+    timestampUnix: Number(wordsToNumber(signedWords.slice(0, timestampWords))),
+    paymentHash,
+    destination,
+  };
+}
+
+function payeeOf(named: Buffer | undefined, digest: Buffer, signature: Buffer): Buffer {
+  const compact = signature.subarray(0, 64);
+  if (named !== undefined) {
+    if (!verifyDigest(compact, digest, named)) throw new LndError("requestSignature");
+    return named;
+  }
+  const recovered = recoverPublicKey(compact, signature[64] ?? 0, digest);
+  if (recovered === undefined) throw new LndError("requestSignature");
+  return recovered;
+}

@@ -1,0 +1,145 @@
+import { LndError } from "@leaderlab/lnd-node";
+import type { FallbackAddress } from "../chain/fallback-address.ts";
+import { checksumWords, toBytes, toValues, wordsToNumber } from "../encoding/bech32-words.ts";
+import { parsePublicKey } from "../encoding/parse-public-key.ts";
+import { decodeBlindedPath } from "./blinded-path-field.ts";
+import { fieldKinds, type HopHint, hopHintBytes, type PaymentRequest } from "./payment-request.ts";
+
+/** What stands before and after the fields. */
+export const timestampWords = 7;
+/** See `timestampWords`. */
+export const signatureWords = 104;
+const hashWords = 52;
+const publicKeyWords = 53;
+
+/** The fields of a request as far as it has them. */
+export type RequestFields = { -readonly [F in keyof PaymentRequest]?: PaymentRequest[F] } & {
+  routeHints: (readonly HopHint[])[];
+};
+
+/** The tagged fields; of a duplicate the first counts, and unknown ones are ignored. Throws LndError. */
+export function readRequestFields(
+  words: readonly number[],
+  readers: FieldReaders = allReaders,
+): RequestFields {
+  const fields: RequestFields = { routeHints: [] };
+  for (let at = 0; at < words.length; ) {
+    if (words.length - at < 3) throw new LndError("brokenTaggedField");
+    const [kind = 0, high = 0, low = 0] = words.slice(at, at + 3);
+    const end = at + 3 + (high << 5) + low;
+    if (end > words.length) throw new LndError("invalidFieldLength");
+    readers[kind]?.(fields, words.slice(at + 3, end));
+    at = end;
+  }
+  return fields;
+}
+
+/**
+ * What an invoice shows of its request besides what is stored with it. The node has signed the request itself: nothing
+ * is checked again, which costs a hundred times as much.
+ */
+export function readOwnRequest(
+  text: string,
+): Pick<RequestFields, "descriptionHash" | "fallback" | "routeHints"> {
+  const words = toValues(text.slice(text.lastIndexOf("1") + 1, -checksumWords));
+  return readRequestFields(words.slice(timestampWords, -signatureWords), ownReaders);
+}
+
+type ReadField = (fields: RequestFields, words: readonly number[]) => void;
+
+/** A field of which only the first occurrence counts; `read` returns undefined to ignore one. */
+function first<F extends keyof RequestFields>(
+  name: F,
+  read: (words: readonly number[]) => RequestFields[F] | undefined,
+): ReadField {
+  return (fields, words) => {
+    if (fields[name] !== undefined) return;
+    const value = read(words);
+    if (value !== undefined) fields[name] = value;
+  };
+}
+
+const readHash = (words: readonly number[]) =>
+  words.length === hashWords ? toBytes(words) : undefined;
+
+interface FieldReaders {
+  readonly [kind: number]: ReadField;
+}
+
+const allReaders: FieldReaders = {
+  [fieldKinds.p]: first("paymentHash", readHash),
+  [fieldKinds.s]: first("paymentAddr", readHash),
+  [fieldKinds.h]: first("descriptionHash", readHash),
+  [fieldKinds.d]: first("description", (words) => readText(toBytes(words))),
+  [fieldKinds.n]: first("destination", (words) =>
+    words.length === publicKeyWords ? parsePublicKey(toBytes(words)) : undefined,
+  ),
+  [fieldKinds.x]: first("expirySeconds", (words) => Number(wordsToNumber(words))),
+  [fieldKinds.c]: first("minFinalCltvDelta", (words) => Number(wordsToNumber(words))),
+  [fieldKinds.f]: first("fallback", readFallback),
+  [fieldKinds.features]: first("features", readFeatures),
+  [fieldKinds.b]: (fields, words) => {
+    fields.blindedPaths = [...(fields.blindedPaths ?? []), decodeBlindedPath(toBytes(words))];
+  },
+  [fieldKinds.r]: (fields, words) => {
+    fields.routeHints.push(readHops(toBytes(words), parsePublicKey));
+  },
+};
+
+const ownReaders: FieldReaders = {
+  [fieldKinds.h]: first("descriptionHash", readHash),
+  [fieldKinds.f]: first("fallback", readFallback),
+  [fieldKinds.r]: (fields, words) => {
+    fields.routeHints.push(readHops(toBytes(words), (key) => key));
+  },
+};
+
+const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+
+function readText(bytes: Buffer): string {
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    throw new LndError("descriptionNotText");
+  }
+}
+
+function readFallback(words: readonly number[]): FallbackAddress | undefined {
+  if (words.length < 2) throw new LndError("emptyFallback");
+  const [version = 0, ...rest] = words;
+  if (![0, 1, 17, 18].includes(version)) return undefined;
+  const program = toBytes(rest);
+  if (version === 0 && program.length !== 20 && program.length !== 32) {
+    throw new LndError("fallbackProgramLength", program.length);
+  }
+  if (version === 1 && program.length !== 32) throw new LndError("fallbackTaprootLength");
+  if (version > 1 && program.length !== 20) {
+    throw new LndError("fallbackHashLength", version === 17 ? "pkHash" : "scriptHash");
+  }
+  return { version, program };
+}
+
+function readFeatures(words: readonly number[]): readonly number[] {
+  const bits = words.flatMap((word, place) =>
+    [0, 1, 2, 3, 4]
+      .filter((bit) => (word >> bit) & 1)
+      .map((bit) => (words.length - 1 - place) * 5 + bit),
+  );
+  return bits.sort((a, b) => a - b);
+}
+
+/** The hops of a route hint. Throws LndError. */
+export function readHops(bytes: Buffer, readKey: (bytes: Buffer) => Buffer): readonly HopHint[] {
+  if (bytes.length % hopHintBytes !== 0) throw new LndError("hopHintLength");
+  if (bytes.length === 0) throw new LndError("emptyRouteHint");
+  return Array.from({ length: bytes.length / hopHintBytes }, (_value, index) => {
+    const hop = bytes.subarray(index * hopHintBytes, (index + 1) * hopHintBytes);
+    return {
+      nodeId: readKey(hop.subarray(0, 33)),
+      channelId: hop.readBigUInt64BE(33),
+      feeBaseMsat: hop.readUInt32BE(41),
+      feeProportionalMillionths: hop.readUInt32BE(45),
+      cltvExpiryDelta: hop.readUInt16BE(49),
+    };
+  });
+}

@@ -1,0 +1,329 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createVirtualClock, settle } from "@leaderlab/clock";
+import { createMemoryStore, createNotices, Deferred, KeyedQueue, until } from "@leaderlab/lnd-node";
+import { assertHas } from "@leaderlab/lnd-node/testing";
+import { bigSize } from "../encoding/big-size.ts";
+import { encodeRecords } from "../htlc/custom-records.ts";
+import { createLightningNetwork } from "../htlc/lightning-network.ts";
+import type {
+  AttemptFailure,
+  PaymentAttempt,
+  PaymentHop,
+  PaymentRecord,
+} from "../htlc/payment-record.ts";
+import { MissionControl, pairResults } from "../routing/mission-control.ts";
+import type { PathOrder, Paths } from "../routing/paths.ts";
+import { answerConcurrently } from "../services/legacy/answer-concurrently.ts";
+import { failedAttempt } from "./failed-attempt.ts";
+import { checkAttempt, withReason, withResult } from "./payment-state.ts";
+import { createPaymentStore } from "./payment-store.ts";
+import { planAttempt } from "./plan-attempt.ts";
+import { ScriptedPayments } from "./scripted-payments.ts";
+
+const never = new AbortController().signal;
+const payment: PaymentRecord = {
+  ...{
+    index: 1,
+    hash: "01",
+    destination: "c",
+    paymentAddr: "",
+    valueMsat: "1000",
+    paymentRequest: "",
+  },
+  ...{ finalCltvDelta: 80, createdUnixMs: 0, preimage: "", attempts: [], firstHopRecords: {} },
+  ...{ status: "IN_FLIGHT", failureReason: "FAILURE_REASON_NONE" },
+};
+
+/** From a over b to c, for a fee of 10. */
+function routeOf(amountMsat: number | bigint, last: Partial<PaymentHop> = {}) {
+  const hop = { chanId: "1", forwardMsat: String(amountMsat), expiry: 0 };
+  const hops = [
+    { ...hop, pubKey: "b" },
+    { ...hop, pubKey: "c", ...last },
+  ];
+  return { hops, totalMsat: String(BigInt(amountMsat) + 10n), totalTimeLock: 0 };
+}
+
+const inParts = { paymentAddr: "02", totalMsat: "1000" };
+const failure = (code: AttemptFailure["code"], sourceIndex: number) => ({
+  code,
+  sourceIndex,
+  height: 0,
+});
+
+function attempt(amountMsat: number, changes: Partial<PaymentAttempt> = {}): PaymentAttempt {
+  const route = routeOf(amountMsat, inParts);
+  return {
+    id: 1,
+    route,
+    hash: "01",
+    status: "IN_FLIGHT",
+    startUnixMs: 0,
+    endUnixMs: 1000,
+    ...changes,
+  };
+}
+
+const succeeded = (amountMsat: number) => attempt(amountMsat, { status: "SUCCEEDED" });
+const failed = (amountMsat: number, ...why: Parameters<typeof failure>) =>
+  attempt(amountMsat, { status: "FAILED", failure: failure(...why) });
+
+test("an attempt must fit the earlier ones, and cannot exceed the amount", () => {
+  const begun = { ...payment, attempts: [attempt(600)] };
+  const many = Array<PaymentAttempt>(1100).fill(attempt(1, { status: "FAILED" }));
+  checkAttempt(begun, routeOf(400, inParts));
+  checkAttempt({ ...payment, attempts: many.slice(1) }, routeOf(1000));
+  for (const [before, route, text] of [
+    [{ ...begun, status: "SUCCEEDED" }, routeOf(1), /already paid/],
+    [{ ...begun, preimage: "03" }, routeOf(1), /has settled htlcs/],
+    [withReason(begun, "FAILURE_REASON_ERROR"), routeOf(1), /has failure reason/],
+    [{ ...payment, attempts: many }, routeOf(1000), /at most 1100 attempts/],
+    [{ ...payment, attempts: [attempt(1, { route: routeOf(1) })] }, routeOf(1, inParts), /non-MPP/],
+    [begun, routeOf(1, { ...inParts, paymentAddr: "09" }), /address mismatch/],
+    [begun, routeOf(1, { ...inParts, totalMsat: "9" }), /total amount mismatch/],
+    [payment, routeOf(999), /doesn't match payment amount/],
+    [begun, routeOf(401, inParts), /attempted=1001 mSAT, payment amount=1000/],
+  ] as const) {
+    assert.throws(() => checkAttempt(before, route), text);
+  }
+});
+
+test("a payment ends with its last attempt, and keeps its first reason", () => {
+  const both = { ...payment, attempts: [attempt(500), attempt(500, { id: 2 })] };
+  const doomed = withResult(both, 1, { reason: "FAILURE_REASON_TIMEOUT" }, 5);
+  assertHas(doomed, { status: "IN_FLIGHT", attempts: [{ status: "FAILED", endUnixMs: 5 }, {}] });
+  assert.equal(withResult(doomed, 1, { preimage: "03" }, 6), doomed);
+  assertHas(withResult(doomed, 2, { reason: "FAILURE_REASON_ERROR" }, 6), {
+    ...{ status: "FAILED", failureReason: "FAILURE_REASON_TIMEOUT" },
+  });
+  const paid = withResult(both, 1, { preimage: "03" }, 5);
+  assertHas(withResult(paid, 2, { reason: "FAILURE_REASON_ERROR" }, 6), {
+    ...{ status: "SUCCEEDED", failureReason: "FAILURE_REASON_NONE" },
+  });
+});
+
+test("only the payee's refusal and the payer's own wrong expiry end a payment; a blinded path hides the cause", () => {
+  for (const [code, sourceIndex, reason] of [
+    ["INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS", 2, "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS"],
+    ["EXPIRY_TOO_SOON", 0, "FAILURE_REASON_ERROR"],
+    ["EXPIRY_TOO_FAR", 0, "FAILURE_REASON_ERROR"],
+    ["EXPIRY_TOO_SOON", 1, undefined],
+    ["UNKNOWN_NEXT_PEER", 0, undefined],
+  ] as const) {
+    assert.equal(failedAttempt(failure(code, sourceIndex), routeOf(1), undefined).reason, reason);
+  }
+  for (const [blindedAt, sourceIndex, code] of [
+    [0, 0, "MPP_TIMEOUT"],
+    [0, 1, "INVALID_ONION_BLINDING"],
+    [1, 2, "MPP_TIMEOUT"],
+  ] as const) {
+    const hops = routeOf(1).hops.map((hop, at) =>
+      at === blindedAt ? { ...hop, blindingPoint: "02" } : hop,
+    );
+    const result = failedAttempt(
+      failure("MPP_TIMEOUT", sourceIndex),
+      { ...routeOf(1), hops },
+      undefined,
+    );
+    assertHas(result.failure, { code, sourceIndex });
+  }
+});
+
+test("a payment is halved down to 10,000 satoshis while parts are left, within what remains of its fee limit", async () => {
+  const plan = async (changes: Partial<PaymentRecord>, answer = "FAILURE_REASON_NO_ROUTE") => {
+    const orders: PathOrder[] = [];
+    const paths = {
+      find: async (order: PathOrder) => orders.push(order) && answer,
+    } as unknown as Paths;
+    const missionControl = new MissionControl("a", { unixNow: () => 0 });
+    await planAttempt({ ...payment, ...changes }, { identity: "a", paths, missionControl });
+    return { amounts: orders.map(({ amountMsat }) => Number(amountMsat)), order: orders[0] };
+  };
+  const limits = { feeMsat: "25", maxParts: 2 };
+  const large = { valueMsat: "40000000", limits };
+  assertHas(await plan(large), { amounts: [4e7, 2e7, 1e7] });
+  assertHas(await plan({ ...large, valueMsat: "19999999" }), { amounts: [19_999_999] });
+  assertHas(await plan(large, "FAILURE_REASON_INSUFFICIENT_BALANCE"), { amounts: [4e7] });
+  assertHas(await plan({ valueMsat: "40000000" }), { amounts: [4e7], order: { feeMsat: "0" } });
+  assertHas(await plan({ ...large, attempts: [attempt(1)] }), {
+    amounts: [4e7 - 1],
+    order: { feeMsat: "15" },
+  });
+  assertHas(await plan({ ...large, limits: { ...limits, maxPartMsat: "1" } }), { amounts: [1] });
+  const { order } = await plan({ attempts: [failed(500, "TEMPORARY_CHANNEL_FAILURE", 1)] });
+  const chance = (from: string, to: string, amountMsat: bigint) =>
+    order?.probability?.({ from, to, capacityMsat: 0n }, amountMsat);
+  assert.deepEqual(
+    [
+      chance("b", "c", 500n),
+      chance("b", "c", 499n),
+      chance("b", "d", 500n),
+      chance("d", "c", 500n),
+    ],
+    [0, 0.6, 0.6, 0.6],
+  );
+});
+
+test("a failure is blamed on the pair after its source, and only some depend on the amount", () => {
+  const reached = { from: "a", to: "b", isSuccess: true, amountMsat: 510n };
+  const second = (isSuccess: boolean, amountMsat: bigint) => [
+    reached,
+    { from: "b", to: "c", isSuccess, amountMsat },
+  ];
+  for (const [ended, expected] of [
+    [attempt(500), []],
+    [failed(500, "UNKNOWN_NEXT_PEER", 0), []],
+    [succeeded(500), second(true, 500n)],
+    [failed(500, "MPP_TIMEOUT", 2), second(true, 500n)],
+    [failed(500, "TEMPORARY_CHANNEL_FAILURE", 1), second(false, 500n)],
+    [failed(500, "INVALID_ONION_BLINDING", 1), second(false, 500n)],
+    [failed(500, "FEE_INSUFFICIENT", 1), second(false, 0n)],
+    [failed(500, "FINAL_INCORRECT_HTLC_AMOUNT", 2), second(false, 0n)],
+  ] as const) {
+    assert.deepEqual(pairResults(ended, "a"), expected);
+  }
+});
+
+test("mission control keeps successes below failures, and a failure fades by half each hour", async () => {
+  const clock = createVirtualClock(1000);
+  const control = new MissionControl("a", clock);
+  const chance = (amountMsat: bigint, to = "c", capacityMsat = 0n, from = "b") =>
+    Number(control.probability({ from, to, capacityMsat }, amountMsat).toFixed(4));
+  const learn = (ended: PaymentAttempt, successMsat: bigint, failMsat: bigint) => {
+    control.learn(ended);
+    assertHas(control.pair("b", "c"), { successMsat, failMsat });
+  };
+  assert.deepEqual([chance(1n), chance(1n, "b", 0n, "a"), chance(1n, "c", 1n)], [0.6, 1, 0.4497]);
+  assert.equal(chance(9999n, "c", 10_000n), 0.45);
+  learn(succeeded(500), 500n, 0n);
+  learn(succeeded(400), 500n, 0n);
+  assert.deepEqual([chance(500n), chance(501n), chance(500n, "d")], [0.95, 0.6, 0.775]);
+  learn(failed(500, "TEMPORARY_CHANNEL_FAILURE", 1), 499n, 500n);
+  assert.deepEqual([chance(499n), chance(500n), chance(500n, "d")], [0.95, 0, 0.6 / 2]);
+  await clock.advance(3_600_000);
+  assert.deepEqual([chance(500n), chance(500n, "d")], [0.2, 0.4]);
+  learn(succeeded(500), 500n, 501n);
+  learn(failed(500, "FEE_INSUFFICIENT", 1), 0n, 0n);
+  assert.equal(control.pairs.length, 2);
+});
+
+test("an attempt is stored only if its payment is as it was planned, and payments are listed across pages", async () => {
+  const store = createPaymentStore(createMemoryStore(), () => 0);
+  const planned = await store.begin(payment);
+  const first = { route: routeOf(500, inParts), hash: "01", startUnixMs: 0 };
+  assertHas(await store.attempt(planned, first), { attempts: [{ id: 1, endUnixMs: 0 }] });
+  assertHas(await store.attempt(planned, first), { attempts: [{ id: 1 }] });
+  await assert.rejects(store.attemptManually(payment, first, false), /in transition/);
+  assertHas(await store.attemptManually(payment, first, true), {
+    index: 1,
+    attempts: [{}, { id: 2 }],
+  });
+  await assert.rejects(
+    store.update("09", (same) => same),
+    /isn't initiated/,
+  );
+  const ascending = Array.from({ length: 1002 }, (_, index) => index + 1);
+  for (const index of ascending.slice(1))
+    await store.begin({ ...payment, hash: String(index).padStart(4, "0") });
+  const [forward, backward] = [[], []] as [number[], number[]];
+  for await (const { index } of store.list({ offset: 0, isReversed: false })) forward.push(index);
+  for await (const { index } of store.list({ offset: 0, isReversed: true }))
+    backward.unshift(index);
+  assert.deepEqual([forward, backward], [ascending, ascending]);
+});
+
+test("numbers have the sizes of BOLT 1's test vectors, and records are sorted by type", () => {
+  for (const [value, text] of [
+    [252n, "fc"],
+    [253n, "fd00fd"],
+    [65_535n, "fdffff"],
+    [65_536n, "fe00010000"],
+    [4_294_967_295n, "feffffffff"],
+    [4_294_967_296n, "ff0000000100000000"],
+  ] as const) {
+    assert.equal(bigSize(value).toString("hex"), text);
+  }
+  assert.equal(encodeRecords({ 9: "aa", 2: "" }).toString("hex"), "02000901aa");
+});
+
+test("a test decides once about all parts of a payment, with their total", async () => {
+  const network = new ScriptedPayments(createLightningNetwork());
+  const asked: bigint[] = [];
+  network.decideWith(({ amountMsat }) =>
+    asked.push(amountMsat) === 1 ? { preimage: "03" } : undefined,
+  );
+  const receive = (await network.find("c")) ?? assert.fail();
+  const htlc = { chanId: "1", htlcIndex: 0, acceptHeight: 0, expiryHeight: 0 };
+  const outcomes = [];
+  for (const [paymentIndex, amountMsat] of [
+    [1, 5n],
+    [1, 5n],
+    [2, 5n],
+    [1, 10n],
+  ] as const) {
+    const part = { hash: "01", paymentAddr: "", totalMsat: "10", htlc, paymentIndex, amountMsat };
+    outcomes.push((await receive(part, never)).outcome);
+  }
+  assert.deepEqual(
+    [outcomes, asked],
+    [
+      ["settled", "settled", "failed", "failed"],
+      [10n, 10n, 10n],
+    ],
+  );
+});
+
+test("a stream's requests are answered as they finish, no more than the limit at once", async () => {
+  const answers = [0, 1, 2].map(() => new Deferred<string>());
+  const [begun, answered] = [[] as number[], [] as string[]];
+  const requests = (async function* () {
+    yield* [0, 1, 2];
+  })();
+  const reading = (async () => {
+    const answer = (index: number) => answers[begun.push(index) - 1]?.promise ?? assert.fail();
+    for await (const one of answerConcurrently(requests, 2, answer)) answered.push(one);
+  })();
+  await settle();
+  assert.deepEqual(begun, [0, 1]);
+  for (const index of [1, 2, 0]) {
+    answers[index]?.resolve(`answer ${index}`);
+    await settle();
+  }
+  await reading;
+  assert.deepEqual(answered, ["answer 1", "answer 2", "answer 0"]);
+});
+
+test("changes of one record run in order, also after one has failed", async () => {
+  const [queue, gates, begun] = [
+    new KeyedQueue(),
+    [new Deferred<void>(), new Deferred<void>()],
+    [] as string[],
+  ];
+  const run = (key: string, name: string, gate?: Deferred<void>) =>
+    void queue.run(key, async () => begun.push(name) && gate?.promise).catch(() => {});
+  run("a", "first", gates[0]);
+  run("a", "second", gates[1]);
+  gates[0]?.reject(new Error("failed"));
+  await settle();
+  run("a", "third");
+  run("b", "other");
+  gates[1]?.resolve();
+  await settle();
+  assert.deepEqual(begun, ["first", "second", "other", "third"]);
+});
+
+test("a subscriber may fall 10,000 notices behind, and no more", async () => {
+  const notices = createNotices<number>();
+  const slower = notices.subscribe(never)[Symbol.asyncIterator]();
+  notices.publish(-1);
+  const slow = notices.subscribe(never)[Symbol.asyncIterator]();
+  for (let count = 0; count < 10_000; count++) notices.publish(count);
+  assert.equal((await slow.next()).value, 0);
+  await assert.rejects(slower.next(), { code: "RESOURCE_EXHAUSTED" });
+  const gone = AbortSignal.abort();
+  assert.deepEqual(
+    [await until(notices, () => false, gone), await until(notices, () => true, gone)],
+    [false, true],
+  );
+});

@@ -1,0 +1,133 @@
+import type * as lnd from "@leaderlab/proto/lnd";
+import { genesisHash } from "../chain/chain-tip.ts";
+import { describeShare } from "../htlc/amp.ts";
+import { bytesByType } from "../htlc/custom-records.ts";
+import {
+  type AttemptFailure,
+  incomingMsat,
+  lastHopOf,
+  type PaymentAttempt,
+  type PaymentHop,
+  type PaymentRecord,
+  type PaymentRoute,
+  routeFeeMsat,
+} from "../htlc/payment-record.ts";
+
+const noPreimage = "00".repeat(32);
+
+/** A payment in the form of lnd's responses. Mirrors: lnd routerrpc MarshallPayment. */
+export function describePayment(payment: PaymentRecord, omitsHops = false): lnd.PaymentInput {
+  const feeMsat = payment.attempts
+    .filter(({ status }) => status === "SUCCEEDED")
+    .reduce((sum, { route }) => sum + routeFeeMsat(route), 0n);
+  return {
+    payment_hash: payment.hash,
+    value: inSat(payment.valueMsat),
+    creation_date: Math.floor(payment.createdUnixMs / 1000),
+    fee: inSat(feeMsat),
+    fee_sat: inSat(feeMsat),
+    fee_msat: String(feeMsat),
+    payment_preimage: payment.preimage === "" ? noPreimage : payment.preimage,
+    value_sat: inSat(payment.valueMsat),
+    value_msat: payment.valueMsat,
+    payment_request: payment.paymentRequest,
+    status: payment.status,
+    creation_time_ns: nanoseconds(payment.createdUnixMs),
+    htlcs: payment.attempts.map((attempt) => describeAttempt(attempt, omitsHops)),
+    payment_index: payment.index,
+    failure_reason: payment.failureReason,
+    first_hop_custom_records: bytesByType(payment.firstHopRecords),
+  };
+}
+
+/** One attempt of a payment. */
+export function describeAttempt(attempt: PaymentAttempt, omitsHops = false): lnd.HTLCAttemptInput {
+  const { failure, route } = attempt;
+  return {
+    attempt_id: attempt.id,
+    status: attempt.status,
+    attempt_time_ns: nanoseconds(attempt.startUnixMs),
+    resolve_time_ns: nanoseconds(attempt.endUnixMs),
+    preimage: bytesOf(attempt.preimage),
+    route: {
+      ...describeRoute(route),
+      first_hop_amount_msat: route.totalMsat,
+      ...(omitsHops && { hops: [] }),
+    },
+    ...(failure !== undefined && { failure: describeFailure(failure, route) }),
+  };
+}
+
+function describeFailure(
+  { code, sourceIndex, height, update }: AttemptFailure,
+  route: PaymentRoute,
+): lnd.FailureInput {
+  const isAboutAmount = code === "FEE_INSUFFICIENT" || code === "AMOUNT_BELOW_MINIMUM";
+  return {
+    code,
+    failure_source_index: sourceIndex,
+    ...(code === "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS" && { height }),
+    ...(isAboutAmount && { htlc_msat: String(incomingMsat(route, sourceIndex)) }),
+    ...(code.endsWith("INCORRECT_CLTV_EXPIRY") && {
+      cltv_expiry: route.hops[sourceIndex - 2]?.expiry ?? route.totalTimeLock,
+    }),
+    ...(update && {
+      // A lab's channels are on regtest, and their updates are not signed.
+      channel_update: {
+        ...update,
+        chain_hash: bytesOf(genesisHash("regtest")).reverse(),
+        signature: Buffer.alloc(64),
+      },
+    }),
+  };
+}
+
+/** A route in the form of lnd's responses. */
+export function describeRoute(route: PaymentRoute): lnd.RouteInput {
+  return {
+    total_time_lock: route.totalTimeLock,
+    total_fees: inSat(routeFeeMsat(route)),
+    total_fees_msat: String(routeFeeMsat(route)),
+    total_amt: inSat(route.totalMsat),
+    total_amt_msat: route.totalMsat,
+    hops: route.hops.map((hop, index) => describeHop(hop, incomingMsat(route, index), route)),
+  };
+}
+
+function describeHop(hop: PaymentHop, incoming: bigint, route: PaymentRoute): lnd.HopInput {
+  const { forwardMsat, paymentAddr, totalMsat: total_amt_msat } = hop;
+  // The first hop of a blinded path shows the fee of the whole path.
+  const outgoing = BigInt(forwardMsat) || BigInt(lastHopOf(route).forwardMsat);
+  const feeMsat = incoming === 0n ? 0n : incoming - outgoing;
+  return {
+    chan_id: hop.chanId,
+    // lnd has the amount that passes here, not the channel's capacity.
+    chan_capacity: inSat(incoming),
+    amt_to_forward: inSat(forwardMsat),
+    amt_to_forward_msat: forwardMsat,
+    fee: inSat(feeMsat),
+    fee_msat: String(feeMsat),
+    expiry: hop.expiry,
+    pub_key: hop.pubKey,
+    tlv_payload: true,
+    custom_records: bytesByType(hop.records ?? {}),
+    ...(paymentAddr === undefined
+      ? { total_amt_msat }
+      : { mpp_record: { payment_addr: bytesOf(paymentAddr), total_amt_msat } }),
+    ...(hop.amp && { amp_record: describeShare(hop.amp) }),
+    blinding_point: bytesOf(hop.blindingPoint),
+    encrypted_data: bytesOf(hop.encryptedData),
+  };
+}
+
+function bytesOf(hex = ""): Buffer {
+  return Buffer.from(hex, "hex");
+}
+
+function inSat(msat: string | bigint): string {
+  return String(BigInt(msat) / 1000n);
+}
+
+function nanoseconds(unixMs: number): string {
+  return String(BigInt(Math.floor(unixMs)) * 1_000_000n);
+}

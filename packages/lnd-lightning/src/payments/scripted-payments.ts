@@ -1,0 +1,81 @@
+import type { IncomingPayment } from "../htlc/incoming-payment.ts";
+import type { LightningNetwork, ReceivePayment, Reply } from "../htlc/lightning-network.ts";
+import type { FailureReason } from "../htlc/payment-record.ts";
+
+/** A payment that a node sends. */
+export interface OutgoingPayment {
+  /** In hexadecimal. */
+  readonly hash: string;
+  /** The payee's public key, in hexadecimal. */
+  readonly destination: string;
+  readonly amountMsat: bigint;
+}
+
+/** The result of a payment: the preimage of its hash in hexadecimal, or why it fails. */
+export type PaymentResult =
+  | { readonly preimage: string }
+  | { readonly failure: Exclude<FailureReason, "FAILURE_REASON_NONE"> };
+
+/** Decides about a payment; undefined leaves it to the network. */
+export type DecidePayment = (payment: OutgoingPayment) => PaymentResult | undefined;
+
+const maxDecisions = 10_000;
+
+/** A network on which a program can decide the result of payments. */
+export class ScriptedPayments implements LightningNetwork {
+  readonly #network: LightningNetwork;
+  /** By payment index: all parts of a payment get the same decision. */
+  readonly #decisions = new Map<number, PaymentResult | undefined>();
+  #decide: DecidePayment | undefined;
+
+  constructor(network: LightningNetwork) {
+    this.#network = network;
+  }
+
+  get ledger(): LightningNetwork["ledger"] {
+    return this.#network.ledger;
+  }
+
+  /** Every payment from now on is decided by this function. */
+  decideWith(decide: DecidePayment): void {
+    this.#decide = decide;
+  }
+
+  join(identity: string, receive: ReceivePayment): Promise<() => void> {
+    return this.#network.join(identity, receive);
+  }
+
+  #decideOnce(
+    { paymentIndex = 0, amountMsat, totalMsat }: IncomingPayment,
+    decide: (amountMsat: bigint) => PaymentResult | undefined,
+  ): PaymentResult | undefined {
+    if (totalMsat === undefined || amountMsat >= BigInt(totalMsat)) return decide(amountMsat);
+    if (!this.#decisions.has(paymentIndex)) {
+      if (this.#decisions.size >= maxDecisions) this.#decisions.clear();
+      this.#decisions.set(paymentIndex, decide(BigInt(totalMsat)));
+    }
+    return this.#decisions.get(paymentIndex);
+  }
+
+  async find(destination: string): Promise<ReceivePayment | undefined> {
+    const receive = await this.#network.find(destination);
+    const decide = this.#decide;
+    if (decide === undefined) return receive;
+    return async (payment, signal): Promise<Reply> => {
+      const result = this.#decideOnce(payment, (amountMsat) =>
+        decide({ ...payment, amountMsat, destination }),
+      );
+      if (result === undefined) {
+        return (
+          receive?.(payment, signal) ?? {
+            outcome: "failed",
+            reason: "FAILURE_REASON_INSUFFICIENT_BALANCE",
+          }
+        );
+      }
+      return "failure" in result
+        ? { outcome: "failed", reason: result.failure }
+        : { outcome: "settled", preimage: result.preimage };
+    };
+  }
+}

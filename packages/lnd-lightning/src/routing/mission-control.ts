@@ -1,0 +1,123 @@
+import type { Clock } from "@leaderlab/clock";
+import type { EdgeProbability } from "@leaderlab/ledger";
+import { incomingMsat, lastHopOf, type PaymentAttempt } from "../htlc/payment-record.ts";
+
+/** What one attempt showed about two neighbours. A failure of 0 applies to every amount. */
+export interface PairResult {
+  readonly from: string;
+  readonly to: string;
+  readonly isSuccess: boolean;
+  readonly amountMsat: bigint;
+}
+
+/** The largest amount that has passed between two neighbours, and the last that has not. A time of 0 means never. */
+export interface PairRecord {
+  readonly from: string;
+  readonly to: string;
+  successMsat: bigint;
+  successUnixMs: number;
+  failMsat: bigint;
+  failUnixMs: number;
+}
+
+/** The defaults of lnd's a-priori estimator. */
+export const apriori = {
+  halfLifeSeconds: 3600,
+  hopProbability: 0.6,
+  capacityFraction: 0.9999,
+} as const;
+/** What has worked will almost certainly work again. */
+const knownProbability = 0.95;
+const maxPairs = 10_000;
+
+/** Up to the node that reported a failure, each pair has worked. A node needs no history of its own channels' failures. */
+export function pairResults(
+  { route, failure, status }: PaymentAttempt,
+  identity: string,
+): readonly PairResult[] {
+  if (status !== "SUCCEEDED" && !failure?.sourceIndex) return [];
+  const { code = "", sourceIndex = route.hops.length } = failure ?? {};
+  const failedAt = code.startsWith("FINAL_") ? sourceIndex - 1 : sourceIndex;
+  const dependsOnAmount = code === "TEMPORARY_CHANNEL_FAILURE" || code === "INVALID_ONION_BLINDING";
+  return route.hops.slice(0, failedAt + 1).map(({ pubKey: to }, index) => {
+    const isSuccess = index < failedAt;
+    const sentMsat = incomingMsat(route, index) || BigInt(lastHopOf(route).forwardMsat);
+    const from = route.hops[index - 1]?.pubKey ?? identity;
+    return { from, to, isSuccess, amountMsat: isSuccess || dependsOnAmount ? sentMsat : 0n };
+  });
+}
+
+/** What a node has learnt from its payments. Mirrors: lnd routing.MissionControl. */
+export class MissionControl {
+  readonly #identity: string;
+  readonly #clock: Pick<Clock, "unixNow">;
+  /** By `from`, then by `to`. */
+  readonly #pairs = new Map<string, Map<string, PairRecord>>();
+  #count = 0;
+
+  constructor(identity: string, clock: Pick<Clock, "unixNow">) {
+    this.#identity = identity;
+    this.#clock = clock;
+  }
+
+  get pairs(): readonly PairRecord[] {
+    return [...this.#pairs.values()].flatMap((byTarget) => [...byTarget.values()]);
+  }
+
+  pair(from: string, to: string): PairRecord | undefined {
+    return this.#pairs.get(from)?.get(to);
+  }
+
+  reset(): void {
+    this.#pairs.clear();
+    this.#count = 0;
+  }
+
+  learn(attempt: PaymentAttempt): void {
+    for (const { from, to, isSuccess, amountMsat } of pairResults(attempt, this.#identity)) {
+      const pair = this.pair(from, to) ?? this.#add(from, to);
+      if (isSuccess) {
+        pair.successUnixMs = attempt.endUnixMs;
+        if (amountMsat > pair.successMsat) pair.successMsat = amountMsat;
+        if (pair.failUnixMs > 0 && amountMsat >= pair.failMsat) pair.failMsat = amountMsat + 1n;
+      } else {
+        pair.failUnixMs = attempt.endUnixMs;
+        pair.failMsat = amountMsat;
+        if (amountMsat <= pair.successMsat) pair.successMsat = amountMsat && amountMsat - 1n;
+      }
+    }
+  }
+
+  /** An untried pair is judged by the other pairs of its first node; a failure fades with the half-life. */
+  readonly probability: EdgeProbability = ({ from, to, capacityMsat }, amountMsat) => {
+    if (from === this.#identity) return 1;
+    const hasWorked = (pair: PairRecord) => amountMsat <= pair.successMsat;
+    const penalty = ({ failMsat, failUnixMs }: PairRecord) =>
+      failUnixMs > 0 && amountMsat >= failMsat
+        ? 2 ** (Math.min(0, failUnixMs - this.#clock.unixNow()) / 1000 / apriori.halfLifeSeconds)
+        : 0;
+    const own = this.pair(from, to);
+    if (own && hasWorked(own)) return knownProbability;
+    const siblings = [...(this.#pairs.get(from)?.values() ?? [])];
+    const successes = siblings.filter(hasWorked).length;
+    const failures = siblings.reduce((sum, pair) => sum + penalty(pair), 0);
+    const untried = apriori.hopProbability * capacityFactor(amountMsat, capacityMsat);
+    const ofNode = (untried + successes * knownProbability) / (1 + successes + failures);
+    return ofNode * (1 - (own ? penalty(own) : 0));
+  };
+
+  #add(from: string, to: string): PairRecord {
+    // Each blinded invoice brings new keys.
+    if (this.#count++ >= maxPairs) this.reset();
+    const pair = { from, to, successMsat: 0n, successUnixMs: 0, failMsat: 0n, failUnixMs: 0 };
+    this.#pairs.set(from, (this.#pairs.get(from) ?? new Map()).set(to, pair));
+    return pair;
+  }
+}
+
+/** Falls from 1 as the amount nears the capacity, which is 0 when unknown. */
+function capacityFactor(amountMsat: bigint, capacityMsat: bigint): number {
+  if (capacityMsat === 0n) return 1;
+  const share = Number(amountMsat) / Number(capacityMsat);
+  return 1 - 0.5 / (1 + Math.exp((apriori.capacityFraction - share) / 0.025));
+}

@@ -1,0 +1,133 @@
+import { goJoinPath } from "@leaderlab/golang";
+import {
+  describeFlags,
+  LndError,
+  masterRelease,
+  type NodeContext,
+  type Server,
+  type ServerHooks,
+  type UnlockedWallet,
+} from "@leaderlab/lnd-node";
+import {
+  backUpChannelsAtStop,
+  keepBackupFile,
+  refreshBackupFile,
+} from "../backup/channel-backup.ts";
+import { chainTip } from "../chain/chain-tip.ts";
+import { createLightningNetwork, type LightningNetwork } from "../htlc/lightning-network.ts";
+import type { NodeFacts } from "../node/describe-node.ts";
+import { createNodeServices, type NodeServices } from "../node/node-services.ts";
+import { createLndEndpoints } from "../services/lnd-services.ts";
+import type { UsageCounter } from "../versions/api-usage.ts";
+import { asVersion, hasMethod } from "../versions/as-version.ts";
+import { VersionSchema } from "../versions/version-schema.ts";
+
+/** Options of a node's Lightning server. */
+export interface LightningServerOptions {
+  /** The network through which the node pays and is paid. Default: one with only this node. */
+  readonly lightning?: LightningNetwork;
+  /** Counters that record which parts of lnd's API clients use. Default: none. */
+  readonly counters?: readonly UsageCounter[];
+}
+
+/**
+ * Creates the server that gives a node invoices, payments, channels and an on-chain wallet.
+ *
+ * @example
+ * const node = await startNode(config, options, (node) => createLightningServer(node));
+ */
+export function createLightningServer(
+  node: NodeContext,
+  { lightning, counters = [] }: LightningServerOptions = {},
+): Server {
+  const { config, clock, random, log } = node;
+  const { release = masterRelease } = config;
+  let services: NodeServices | undefined;
+  const facts = () => getNodeFacts(node, lightning, services);
+  return {
+    createEndpoints: (builtIn) =>
+      createLndEndpoints(builtIn, {
+        ...node,
+        release,
+        facts,
+        served() {
+          if (services === undefined) throw new LndError("serviceNotReady");
+          return services;
+        },
+        hasMacaroons: config.macaroons.isEnabled,
+        describeFlags: () => describeFlags(config),
+      })
+        .filter(({ method }) => hasMethod(release.api, method.path))
+        .map((endpoint) => asVersion(release.api, endpoint)),
+    routerOptions: () => ({
+      interceptors: counters.map((counter) => counter.interceptor),
+      view: {
+        schema: VersionSchema.of(release.api),
+        onUnknown(kind, name) {
+          for (const counter of counters) counter.onUnknown(kind, name);
+        },
+      },
+    }),
+    async open(wallet) {
+      services = await createNodeServices({
+        ...wallet,
+        config,
+        clock,
+        random,
+        log,
+        lightning: lightning ?? createLightningNetwork(),
+        blockHeight: () => facts().tip.height,
+      });
+      return createHooks(node, wallet, services);
+    },
+  };
+}
+
+/** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
+function createHooks(
+  { config, files, log }: NodeContext,
+  { store, signal }: UnlockedWallet,
+  { backup, streams, payments }: NodeServices,
+): ServerHooks {
+  const path = goJoinPath(config.networkDir, "channel.backup");
+  const refresh = () => refreshBackupFile(files, path, backup);
+  return {
+    onStarting() {
+      refresh();
+      void keepBackupFile(streams.backups.subscribe(signal), refresh, log);
+    },
+    onServing() {
+      // An unreachable database must not stop the node here.
+      payments.resume().catch((error) => {
+        if (!signal.aborted) log("ERR", "CRTR", String(error));
+      });
+    },
+    onStopping: () => backUpChannelsAtStop({ store, log, refresh }),
+  };
+}
+
+/** Collects the values that GetInfo reports. */
+function getNodeFacts(
+  { config, overrides, hub, startedAt }: NodeContext,
+  lightning: LightningNetwork | undefined,
+  services: NodeServices | undefined,
+): NodeFacts {
+  const { syncedToChain, blockHeight } = overrides.settings;
+  const chain = lightning?.ledger?.chain;
+  const tip = chain
+    ? { ...chain.tip, isWalletSynced: true }
+    : chainTip(config.chainBackend, config.network, startedAt);
+  return {
+    identityPubkey: services?.identity ?? "",
+    alias: config.alias,
+    color: config.color,
+    ...services?.announcement,
+    features: config.features,
+    requiresInterceptor: config.payments.requiresInterceptor,
+    network: config.network,
+    startedAt,
+    tip: blockHeight === null ? tip : { ...tip, height: blockHeight },
+    isSyncedToChain: syncedToChain || chain !== undefined,
+    isServing: hub.state === "SERVER_ACTIVE",
+  };
+}

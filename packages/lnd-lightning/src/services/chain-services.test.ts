@@ -1,0 +1,155 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
+import { assertHas } from "@leaderlab/lnd-node/testing";
+import * as lnd from "@leaderlab/proto/lnd";
+import {
+  bytes,
+  createChainLab,
+  createMemoryLab,
+  foreignAddress,
+  foreignKey,
+  hex,
+  kit,
+  ln,
+  scriptOf,
+} from "../testing/memory-lab.ts";
+
+const { GetBestBlock, GetBlock, GetBlockHash, GetBlockHeader } = lnd.chainKit.methods;
+const notifier = lnd.chainNotifier.methods;
+const lab = await createChainLab();
+const node = await lab.start();
+const reversed = (text: string) => hex(text).reverse();
+const spend = () => node.call(ln.SendCoins, { addr: foreignAddress, send_all: true });
+
+test("a block is found by its height, and its header hashes to its id", async () => {
+  const { block_hash, block_height } = await node.call(GetBestBlock);
+  assert.equal(block_height, lab.height());
+  assert.deepEqual(await node.call(GetBlockHash, { block_height }), { block_hash });
+  const { raw_block_header } = await node.call(GetBlockHeader, { block_hash });
+  assert.deepEqual(sha256(sha256(raw_block_header)), block_hash);
+  const { raw_block } = await node.call(GetBlock, { block_hash });
+  assert.deepEqual(raw_block.subarray(0, 80), raw_block_header);
+  await node.refuses(GetBlockHash, {}, [[{ block_height: block_height + 1 }, "out of range"]]);
+  assertHas(await node.call(ln.GetInfo), { block_height, num_peers: 0, synced_to_graph: false });
+  await node.refuses(GetBlock, {}, [[{ block_hash: bytes(32) }, "block not found"]]);
+});
+
+test("a subscriber to blocks gets the tip, or what it has missed, and then each new one", async () => {
+  const top = lab.height();
+  const fresh = node.stream(notifier.RegisterBlockEpochNtfn);
+  const behind = node.stream(notifier.RegisterBlockEpochNtfn, { hash: bytes(1), height: top - 2 });
+  assertHas(await fresh.take(), [{ height: top, hash: reversed(lab.ledger.chain.tip.hash) }]);
+  await lab.mine();
+  assertHas(await fresh.take(), [{ height: top + 1, hash: reversed(lab.ledger.chain.tip.hash) }]);
+  assertHas(await behind.take(), [{ height: top - 1 }, { height: top }, { height: top + 1 }]);
+  fresh.cancel();
+  assert.equal(await fresh.ending(), "OK");
+  await lab.restart(node);
+  assert.equal(await behind.ending(), "chain notifier shutting down");
+});
+
+test("a confirmation is reported at the wanted depth, for a transaction or a script", async () => {
+  await lab.fund(node, 50_000);
+  const { txid } = await spend();
+  const script = hex(scriptOf(foreignAddress));
+  const height = lab.height() + 1;
+  const register = (request: lnd.chainrpc.ConfRequestInput) =>
+    node.stream(notifier.RegisterConfirmationsNtfn, { num_confs: 1, script, ...request });
+  const byId = register({ txid: reversed(txid), script: bytes(1), num_confs: 2 });
+  const byScript = register({ txid: bytes(32, 0), height_hint: height, include_block: true });
+  const [tooLate, deepest] = [register({ height_hint: height + 1 }), register({ num_confs: 144 })];
+  assert.deepEqual(await byScript.take(), []);
+  await lab.mine();
+  assert.deepEqual(await byId.take(), []);
+  const { conf } = await byScript.one();
+  const block_hash = reversed(lab.ledger.chain.tip.hash);
+  const { raw_block } = await node.call(GetBlock, { block_hash });
+  assertHas(conf, { block_hash, block_height: height, tx_index: 1, raw_block });
+  assert.equal(lab.ledger.read(conf?.raw_tx ?? bytes(0)).txid, txid);
+  await lab.mine();
+  assertHas(await byId.one(), { conf: { block_height: height, raw_block: bytes(0) } });
+  assertHas(await register({}).one(), { conf: { block_height: height } });
+  assert.deepEqual([await tooLate.take(), await deepest.take()], [[], []]);
+  assert.deepEqual([byId.end, deepest.end], [undefined, undefined]);
+  await node.refuses(notifier.RegisterConfirmationsNtfn, {}, [
+    [{ num_confs: 0 }, "between 1 and 144"],
+    [{ num_confs: 145 }, "between 1 and 144"],
+  ]);
+});
+
+test("a spend is reported once it is in a block, for an outpoint or a script", async () => {
+  const coins = [await lab.fund(node, 50_000), await lab.fund(node, 60_000)];
+  const height = lab.height() + 1;
+  const register = (request: lnd.chainrpc.SpendRequestInput) =>
+    node.stream(notifier.RegisterSpendNtfn, request);
+  const watched = coins.map(({ txid, outpoint, script }) => {
+    const point = { hash: reversed(txid), index: outpoint.output_index };
+    const byScript = {
+      outpoint: { hash: bytes(32, 0), index: 9 },
+      script: hex(script),
+      height_hint: height,
+    };
+    return { txid, point, byScript, streams: [register({ outpoint: point }), register(byScript)] };
+  });
+  const { txid } = await spend();
+  for (const { point } of watched) assert.deepEqual(await register({ outpoint: point }).take(), []);
+  await lab.mine();
+  const inputs = lab.ledger.chain.transaction(txid)?.inputs ?? [];
+  for (const { streams, point, byScript, ...coin } of watched) {
+    for (const stream of [...streams, register(byScript)]) {
+      assertHas((await stream.one()).spend, {
+        spending_outpoint: point,
+        spending_tx_hash: reversed(txid),
+        spending_height: height,
+        spending_input_index: inputs.findIndex((input) => input.txid === coin.txid),
+      });
+      assert.equal(stream.end, undefined);
+    }
+    assert.deepEqual(await register({ ...byScript, height_hint: height + 1 }).take(), []);
+  }
+});
+
+test("a node without a chain knows one empty block, and has no coins, peers or channels", async () => {
+  const alone = createMemoryLab();
+  const started = alone.nowUnix();
+  const lone = await alone.start();
+  const { block_hash, block_height } = await lone.call(GetBestBlock);
+  assert.equal(block_height, 1);
+  assert.deepEqual(await lone.call(GetBlockHash, { block_height: 7 }), { block_hash });
+  const header = bytes(80, 0);
+  header.writeUInt32LE(started, 68);
+  assert.deepEqual((await lone.call(GetBlockHeader)).raw_block_header, header);
+  assert.deepEqual((await lone.call(GetBlock)).raw_block, Buffer.concat([header, bytes(1, 0)]));
+  const silent = [
+    lone.stream(notifier.RegisterBlockEpochNtfn),
+    lone.stream(notifier.RegisterSpendNtfn),
+    lone.stream(notifier.RegisterConfirmationsNtfn, { num_confs: 1 }),
+  ];
+  for (const stream of silent) {
+    assert.deepEqual([await stream.take(), stream.end], [[], undefined]);
+    stream.cancel();
+    assert.equal(await stream.ending(), "OK");
+  }
+  assertHas(await lone.call(ln.GetInfo), {
+    ...{ synced_to_chain: false, synced_to_graph: false, wallet_synced: true, testnet: false },
+    ...{ alias: lone.key.slice(0, 20), block_hash: "1".padStart(64, "0"), uris: [] },
+    graph_cache_status: "GRAPH_CACHE_STATUS_LOADED",
+  });
+  assertHas(await lone.call(ln.DescribeGraph), {
+    nodes: [{ pub_key: lone.key, last_update: started, color: "#3399ff" }],
+    edges: [],
+  });
+  assertHas(await lone.call(ln.GetNetworkInfo), { avg_out_degree: Number.NaN, num_nodes: 0 });
+  assertHas(await lone.call(ln.WalletBalance), { total_balance: "0" });
+  assertHas(await lone.call(ln.GetTransactions), { transactions: [] });
+  assertHas(await lone.call(ln.ListChannels), { channels: [] });
+  assertHas(await lone.call(ln.ClosedChannels), { channels: [] });
+  assertHas(await lone.call(ln.ListAliases), { alias_maps: [] });
+  assertHas(await lone.call(ln.PendingChannels), { pending_open_channels: [] });
+  assertHas(await lone.call(kit.ListLeases), { locked_utxos: [] });
+  assertHas(await lone.call(kit.ListSweeps), { transaction_ids: { transaction_ids: [] } });
+  await lone.refuses(ln.SendCoins, {}, [[{ addr: foreignAddress }, "insufficient funds"]]);
+  await lone.refuses(kit.LeaseOutput, {}, [[{}, "LeaseOutput is not simulated"]]);
+  await lone.refuses(ln.ConnectPeer, {}, [[{ addr: { pubkey: foreignKey } }, "not simulated"]]);
+});

@@ -1,0 +1,114 @@
+import { LndError } from "@leaderlab/lnd-node";
+import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
+import * as lnd from "@leaderlab/proto/lnd";
+import type { Call, Endpoint, Handler, Handlers } from "@leaderlab/rpc";
+import type { LightningHandlers, LightningParts } from "../lightning/lightning-parts.ts";
+import { answerConcurrently } from "./answer-concurrently.ts";
+import {
+  attemptResponse,
+  hashOf,
+  paymentResponse,
+  toPaymentStatus,
+  toV2Request,
+} from "./legacy-messages.ts";
+
+const { SendPaymentV2, SendToRouteV2, TrackPaymentV2 } = lnd.router.methods;
+/** As in lnd. */
+const maxPaymentsPerStream = 2000;
+
+/** Finds a method's handler. */
+type FindHandler = <T extends MethodTypes>(method: MethodDefinition<T>) => Handler<T>;
+
+/** Adds the payment calls that lnd 0.21 removed to a node's endpoints. They call their replacements. */
+export function withLegacyPayments(
+  endpoints: readonly Endpoint[],
+  parts: LightningParts,
+): readonly Endpoint[] {
+  const find: FindHandler = ({ path }) =>
+    endpoints.find(({ method }) => method.path === path)?.handler as never;
+  const legacy = {
+    [lnd.lightning.name]: lightningHandlers(find, parts),
+    [lnd.router.name]: routerHandlers(find),
+  } as Record<string, Record<string, Endpoint["handler"]>>;
+  return endpoints.map((one) => ({
+    ...one,
+    handler: one.handler ?? legacy[one.service]?.[one.method.name],
+  }));
+}
+
+function lightningHandlers(
+  find: FindHandler,
+  { served, facts }: LightningParts,
+): LightningHandlers {
+  /** An invalid request fails the call; a failed payment is a response. */
+  const dispatch = async (payment_hash: Buffer, pay: () => Promise<lnd.SendResponseInput>) => {
+    if (!facts().isServing) throw new LndError("serverStarting");
+    try {
+      return { payment_hash, ...(await pay()) };
+    } catch (error) {
+      if (!(error instanceof LndError) || error.code !== "ALREADY_EXISTS") throw error;
+      return { payment_hash, payment_error: error.message };
+    }
+  };
+  const sendPayment = async (legacy: lnd.SendRequest, call: Call) => {
+    const { hash, request } = toV2Request(legacy, served().network);
+    return dispatch(hash, async () => {
+      for await (const final of find(SendPaymentV2)(complete(SendPaymentV2, request), call)) {
+        return paymentResponse(final);
+      }
+      throw new LndError("serverExiting");
+    });
+  };
+  const sendToRoute = async (legacy: lnd.SendToRouteRequest, call: Call) => {
+    const request = {
+      ...complete(SendToRouteV2, { payment_hash: hashOf(legacy) }),
+      route: legacy.route,
+    };
+    return dispatch(request.payment_hash, async () =>
+      attemptResponse(await find(SendToRouteV2)(request, call)),
+    );
+  };
+  return {
+    SendPaymentSync: sendPayment,
+    SendToRouteSync: sendToRoute,
+    SendPayment: (requests, call) =>
+      answerConcurrently(requests, maxPaymentsPerStream, (one) =>
+        sendPayment(one, call).catch(asResponse),
+      ),
+    SendToRoute: (requests, call) =>
+      answerConcurrently(requests, maxPaymentsPerStream, (one) => {
+        if (one.route === null) throw new LndError("legacyRouteMissing");
+        return sendToRoute(one, call).catch(asResponse);
+      }),
+  };
+}
+
+function routerHandlers(find: FindHandler): Handlers<lnd.routerrpc.RouterService> {
+  return {
+    async *SendPayment(request, call) {
+      if (request.max_parts > 1) throw new LndError("partsNeedV2");
+      for await (const one of find(SendPaymentV2)(request, call)) yield toPaymentStatus(one);
+    },
+    async *TrackPayment(request, call) {
+      for await (const one of find(TrackPaymentV2)(request, call)) yield toPaymentStatus(one);
+    },
+    async SendToRoute(request, call) {
+      const { preimage, failure } = await find(SendToRouteV2)(request, call);
+      return { preimage, failure };
+    },
+  };
+}
+
+/** A request with the defaults of all other fields. */
+function complete<T extends MethodTypes>(
+  method: MethodDefinition<T>,
+  request: T["requestInput"],
+): T["request"] {
+  return method.decodeRequest(method.encodeRequest(request));
+}
+
+/** On a stream, an invalid request is answered and the stream stays open. */
+function asResponse(error: unknown): lnd.SendResponseInput {
+  if (!(error instanceof LndError) || error.reason === "serverStarting") throw error;
+  return { payment_error: error.message, payment_hash: Buffer.alloc(32) };
+}

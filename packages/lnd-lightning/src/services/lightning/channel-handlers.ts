@@ -1,0 +1,137 @@
+import { mapInTurns } from "@leaderlab/clock";
+import type { Channel } from "@leaderlab/ledger";
+import { isOlder, LndError } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import {
+  aliasOf,
+  closeTypeOf,
+  describeChannel,
+  describeClosed,
+} from "../../channels/describe-channel.ts";
+import { describePending } from "../../channels/describe-pending.ts";
+import type { NodeServices } from "../../node/node-services.ts";
+import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+
+/** Calls about the node's channels. Without a ledger there are none. */
+export function channelHandlers({ served, release }: LightningParts): LightningHandlers {
+  return {
+    ChannelBalance: () => describeBalance(served()),
+    async ListChannels(request) {
+      if (request.active_only && request.inactive_only) throw new LndError("activeAndInactive");
+      if (request.public_only && request.private_only) throw new LndError("publicAndPrivate");
+      const { length } = request.peer;
+      if (length !== 0 && length !== 33) {
+        throw new LndError("invalidPeerKey", new LndError("vertexLength", length).message);
+      }
+      const { ledger, identity, invoiceMaker, network } = served();
+      if (ledger === undefined) return {};
+      const peer = request.peer.toString("hex");
+      const nowMs = invoiceMaker.clock.unixNow();
+      const found = openChannels(served()).filter(
+        (channel) =>
+          !(request.active_only && !channel.isActive) &&
+          !(request.inactive_only && channel.isActive) &&
+          !(request.public_only && channel.terms.isPrivate) &&
+          !(request.private_only && !channel.terms.isPrivate) &&
+          (peer === "" || channel.peerOf(identity) === peer),
+      );
+      return {
+        channels: await mapInTurns(found, (channel) => ({
+          ...describeChannel(channel, { ledger, identity, network, nowMs }),
+          ...(request.peer_alias_lookup && {
+            peer_alias: ledger.nodeOf(channel.peerOf(identity))?.alias ?? "",
+          }),
+        })),
+      };
+    },
+    PendingChannels({ include_raw_tx }) {
+      const { ledger, identity } = served();
+      return ledger === undefined ? {} : describePending(ledger, identity, include_raw_tx);
+    },
+    ClosedChannels: async (request) => ({ channels: await listClosed(served(), request) }),
+    ListAliases() {
+      const { ledger, identity } = served();
+      if (ledger === undefined) return {};
+      return {
+        alias_maps: openChannels(served()).map((channel) => ({
+          base_scid: channel.id,
+          aliases: [aliasOf(channel, identity)],
+        })),
+      };
+    },
+    SubscribeChannelEvents(_request, call) {
+      const events = served().streams.channels.subscribe(call.signal);
+      return isOlder(release.api, "0.21") ? withoutUpdates(events) : events;
+    },
+    LookupHtlcResolution() {
+      throw new LndError("htlcLookupOff");
+    },
+  };
+}
+
+/** CHANNEL_UPDATE came with lnd 0.21; clients that are older fail on it. */
+async function* withoutUpdates(events: AsyncIterable<lnd.ChannelEventUpdateInput>) {
+  for await (const event of events) if (event.type !== "CHANNEL_UPDATE") yield event;
+}
+
+/** The channels that can be used. */
+export function openChannels({ ledger, identity }: NodeServices): readonly Channel[] {
+  return ledger?.channelsOf(identity).filter(({ status }) => status === "open") ?? [];
+}
+
+/** Mirrors: lnd rpcserver ChannelBalance. */
+function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInput {
+  const { ledger, identity } = services;
+  const open = openChannels(services);
+  const pending = ledger?.channelsOf(identity).filter(({ status }) => status === "pending") ?? [];
+  const amount = (channels: readonly Channel[], of: (channel: Channel) => bigint) => {
+    const msat = channels.reduce((total, channel) => total + of(channel), 0n);
+    return { sat: String(msat / 1000n), msat: String(msat) };
+  };
+  const own = (channel: Channel) => channel.balanceOf(identity);
+  const other = (channel: Channel) => channel.balanceOf(channel.peerOf(identity));
+  const locked = (isOwn: boolean) => (channel: Channel) =>
+    channel.htlcs
+      .filter(({ from }) => (from === identity) === isOwn)
+      .reduce((total, { amountMsat }) => total + amountMsat, 0n);
+  const local = amount(open, own);
+  const pendingLocal = amount(pending, own);
+  const emptyLists = [open, pending].flatMap(({ length }) => [length, ...Array(length).fill(0)]);
+  return {
+    balance: local.sat,
+    pending_open_balance: pendingLocal.sat,
+    local_balance: local,
+    remote_balance: amount(open, other),
+    unsettled_local_balance: amount(open, locked(false)),
+    unsettled_remote_balance: amount(open, locked(true)),
+    pending_open_local_balance: pendingLocal,
+    pending_open_remote_balance: amount(pending, other),
+    custom_channel_data: Buffer.from(emptyLists),
+  };
+}
+
+async function listClosed(
+  { ledger, identity }: NodeServices,
+  request: lnd.ClosedChannelsRequest,
+): Promise<readonly lnd.ChannelCloseSummaryInput[]> {
+  if (ledger === undefined) return [];
+  const wanted = {
+    COOPERATIVE_CLOSE: request.cooperative,
+    LOCAL_FORCE_CLOSE: request.local_force,
+    REMOTE_FORCE_CLOSE: request.remote_force,
+    ABANDONED: request.abandoned,
+  } as const;
+  // No channel ends by a breach or by canceled funding here.
+  const isAny = ![...Object.values(wanted), request.breach, request.funding_canceled].includes(
+    true,
+  );
+  const found = ledger
+    .channelsOf(identity)
+    .filter(
+      ({ status, closing }) =>
+        status === "closed" && (closing?.isSwept || closing?.by !== identity),
+    )
+    .concat(ledger.channels.filter(({ abandonedAt }) => abandonedAt.has(identity)))
+    .filter((channel) => isAny || wanted[closeTypeOf(channel, identity)]);
+  return mapInTurns(found, (channel) => describeClosed(channel, { ledger, identity }));
+}

@@ -1,0 +1,102 @@
+import { mapInTurns } from "@leaderlab/clock";
+import type { Channel, ChannelPolicy, Outpoint } from "@leaderlab/ledger";
+import { type ChannelSettings, LndError, lndErrors } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { findChannel, pointTextOf } from "../../chain/channel-point.ts";
+import type { NodeServices } from "../../node/node-services.ts";
+import { describeOutpoint } from "./chain-handlers.ts";
+import { openChannels } from "./channel-handlers.ts";
+import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+
+const timeLockDeltas = { least: 24, most: 65_535 } as const;
+const million = 1_000_000;
+
+/** The call that sets what the node asks for forwarding. */
+export function policyHandlers({ served }: LightningParts): LightningHandlers {
+  return {
+    async UpdateChannelPolicy(request) {
+      const services = served();
+      const { chan_point: point, global } = request;
+      if (point === undefined && global === undefined) throw new LndError("unknownScope");
+      const changes = readChanges(request, services.channelSettings);
+      const update = (channel: Channel) => updatePolicy(services, channel, changes);
+      if (point === undefined)
+        return { failed_updates: (await mapInTurns(openChannels(services), update)).flat() };
+      const channel = findChannel(services.ledger, services.identity, pointTextOf(point));
+      if (channel !== undefined) return { failed_updates: update(channel) };
+      const [txid = ""] = pointTextOf(point).split(":");
+      return {
+        failed_updates: failure(
+          { txid, index: point.output_index },
+          "UPDATE_FAILURE_NOT_FOUND",
+          "not found",
+        ),
+      };
+    },
+  };
+}
+
+function readChanges(
+  request: lnd.PolicyUpdateRequest,
+  settings: ChannelSettings,
+): Partial<ChannelPolicy> {
+  const { fee_rate, fee_rate_ppm, time_lock_delta: delta, inbound_fee: inbound } = request;
+  const { least, most } = timeLockDeltas;
+  if (fee_rate !== 0 && fee_rate_ppm !== 0) throw new LndError("twoFeeRates");
+  if (fee_rate !== 0 && fee_rate < 1 / million) {
+    // Go writes exponents with two digits.
+    throw new LndError("feeRateTooSmall", String(fee_rate).replace(/e-(\d)$/, "e-0$1"));
+  }
+  if (delta < least) throw new LndError("timeLockDeltaTooSmall", delta, least);
+  if (delta > most) throw new LndError("timeLockDeltaTooBig", delta, most);
+  if (delta > settings.maxTimeLockDelta)
+    throw new LndError("timeLockDeltaOverExpiry", delta, settings.maxTimeLockDelta);
+  return {
+    // Both are uint32 in a channel update.
+    baseFeeMsat: BigInt.asUintN(32, BigInt(request.base_fee_msat)),
+    feeRate: BigInt(fee_rate_ppm || Math.round(fee_rate * million) >>> 0),
+    timeLockDelta: delta,
+    ...(request.max_htlc_msat !== "0" && { maxHtlcMsat: BigInt(request.max_htlc_msat) }),
+    ...(request.min_htlc_msat_specified && { minHtlcMsat: BigInt(request.min_htlc_msat) }),
+    ...(inbound && readInboundFee(inbound, settings)),
+  };
+}
+
+function readInboundFee(
+  { base_fee_msat, fee_rate_ppm }: lnd.InboundFee,
+  settings: ChannelSettings,
+) {
+  if (!settings.allowsPositiveInboundFees) {
+    if (base_fee_msat > 0) throw new LndError("positiveInboundBase", base_fee_msat);
+    if (fee_rate_ppm > 0) throw new LndError("positiveInboundRate", fee_rate_ppm);
+  }
+  return { inboundBaseFeeMsat: BigInt(base_fee_msat), inboundFeeRate: BigInt(fee_rate_ppm) };
+}
+
+/** Returns why it failed, or nothing. Mirrors: lnd localchans.Manager. */
+function updatePolicy(
+  { ledger, identity }: NodeServices,
+  channel: Channel,
+  changes: Partial<ChannelPolicy>,
+): readonly lnd.FailedUpdateInput[] {
+  const { point } = channel.terms;
+  const before = channel.policies.get(identity);
+  if (before === undefined) return failure(point, "UPDATE_FAILURE_PENDING", "not yet confirmed");
+  const policy = { ...before, ...changes };
+  const { minHtlcMsat: least, maxHtlcMsat: most } = policy;
+  const { minHtlcMsat, maxInFlightMsat } = channel.limitsOf(identity);
+  const invalid = (text: string) => failure(point, "UPDATE_FAILURE_INVALID_PARAMETER", text);
+  if (least < minHtlcMsat) return invalid(lndErrors.policyMinHtlc.text(least, minHtlcMsat));
+  if (most > maxInFlightMsat) return invalid(lndErrors.policyMaxHtlc.text(most, maxInFlightMsat));
+  if (least > most) return invalid(lndErrors.policyHtlcRange.text(least, most));
+  ledger?.setPolicy(channel, identity, policy);
+  return [];
+}
+
+function failure(
+  point: Outpoint,
+  reason: lnd.UpdateFailure,
+  update_error: string,
+): readonly lnd.FailedUpdateInput[] {
+  return [{ outpoint: describeOutpoint(point), reason, update_error }];
+}

@@ -1,0 +1,105 @@
+import type { EdgeProbability } from "@leaderlab/ledger";
+import { LndError, readHex } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { maxCltvExpiry, missingFeature, readVertex } from "../../htlc/check-limits.ts";
+import { readRecords } from "../../htlc/custom-records.ts";
+import { amountOf, defaultCltvDelta } from "../../invoices/invoice-terms.ts";
+import type { NodeServices } from "../../node/node-services.ts";
+import { readBlindedPath } from "../../payment-request/blinded-path-field.ts";
+import { checkRouteHints } from "../../payment-request/route-hints.ts";
+import { describeRoute } from "../../payments/describe-payment.ts";
+import type { PathOrder, Paths } from "../../routing/paths.ts";
+
+/** `--routerrpc.minrtprob` */
+const leastProbability = 0.01;
+
+/** Lightning.QueryRoutes. Rejects with LndError. */
+export async function queryRoutes(
+  services: NodeServices,
+  request: lnd.QueryRoutesRequest,
+): Promise<lnd.QueryRoutesResponseInput> {
+  const { source_pub_key, last_hop_pubkey, time_pref } = request;
+  const from = source_pub_key === "" ? services.identity : readVertex(readHex(source_pub_key));
+  const amountMsat = amountOf(request.amt, request.amt_msat);
+  const mostBlocks = from === services.identity ? maxCltvExpiry : Infinity;
+  const cltvLimit = request.cltv_limit || mostBlocks;
+  if (cltvLimit > mostBlocks) throw new LndError("totalTimeLock", cltvLimit, mostBlocks);
+  const target = readTarget(request, from);
+  if (cltvLimit <= target.finalCltvDelta)
+    throw new LndError("cltvLimitTooSmall", cltvLimit, target.finalCltvDelta);
+  if (missingFeature(request.dest_features) !== undefined)
+    throw new LndError("routeFeatureMissing");
+  if (!(Math.abs(time_pref) <= 1)) throw new LndError("timePreferenceRange");
+  const { route, probability } = await requireRoute(services.paths, {
+    ...target,
+    from,
+    amountMsat,
+    cltvLimit,
+    feeMsat: String(feeLimitOf(request.fee_limit, amountMsat)),
+    firstChannels: request.outgoing_chan_ids,
+    lastHop: last_hop_pubkey.length === 0 ? "" : readVertex(last_hop_pubkey),
+    records: readRecords(request.dest_custom_records, "customRecordType"),
+    timePreference: time_pref,
+    probability: probabilityOf(services, request),
+  });
+  return { routes: [describeRoute(route)], success_prob: probability };
+}
+
+/** Finds a route. Rejects with LndError when there is none. */
+export async function requireRoute(paths: Paths, order: PathOrder) {
+  const found = await paths.find(order);
+  if (typeof found !== "string") return found;
+  throw new LndError(found === "FAILURE_REASON_NO_ROUTE" ? "noRoute" : "insufficientBalance");
+}
+
+/** What may be paid in fees: by default all of a small amount, and 5 % of a larger one. Mirrors: lnrpc.CalculateFeeLimit. */
+function feeLimitOf(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
+  if (limit?.fixed_msat !== undefined) return BigInt(limit.fixed_msat);
+  if (limit?.fixed !== undefined) return BigInt(limit.fixed) * 1000n;
+  if (limit?.percent !== undefined) return (amountMsat * BigInt(limit.percent)) / 100n;
+  return amountMsat <= 1_000_000n ? amountMsat : amountMsat / 20n;
+}
+
+function readTarget(
+  request: lnd.QueryRoutesRequest,
+  from: string,
+): Pick<PathOrder, "to" | "finalCltvDelta" | "hints" | "blindedPaths"> {
+  const { pub_key, route_hints, final_cltv_delta } = request;
+  if (request.blinded_payment_paths.length === 0) {
+    return {
+      to: readVertex(readHex(pub_key)),
+      hints: checkRouteHints(route_hints),
+      finalCltvDelta: final_cltv_delta & 0xffff || defaultCltvDelta,
+    };
+  }
+  if (pub_key !== "") throw new LndError("blindedWithTarget", Buffer.from(pub_key).toString("hex"));
+  if (route_hints.length > 0) throw new LndError("blindedWithHints");
+  if (final_cltv_delta !== 0) throw new LndError("blindedWithDelta");
+  const blindedPaths = request.blinded_payment_paths.map(readBlindedPath);
+  if (blindedPaths.some(({ hops }) => hops[0]?.node === from))
+    throw new LndError("selfIntroduction");
+  return { to: "", finalCltvDelta: 0, blindedPaths };
+}
+
+/** Rules out what the request ignores. An ignored edge stands for all channels between its two nodes. */
+function probabilityOf(
+  { ledger, missionControl }: NodeServices,
+  request: lnd.QueryRoutesRequest,
+): EdgeProbability {
+  const nodes = new Set(request.ignored_nodes.map(readVertex));
+  const pairs = new Set(
+    request.ignored_pairs.map(({ from, to }) => readVertex(from) + readVertex(to)),
+  );
+  for (const { channel_id, direction_reverse } of request.ignored_edges) {
+    const terms = ledger?.channelOf(channel_id)?.terms;
+    const ends = terms ? [terms.funder, terms.fundee].sort() : [];
+    pairs.add((direction_reverse ? ends.reverse() : ends).join(""));
+  }
+  return (edge, amountMsat) => {
+    if (nodes.has(edge.from) || pairs.has(edge.from + edge.to)) return 0;
+    const probability = request.use_mission_control
+      ? missionControl.probability(edge, amountMsat)
+      : 1;
+    return probability < leastProbability ? 0 : probability;
+  };
+}

@@ -1,0 +1,91 @@
+import type { ChannelLimits, SideTerms } from "@leaderlab/ledger";
+import { bitcoins, channelSizes, LndError, policyOf, wrapError } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import { parsePublicKey } from "../../encoding/parse-public-key.ts";
+import type { NodeServices } from "../../node/node-services.ts";
+import { readOptionalScript } from "../../onchain/read-spending.ts";
+import { type ChannelType, readChannelType } from "../../opening/channel-type.ts";
+import { htlcCounts } from "../../opening/limits.ts";
+
+/** The length of the id that peers use for a channel until its funding exists. */
+export const pendingIdBytes = 32;
+const maxMemoBytes = 500;
+
+/** The channel that a request asks for. */
+export interface WantedChannel extends Omit<SideTerms, "demands"> {
+  readonly fundee: string;
+  readonly pendingId: string;
+  /** 0 with `fund_max`. */
+  readonly capacity: bigint;
+  readonly pushed: bigint;
+  readonly isPrivate: boolean;
+  readonly memo: string;
+  readonly type: ChannelType | undefined;
+  /** 0: the default. */
+  readonly demands: ChannelLimits;
+  readonly maxDelay: number;
+}
+
+/** Reads what requests for one channel and for several share. Throws LndError. Mirrors: lnd parseOpenChannelReq. */
+export function readOpenRequest(
+  request: lnd.BatchOpenChannel & { readonly fund_max?: boolean },
+  services: NodeServices,
+): WantedChannel {
+  const { identity, network, channelSettings: settings, invoiceMaker } = services;
+  const { node_pubkey, pending_chan_id: id, remote_max_htlcs: maxHtlcs, memo } = request;
+  const capacity = BigInt(request.local_funding_amount);
+  const pushed = BigInt(request.push_sat);
+  const reserve = BigInt(request.remote_chan_reserve_sat);
+  if (pushed < 0n) throw new LndError("negativeAmount");
+  if (!request.fund_max) checkAmounts({ capacity, pushed, reserve }, settings.allowsWumbo);
+  if (maxHtlcs > htlcCounts.most) throw new LndError("remoteMaxHtlcs", maxHtlcs, htlcCounts.most);
+  if (node_pubkey.length === 0) throw new LndError("noNodeKey");
+  const fundee = parsePublicKey(node_pubkey).toString("hex");
+  if (fundee === identity) throw new LndError("channelToSelf");
+  const closeScript = wrapError("invalidCloseAddress", () =>
+    readOptionalScript(request.close_address, network),
+  );
+  const type = readChannelType(request);
+  const memoBytes = Buffer.byteLength(memo);
+  if (memoBytes > maxMemoBytes)
+    throw new LndError("channelMemoTooLong", memo, memoBytes, maxMemoBytes);
+  const pendingId = id.some((byte) => byte !== 0)
+    ? id
+    : invoiceMaker.random.nextBytes(pendingIdBytes);
+  return {
+    fundee,
+    capacity,
+    pushed,
+    memo,
+    type,
+    closeScript,
+    pendingId: Buffer.from(pendingId).toString("hex"),
+    isPrivate: request.private,
+    maxDelay: request.max_local_csv || settings.maxDelay,
+    demands: {
+      delay: request.remote_csv_delay,
+      reserve,
+      maxInFlightMsat: BigInt(request.remote_max_value_in_flight_msat),
+      minHtlcMsat: BigInt.asUintN(64, BigInt(request.min_htlc_msat)),
+      maxHtlcs,
+    },
+    policy: {
+      ...policyOf(settings),
+      ...(request.use_base_fee && { baseFeeMsat: BigInt.asUintN(32, BigInt(request.base_fee)) }),
+      ...(request.use_fee_rate && { feeRate: BigInt.asUintN(32, BigInt(request.fee_rate)) }),
+    },
+  };
+}
+
+/** Throws LndError for amounts that do not fit each other. */
+export function checkAmounts(
+  { capacity, pushed, reserve }: Readonly<Record<"capacity" | "pushed" | "reserve", bigint>>,
+  allowsWumbo: boolean,
+): void {
+  const { least, most } = channelSizes;
+  if (capacity === 0n) throw new LndError("noFundingAmount");
+  if (pushed >= capacity) throw new LndError("pushTooLarge");
+  if (reserve >= capacity / 5n) throw new LndError("remoteReserveTooLarge");
+  if (capacity > most && !allowsWumbo) throw new LndError("channelTooLarge", bitcoins(most));
+  if (capacity < least) throw new LndError("channelTooSmall", Number(least));
+}

@@ -1,0 +1,49 @@
+import { LndError } from "@leaderlab/lnd-node";
+import {
+  oneSatPerVbyte,
+  readCoinChoice,
+  readLabel,
+  readOutputs,
+  readScript,
+} from "../../onchain/read-spending.ts";
+import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+
+/** Calls that send coins. */
+export function sendingHandlers({ served }: LightningParts): LightningHandlers {
+  return {
+    async EstimateFee(request) {
+      const { coins, network, channelSettings } = served();
+      const outputs = readOutputs(request.AddrToAmount, network);
+      const choice = readCoinChoice({ ...request, outpoints: request.inputs }, channelSettings);
+      const plan = await coins.plan({ ...choice, outputs, isAll: request.inputs.length > 0 });
+      const rate = String(choice.satPerKw / oneSatPerVbyte);
+      return {
+        fee_sat: String(plan.fee),
+        feerate_sat_per_byte: rate,
+        sat_per_vbyte: rate,
+        inputs: plan.coins.map(({ txid, index }) => ({ txid_str: txid, output_index: index })),
+      };
+    },
+    async SendCoins(request) {
+      const { coins, network, channelSettings } = served();
+      const { addr, amount, send_all, label, outpoints } = request;
+      const choice = readCoinChoice(request, channelSettings);
+      if (/^0[23][0-9a-f]{64}$/i.test(addr)) throw new LndError("coinsToPubkey");
+      const script = readScript(addr, network);
+      if (send_all && amount !== "0") throw new LndError("sendAllAmount");
+      const payment = send_all
+        ? { outputs: [], restTo: script, isAll: true }
+        : { outputs: [{ amount: BigInt(amount), script }], isAll: outpoints.length > 0 };
+      const { txid } = await coins.send({ ...choice, ...payment }, readLabel(label));
+      return { txid };
+    },
+    async SendMany(request) {
+      const { coins, network, channelSettings } = served();
+      const choice = readCoinChoice(request, channelSettings);
+      const outputs = readOutputs(request.AddrToAmount, network);
+      if (outputs.length === 0) throw new LndError("noOutputs");
+      const { txid } = await coins.send({ ...choice, outputs }, readLabel(request.label));
+      return { txid };
+    },
+  };
+}

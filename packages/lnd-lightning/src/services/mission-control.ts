@@ -1,0 +1,59 @@
+import type * as lnd from "@leaderlab/proto/lnd";
+import type { Handlers } from "@leaderlab/rpc";
+import { readVertex } from "../htlc/check-limits.ts";
+import { apriori, type PairRecord } from "../routing/mission-control.ts";
+import type { LightningParts } from "./lightning/lightning-parts.ts";
+
+const estimator = {
+  half_life_seconds: apriori.halfLifeSeconds,
+  hop_probability: apriori.hopProbability,
+  weight: 0.5,
+};
+/** lnd's defaults for mission control. */
+const settings = {
+  ...estimator,
+  maximum_payment_results: 1000,
+  minimum_failure_relax_interval: 60,
+  model: "APRIORI",
+  apriori: { ...estimator, capacity_fraction: apriori.capacityFraction },
+} as const;
+
+/** Calls about what the node has learnt of channels. */
+export function missionControlHandlers({
+  served,
+}: LightningParts): Handlers<lnd.routerrpc.RouterService> {
+  return {
+    QueryMissionControl: () => ({
+      pairs: served().missionControl.pairs.map((pair) => ({
+        node_from: Buffer.from(pair.from, "hex"),
+        node_to: Buffer.from(pair.to, "hex"),
+        history: describePair(pair),
+      })),
+    }),
+    QueryProbability({ from_node, to_node, amt_msat }) {
+      const { missionControl } = served();
+      const [from, to] = [readVertex(from_node), readVertex(to_node)];
+      const pair = missionControl.pair(from, to);
+      return {
+        probability: missionControl.probability({ from, to, capacityMsat: 0n }, BigInt(amt_msat)),
+        history: pair ? describePair(pair) : {},
+      };
+    },
+    ResetMissionControl() {
+      served().missionControl.reset();
+      return {};
+    },
+    GetMissionControlConfig: () => ({ config: settings }),
+  };
+}
+
+function describePair(pair: PairRecord): lnd.routerrpc.PairDataInput {
+  return {
+    fail_time: Math.floor(pair.failUnixMs / 1000),
+    fail_amt_sat: String(pair.failMsat / 1000n),
+    fail_amt_msat: String(pair.failMsat),
+    success_time: Math.floor(pair.successUnixMs / 1000),
+    success_amt_sat: String(pair.successMsat / 1000n),
+    success_amt_msat: String(pair.successMsat),
+  };
+}

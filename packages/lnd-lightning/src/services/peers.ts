@@ -1,0 +1,74 @@
+import {
+  AddressError,
+  defaultPeerPort,
+  formatAddress,
+  LndError,
+  parseListenAddress,
+  wrapError,
+} from "@leaderlab/lnd-node";
+import * as lnd from "@leaderlab/proto/lnd";
+import { type Implementation, implement } from "@leaderlab/rpc";
+import type { LightningParts } from "./lightning/lightning-parts.ts";
+
+const maxAliasBytes = 32;
+const maxAddresses = 1000;
+
+/** lnd's Peers service, which changes the node's announcement. */
+export function createPeersService({ served }: LightningParts): Implementation {
+  return implement(lnd.peers, {
+    UpdateNodeAnnouncement(request) {
+      const { announcement, ledger, identity } = served();
+      const alias = request.alias || announcement.alias;
+      const color = request.color.toLowerCase() || announcement.color;
+      if (!/^#[0-9a-f]{6}$/.test(color)) throw new LndError("announcedColor");
+      const bytes = Buffer.byteLength(alias);
+      if (bytes > maxAliasBytes) throw new LndError("announcedAlias", bytes, maxAliasBytes);
+      const { addresses, actions } = wrapError("announcedAddresses", () =>
+        updateAddresses(announcement.addresses, request.address_updates),
+      );
+      const rgb = Buffer.from(color.slice(1), "hex").join(" ");
+      const ops: lnd.OpInput[] = [];
+      if (color !== announcement.color)
+        ops.push({ entity: "color", actions: [`changed to {${rgb} 0}`] });
+      if (alias !== announcement.alias)
+        ops.push({ entity: "alias", actions: [`changed to ${alias}`] });
+      if (request.address_updates.length > 0) ops.push({ entity: "addresses", actions });
+      if (ops.length === 0) throw new LndError("announcementUnchanged");
+      Object.assign(announcement, { alias, color, addresses });
+      ledger?.announce(identity);
+      return { ops };
+    },
+  });
+}
+
+function updateAddresses(
+  current: readonly string[],
+  updates: readonly lnd.peersrpc.UpdateAddressAction[],
+) {
+  const named = (wanted: lnd.peersrpc.UpdateAction) =>
+    new Set(
+      updates.filter(({ action }) => action === wanted).map(({ address }) => readAddress(address)),
+    );
+  const [toAdd, toRemove] = [[...named("ADD")], named("REMOVE")];
+  const both = toAdd.find((address) => toRemove.has(address));
+  if (both !== undefined) throw new LndError("addressAddedAndRemoved", both);
+  const added = toAdd.filter((address) => !current.includes(address));
+  const removed = current.filter((address) => toRemove.has(address));
+  const addresses = [...current.filter((address) => !toRemove.has(address)), ...added];
+  if (addresses.length > maxAddresses)
+    throw new LndError("notSimulated", `announcing more than ${maxAddresses} addresses`);
+  return {
+    addresses,
+    actions: [...removed.map((one) => `${one} removed`), ...added.map((one) => `${one} added`)],
+  };
+}
+
+function readAddress(text: string): string {
+  try {
+    return formatAddress(parseListenAddress(text, defaultPeerPort));
+  } catch (error) {
+    throw error instanceof AddressError
+      ? new LndError("unresolvedAddress", text, error.message)
+      : error;
+  }
+}

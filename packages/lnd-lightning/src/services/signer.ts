@@ -1,0 +1,110 @@
+import { LndError, type NodeKeys, signDigest, verifyDigest } from "@leaderlab/lnd-node";
+import { sha256 } from "@leaderlab/lnd-node/crypto";
+import * as lnd from "@leaderlab/proto/lnd";
+import { type Implementation, implement } from "@leaderlab/rpc";
+import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
+import { parsePublicKey } from "../encoding/parse-public-key.ts";
+import { inContext } from "../signer/in-context.ts";
+import { inputHandlers } from "../signer/input-handlers.ts";
+import { musigHandlers } from "../signer/musig-handlers.ts";
+import {
+  parseCompressedKey,
+  secretAt,
+  signDer,
+  signSchnorr,
+  taprootSecret,
+} from "../signer/signing-keys.ts";
+import type { LightningParts } from "./lightning/lightning-parts.ts";
+
+/** The node's identity, which signs when no other key is named. */
+const identityKey = { key_family: 6, key_index: 0 } as const;
+/** The first byte of a recoverable signature by a compressed key, plus the recovery id. */
+const compactHeader = 31;
+/** How many keys of a family are searched for a public key; lnd searches 100,000. */
+const maxScannedKeys = 200;
+
+/** lnd's Signer service. */
+export function createSigner({ served }: LightningParts): Implementation {
+  return implement(lnd.signer, {
+    ...inputHandlers(served),
+    ...musigHandlers(served),
+    SignMessage: (request) => ({ signature: signMessage(request, served().keys) }),
+    VerifyMessage: (request) => ({ valid: verifyMessage(request) }),
+    DeriveSharedKey({ ephemeral_pubkey: key, key_loc, key_desc }) {
+      if (key.length === 0) throw new LndError("noEphemeralKey");
+      const other = inContext("error in ephemeral pubkey", () => parseCompressedKey(key));
+      if (key_loc !== null && key_desc !== null) throw new LndError("keyLocatorTwice");
+      const { keys } = served();
+      const secret = key_desc ? scanFamily(keys, key_desc) : secretAt(keys, key_loc ?? identityKey);
+      return { shared_key: sha256(secp256k1.getSharedSecret(secret, other, true)) };
+    },
+  });
+}
+
+function signMessage(request: lnd.signrpc.SignMessageReq, keys: NodeKeys): Uint8Array {
+  const { msg, key_loc, compact_sig, schnorr_sig, schnorr_sig_tap_tweak: root } = request;
+  if (msg.length === 0) throw new LndError("signNoMessage");
+  if (key_loc === null) throw new LndError("signNoKey");
+  if (schnorr_sig && compact_sig) throw new LndError("schnorrCompact");
+  if (request.tag.length > 0) checkTag(request);
+  const secret = secretAt(keys, key_loc);
+  const digest = digestOf(request.double_hash ? sha256(msg) : msg, request.tag);
+  if (schnorr_sig)
+    return signSchnorr(root.length > 0 ? taprootSecret(secret, root) : secret, digest);
+  if (!compact_sig) return signDer(secret, digest);
+  const { signature, recoveryId } = signDigest(secret, digest);
+  return Buffer.of(compactHeader + recoveryId, ...signature);
+}
+
+function checkTag({ tag, schnorr_sig, double_hash }: lnd.signrpc.SignMessageReq): void {
+  if (!schnorr_sig) throw new LndError("tagWithoutSchnorr");
+  if (tag.toString().startsWith("BIP0340")) throw new LndError("tagBip340");
+  if (tag.toString().startsWith("TapSighash")) throw new LndError("tagSighash");
+  if (double_hash) throw new LndError("tagAndDoubleHash");
+}
+
+function verifyMessage(request: lnd.signrpc.VerifyMessageReq): boolean {
+  const { msg, signature, pubkey, is_schnorr_sig, tag } = request;
+  if (msg.length === 0) throw new LndError("verifyNoMessage");
+  if (signature.length === 0) throw new LndError("verifyNoSignature");
+  if (pubkey.length === 0) throw new LndError("verifyNoKey");
+  if (!is_schnorr_sig && tag.length > 0) throw new LndError("tagWithoutSchnorr");
+  const digest = digestOf(msg, tag);
+  const parseKey = is_schnorr_sig ? parseXOnlyKey : parsePublicKey;
+  const key = inContext("unable to parse pubkey", () => parseKey(pubkey));
+  if (is_schnorr_sig) {
+    return inContext("can't parse Schnorr signature", () => schnorr.verify(signature, digest, key));
+  }
+  const parsed = inContext("failed to decode signature", () =>
+    secp256k1.Signature.fromBytes(signature, "der"),
+  );
+  return verifyDigest(Buffer.from(parsed.toBytes()), digest, key);
+}
+
+function parseXOnlyKey(bytes: Buffer): Buffer {
+  if (bytes.length !== 32) throw new LndError("schnorrKeyLength", bytes.length);
+  return parsePublicKey(Buffer.of(2, ...bytes)).subarray(1);
+}
+
+/** The private key at a locator, or that of a public key in the locator's family. */
+function scanFamily(
+  keys: NodeKeys,
+  { key_loc, raw_key_bytes }: lnd.signrpc.KeyDescriptor,
+): Uint8Array {
+  if (key_loc === null) throw new LndError("descriptorWithoutLocator");
+  if (raw_key_bytes.length === 0) return secretAt(keys, key_loc);
+  if (key_loc.key_index !== 0) throw new LndError("keyAndIndex");
+  const wanted = inContext("error in raw pubkey", () => parseCompressedKey(raw_key_bytes));
+  for (let key_index = 0; key_index < maxScannedKeys; key_index += 1) {
+    const secret = secretAt(keys, { ...key_loc, key_index });
+    if (wanted.equals(keys.ofFamily(key_loc.key_family, key_index))) return secret;
+  }
+  throw new LndError("cannotDeriveKey");
+}
+
+/** With a tag, the hash cannot be used for anything else. Mirrors: BIP 340. */
+function digestOf(message: Buffer, tag: Buffer): Buffer {
+  if (tag.length === 0) return sha256(message);
+  const hashedTag = sha256(tag);
+  return sha256(Buffer.concat([hashedTag, hashedTag, message]));
+}

@@ -1,0 +1,98 @@
+import { mapInTurns } from "@leaderlab/clock";
+import { LndError } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import type { Handlers } from "@leaderlab/rpc";
+import type { NodeServices } from "../node/node-services.ts";
+import { describeTransaction } from "../onchain/describe-transaction.ts";
+import { readOutpoint } from "../onchain/read-spending.ts";
+import { sweepLabel } from "../onchain/sweeper.ts";
+import { describeOutpoint } from "./lightning/chain-handlers.ts";
+import type { LightningParts } from "./lightning/lightning-parts.ts";
+
+/** Mirrors: lnd sweep.DefaultDeadlineDelta. */
+const defaultDeadline = 1008;
+const witnessTypes = {
+  witness: "WITNESS_KEY_HASH",
+  nested: "NESTED_WITNESS_KEY_HASH",
+  taproot: "TAPROOT_PUB_KEY_SPEND",
+} as const;
+
+/** WalletKit's calls about sweeps. */
+export function sweepHandlers({
+  served,
+}: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+  return {
+    BumpFee: (request) => served().coins.exclusively(() => bumpFee(served(), request)),
+    PendingSweeps: () => ({
+      pending_sweeps: (served().sweeper?.pending ?? []).map((sweep) => ({
+        outpoint: describeOutpoint(sweep.coin),
+        witness_type: witnessTypes[sweep.coin.lock],
+        amount_sat: Number(BigInt.asUintN(32, sweep.coin.amount)),
+        sat_per_vbyte: String(sweep.published?.rate ?? 0n),
+        requested_sat_per_vbyte: String(sweep.requestedRate),
+        broadcast_attempts: sweep.attempts,
+        immediate: sweep.isImmediate,
+        budget: String(sweep.budget),
+        deadline_height: sweep.deadline >>> 0,
+      })),
+    }),
+    async ListSweeps({ verbose, start_height }) {
+      const { coins, ledger, identity } = served();
+      if (ledger === undefined)
+        return verbose ? { transaction_details: {} } : { transaction_ids: {} };
+      // A start of -1 means only unconfirmed ones.
+      const all = (await coins.history()).filter(
+        ({ height }) => height === undefined || (start_height >= 0 && height >= start_height),
+      );
+      const sweeps = all.filter(({ txid }) => ledger.labelOf(identity, txid) === sweepLabel);
+      if (!verbose) return { transaction_ids: { transaction_ids: sweeps.map(({ txid }) => txid) } };
+      const transactions = await mapInTurns(sweeps.reverse(), (one) =>
+        describeTransaction(one, { ...served(), ledger }),
+      );
+      return { transaction_details: { transactions, last_index: Math.max(0, all.length - 1) } };
+    },
+  };
+}
+
+async function bumpFee(
+  { coins, ledger, sweeper }: NodeServices,
+  request: lnd.walletrpc.BumpFeeRequest,
+): Promise<lnd.walletrpc.BumpFeeResponseInput> {
+  const outpoint = readOutpoint(request.outpoint);
+  const { rate, budget, delta, isImmediate } = readBump(request);
+  const before = sweeper?.of(outpoint);
+  const coin = before?.coin ?? (await coins.owned())(outpoint);
+  if (!coin || !ledger || !sweeper) throw new LndError("foreignOutput");
+  if (coin.height !== undefined) throw new LndError("bumpConfirmed");
+  const { height } = ledger.chain.tip;
+  sweeper.offer({
+    coin,
+    isImmediate,
+    script: before?.script ?? (await coins.newChangeScript()),
+    requestedRate: rate || (before?.requestedRate ?? 0n),
+    budget: budget || (before?.budget ?? coin.amount / 2n),
+    deadline: delta > 0 ? height + delta : (before?.deadline ?? height + defaultDeadline),
+  });
+  return {
+    status: `Successfully registered ${before ? "rbf-tx with" : "CPFP-tx with the"} sweeper`,
+  };
+}
+
+/** Mirrors: lnd walletrpc validateBumpFeeRequest. */
+function readBump(request: lnd.walletrpc.BumpFeeRequest) {
+  const {
+    sat_per_byte,
+    sat_per_vbyte,
+    target_conf,
+    force,
+    immediate,
+    deadline_delta: delta,
+  } = request;
+  const rate = BigInt(sat_per_vbyte) || BigInt(sat_per_byte);
+  const budget = BigInt(request.budget);
+  if (sat_per_byte !== 0 && sat_per_vbyte !== "0") throw new LndError("twoBumpRates");
+  if (target_conf !== 0 && rate !== 0n) throw new LndError("bumpRateAndTarget");
+  if (force && immediate) throw new LndError("forceAndImmediate");
+  if (delta !== 0 && budget === 0n) throw new LndError("deadlineWithoutBudget");
+  return { rate: target_conf === 0 ? rate : 1n, budget, delta, isImmediate: force || immediate };
+}

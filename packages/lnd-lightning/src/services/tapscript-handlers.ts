@@ -1,0 +1,84 @@
+import { LndError, wrapError } from "@leaderlab/lnd-node";
+import type * as lnd from "@leaderlab/proto/lnd";
+import type { Handlers } from "@leaderlab/rpc";
+import { schnorr } from "@noble/curves/secp256k1.js";
+import { describeScript } from "../chain/script.ts";
+import { compactSize } from "../encoding/compact-size.ts";
+import { parsePublicKey } from "../encoding/parse-public-key.ts";
+import type { LightningParts } from "./lightning/lightning-parts.ts";
+
+const hashBytes = 32;
+const maxImported = 100_000;
+
+/** WalletKit's call that adds a taproot address to the account `imported`. */
+export function tapscriptHandlers({
+  served,
+}: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+  return {
+    ImportTapscript(request) {
+      const { coins, network } = served();
+      const { internal_public_key: internal, full_key_only } = request;
+      const point = wrapError("invalidInternalKey", () => {
+        if (internal.length !== hashBytes) throw new LndError("schnorrKeyLength", internal.length);
+        return parsePublicKey(Buffer.concat([Buffer.of(2), internal]));
+      });
+      const key = full_key_only ? internal.toString("hex") : outputKey(point, rootOf(request));
+      const script = `5120${key}`;
+      if (coins.watches(script)) throw new LndError("scriptImported", key);
+      if (coins.imported.size >= maxImported)
+        throw new LndError("notSimulated", `importing more than ${maxImported} scripts`);
+      coins.imported.add(script);
+      return { p2tr_address: describeScript(script, network).address };
+    },
+  };
+}
+
+/** In hexadecimal. Mirrors: BIP 341. */
+function outputKey(internal: Buffer, root: Buffer): string {
+  const { Point } = schnorr;
+  const tweak = BigInt(`0x${hash("TapTweak", internal.subarray(1), root).toString("hex")}`);
+  return Point.fromBytes(internal).add(Point.BASE.multiply(tweak)).toHex(true).slice(2);
+}
+
+function rootOf({
+  full_tree,
+  partial_reveal,
+  root_hash_only,
+}: lnd.walletrpc.ImportTapscriptRequest): Buffer {
+  if (full_tree?.all_leaves.length) return treeRoot(full_tree.all_leaves.map(leafHash));
+  if (root_hash_only?.length) return root_hash_only;
+  if (partial_reveal === undefined) throw new LndError("invalidTapscript");
+  const { revealed_leaf: leaf, full_inclusion_proof: proof } = partial_reveal;
+  if (leaf === null) throw new LndError("noRevealedLeaf");
+  if (proof.length % hashBytes !== 0)
+    throw new LndError("inclusionProofLength", proof.length % hashBytes);
+  let root = leafHash(leaf);
+  for (let at = 0; at < proof.length; at += hashBytes) {
+    root = branchHash([root, proof.subarray(at, at + hashBytes)]);
+  }
+  return root;
+}
+
+/** Leaves are paired, an odd one joins the last pair, and branches merge in a queue. Mirrors: btcd AssembleTaprootScriptTree. */
+function treeRoot(leaves: readonly Buffer[]): Buffer {
+  if (leaves.length === 1) return leaves[0] as Buffer;
+  const queue: Buffer[] = [];
+  for (let at = 0; at < leaves.length; at += 2) {
+    const pair = leaves.slice(at, at + 2);
+    queue.push(branchHash(pair.length === 2 ? pair : [...queue.splice(-1), ...pair]));
+  }
+  for (let at = 0; at + 1 < queue.length; at += 2) queue.push(branchHash(queue.slice(at, at + 2)));
+  return queue.at(-1) as Buffer;
+}
+
+function leafHash({ leaf_version, script }: lnd.walletrpc.TapLeaf): Buffer {
+  return hash("TapLeaf", Buffer.of(leaf_version), compactSize(script), script);
+}
+
+function branchHash(pair: readonly Buffer[]): Buffer {
+  return hash("TapBranch", ...pair.toSorted(Buffer.compare));
+}
+
+function hash(tag: string, ...parts: readonly Buffer[]): Buffer {
+  return Buffer.from(schnorr.utils.taggedHash(tag, ...parts));
+}

@@ -1,0 +1,51 @@
+import { isOlder, LndError } from "@leaderlab/lnd-node";
+import { apiStatus, methodKey } from "@leaderlab/proto/lnd-history";
+import { type Endpoint, mapMessages } from "@leaderlab/rpc";
+import { behaviourChanges } from "./behaviour-changes.ts";
+import { VersionSchema } from "./version-schema.ts";
+
+/** Whether a version has a method, by its gRPC path. */
+export function hasMethod(version: string, path: string): boolean {
+  return apiStatus(methodKey(path), version) !== "absent";
+}
+
+/**
+ * An endpoint as a version of lnd has it. Handlers are written for master: they never see a field that the version
+ * lacks, and their responses lose such fields.
+ */
+export function asVersion(version: string, endpoint: Endpoint): Endpoint {
+  const { method } = endpoint;
+  const { requestType, responseType } = method;
+  const schema = VersionSchema.of(version);
+  const bindings = method.bindings.filter(
+    ({ verb, path }) => apiStatus(`route ${verb} ${path}`, version) !== "absent",
+  );
+  const routed = { ...endpoint, method: { ...method, bindings } };
+  const changes = behaviourChanges.filter(
+    (one) => one.method === method && isOlder(version, one.since),
+  );
+  if (version === "master" && !schema.differs(requestType) && !schema.differs(responseType))
+    return routed;
+  return mapMessages(routed, () => ({
+    request(sent) {
+      // Decoding fills in the defaults that handlers rely on.
+      let request = method.decodeRequest(method.encodeRequest(schema.restrict(requestType, sent)));
+      for (const change of changes) if (change.applies(request)) request = change.asBefore(request);
+      return withChannelList(request as OutgoingChannels);
+    },
+    response: (response) => schema.restrict(responseType, response),
+  }));
+}
+
+interface OutgoingChannels {
+  readonly outgoing_chan_id?: string;
+  readonly outgoing_chan_ids?: readonly string[];
+}
+
+/** Moves the removed `outgoing_chan_id` into the list that replaced it, in requests that have both. */
+function withChannelList(request: OutgoingChannels): OutgoingChannels {
+  const { outgoing_chan_id: single = "0", outgoing_chan_ids: list } = request;
+  if (single === "0" || list === undefined) return request;
+  if (list.length > 0) throw new LndError("channelAndChannels");
+  return { ...request, outgoing_chan_ids: [single] };
+}

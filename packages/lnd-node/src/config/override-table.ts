@@ -1,0 +1,132 @@
+import { parseGoDuration, toMs } from "@leaderlab/golang";
+import { type WalletState, walletStates } from "../state/wallet-state.ts";
+import { type FlagRow, type FlagType, type FlagValueOf, used } from "./flag-row.ts";
+
+/** One setting that lnd does not have: its `--sim.…` flag, its default and its checks. */
+export interface OverrideRow<
+  Value = unknown,
+  Name extends string = string,
+  Type extends FlagType = FlagType,
+> {
+  readonly flag: FlagRow<Name, Type>;
+  /** How lnd itself behaves. */
+  readonly initial: Value;
+  /** The allowed values in JSON, as words that follow "takes". */
+  readonly takes: string;
+  isValid(json: unknown): boolean;
+  /** The value of the flag, if it is given. Throws an Error that says what is allowed. */
+  ofFlag(value: FlagValueOf[Type]): Value;
+}
+
+const choices = Object.keys(walletStates);
+const maxMs = 24 * 3_600_000;
+
+const isState = (value: unknown) => typeof value === "string" && choices.includes(value);
+const isDuration = (value: unknown) =>
+  typeof value === "number" && Number.isFinite(value) && value >= 0 && value <= maxMs;
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+const durations = "milliseconds from 0 to a day's";
+
+/** A wallet state, or null. */
+function stateOrNull<const Name extends string>(name: Name, help: string) {
+  return row(used(name, "string", help, { choices }), {
+    initial: null as WalletState | null,
+    takes: `null or one of ${choices.join(", ")}`,
+    isValid: (json) => json === null || isState(json),
+    ofFlag: (state) => state as WalletState,
+  });
+}
+
+/**
+ * Every override of a simulated node. To add one, add a row here, and use the setting where it applies. It can then be
+ * set by its flag, over the API, and in scenarios.
+ */
+export const overrideTable = {
+  /** The node stays in this state; null: it starts normally. */
+  holdIn: stateOrNull("sim.hold-in", "Go no further"),
+  /** The node exits with code 1 when it would leave this state; null: it does not. */
+  failIn: stateOrNull("sim.fail-in", "Fail on leaving it"),
+  /** An additional delay before the node leaves a state. */
+  stateDelayMs: row(
+    used("sim.delay", "[]string", "STATE:DURATION, how much longer to stay in a state; repeatable"),
+    {
+      initial: {} as { readonly [S in WalletState]?: number },
+      takes: `an object of ${durations}, by state`,
+      isValid: (json) =>
+        isRecord(json) && Object.entries(json).every(([key, ms]) => isState(key) && isDuration(ms)),
+      ofFlag: (texts) => Object.fromEntries(texts.map(readStateDelay)),
+    },
+  ),
+  /** How long the database migrates after the election, while the node still reports WAITING_TO_START. */
+  migrationMs: row(
+    used(
+      "sim.migration-time",
+      "time.Duration",
+      "How long the database migrates after the election",
+    ),
+    { initial: 0, takes: durations, isValid: isDuration, ofFlag: milliseconds },
+  ),
+  /** GetInfo's synced_to_chain. */
+  syncedToChain: row(used("sim.synced-to-chain", "bool", "GetInfo's synced_to_chain"), {
+    initial: false,
+    takes: "true or false",
+    isValid: (json) => typeof json === "boolean",
+    ofFlag: (isSynced) => isSynced,
+  }),
+  /** GetInfo's block_height; null: that of the chain backend. */
+  blockHeight: row(used("sim.block-height", "uint32", "GetInfo's block_height"), {
+    initial: null as number | null,
+    takes: "null or a whole number below 2^32",
+    isValid: (json) =>
+      json === null || (Number.isInteger(json) && Number(json) >= 0 && Number(json) < 2 ** 32),
+    ofFlag: (height) => height,
+  }),
+  /**
+   * The delay of responses, by method (`GetInfo`, `Lightning.GetInfo`, or `*` for all); null: calls hang until the
+   * client gives up. Running calls are not affected.
+   */
+  callDelayMs: row(
+    used("sim.rpc-delay", "[]string", "METHOD:DURATION or METHOD:hang, * for all; repeatable"),
+    {
+      initial: {} as { readonly [method: string]: number | null },
+      takes: `an object of ${durations}, or null for a call that hangs, by method`,
+      isValid: (json) =>
+        isRecord(json) && Object.values(json).every((ms) => ms === null || isDuration(ms)),
+      ofFlag: (texts) => Object.fromEntries(texts.map(readCallDelay)),
+    },
+  ),
+} as const;
+
+function row<Value, Name extends string, Type extends FlagType>(
+  flag: FlagRow<Name, Type>,
+  rest: Omit<OverrideRow<Value, Name, Type>, "flag">,
+): OverrideRow<Value, Name, Type> {
+  return { flag, ...rest };
+}
+
+function readStateDelay(text: string): readonly [string, number] {
+  const [state, duration] = split(text);
+  if (isState(state)) return [state, milliseconds(parseGoDuration(duration))];
+  throw new Error(`STATE is one of ${choices.join(", ")}`);
+}
+
+function readCallDelay(text: string): readonly [string, number | null] {
+  const [method, duration] = split(text);
+  if (!/^(\*|(\w+\.)?\w+)$/.test(method)) {
+    throw new Error("METHOD is as GetInfo or Lightning.GetInfo, or *");
+  }
+  return [method, duration === "hang" ? null : milliseconds(parseGoDuration(duration))];
+}
+
+function split(text: string): readonly [string, string] {
+  const colon = text.indexOf(":");
+  return colon < 0 ? [text, ""] : [text.slice(0, colon), text.slice(colon + 1)];
+}
+
+function milliseconds(nanoseconds: bigint): number {
+  const ms = toMs(nanoseconds);
+  if (ms >= 0) return ms;
+  throw new Error("a duration is not negative");
+}

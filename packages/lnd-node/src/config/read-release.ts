@@ -1,0 +1,22 @@
+import { configTexts } from "../errors/config-texts.ts";
+import { ConfigError } from "./config-error.ts";
+import type { FlagValues } from "./flag-values.ts";
+import type { LndEnvironment } from "./lnd-environment.ts";
+import {
+  type LndRelease,
+  parseLndRelease,
+  versionChoices,
+  versionVariable,
+} from "./lnd-release.ts";
+
+/** The release that `--sim.version` names, or else the environment. Throws ConfigError. */
+export function readRelease(values: FlagValues, { variables }: LndEnvironment): LndRelease {
+  const given = values.get("sim.version");
+  const text = given || variables[versionVariable] || "master";
+  const release = parseLndRelease(text);
+  if (release !== undefined) return release;
+  const source = given === "" ? ` (the value comes from ${versionVariable})` : "";
+  throw new ConfigError(
+    configTexts.simulation("sim.version", text, `expected ${versionChoices}${source}`),
+  );
+}

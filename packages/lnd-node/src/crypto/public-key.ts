@@ -1,0 +1,61 @@
+import { secp256k1 } from "@noble/curves/secp256k1.js";
+
+/** Signs 32 bytes: returns a 64-byte signature and the recovery id. */
+export type SignDigest = (digest: Buffer) => {
+  readonly signature: Buffer;
+  readonly recoveryId: number;
+};
+
+/** Who made the latest signatures in this process: recovering a key takes longer than the rest of a payment. */
+const signers = new Map<string, string>();
+const maxSigners = 2000;
+
+function signedText(signature: Buffer, recoveryId: number, digest: Buffer): string {
+  return Buffer.concat([Buffer.of(recoveryId), signature, digest]).toString("latin1");
+}
+
+/** Verifies a 64-byte signature over a digest with a public key. */
+export function verifyDigest(signature: Buffer, digest: Buffer, publicKey: Buffer): boolean {
+  try {
+    return secp256k1.verify(signature, digest, publicKey, { prehash: false, lowS: false });
+  } catch {
+    return false;
+  }
+}
+
+/** Recovers the signer's compressed public key; undefined for an invalid signature. */
+export function recoverPublicKey(
+  signature: Buffer,
+  recoveryId: number,
+  digest: Buffer,
+): Buffer | undefined {
+  const known = signers.get(signedText(signature, recoveryId, digest));
+  if (known !== undefined) return Buffer.from(known, "hex");
+  try {
+    const recoverable = Buffer.concat([Buffer.from([recoveryId]), signature]);
+    return Buffer.from(secp256k1.recoverPublicKey(recoverable, digest, { prehash: false }));
+  } catch {
+    return undefined;
+  }
+}
+
+/** A recoverable signature. Deterministic (RFC 6979). */
+export function signDigest(
+  privateKey: Uint8Array,
+  digest: Buffer,
+): { readonly signature: Buffer; readonly recoveryId: number } {
+  const bytes = secp256k1.sign(digest, privateKey, { prehash: false, format: "recovered" });
+  return { signature: Buffer.from(bytes.subarray(1)), recoveryId: bytes[0] ?? 0 };
+}
+
+/** Signs like `signDigest`, and remembers the signer for `recoverPublicKey`. */
+export function signAs(
+  publicKey: Buffer,
+  privateKey: Uint8Array,
+  digest: Buffer,
+): ReturnType<typeof signDigest> {
+  const signed = signDigest(privateKey, digest);
+  if (signers.size >= maxSigners) signers.delete(signers.keys().next().value ?? "");
+  signers.set(signedText(signed.signature, signed.recoveryId, digest), publicKey.toString("hex"));
+  return signed;
+}

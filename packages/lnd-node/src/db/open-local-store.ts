@@ -1,0 +1,41 @@
+import { join } from "node:path";
+import type { Clock, Random } from "@leaderlab/clock";
+import type { LndConfig } from "../config/lnd-config.ts";
+import { startupTexts } from "../errors/index.ts";
+import type { Log } from "../log/log.ts";
+import { openFileStore } from "./file-store.ts";
+import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
+import { openPostgresStore } from "./postgres-store.ts";
+import { realDisk, type StoreDisk } from "./store-disk.ts";
+
+/** lnd's `--db.bolt.dbtimeout`. */
+const defaultLockTimeoutMs = 60_000;
+
+/** What opening a database of this machine needs. */
+export interface LocalStoreParts {
+  readonly clock: Clock;
+  readonly random: Pick<Random, "nextFloat">;
+  readonly signal: AbortSignal;
+  readonly log?: Log | undefined;
+}
+
+/** Opens a bolt file or a Postgres. Rejects with a DatabaseError in lnd's words, or with the signal's reason. */
+export async function openLocalStore(
+  config: LndConfig,
+  parts: LocalStoreParts,
+  disk: StoreDisk = realDisk,
+): Promise<KeyValueStore> {
+  const { backend, bolt, postgres } = config.db;
+  try {
+    if (backend === "postgres") return await openPostgresStore({ ...postgres, ...parts });
+    const { clock, signal, log } = parts;
+    const timeoutMs = bolt?.lockTimeoutMs ?? defaultLockTimeoutMs;
+    const onNotice = (text: string) => log?.("WRN", "LTND", text);
+    const options = { clock, timeoutMs, signal, onNotice, disk };
+    return await openFileStore(join(config.networkDir, "wallet.db"), options);
+  } catch (error) {
+    parts.signal.throwIfAborted();
+    const text = backend === "postgres" ? startupTexts.postgresBackend : startupTexts.boltBackend;
+    throw new DatabaseError(text((error as Error).message), { cause: error });
+  }
+}

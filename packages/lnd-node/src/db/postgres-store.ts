@@ -1,0 +1,170 @@
+import { createRequire } from "node:module";
+import type { Clock, Random } from "@leaderlab/clock";
+import { withDeadline } from "@leaderlab/election";
+import type pg from "pg";
+import { LndError } from "../errors/index.ts";
+import { postgresTexts } from "../errors/postgres-texts.ts";
+import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
+import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
+import { connectFailure, statementFailure } from "./postgres-failure.ts";
+import { tlsOptionsOf } from "./postgres-tls.ts";
+import { PostgresTx, postgresTables } from "./postgres-tx.ts";
+import { retryConflicts } from "./retry-conflicts.ts";
+
+/** A database that does not respond is given up after this time. */
+const connectTimeoutMs = 30_000;
+/** The maximum size of an unlimited pool (`--db.postgres.maxconnections=0`). */
+const maxConnections = 100;
+/** Any number that others are unlikely to lock. */
+const tablesLock = 0x6c6e_646b;
+
+export interface PostgresStoreOptions {
+  readonly dsn: string;
+  /** How long a statement may take; 0 for no limit. */
+  readonly timeoutMs: number;
+  /** 0: no limit. */
+  readonly maxConnections: number;
+  readonly clock: Clock;
+  readonly random: Pick<Random, "nextFloat">;
+  /** Cancels pending work. */
+  readonly signal: AbortSignal;
+}
+
+/**
+ * The store in a Postgres: a table for each of lnd's databases, and serializable transactions. It does not check who
+ * leads: two nodes may use it at the same time, like two lnds. Rejects with a DatabaseError in the driver's words when
+ * the database cannot be reached.
+ *
+ * Mirrors: lnd kvdb/postgres. Deviates: the tables have lnd's names, and the columns key and value.
+ */
+export async function openPostgresStore(options: PostgresStoreOptions): Promise<KeyValueStore> {
+  const dsn = parsePostgresDsn(options.dsn);
+  // Loaded here, because most nodes use another database.
+  const { Pool } = createRequire(import.meta.url)("pg") as typeof pg;
+  const pool = new Pool({
+    ...dsn,
+    ssl: tlsOptionsOf(dsn),
+    max: options.maxConnections > 0 ? options.maxConnections : maxConnections,
+    ...(options.timeoutMs > 0 && { statement_timeout: options.timeoutMs }),
+  });
+  pool.on("error", () => {}); // an idle connection was cut: the next transaction takes another one
+  const store = new PostgresStore(pool, dsn, options);
+  try {
+    await store.createTables();
+    return store;
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
+}
+
+class PostgresStore implements KeyValueStore {
+  readonly #pool: pg.Pool;
+  readonly #dsn: PostgresDsn;
+  readonly #options: PostgresStoreOptions;
+  #ended: Promise<void> | undefined;
+
+  constructor(pool: pg.Pool, dsn: PostgresDsn, options: PostgresStoreOptions) {
+    this.#pool = pool;
+    this.#dsn = dsn;
+    this.#options = options;
+  }
+
+  async createTables(): Promise<void> {
+    await this.#transact(async (client) => {
+      // Two nodes that start at once would create the same table twice.
+      await client.query("SELECT pg_advisory_xact_lock($1)", [tablesLock]);
+      for (const table of postgresTables) {
+        await client.query(
+          `CREATE TABLE IF NOT EXISTS ${table} (key bytea PRIMARY KEY, value bytea NOT NULL)`,
+        );
+      }
+    });
+  }
+
+  update: KeyValueStore["update"] = (work) =>
+    this.#transact(async (client) => {
+      const tx = new PostgresTx(client);
+      const result = await work(tx);
+      await tx.flush();
+      return result;
+    });
+
+  view: KeyValueStore["view"] = (work) => this.#transact((client) => work(new PostgresTx(client)));
+
+  close(): Promise<void> {
+    this.#ended ??= this.#pool.end();
+    return this.#ended;
+  }
+
+  async #transact<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
+    try {
+      return await retryConflicts(() => this.#transactOnce(work), this.#options);
+    } catch (error) {
+      throw asDatabaseError(error);
+    }
+  }
+
+  async #transactOnce<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
+    const client = await this.#connect();
+    let isBroken = true;
+    try {
+      await client.query("BEGIN ISOLATION LEVEL SERIALIZABLE");
+      const result = await work(client);
+      await client.query("COMMIT");
+      isBroken = false;
+      return result;
+    } catch (error) {
+      isBroken = !(await rolledBack(client));
+      throw error;
+    } finally {
+      client.release(isBroken);
+    }
+  }
+
+  async #connect(): Promise<pg.PoolClient> {
+    const { clock, signal: stopped } = this.#options;
+    if (this.#ended !== undefined) throw new DatabaseError(postgresTexts.closed);
+    const connecting = this.#pool.connect();
+    try {
+      return await withDeadline(
+        clock,
+        connectTimeoutMs,
+        (signal) => Promise.race([connecting, rejection(signal)]),
+        stopped,
+      );
+    } catch (error) {
+      connecting.then(
+        (client) => client.release(true),
+        () => {},
+      );
+      if (stopped.aborted) throw new DatabaseError((stopped.reason as Error).message);
+      throw new DatabaseError(connectFailure(error, this.#dsn), { cause: error });
+    }
+  }
+}
+
+/** Whether the connection can be reused. */
+async function rolledBack(client: pg.PoolClient): Promise<boolean> {
+  try {
+    await client.query("ROLLBACK");
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function asDatabaseError(error: unknown): unknown {
+  // An error of the work itself goes to the caller.
+  if (error instanceof LndError || error instanceof DatabaseError) return error;
+  const isDriver = error instanceof Error && "code" in error;
+  return isDriver ? new DatabaseError(statementFailure(error), { cause: error }) : error;
+}
+
+function rejection(signal: AbortSignal): Promise<never> {
+  return new Promise((_resolve, reject) => {
+    const fail = () => reject(signal.reason as Error);
+    if (signal.aborted) fail();
+    else signal.addEventListener("abort", fail, { once: true });
+  });
+}

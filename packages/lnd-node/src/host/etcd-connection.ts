@@ -1,0 +1,56 @@
+import { type Clock, createSystemRandom } from "@leaderlab/clock";
+import { DialBackoff } from "@leaderlab/election";
+import { createEtcd3Client } from "@leaderlab/election/etcd3";
+import { readFile } from "@leaderlab/files";
+import { goReadError } from "@leaderlab/golang";
+import { type ClientTls, channelOptionsFor } from "@leaderlab/rpc/client";
+import type { EtcdBackendConfig } from "../config/lnd-config.ts";
+import { startupTexts } from "../errors/index.ts";
+import { dialTimeoutMs } from "../leader/leader-elector.ts";
+import type { EtcdConnection } from "./host-environment.ts";
+
+/** Invalid connection settings; the message is lnd's last line. */
+export class EtcdSettingsError extends Error {
+  override readonly name = "EtcdSettingsError";
+}
+
+/** lnd's timeout for every call of its database. */
+const requestTimeoutMs = 30_000;
+
+/**
+ * A client for the node's configured etcd, which connects at the first call. Throws EtcdSettingsError when the key or
+ * certificate file is missing. Mirrors: lnd cluster/etcd_elector.go, kvdb/etcd.
+ */
+export function connectEtcd(
+  config: EtcdBackendConfig,
+  endpoints: readonly string[],
+  clock: Clock,
+): EtcdConnection {
+  const tls = config.disableTls ? undefined : clientTls(config);
+  return createEtcd3Client({
+    endpoints,
+    clock,
+    dialTimeoutMs,
+    requestTimeoutMs,
+    createDialBackoff: () => new DialBackoff(clock, createSystemRandom()),
+    ...(config.user !== "" && { user: { name: config.user, password: config.password } }),
+    channelOptions: channelOptionsFor(tls),
+  });
+}
+
+function clientTls(config: EtcdBackendConfig): ClientTls {
+  const { certFile, keyFile, insecureSkipVerify } = config;
+  if (certFile === "" && keyFile === "") return { insecureSkipVerify };
+  if (certFile === "" || keyFile === "") {
+    throw new EtcdSettingsError(startupTexts.etcdKeyPair(keyFile, certFile));
+  }
+  return { cert: readPem(certFile), key: readPem(keyFile), insecureSkipVerify };
+}
+
+function readPem(path: string): Buffer {
+  try {
+    return readFile(path);
+  } catch (error) {
+    throw new EtcdSettingsError(goReadError(path, error));
+  }
+}

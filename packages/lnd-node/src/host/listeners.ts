@@ -1,0 +1,137 @@
+import type { Clock } from "@leaderlab/clock";
+import { goListenError } from "@leaderlab/golang";
+import {
+  createGrpcListener,
+  createHttpListener,
+  createWebSocketGateway,
+  type GrpcListenerOptions,
+  type MuxTls,
+  type PortMux,
+  type Router,
+  startPortMux,
+} from "@leaderlab/rpc";
+import { formatAddress, type ListenAddress } from "../config/listen-address.ts";
+import { startupTexts } from "../errors/index.ts";
+import type { Log } from "../log/log.ts";
+import { allowOrigins } from "./allow-origins.ts";
+import type { OpenPorts } from "./host-environment.ts";
+import { createRestHandler } from "./rest-handler.ts";
+
+/** The WebSocket protocol of lnd's REST proxy. */
+const webSocketRules = {
+  forwardedHeaders: ["origin", "referer", "grpc-metadata-macaroon"],
+  protocolHeaders: ["grpc-metadata-macaroon"],
+  requestStreams: [
+    /^\/v1\/channels\/transaction-stream$/,
+    /^\/v1\/channels\/acceptor$/,
+    /^\/v2\/router\/htlcinterceptor$/,
+    /^\/v1\/middleware$/,
+  ],
+  pingContent: "are you there?",
+} as const;
+
+function webSocketTimes({ wsPingIntervalMs, wsPongWaitMs, clock }: ListenersOptions) {
+  return {
+    pingIntervalMs: wsPingIntervalMs,
+    pongWaitMs: wsPongWaitMs,
+    setTimer: (delayMs: number, callback: () => void) => clock.setTimer(delayMs, callback),
+  };
+}
+
+/** lnd accepts messages of up to 200 MiB. */
+const maxMessageBytes = 200 * 1024 * 1024;
+
+/** The rest of a longer message is read only after the macaroon has been checked. */
+const maxUngatedBytes = 64 * 1024;
+
+export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" | "pings"> {
+  readonly rpc: readonly ListenAddress[];
+  readonly rest: readonly ListenAddress[];
+  readonly tls: MuxTls;
+  /** false: REST in plain HTTP (`--no-rest-tls`). */
+  readonly restTls: boolean;
+  /** Origins whose pages may call REST; `*` for any. */
+  readonly corsOrigins: readonly string[];
+  readonly wsPingIntervalMs: number;
+  readonly wsPongWaitMs: number;
+  readonly clock: Pick<Clock, "setTimer">;
+  readonly log: Log;
+}
+
+/** A port that is not available; the message is lnd's. */
+export class ListenError extends Error {
+  override readonly name = "ListenError";
+  /** The address in use, and its flag. */
+  readonly place: { readonly address: string; readonly flag: "rpclisten" | "restlisten" };
+
+  constructor(message: string, place: ListenError["place"]) {
+    super(message);
+    this.place = place;
+  }
+}
+
+/** Opens the node's ports. Rejects with ListenError when one is not available; then none stays open. */
+export async function startListeners(
+  router: Router,
+  options: ListenersOptions,
+): Promise<OpenPorts> {
+  const { tls, restTls, log } = options;
+  const { keepalive, pings } = options;
+  const grpc = createGrpcListener(router, {
+    maxRequestBytes: maxMessageBytes,
+    maxUngatedBytes,
+    ...(keepalive !== undefined && { keepalive }),
+    ...(pings !== undefined && { pings }),
+  });
+  const handle = createRestHandler(router);
+  const http = createHttpListener(
+    allowOrigins(handle, options.corsOrigins),
+    (error) => log("ERR", "RPCS", `REST request failed: ${error}`),
+    createWebSocketGateway({ ...webSocketRules, ...webSocketTimes(options), handle }),
+  );
+  const onTlsError = (error: Error, peer: string) =>
+    log("DBG", "RPCS", `TLS handshake error from ${peer}: ${error.message}`);
+  const rpcMuxes: PortMux[] = [];
+  const restMuxes: PortMux[] = [];
+  const stop = async () => {
+    await Promise.all(restMuxes.map((mux) => mux.stop()));
+    grpc.destroy();
+    await Promise.all(rpcMuxes.map((mux) => mux.stop()));
+  };
+  try {
+    for (const place of options.rpc) {
+      const mux = startPortMux({ ...muxPlace(place), tls, grpc: grpc.accept, onTlsError });
+      rpcMuxes.push(await mux.catch((error) => refuse("rpclisten", place, error)));
+    }
+    for (const place of options.rest) {
+      const isProven = rpcMuxes.length > 0;
+      const security = restTls ? { tls: { ...tls, alpn: false, isProven } } : {};
+      const mux = startPortMux({ ...muxPlace(place), ...security, http: http.accept, onTlsError });
+      restMuxes.push(await mux.catch((error) => refuse("restlisten", place, error)));
+    }
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+  return {
+    rpcAddresses: rpcMuxes.map((mux) => mux.address),
+    restAddresses: restMuxes.map((mux) => mux.address),
+    stop,
+  };
+}
+
+/** In lnd, an empty host means IPv6 only, like Go's "tcp6". */
+function muxPlace(place: ListenAddress) {
+  if ("socketPath" in place) return place;
+  if (place.host === "") return { host: "::", ipv6Only: true, port: place.port };
+  return { host: place.host, port: place.port, ipv6Only: place.family === 6 };
+}
+
+function refuse(flag: "rpclisten" | "restlisten", place: ListenAddress, error: unknown): never {
+  const address = formatAddress(place);
+  const network = "family" in place && place.family === 6 ? "tcp6" : "tcp4";
+  const reason = goListenError(`${network} ${address}`, error);
+  const text =
+    flag === "rpclisten" ? startupTexts.grpcPort(reason, address) : startupTexts.restPort(reason);
+  throw new ListenError(text, { address, flag });
+}

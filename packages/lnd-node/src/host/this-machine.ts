@@ -1,0 +1,39 @@
+import { scryptKey } from "#crypto";
+import { openLocalStore } from "../db/open-local-store.ts";
+import { scratchDisk } from "../db/store-disk.ts";
+import { diskFiles } from "./disk-files.ts";
+import { connectEtcd } from "./etcd-connection.ts";
+import type { HostEnvironment, Surroundings } from "./host-environment.ts";
+import { startListeners } from "./listeners.ts";
+import { loadTlsFiles } from "./tls-files.ts";
+
+/** Real files, sockets and threads. The certificate is loaded, or created, before a port opens. */
+export const thisMachine: HostEnvironment & Surroundings = {
+  files: diskFiles,
+  deriveKey: scryptKey,
+  stretchSecret: scryptKey,
+  connectEtcd,
+  openLocalStore,
+  async openPorts(router, { config, clock, random, log, createCertificate: create }) {
+    const tls = await loadTlsFiles(config.tls, { clock, random, log, create });
+    return startListeners(router, {
+      rpc: config.rpc.listeners,
+      keepalive: config.rpc.keepalive,
+      pings: config.rpc.pings,
+      rest: config.rest.listeners,
+      tls,
+      restTls: config.rest.isTls,
+      corsOrigins: config.rest.corsOrigins,
+      wsPingIntervalMs: config.rest.wsPingIntervalMs,
+      wsPongWaitMs: config.rest.wsPongWaitMs,
+      clock,
+      log,
+    });
+  },
+};
+
+/** This machine for a node in a temporary folder: its database is written, but not synced to the disk. */
+export const scratchMachine: HostEnvironment = {
+  ...thisMachine,
+  openLocalStore: (config, parts) => openLocalStore(config, parts, scratchDisk),
+};

@@ -1,0 +1,105 @@
+// The entry point for lnd-lightning and lnd-sim. Programs import `leaderlab/lnd` instead.
+export { Deferred } from "./async/deferred.ts";
+export { KeyedQueue } from "./async/keyed-queue.ts";
+export { createNotices, type Notices, until } from "./async/notices.ts";
+export type { ChainBackend } from "./config/chain-backend.ts";
+export {
+  type ChannelSettings,
+  channelSizes,
+  demandsOf,
+  policyOf,
+} from "./config/channel-settings.ts";
+export {
+  type AcceptedConfig,
+  type ConfigExit,
+  type LndConfigOutcome,
+  parseLndConfig,
+} from "./config/config.ts";
+export { createFakeEnvironment } from "./config/fake-environment.ts";
+export {
+  ampInvoiceFeatures,
+  blindedInvoiceFeatures,
+  describeFeatures,
+  invoiceFeatures,
+  peerFeatures,
+} from "./config/features.ts";
+export { maxFolderBytes, nameDigits } from "./config/folder-limits.ts";
+export {
+  AddressError,
+  defaultPeerPort,
+  formatAddress,
+  parseListenAddress,
+} from "./config/listen-address.ts";
+export { ConfError } from "./config/lnd-conf.ts";
+export { describeFlags, type LndConfig } from "./config/lnd-config.ts";
+export { lndFlagRows } from "./config/lnd-flags.ts";
+export { isOlder, type LndRelease, masterRelease, versionText } from "./config/lnd-release.ts";
+export { loadLndConfig } from "./config/load-lnd-config.ts";
+export type { Network } from "./config/network.ts";
+export {
+  noOverrides,
+  OverrideError,
+  type OverrideSettings,
+  parseOverrides,
+} from "./config/override-settings.ts";
+export type { PaymentConfig } from "./config/payment-config.ts";
+export {
+  type LeaderSettings,
+  leaderSettingFlags,
+  readLeaderSettings,
+} from "./config/read-leader-settings.ts";
+export type { DeriveKey } from "./crypto/derive-key.ts";
+export {
+  recoverPublicKey,
+  type SignDigest,
+  signDigest,
+  verifyDigest,
+} from "./crypto/public-key.ts";
+export { quickKey } from "./crypto/quick-key.ts";
+export { type BucketPath, type BucketTx, updateBuckets, viewBuckets } from "./db/buckets.ts";
+export { DatabaseError, type KeyValueStore } from "./db/key-value-store.ts";
+export { createMemoryStore, type MemoryStore } from "./db/memory-store.ts";
+export { observeCommits } from "./db/observe-commits.ts";
+export { openLocalStore } from "./db/open-local-store.ts";
+export { hexName, numberName, readInTurns, readRecord, writeRecord } from "./db/record-names.ts";
+export { readHex } from "./encoding/read-hex.ts";
+export { bitcoins } from "./errors/channel-errors.ts";
+export { LndError, lndErrors, startupTexts } from "./errors/index.ts";
+export { rethrowAs, wrapError } from "./errors/wrap-error.ts";
+export { diskFiles } from "./host/disk-files.ts";
+export type { Files } from "./host/files.ts";
+export type {
+  EtcdConnection,
+  HostEnvironment,
+  OpenPorts,
+  OpenPortsOptions,
+  Surroundings,
+} from "./host/host-environment.ts";
+export { ListenError } from "./host/listeners.ts";
+export { createMemoryFiles } from "./host/memory-files.ts";
+export { createRestHandler } from "./host/rest-handler.ts";
+export { scratchMachine, thisMachine } from "./host/this-machine.ts";
+export type { CreateCertificate } from "./host/tls-files.ts";
+export { type BuiltInDeps, createBuiltInEndpoints } from "./lifecycle/built-in-endpoints.ts";
+export type { MacaroonService } from "./lifecycle/macaroon-service.ts";
+export type { NodeEvent, NodeExit } from "./lifecycle/node-events.ts";
+export type {
+  CreateServer,
+  NodeContext,
+  Server,
+  ServerHooks,
+  UnlockedWallet,
+} from "./lifecycle/server.ts";
+export { type LndNode, type NodeOptions, startNode } from "./lifecycle/start-node.ts";
+export { DebugLevelError, servedSubsystems } from "./log/debug-level.ts";
+export { createTextLog, type Log, type LogLevel, silentLog } from "./log/log.ts";
+export { LogLevels } from "./log/log-levels.ts";
+export { defaultRootKeyId } from "./macaroon/bake.ts";
+export { allMethodPermissions, permissionsOf } from "./macaroon/method-permissions.ts";
+export type { Permission } from "./macaroon/permission.ts";
+export { MiddlewareChain } from "./middleware/middleware-chain.ts";
+export { SimulationOverrides } from "./overrides/simulation-overrides.ts";
+export { deriveAccountKey } from "./seed/node-key.ts";
+export { type WalletState, walletStates } from "./state/wallet-state.ts";
+export { createNodeKeys, type NodeKeys } from "./wallet/node-keys.ts";
+export { decipherSeed } from "./wallet/seed.ts";

@@ -1,0 +1,241 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { createVirtualClock } from "@leaderlab/clock";
+import { EtcdClientError } from "@leaderlab/election";
+import * as lnd from "@leaderlab/proto/lnd";
+import { NaiveEtcd } from "../../../election/src/testing/naive-etcd.ts";
+import { DatabaseError } from "../db/key-value-store.ts";
+import { assertHas } from "../testing/assert-has.ts";
+import { MemoryNode } from "../testing/memory-node.ts";
+import type { CreateServer } from "./server.ts";
+
+const { GetState, SubscribeState } = lnd.state.methods;
+const { GetVersion } = lnd.versioner.methods;
+const bytes = (length: number) => Buffer.alloc(length, 1);
+const { GenSeed, InitWallet, UnlockWallet, ChangePassword } = lnd.walletUnlocker.methods;
+const password = Buffer.from("12345678");
+const clock = createVirtualClock();
+
+/** Kills the node's process, if there is one, and gives the next one a second. */
+async function run(node: MemoryNode, ...flags: string[]) {
+  await node.process?.kill();
+  node.log.length = 0;
+  await node.launch(flags);
+  await clock.advance(1000);
+  return node;
+}
+
+const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
+const exitOf = (node: MemoryNode) => node.events.findLast((one) => one.kind === "exited")?.exit;
+const kindsOf = ({ events }: MemoryNode) =>
+  events.map(({ kind }) => kind).filter((kind) => kind !== "state" && kind !== "committed");
+
+function assertLogged({ log }: MemoryNode, lines: readonly string[]): void {
+  const found = log.flatMap((line) => lines.filter((one) => line.startsWith(one)));
+  assert.deepEqual(found, lines);
+}
+
+function createCluster(authenticate = async () => {}) {
+  const etcd = new NaiveEtcd(clock);
+  const closed: string[] = [];
+  const campaign = (id: string, ...flags: string[]) => {
+    const connectEtcd = () =>
+      Object.assign(etcd.connect(id), { authenticate, close: () => void closed.push(id) });
+    const node = new MemoryNode({ clock, seed: 1, machine: { connectEtcd } });
+    const election = ["--cluster.enable-leader-election", "--db.etcd.namespace=ns"];
+    return run(node, ...election, `--cluster.id=${id}`, ...flags);
+  };
+  const join = (id: string, ...flags: string[]) => campaign(id, "--noseedbackup", ...flags);
+  return { etcd, closed, join, campaign };
+}
+
+async function createWallet(node: MemoryNode): Promise<void> {
+  const { cipher_seed_mnemonic } = await node.call(GenSeed);
+  await node.call(InitWallet, { cipher_seed_mnemonic, wallet_password: password });
+  await clock.advance(1000);
+}
+
+test("the State service follows a node from WAITING_TO_START to SERVER_ACTIVE", async () => {
+  const { join, campaign } = createCluster();
+  const leader = await join("a");
+  const node = await campaign("b");
+  assert.deepEqual(await node.call(GetState), { state: "WAITING_TO_START" });
+  const states = node.stream(SubscribeState);
+  void leader.process.stop();
+  await clock.advance(1000);
+  await node.refuses(GetVersion, {}, [[{}, "wallet not created"]]);
+  await createWallet(node);
+  assert.deepEqual(
+    (await states.take()).map(({ state }) => state),
+    ["WAITING_TO_START", "NON_EXISTING", "UNLOCKED", "RPC_ACTIVE", "SERVER_ACTIVE"],
+  );
+  assertHas(await node.call(GetVersion), { app_major: 0 });
+});
+
+test("the life cycle opens its server when unlocked, and calls each hook in its state", async () => {
+  const calls: string[] = [];
+  const createServer: CreateServer = ({ hub }) => {
+    const record = (name: string) => void calls.push(`${name} ${hub.state}`);
+    return {
+      createEndpoints: (builtIn) => builtIn,
+      async open() {
+        record("open");
+        return {
+          onStarting: () => record("starting"),
+          onServing: () => record("serving"),
+          onStopping: async () => record("stopping"),
+        };
+      },
+    };
+  };
+  const node = await run(new MemoryNode({ clock, seed: 1, createServer }), "--noseedbackup");
+  void node.process.stop();
+  await clock.advance(1000);
+  assert.deepEqual(calls, [
+    "open UNLOCKED",
+    "starting RPC_ACTIVE",
+    "serving SERVER_ACTIVE",
+    "stopping SERVER_ACTIVE",
+  ]);
+});
+
+test("a leader that is stopped resigns, and the waiting node takes over", async () => {
+  const { etcd, closed, join } = createCluster();
+  const [first, second, third] = [await join("a"), await join("b"), await join("c")];
+  assert.deepEqual(
+    [first.process.state, second.process.state],
+    ["SERVER_ACTIVE", "WAITING_TO_START"],
+  );
+  assert.ok(etcd.keyNames().every((name) => name.startsWith("ns/leader/")));
+  assert.ok(Number(first.process.candidacy?.revision) < Number(second.process.candidacy?.revision));
+  assert.ok(first.events.some(({ kind }) => kind === "committed"));
+  await second.refuses(GetVersion, {}, [[{}, "waiting to start"]]);
+  void third.process.stop();
+  void first.process.stop("interrupt");
+  await clock.advance(1000);
+  assert.deepEqual(kindsOf(first), ["campaigning", "elected", "resigning", "resigned", "exited"]);
+  assert.deepEqual(exitOf(first), { code: 0 });
+  assertLogged(first, [
+    "INF LTND Using leader elector",
+    "INF CLUS Applied namespace to leader elector: ns",
+    "INF LTND Starting leadership campaign",
+    "INF LTND Elected as leader",
+    "INF LTND Opening the main database",
+    "INF LTND Creating local graph and channel state DB instances",
+    "INF LTND Database(s) now open",
+    "INF LTND Received interrupt",
+    "INF LTND Shutting down...",
+    "INF LTND Gracefully shutting down.",
+    "INF LTND Attempting to resign from leader role",
+  ]);
+  await first.refuses(GetVersion, {}, [[{}, "macaroon store is locked"]]);
+  assert.deepEqual(exitOf(third), {
+    code: 1,
+    message: "leadership campaign failed: context canceled",
+  });
+  assertLogged(third, ["ERR LTND Shutting down due to error in main method"]);
+  assert.deepEqual(kindsOf(third), ["campaigning", "exited"]);
+  assert.equal(second.process.state, "SERVER_ACTIVE");
+  void first.process.stop();
+  assertLogged(first, ["INF LTND Already shutting down..."]);
+
+  assert.deepEqual(await second.process.kill(), { code: 137 });
+  assert.deepEqual(kindsOf(second), ["campaigning", "elected", "exited"]);
+  assert.equal(etcd.keyNames().length, 2);
+  assert.deepEqual(closed.toSorted(), ["a", "b", "c"]);
+});
+
+test("a leader that cannot reach etcd stops at its health check, and gives up resigning after 5 seconds", async () => {
+  const { etcd, join } = createCluster();
+  const node = await join(
+    "a",
+    "--healthcheck.leader.interval=2s",
+    "--healthcheck.leader.timeout=1s",
+  );
+  await clock.advance(2000);
+  assert.deepEqual(kindsOf(node), ["campaigning", "elected"]);
+  etcd.clients[0]?.setLink("silent");
+  await clock.runUntil(() => kindsOf(node).includes("resigning"), 60_000);
+  await clock.advance(4999);
+  assert.equal(exitOf(node), undefined);
+  await clock.advance(1);
+  assert.deepEqual(kindsOf(node).slice(2), ["leadershipLost", "resigning", "exited"]);
+  assertLogged(node, [
+    "INF SRVR Sending request for shutdown",
+    "INF LTND Received shutdown request.",
+    "ERR LTND Leader elector failed to resign",
+  ]);
+});
+
+test("a wrong password for etcd ends the node, with one error in its log", async () => {
+  const { closed, join } = createCluster(async () => {
+    throw new EtcdClientError("INVALID_ARGUMENT", "authentication failed");
+  });
+  const node = await join("a", "--db.etcd.user=root");
+  assertHas(exitOf(node), { code: 1 });
+  assert.equal(node.log.filter((line) => line.startsWith("ERR")).length, 1);
+  assertLogged(node, ["ERR CLUS Unable to connect to etcd"]);
+  assert.deepEqual(closed, ["a"]);
+});
+
+test("a node keeps its database in etcd under its namespace, and creates its wallet in one transaction", async () => {
+  const { etcd, closed, join } = createCluster();
+  const node = await join("a", "--db.backend=etcd", "--db.etcd.host=one,two");
+  assertLogged(node, ["INF LTND Using remote etcd database!"]);
+  assert.ok(etcd.keyNames().filter((name) => name.startsWith("ns/walletdb")).length > 763);
+  assert.ok(etcd.requests("get").length < 100, "the addresses are read with one request");
+  await node.process.kill();
+  assert.deepEqual([...new Set(closed)], ["a"]);
+});
+
+test("a database is tried three times before the node gives up, and sqlite is not simulated", async () => {
+  for (const failures of [2, 3]) {
+    const node = new MemoryNode({ clock, seed: 1 });
+    const { update } = node.store;
+    let [left, isClosed] = [failures, false];
+    Object.assign(node.store, {
+      update: (work: never) =>
+        left-- > 0 ? Promise.reject(new DatabaseError("no")) : update(work),
+      close: async () => {
+        isClosed = true;
+      },
+    });
+    await run(node);
+    assert.equal(isClosed, failures === 3);
+    if (failures === 2) assert.equal(node.process.state, "NON_EXISTING");
+    else assert.match(exitOf(node)?.message ?? "", /^unable to open databases: .*channeldb: no$/);
+  }
+  assert.match(exitOf(await start("--db.backend=sqlite"))?.message ?? "", /does not simulate/);
+});
+
+test("the WalletUnlocker checks a new wallet's password, seed and root key", async () => {
+  const node = await start();
+  const seed = await node.call(GenSeed, { aezeed_passphrase: password });
+  await node.refuses(GenSeed, {}, [[{ seed_entropy: bytes(15) }, "instead got 15 bytes"]]);
+  await node.refuses(InitWallet, { ...seed, wallet_password: password }, [
+    [{ wallet_password: bytes(7) }, "at least 8 characters"],
+    [{ recovery_window: -1 }, "recovery window -1 must be non-negative"],
+    [{ macaroon_root_key: bytes(31) }, "exactly 32 bytes, is instead 31"],
+    [{ extended_master_key: "x" }, "cannot specify both"],
+    [{ cipher_seed_mnemonic: [], extended_master_key: "x" }, "is not simulated"],
+    [{ cipher_seed_mnemonic: [] }, "must either specify"],
+    [{ cipher_seed_mnemonic: ["x"] }, "word x"],
+    [{}, "invalid passphrase"],
+  ]);
+  await node.refuses(UnlockWallet, {}, [[{}, "wallet not found"]]);
+  await node.refuses(ChangePassword, {}, [[{}, "wallet not found"]]);
+});
+
+test("a password file opens the wallet, without its line end; a missing wallet needs another flag", async () => {
+  const flag = "--wallet-unlock-password-file=/password";
+  assert.match(exitOf(await start(flag))?.message ?? "", /wallet does not exist/);
+  const creating = await start(flag, "--wallet-unlock-allow-create");
+  assert.deepEqual([creating.process.state, exitOf(creating)], ["NON_EXISTING", undefined]);
+  const node = await start();
+  await createWallet(node);
+  node.files.set("/password", Buffer.from("12345678\r\n"));
+  assert.equal((await run(node, flag)).process.state, "SERVER_ACTIVE");
+  assertLogged(node, ["INF LTND Attempting automatic wallet unlock"]);
+  node.files.set("/password", Buffer.from("12345678 "));
+  assert.match(exitOf(await run(node, flag))?.message ?? "", /from file: invalid passphrase/);
+});

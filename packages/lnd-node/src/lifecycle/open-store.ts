@@ -1,0 +1,71 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import type { LndConfig } from "../config/lnd-config.ts";
+import { updateBuckets } from "../db/buckets.ts";
+import { createEtcdStore } from "../db/etcd-store.ts";
+import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
+import { startupTexts } from "../errors/index.ts";
+import type { HostEnvironment } from "../host/host-environment.ts";
+import type { Log } from "../log/log.ts";
+
+/** lnd tries the first transaction of a database this often, 30 seconds each time, before it gives up. */
+const openAttempts = 3;
+const databaseVersion = Buffer.from([0, 0, 0, 35]);
+
+/** Options for opening a database. */
+export interface OpenStoreParts {
+  readonly clock: Clock;
+  readonly random: Pick<Random, "nextFloat">;
+  readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore">;
+  readonly log?: Log;
+}
+
+/**
+ * Opens the node's database and waits until it responds. Rejects with a DatabaseError in lnd's words, or with the
+ * signal's reason.
+ */
+export async function openStore(
+  config: LndConfig,
+  parts: OpenStoreParts,
+  signal: AbortSignal,
+): Promise<KeyValueStore> {
+  const store = await createStore(config, parts, signal);
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await updateBuckets(store, async (tx) => {
+        const path = ["channeldb", "metadata"] as const;
+        if ((await tx.get(path, "dbp")) === undefined) await tx.put(path, "dbp", databaseVersion);
+      });
+      return store;
+    } catch (error) {
+      if (!signal.aborted && attempt < openAttempts) continue;
+      await store.close();
+      signal.throwIfAborted();
+      const reason = startupTexts.graphDatabase((error as Error).message);
+      throw new DatabaseError(startupTexts.databases(reason), { cause: error });
+    }
+  }
+}
+
+async function createStore(
+  config: LndConfig,
+  parts: OpenStoreParts,
+  signal: AbortSignal,
+): Promise<KeyValueStore> {
+  const { clock, random, machine, log } = parts;
+  switch (config.db.backend) {
+    case "etcd": {
+      const { host, namespace } = config.db.etcd;
+      const client = machine.connectEtcd(config.db.etcd, host.split(","), clock);
+      const prefix = namespace === "" ? "" : `${namespace}/`;
+      return createEtcdStore({ client, clock, prefix, signal, close: async () => client.close() });
+    }
+    case "bolt":
+    case "postgres":
+      if (machine.openLocalStore !== undefined) {
+        return machine.openLocalStore(config, { clock, random, signal, log });
+      }
+      throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
+    case "sqlite":
+      throw new DatabaseError(startupTexts.backendNotSimulated(config.db.backend));
+  }
+}

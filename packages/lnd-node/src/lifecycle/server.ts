@@ -1,0 +1,75 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import type { Endpoint, RouterOptions } from "@leaderlab/rpc";
+import type { LndConfig } from "../config/lnd-config.ts";
+import type { KeyValueStore } from "../db/key-value-store.ts";
+import type { Files } from "../host/files.ts";
+import type { Log } from "../log/log.ts";
+import type { LogLevels } from "../log/log-levels.ts";
+import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
+import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
+import type { StateHub } from "../state/state-hub.ts";
+import type { MacaroonService } from "./macaroon-service.ts";
+
+/**
+ * What a node runs once its wallet is open, like lnd's `server`. The life cycle knows it only
+ * through this interface; `@leaderlab/lnd-lightning` implements it.
+ */
+export interface Server {
+  /**
+   * Returns every endpoint that the node serves, given the built-in ones (State, WalletUnlocker and
+   * Versioner). Called at most once, when the router is first used.
+   */
+  createEndpoints(builtIn: readonly Endpoint[]): readonly Endpoint[];
+  /** Returns extra options for the router. Called together with `createEndpoints`. */
+  routerOptions?(): Pick<RouterOptions, "interceptors" | "view">;
+  /** Creates the server's services in the UNLOCKED state. A rejection makes the node exit. */
+  open(wallet: UnlockedWallet): Promise<ServerHooks>;
+}
+
+/** Creates the server of one node, before the node opens its ports. */
+export type CreateServer = (node: NodeContext) => Server;
+
+/** The parts of a node that its server may use from the start. */
+export interface NodeContext {
+  readonly config: LndConfig;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly log: Log;
+  readonly logLevels: LogLevels;
+  readonly files: Files;
+  readonly middleware: MiddlewareChain;
+  readonly hub: Pick<StateHub, "state">;
+  readonly overrides: SimulationOverrides;
+  /** When the process started, in Unix seconds. */
+  readonly startedAt: number;
+  /** Begins a graceful shutdown, as StopDaemon does. */
+  requestShutdown(): void;
+}
+
+/** What becomes available to the server when the wallet is unlocked. */
+export interface UnlockedWallet {
+  readonly store: KeyValueStore;
+  /** The seed's 16 bytes of entropy, from which every key is derived. */
+  readonly entropy: Uint8Array;
+  readonly macaroons: MacaroonService;
+  /** Resolves when the server has started, which is after the node accepts its first calls. */
+  readonly serverStarted: Promise<void>;
+  /** Aborts when the node begins to shut down. */
+  readonly signal: AbortSignal;
+}
+
+/** The points at which the life cycle calls an open server. */
+export interface ServerHooks {
+  /** Called just before the node enters SERVER_ACTIVE. */
+  onStarting?(): void;
+  /** Called just after the node has entered SERVER_ACTIVE. */
+  onServing?(): void;
+  /** Called during a graceful shutdown of a started server, while the database is still open. */
+  onStopping?(): Promise<void>;
+}
+
+/** Creates a server that adds nothing to the built-in services. */
+export const createEmptyServer: CreateServer = () => ({
+  createEndpoints: (builtIn) => builtIn,
+  open: async () => ({}),
+});

@@ -1,0 +1,52 @@
+import type { Clock } from "@leaderlab/clock";
+import { EtcdClientError, untilAvailable } from "@leaderlab/election";
+import type { LndConfig } from "../config/lnd-config.ts";
+import type { HostEnvironment } from "../host/host-environment.ts";
+import { createEtcdElector, type LeaderElector } from "../leader/leader-elector.ts";
+import type { Log } from "../log/log.ts";
+
+/** lnd concatenates its namespace and the prefix without a separator. */
+const electorPrefix = (config: LndConfig) =>
+  `${config.db.etcd.namespace}${config.cluster.etcdElectionPrefix}`;
+
+/** What an elector needs. */
+export interface ElectorParts {
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly machine: Pick<HostEnvironment, "connectEtcd">;
+}
+
+/**
+ * The node's configured elector, connected. Rejects with an EtcdSettingsError or an EtcdClientError that waiting does
+ * not fix; waits forever while etcd is away. Mirrors: lnd cluster/etcd_elector.go.
+ */
+export async function startElector(
+  config: LndConfig,
+  parts: ElectorParts,
+  signal: AbortSignal,
+): Promise<LeaderElector> {
+  const { clock, log, machine } = parts;
+  const { etcd } = config.db;
+  log("INF", "LTND", 'Using leader elector rev="" elector=etcd');
+  const client = machine.connectEtcd(etcd, [etcd.host], clock);
+  try {
+    if (etcd.user !== "") {
+      await untilAvailable({ clock, signal, repeatable: true }, () => client.authenticate(signal));
+    }
+  } catch (error) {
+    client.close();
+    if (error instanceof EtcdClientError) {
+      log("ERR", "CLUS", `Unable to connect to etcd: ${error.message}`);
+    }
+    throw error;
+  }
+  log("INF", "CLUS", `Applied namespace to leader elector: ${etcd.namespace}`);
+  return createEtcdElector({
+    client,
+    clock,
+    prefix: electorPrefix(config),
+    id: config.cluster.id,
+    sessionTtlSeconds: config.cluster.leaderSessionTtlSeconds,
+    closeClient: async () => client.close(),
+  });
+}

@@ -1,0 +1,44 @@
+import { hmacSha256, isSameSecret } from "#crypto";
+import { LndError } from "../errors/index.ts";
+import type { Caveat, Macaroon } from "./macaroon.ts";
+
+/** Turns a root key of any length into one of 32 bytes. Mirrors: libmacaroons. */
+const keyGenerator = "macaroons-key-generator";
+
+const noBytes = Buffer.alloc(0);
+
+/** A signed macaroon without caveats. */
+export function signMacaroon(rootKey: Buffer, id: Buffer, location: string): Macaroon {
+  return { location, id, caveats: [], signature: hash(hash(keyGenerator, rootKey), id) };
+}
+
+/** The macaroon with another condition. Any holder can add one; removing one needs the root key. */
+export function addCaveat(macaroon: Macaroon, condition: string): Macaroon {
+  const caveat: Caveat = { id: Buffer.from(condition), verificationId: noBytes, location: "" };
+  return {
+    ...macaroon,
+    caveats: [...macaroon.caveats, caveat],
+    signature: hash(macaroon.signature, caveat.id),
+  };
+}
+
+/**
+ * Verifies a macaroon's signature with a root key and returns its conditions, which must still be checked. Throws
+ * LndError. Mirrors: gopkg.in/macaroon.v2 Macaroon.VerifySignature, without discharges.
+ */
+export function verifySignature(macaroon: Macaroon, rootKey: Buffer): readonly string[] {
+  let signature = hash(hash(keyGenerator, rootKey), macaroon.id);
+  for (const caveat of macaroon.caveats) {
+    // A third party's discharge is a separate macaroon, and lnd accepts only one.
+    if (caveat.verificationId.length > 0) {
+      throw new LndError("noDischarge", caveat.id.toString("hex"));
+    }
+    signature = hash(signature, caveat.id);
+  }
+  if (!isSameSecret(signature, macaroon.signature)) throw new LndError("signatureMismatch");
+  return macaroon.caveats.map((caveat) => caveat.id.toString());
+}
+
+function hash(key: string | Buffer, bytes: Buffer): Buffer {
+  return hmacSha256(key, bytes);
+}

@@ -1,0 +1,116 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import { goFileError } from "@leaderlab/golang";
+import * as lnd from "@leaderlab/proto/lnd";
+import { type Implementation, implement } from "@leaderlab/rpc";
+import type { MacaroonPaths } from "../config/lnd-config.ts";
+import type { DeriveKey } from "../crypto/derive-key.ts";
+import { LndError } from "../errors/index.ts";
+import type { Files } from "../host/files.ts";
+import { type DecipheredSeed, decipherSeed, generateSeed } from "./seed.ts";
+import type { WalletLoader } from "./wallet-loader.ts";
+
+const minPasswordBytes = 8;
+const rootKeyBytes = 32;
+/** The wallet password with `--noseedbackup`. Mirrors: lnd lnwallet.DefaultPrivatePassphrase. */
+export const defaultPassword = Buffer.from("hello");
+
+/** What the service needs. */
+export interface WalletUnlockerParts {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly files: Pick<Files, "remove">;
+  readonly deriveKey: DeriveKey;
+}
+
+/** lnd's WalletUnlocker service, which answers until the wallet is open. Its checks are in lnd's order. */
+export function createWalletUnlockerService(
+  loader: WalletLoader,
+  macaroonPaths: MacaroonPaths,
+  { clock, random, files, deriveKey }: WalletUnlockerParts,
+): Implementation {
+  return implement(lnd.walletUnlocker, {
+    async GenSeed(request) {
+      if (await loader.exists()) throw new LndError("walletExists");
+      const entropy = request.seed_entropy;
+      if (entropy.length !== 0 && entropy.length !== 16) {
+        throw new LndError("wrongEntropyLength", entropy.length);
+      }
+      const seed = await generateSeed({
+        ...(entropy.length > 0 && { entropy }),
+        passphrase: request.aezeed_passphrase,
+        random,
+        deriveKey,
+        birthdayUnixMs: clock.unixNow(),
+      });
+      return { cipher_seed_mnemonic: seed.words, enciphered_seed: seed.encipheredSeed };
+    },
+    async InitWallet(request) {
+      const password = request.wallet_password;
+      if (password.length < minPasswordBytes) throw new LndError("passwordTooShort");
+      if (request.recovery_window < 0) {
+        throw new LndError("negativeRecoveryWindow", request.recovery_window);
+      }
+      const rootKey = request.macaroon_root_key;
+      if (rootKey.length !== 0 && rootKey.length !== rootKeyBytes) {
+        throw new LndError("wrongRootKeyLength", rootKey.length);
+      }
+      if (await loader.exists()) throw new LndError("walletExists");
+      const seed = await seedOf(request, deriveKey);
+      const adminMacaroon = await loader.create(
+        { password, entropy: seed.entropy, birthday: Math.floor(seed.birthdayUnixMs / 1000) },
+        { statelessInit: request.stateless_init, ...(rootKey.length > 0 && { rootKey }) },
+      );
+      return { admin_macaroon: adminMacaroon };
+    },
+    async UnlockWallet(request) {
+      await loader.unlock(request.wallet_password, { statelessInit: request.stateless_init });
+      return {};
+    },
+    async ChangePassword(request) {
+      if (!(await loader.exists())) throw new LndError("walletNotFound");
+      if (request.new_password.length < minPasswordBytes) throw new LndError("passwordTooShort");
+      const given = request.current_password;
+      const current = given.length === 0 ? defaultPassword : given;
+      const { stateless_init: statelessInit, new_macaroon_root_key: replaceRootKey } = request;
+      const adminMacaroon = await loader.changePassword(current, request.new_password, {
+        statelessInit,
+        replaceRootKey,
+        beforeChange: () => {
+          if (statelessInit || replaceRootKey) {
+            removeFiles(files, macaroonPaths, statelessInit);
+          }
+        },
+      });
+      return { admin_macaroon: adminMacaroon };
+    },
+  });
+}
+
+/** The seed for a new wallet: 24 words; lnd's other ways are not simulated. */
+function seedOf(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise<DecipheredSeed> {
+  const words = request.cipher_seed_mnemonic;
+  if (words.length > 0 && request.extended_master_key !== "") {
+    throw new LndError("seedAndExtendedKey");
+  }
+  if (words.length > 0) return decipherSeed(words, request.aezeed_passphrase, deriveKey);
+  if (request.extended_master_key !== "") {
+    throw new LndError("notSimulated", "InitWallet with extended_master_key");
+  }
+  throw new LndError("seedMissing");
+}
+
+/** Deletes files that the change invalidates. For a node that was set up statelessly, a missing one is fine. */
+function removeFiles(
+  files: Pick<Files, "remove">,
+  paths: MacaroonPaths,
+  isStateless: boolean,
+): void {
+  for (const path of [paths.admin, paths.readonly, paths.invoice]) {
+    try {
+      files.remove(path);
+    } catch (error) {
+      if (isStateless) continue;
+      throw new LndError("macaroonFileNotRemoved", goFileError("remove", path, error));
+    }
+  }
+}
