@@ -5,6 +5,7 @@ export type {
   RequestHistory,
 } from "@leaderlab/rpc";
 export type { ListenAddress } from "./api/listeners/listeners.ts";
+export type { ClientUrlMapper } from "./api/services/cluster.ts";
 export type { ControllableEtcd, ControlledEtcd } from "./command/etcd-control.ts";
 export {
   type EtcdExit,

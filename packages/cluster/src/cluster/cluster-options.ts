@@ -68,6 +68,7 @@ export const clusterOptionTable: OptionTable<EveryClusterOption> = {
   },
   hosts: true,
   startsNodes: true,
+  onEtcdCore: true,
   etcd: {
     address: true,
     isTls: true,

@@ -46,6 +46,8 @@ export interface AnyClusterOptions {
   readonly hosts?: (index: number) => HostOptions;
   /** Whether the nodes start immediately. Default true; otherwise they wait for `start`. */
   readonly startsNodes?: boolean;
+  /** Receives the state machine of the lab's etcd whenever one is created, for read-only inspection. */
+  readonly onEtcdCore?: (core: Etcd) => void;
 }
 
 /** The password of the lab's wallet. It protects nothing. */
@@ -79,7 +81,10 @@ export async function startClusterOn(
   const prefix = `${namespace}${electionPrefix}`;
   let nodes: readonly ClusterNode[] = [];
   const watched = watchInvariants({ timeline, prefix, nodes: () => nodes });
-  const wrapCore = (core: Etcd) => watched(spoilEtcd(core));
+  const wrapCore = (core: Etcd) => {
+    options.onEtcdCore?.(core);
+    return watched(spoilEtcd(core));
+  };
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const use: HistoryUse = {
     keyRevisions: () =>

@@ -30,6 +30,10 @@ export interface Relay extends AsyncDisposable {
   readonly connections: number;
   /** The number of received bytes, in both directions. */
   readonly traffic: number;
+  /** The number of connections accepted so far. */
+  readonly acceptedConnections?: number;
+  /** Whether `peer`, a client's `host:port` as the server sees it, is one of this relay's connections. */
+  isUpstreamPeer?(peer: string): boolean;
   /** Adds a toxic, also for open connections. Throws a FaultError if it would need messages that cannot be read. */
   addToxic(placed: DirectedToxic): Undo;
   /** @deprecated Use `addToxic`. */
@@ -59,6 +63,7 @@ class SocketRelay implements Relay {
   readonly #toxics: LinkToxics;
   readonly #connections = new Set<RelayedConnection>();
   #traffic = 0;
+  #accepted = 0;
   #address: Address;
   #server: Server | undefined;
 
@@ -78,6 +83,16 @@ class SocketRelay implements Relay {
 
   get traffic(): number {
     return this.#traffic;
+  }
+
+  get acceptedConnections(): number {
+    return this.#accepted;
+  }
+
+  isUpstreamPeer(peer: string): boolean {
+    // A dual-stack server sees IPv4 clients as IPv4-mapped addresses.
+    const address = peer.replace(/^::ffff:/, "");
+    return [...this.#connections].some(({ upstreamAddress }) => upstreamAddress === address);
   }
 
   addToxic(placed: DirectedToxic): Undo {
@@ -133,6 +148,7 @@ class SocketRelay implements Relay {
   }
 
   #take(client: Socket): void {
+    this.#accepted += 1;
     if (this.#connections.size >= maxConnections) {
       client.on("error", () => {});
       resetSocket(client);

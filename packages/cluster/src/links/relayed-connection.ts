@@ -60,6 +60,11 @@ export class RelayedConnection {
     return this.#filter?.canRead === true;
   }
 
+  /** The local `host:port` of the connection to the server; undefined until it has been dialled. */
+  get upstreamAddress(): string | undefined {
+    return this.#server && `${this.#server.localAddress}:${this.#server.localPort}`;
+  }
+
   /** Resets both sides. */
   reset(): void {
     resetSocket(this.#parts.client);

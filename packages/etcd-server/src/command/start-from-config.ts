@@ -3,6 +3,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
 import type { MuxTls } from "@leaderlab/rpc";
 import type { ListenAddress } from "../api/listeners/listeners.ts";
+import type { ClientUrlMapper } from "../api/services/cluster.ts";
 import { configTexts } from "../common/config-texts.ts";
 import { FlagError } from "../common/flag-error.ts";
 import type { Log } from "../common/log.ts";
@@ -79,7 +80,7 @@ export async function startEtcdFromConfig(
     advertiseClientUrls: config.advertiseClientUrls,
     peerUrls: config.peerUrls,
     ...whereStateIs(config, parts),
-    ...(controlled && { wrapCore: controlled.wrapCore }),
+    ...(controlled && { wrapCore: controlled.wrapCore, mapClientUrls: controlled.mapClientUrls }),
     electionTimeoutMs: config.electionTimeoutMs,
     clientCertAuth: tlsConfig.clientCertAuth,
     commandLine: parts.commandLine,
@@ -162,6 +163,7 @@ export interface ControlledProcess {
   /** The time of the store and its leases. */
   readonly clock: Clock;
   readonly wrapCore: (core: Etcd) => Etcd;
+  readonly mapClientUrls?: ClientUrlMapper | undefined;
   /** Keeps the state until the next process starts, unless --snapshot-on-exit names a file for that. */
   readonly stateFile: string;
   /** Where the last process listened; empty for the first one. Ports that the system chose stay the same. */

@@ -21,6 +21,7 @@ export const etcdOptionTable: OptionTable<EtcdOptions> = {
   history: { maxMessages: true, maxBytes: true },
   name: true,
   advertiseClientUrls: true,
+  mapClientUrls: true,
   peerUrls: true,
   clusterToken: true,
   maxTxnOps: true,

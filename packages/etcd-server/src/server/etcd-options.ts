@@ -4,6 +4,7 @@ import type { HistoryLimits } from "@leaderlab/rpc";
 import type { AuthOptions } from "../api/auth/create-auth.ts";
 import type { AccessRules } from "../api/http/access-control.ts";
 import type { ListenAddress } from "../api/listeners/listeners.ts";
+import type { ClientUrlMapper } from "../api/services/cluster.ts";
 import type { Log } from "../common/log.ts";
 import type { AutoCompaction } from "../storage/auto-compactor.ts";
 
@@ -87,6 +88,11 @@ export interface EtcdOptions extends AuthOptions {
   readonly log?: Log;
   /** Wraps the store in an observer, which must behave like the store. */
   readonly wrapCore?: (core: Etcd) => Etcd;
+  /**
+   * Rewrites the client URLs in member lists for each caller, so that a client behind a proxy keeps using that proxy
+   * when it syncs its endpoints. Default: every caller gets the advertised URLs.
+   */
+  readonly mapClientUrls?: ClientUrlMapper | undefined;
   /** @deprecated Use `wrapCore`. */
   readonly dressCore?: (core: Etcd) => Etcd;
 }

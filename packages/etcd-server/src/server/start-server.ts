@@ -85,7 +85,14 @@ export async function startServer(options: EtcdOptions, parts: ServerParts): Pro
   const store = createStore({ core, consensus, clock, ticker, identity, callers });
   const loaded = await parts.load(store);
   const endpoints: string[] = [];
-  const services = createAllServices({ store, clock, maxRequestBytes, tokens, passwords });
+  const services = createAllServices({
+    store,
+    clock,
+    maxRequestBytes,
+    tokens,
+    passwords,
+    mapClientUrls: options.mapClientUrls,
+  });
   const ruled = withLeaderRules(withAccessRules(services, store), consensus, clock);
   const implementations = metrics.grpc.counted(ruled);
   const methods = implementations.flatMap(({ endpoints }) => endpoints.map(({ method }) => method));

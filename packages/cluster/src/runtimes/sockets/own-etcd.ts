@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
+  type ClientUrlMapper,
   type ControllableEtcd,
   checkDump,
   type EtcdServer,
@@ -26,6 +27,7 @@ export interface OwnEtcdOptions {
   readonly onStart: () => Promise<void>;
   /** Wraps the core of each process. */
   readonly wrapCore: (core: Etcd) => Etcd;
+  readonly mapClientUrls?: ClientUrlMapper;
   /** Starts its processes; default: an etcd with the lab's own settings. */
   readonly given?: Pick<ControllableEtcd, "startServer" | "graceMs"> | undefined;
 }
@@ -130,9 +132,10 @@ export function injectInto(
 
 /** `endpoints`: those of the last process, whose ports this one has, too. */
 function startServer(options: OwnEtcdOptions, endpoints: readonly string[]): Promise<EtcdServer> {
-  const { clock, random, folder, wrapCore, given } = options;
+  const { clock, random, folder, wrapCore, mapClientUrls, given } = options;
   const stateFile = join(folder, "etcd.db");
-  if (given !== undefined) return given.startServer({ clock, wrapCore, stateFile, endpoints });
+  if (given !== undefined)
+    return given.startServer({ clock, wrapCore, mapClientUrls, stateFile, endpoints });
   const port = endpoints[0] === undefined ? options.port : Number(new URL(endpoints[0]).port);
   return startEtcd({
     clock,
@@ -141,6 +144,7 @@ function startServer(options: OwnEtcdOptions, endpoints: readonly string[]): Pro
     port,
     stateFile,
     wrapCore,
+    mapClientUrls,
     access: etcdAccess,
     ...etcdLimits,
   });

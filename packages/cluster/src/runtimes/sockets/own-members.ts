@@ -1,6 +1,7 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
 import {
+  type ClientUrlMapper,
   type ClusterHooks,
   type ClusterMember,
   type ControllableEtcd,
@@ -26,6 +27,7 @@ export interface SocketsMembersOptions {
   /** Carries what members say to each other. */
   readonly network: MemoryNetwork;
   readonly wrapCore: (core: Etcd) => Etcd;
+  readonly mapClientUrls?: ClientUrlMapper;
   readonly wanted: MembersWanted;
   /** Called with the address of a member when its process ends and begins, so that its port refuses connections. */
   readonly onStop: (address: string) => void;
@@ -72,6 +74,7 @@ export class SocketsMembers implements OwnEtcd {
     let started: SocketsMembers | undefined;
     const hooks: ClusterHooks = {
       network: new PeerConnections(network),
+      mapClientUrls: options.mapClientUrls,
       onOperation: agreed.apply,
       onChange: ({ id }) => {
         const member = started?.members.find((one) => one.id === id);

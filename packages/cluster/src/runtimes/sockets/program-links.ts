@@ -1,4 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
+import type { ClientUrlMapper } from "@leaderlab/etcd-server";
 import { FaultError, formatLinkName, parseLinkName } from "../../faults/index.ts";
 import { Link } from "../../links/link.ts";
 import type { LinkRegistry } from "../../links/link-registry.ts";
@@ -55,6 +56,11 @@ export class ProgramLinks {
     return {
       name,
       endpoints: [...relays.values()].map(({ address }) => `${address.host}:${address.port}`),
+      stats: () => ({
+        bytes: opened.traffic,
+        acceptedConnections: sum(relays, (relay) => relay.acceptedConnections ?? 0),
+        openConnections: sum(relays, (relay) => relay.connections),
+      }),
       close: async () => {
         if (this.#relays.get(name) !== relays) return;
         this.#relays.delete(name);
@@ -63,6 +69,23 @@ export class ProgramLinks {
       },
     };
   }
+
+  /**
+   * Points a caller that came through a program's link back at that link. Clients that sync their endpoints from the
+   * member list would otherwise reconnect to etcd directly and escape every fault.
+   */
+  readonly mapClientUrls: ClientUrlMapper = ({ name, clientUrls }, peer) => {
+    const relays = [...this.#relays.values()].find((link) =>
+      [...link.values()].some((relay) => relay.isUpstreamPeer?.(peer)),
+    );
+    const [url] = clientUrls;
+    if (relays === undefined || url === undefined) return clientUrls;
+    const [scheme, address = ""] = url.split("://");
+    // An advertised URL need not be a listening address. Relays are in the order of the members etcd-1, etcd-2 …
+    const index = relays.size === 1 ? 0 : Number(name.split("-").at(-1)) - 1;
+    const relay = relays.get(address) ?? [...relays.values()][index];
+    return relay ? [`${scheme}://${relay.address.host}:${relay.address.port}`] : [];
+  };
 
   /** No process listens at this address of etcd, or (without one) at any. */
   shut(address?: string): void {
@@ -79,4 +102,8 @@ export class ProgramLinks {
       [...relays].flatMap(([to, relay]) => (address === undefined || to === address ? relay : [])),
     );
   }
+}
+
+function sum(relays: ReadonlyMap<string, Relay>, count: (relay: Relay) => number): number {
+  return [...relays.values()].reduce((total, relay) => total + count(relay), 0);
 }

@@ -107,6 +107,7 @@ export class SocketsRuntime implements ClusterRuntime {
       folder,
       port,
       wrapCore,
+      mapClientUrls: this.#programs.mapClientUrls,
       onStop: () => {
         for (const { machine } of this.#hosts) machine.shutEtcd();
         this.#proxy?.etcdRelay?.shut();
@@ -135,6 +136,7 @@ export class SocketsRuntime implements ClusterRuntime {
       port,
       network: this.#peerNetwork,
       wrapCore,
+      mapClientUrls: this.#programs.mapClientUrls,
       wanted,
       onStop: (address) => {
         for (const machine of machinesOn(address)) machine.shutEtcd();

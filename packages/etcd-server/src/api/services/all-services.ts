@@ -4,7 +4,7 @@ import type { Store } from "../../storage/store.ts";
 import type { Passwords } from "../auth/bcrypt-passwords.ts";
 import type { TokenProvider } from "../auth/token-provider.ts";
 import { createAuthService } from "./auth.ts";
-import { createClusterService } from "./cluster.ts";
+import { type ClientUrlMapper, createClusterService } from "./cluster.ts";
 import { createElectionService } from "./election.ts";
 import { createHealthService } from "./health.ts";
 import { createKvService } from "./kv.ts";
@@ -21,6 +21,7 @@ export interface ServiceParts {
   readonly maxRequestBytes: number;
   readonly tokens: TokenProvider;
   readonly passwords: Passwords;
+  readonly mapClientUrls?: ClientUrlMapper | undefined;
 }
 
 /** Every service of etcd. Elections and locks use the other services, like clients do. */
@@ -34,7 +35,7 @@ export function createAllServices(parts: ServiceParts): readonly Implementation[
   const connect = (call: Call) => createLocalClient(asked, call);
   return [
     ...asked,
-    createClusterService(store, clock),
+    createClusterService(store, clock, parts.mapClientUrls),
     createMaintenanceService(store),
     createAuthService(parts),
     createElectionService(store, clock, connect),

@@ -1,30 +1,49 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Member } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
-import { after, type Implementation, implement } from "@leaderlab/rpc";
+import { after, type Call, type Implementation, implement } from "@leaderlab/rpc";
 import { addedMemberId } from "../../common/member-identity.ts";
 import { parsePeerUrls } from "../../common/peer-urls.ts";
 import type { Store } from "../../storage/store.ts";
 
-/** etcd's Cluster service over a store. */
-export function createClusterService(store: Store, clock: Pick<Clock, "unixNow">): Implementation {
+/** Returns the client URLs that the client at `peer` (`host:port`) is told for a member. */
+export type ClientUrlMapper = (
+  member: Pick<Member, "name" | "clientUrls">,
+  peer: string,
+) => readonly string[];
+
+/** Creates etcd's Cluster service. */
+export function createClusterService(
+  store: Store,
+  clock: Pick<Clock, "unixNow">,
+  mapClientUrls: ClientUrlMapper = ({ clientUrls }) => clientUrls,
+): Implementation {
   const { consensus, core } = store;
-  const all = () => ({ header: store.bareHeader, members: core.members.list().map(wireMember) });
+  const list = ({ peer }: Call) => ({
+    header: store.bareHeader,
+    members: core.members
+      .list()
+      .map((member) => wireMember({ ...member, clientUrls: mapClientUrls(member, peer) })),
+  });
   return implement(etcd.cluster, {
-    MemberList: ({ linearizable }) => (linearizable ? after(consensus.confirmRead(), all) : all()),
-    MemberAdd(request) {
+    MemberList: ({ linearizable }, call) =>
+      linearizable ? after(consensus.confirmRead(), () => list(call)) : list(call),
+    MemberAdd(request, call) {
       const peerUrls = parsePeerUrls(request.peerURLs);
       const id = addedMemberId(peerUrls, Math.floor(clock.unixNow() / 1000));
       const member = { id, name: "", peerUrls, clientUrls: [], isLearner: request.isLearner };
-      return after(consensus.addMember(member), () => ({ ...all(), member: wireMember(member) }));
+      return after(consensus.addMember(member), () => ({
+        ...list(call),
+        member: wireMember(member),
+      }));
     },
-    MemberRemove: ({ ID }) => after(consensus.removeMember(BigInt(ID)), all),
-    MemberUpdate({ ID, peerURLs }) {
+    MemberRemove: ({ ID }, call) => after(consensus.removeMember(BigInt(ID)), () => list(call)),
+    MemberUpdate({ ID, peerURLs }, call) {
       // etcd accepts anything for its own URLs; for another member invalid ones are an error.
       if (BigInt(ID) !== store.memberId && core.members.get(BigInt(ID))) parsePeerUrls(peerURLs);
-      return after(consensus.updateMember(BigInt(ID), peerURLs), all);
+      return after(consensus.updateMember(BigInt(ID), peerURLs), () => list(call));
     },
-    MemberPromote: ({ ID }) => after(consensus.promoteMember(BigInt(ID)), all),
+    MemberPromote: ({ ID }, call) => after(consensus.promoteMember(BigInt(ID)), () => list(call)),
   });
 }
 

@@ -49,7 +49,8 @@ export interface EtcdCluster extends AsyncDisposable {
 
 /** What a lab knows and decides about its members. */
 export interface ClusterHooks
-  extends Partial<Pick<MemberHostOptions, "network" | "onOperation" | "onChange">> {}
+  extends Partial<Pick<MemberHostOptions, "network" | "onOperation" | "onChange">>,
+    Pick<EtcdOptions, "mapClientUrls"> {}
 
 /** Options that do not go with several members, and why. */
 const refused = {
@@ -113,7 +114,7 @@ class RaftCluster implements EtcdCluster {
 
   constructor(options: EtcdClusterOptions, time: ServerTime, hooks: ClusterHooks) {
     this.#hooks = hooks;
-    this.#options = options;
+    this.#options = { mapClientUrls: hooks.mapClientUrls, ...options };
     this.#time = time;
     this.#links = new PeerNetwork(time.clock);
     const token = options.clusterToken ?? "etcd-cluster";
