@@ -2,7 +2,12 @@ import { readFileSync } from "node:fs";
 import { root } from "../tidy/source-files.ts";
 
 /** The pages whose examples are run. */
-export const pagesWithExamples = ["docs/embedding.md", "docs/contract.md", "docs/simulation.md"];
+export const pagesWithExamples = [
+  "docs/embedding.md",
+  "docs/election.md",
+  "docs/contract.md",
+  "docs/simulation.md",
+];
 
 /** An example of a page: code that is a whole file for one runner of tests. */
 export interface Example {

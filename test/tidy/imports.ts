@@ -118,7 +118,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
 /** The only place that may import each restricted npm package. */
 export const npmHomes: { readonly [name: string]: RegExp } = {
   "@grpc/proto-loader": /^packages\/proto\//,
-  "@grpc/grpc-js": /^packages\/rpc\//,
+  "@grpc/grpc-js": /^packages\/(rpc\/|election\/src\/ip-channel\.ts$)/,
   "@peculiar/x509": /^packages\/rpc\/src\/certificate\.ts$/,
   ws: /^packages\/rpc\/src\/gateway\/web-socket-gateway\.ts$|\.test\.ts$|^test\//,
   yaml: /^packages\/(etcd-server\/src\/command\/config\/read-yaml|cluster\/src\/scenarios\/read-scenario|check\/src\/model\/files\/yaml-document)\.ts$|\/scenario-schema\.test\.ts$|^test\//,

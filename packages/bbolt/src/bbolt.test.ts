@@ -82,22 +82,22 @@ test("when one meta page is damaged the other one counts", () => {
   }
 });
 
-test("what is no database, what is cut off and what leads astray is refused", () => {
+test("foreign, truncated and corrupt files are rejected", () => {
   const refused = (file: Uint8Array, message: RegExp) =>
     assert.throws(() => contentOf(file), { name: "BboltError", message });
-  refused(Buffer.alloc(0), /no bbolt database/);
-  refused(Buffer.alloc(20_000, 7), /no bbolt database/);
+  refused(Buffer.alloc(0), /not a bbolt database/);
+  refused(Buffer.alloc(20_000, 7), /not a bbolt database/);
   const whole = fileOf({ key: numbered(500, "value") });
-  refused(whole.subarray(0, whole.length - 4096), /the file ends before its \d+ pages do/);
+  refused(whole.subarray(0, whole.length - 4096), /truncated: expected \d+ pages/);
   const otherId = Buffer.from(whole);
   otherId.writeUInt8(9, 3 * 4096);
   refused(otherId, /page 3 is damaged/);
   const tooMany = Buffer.from(whole);
   tooMany.writeUInt16LE(60_000, 3 * 4096 + 10);
-  refused(tooMany, /more entries than it has room for/);
+  refused(tooMany, /element count exceeds its size/);
   const tooLong = Buffer.from(whole);
   tooLong.writeUInt32LE(100_000, 3 * 4096 + 16 + 12);
-  refused(tooLong, /beyond its page/);
+  refused(tooLong, /past the end of its page/);
 });
 
 test("no damage to a page makes the reader hang or fail in another way", () => {
@@ -116,7 +116,7 @@ test("no damage to a page makes the reader hang or fail in another way", () => {
   );
 });
 
-test("entries that are not as they were planned are refused before they are written", () => {
+test("entries that changed after planning are rejected before they are written", () => {
   const key = bytes("key");
   const plan = (valueBytes: number, entries: number) =>
     planDatabase([
@@ -126,7 +126,7 @@ test("entries that are not as they were planned are refused before they are writ
         sizes: () => [{ key, valueBytes }],
       },
     ]);
-  assert.throws(() => [...plan(2999, 1).pages()], /not of their planned size/);
+  assert.throws(() => [...plan(2999, 1).pages()], /changed size after planning/);
   assert.throws(() => [...plan(3000, 0).pages()], /fewer entries than when it was planned/);
   assert.equal([...plan(3000, 1).pages()].length, 5);
 });

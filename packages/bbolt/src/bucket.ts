@@ -4,15 +4,18 @@ export interface Entry {
   readonly value: Uint8Array;
 }
 
-/** A named list of entries, as in a database file. */
+/** A named, ordered collection of key-value pairs in a bbolt database. */
 export interface Bucket {
   readonly name: string;
   /**
-   * The entries in the order of their keys, without duplicates. Called more than once, with the same result each time;
-   * an entry may be overwritten when the next one is taken.
+   * Iterates the entries in key order, without duplicates. It may be called several times and must
+   * yield the same entries each time. An entry's buffers may be reused for the next entry.
    */
   entries(): Iterable<Entry>;
-  /** The same without the values, if their sizes are cheaper to get: the layout needs only those. */
+  /**
+   * Like `entries`, but yields only the size of each value. Provide it if that is cheaper, because
+   * planning the layout needs only sizes.
+   */
   sizes?(): Iterable<EntrySize>;
 }
 

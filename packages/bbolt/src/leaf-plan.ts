@@ -1,26 +1,26 @@
 import type { Bucket, EntrySize } from "./bucket.ts";
 import { defaultPageBytes, leafElementBytes, pageHeaderBytes } from "./page-format.ts";
 
-/** A new page begins when the last one is nine tenths full, as in a file that etcd has defragmented. */
-const fullBytes = Math.trunc(defaultPageBytes * 0.9);
-/** Every page has at least two entries, unless there is only one. */
+/** Pages are filled to 90%, as in a file that etcd has defragmented. */
+const fillLimitBytes = Math.trunc(defaultPageBytes * 0.9);
+/** A leaf holds at least two entries, unless it is the last one of its bucket. */
 const minEntries = 2;
 
-/** A leaf to write: how many entries of a bucket it has, and its size. */
+/** A planned leaf page: its number of entries and its size in bytes. */
 export interface LeafPlan {
-  /** A copy. */
+  /** A copy of the first key, since the bucket may reuse its buffers. */
   readonly firstKey: Uint8Array;
   count: number;
   bytes: number;
 }
 
-/** Divides a bucket's entries into leaves; none for a bucket without entries. */
+/** Splits a bucket's entries into leaves. An empty bucket has none. */
 export function planLeaves(bucket: Bucket): LeafPlan[] {
   const leaves: LeafPlan[] = [];
   let leaf: LeafPlan | undefined;
-  for (const { key, valueBytes } of bucket.sizes?.() ?? sizesOf(bucket)) {
+  for (const { key, valueBytes } of bucket.sizes?.() ?? entrySizes(bucket)) {
     const bytes = leafElementBytes + key.length + valueBytes;
-    if (leaf === undefined || (leaf.count >= minEntries && leaf.bytes + bytes > fullBytes)) {
+    if (leaf === undefined || (leaf.count >= minEntries && leaf.bytes + bytes > fillLimitBytes)) {
       leaf = { firstKey: Uint8Array.from(key), count: 0, bytes: pageHeaderBytes };
       leaves.push(leaf);
     }
@@ -30,6 +30,6 @@ export function planLeaves(bucket: Bucket): LeafPlan[] {
   return leaves;
 }
 
-function* sizesOf(bucket: Bucket): Iterable<EntrySize> {
+function* entrySizes(bucket: Bucket): Iterable<EntrySize> {
   for (const { key, value } of bucket.entries()) yield { key, valueBytes: value.length };
 }

@@ -4,13 +4,16 @@ import { pageFlags, pageHeaderBytes, readPageHeader, writePageHeader } from "./p
 const magic = 0xed0cdaed;
 const version = 2;
 /** The checksum covers the bytes before it. */
-const summedBytes = 56;
-const metaBytes = pageHeaderBytes + summedBytes + 8;
+const checksummedBytes = 56;
+const metaBytes = pageHeaderBytes + checksummedBytes + 8;
 
-/** The root of the database. A file has two of these; the one with the higher transaction is valid. */
+/**
+ * The root of the database. A file has two meta pages, and the one with the higher transaction id
+ * is current.
+ */
 export interface MetaPage {
   readonly pageBytes: number;
-  /** The page with the list of buckets. */
+  /** The page that lists the buckets. */
   readonly rootPage: number;
   readonly freelistPage: number;
   /** The number of pages in the database. */
@@ -18,7 +21,7 @@ export interface MetaPage {
   readonly transaction: number;
 }
 
-/** A page with this content; the transaction determines which of the two it is. */
+/** Encodes a meta page. The parity of the transaction id selects page 0 or page 1. */
 export function writeMetaPage(meta: MetaPage): Buffer {
   const page = Buffer.alloc(meta.pageBytes);
   const id = meta.transaction % 2;
@@ -31,11 +34,11 @@ export function writeMetaPage(meta: MetaPage): Buffer {
   body.writeBigUInt64LE(BigInt(meta.freelistPage), 32);
   body.writeBigUInt64LE(BigInt(meta.pageCount), 40);
   body.writeBigUInt64LE(BigInt(meta.transaction), 48);
-  body.writeBigUInt64LE(fnv1a64(body.subarray(0, summedBytes)), summedBytes);
+  body.writeBigUInt64LE(fnv1a64(body.subarray(0, checksummedBytes)), checksummedBytes);
   return page;
 }
 
-/** Reads the page at an offset of a file; undefined when it is damaged. */
+/** Decodes the meta page at `offset`. Returns undefined if it is corrupt. */
 export function readMetaPage(file: Buffer, offset: number): MetaPage | undefined {
   if (file.length < offset + metaBytes) return undefined;
   const page = file.subarray(offset, offset + metaBytes);
@@ -43,10 +46,10 @@ export function readMetaPage(file: Buffer, offset: number): MetaPage | undefined
   if (readPageHeader(page).flags !== pageFlags.meta || body.readUInt32LE(0) !== magic) {
     return undefined;
   }
-  if (body.readBigUInt64LE(summedBytes) !== fnv1a64(body.subarray(0, summedBytes))) {
+  if (body.readBigUInt64LE(checksummedBytes) !== fnv1a64(body.subarray(0, checksummedBytes))) {
     return undefined;
   }
-  if (body.readUInt32LE(4) !== version) throw new BboltError("another version of the format");
+  if (body.readUInt32LE(4) !== version) throw new BboltError("unsupported bbolt format version");
   return {
     pageBytes: body.readUInt32LE(8),
     rootPage: Number(body.readBigUInt64LE(16)),

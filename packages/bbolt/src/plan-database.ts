@@ -2,28 +2,28 @@ import type { Bucket, Entry } from "./bucket.ts";
 import { type LeafPlan, planLeaves } from "./leaf-plan.ts";
 import { writeMetaPage } from "./meta-page.ts";
 import { bucketHeaderBytes, defaultPageBytes, pageFlags, writePageHeader } from "./page-format.ts";
-import { branchBytes, type Child, inWholePages, writeBranch, writeLeaf } from "./tree-page.ts";
+import { branchBytes, type Child, padToPageSize, writeBranch, writeLeaf } from "./tree-page.ts";
 
-/** A file with a complete layout. */
+/** A database file whose layout is planned, but whose pages are not encoded yet. */
 export interface PlannedDatabase {
-  /** Its size. */
+  /** The file size in bytes. */
   readonly bytes: number;
-  /** Its content in pieces of whole pages. Can be iterated once. */
+  /** Yields the file's content in chunks of whole pages. It can be iterated only once. */
   pages(): Iterable<Uint8Array>;
 }
 
 const pageBytes = defaultPageBytes;
 const freelistPage = 2;
 const firstTreePage = 3;
-const fullBytes = Math.trunc(pageBytes * 0.9);
+const fillLimitBytes = Math.trunc(pageBytes * 0.9);
 /** A bucket that takes at most a quarter of a page is stored inside the list of buckets. */
 const maxInlineBytes = pageBytes / 4;
 
 /**
- * Lays out a database of these buckets, whose names are in order, like one that was just defragmented: no page is free.
+ * Plans a database with no free pages, like a freshly defragmented one. `buckets` must be sorted by name.
  * Only the layout is kept in memory, so that a large database can be written page by page:
  *
- *     0, 1  meta pages: where everything is, twice
+ *     0, 1  the two meta pages
  *     2     the list of free pages, which is empty
  *     3 …   for each bucket its leaves, then the branches above them, level by level
  *     last  the list of buckets
@@ -38,9 +38,9 @@ export function planDatabase(buckets: readonly Bucket[]): PlannedDatabase {
     return tree;
   });
   const rootPage = nextPage;
-  const list = writeLeaf(rootPage, trees.map(listed), true);
-  const whole = inWholePages(list, pageBytes);
-  const pageCount = rootPage + whole.length / pageBytes;
+  const list = writeLeaf(rootPage, trees.map(toBucketEntry), true);
+  const paddedList = padToPageSize(list, pageBytes);
+  const pageCount = rootPage + paddedList.length / pageBytes;
   const meta = { pageBytes, rootPage, freelistPage, pageCount };
   return {
     bytes: pageCount * pageBytes,
@@ -49,12 +49,12 @@ export function planDatabase(buckets: readonly Bucket[]): PlannedDatabase {
       yield writeMetaPage({ ...meta, transaction: 1 });
       yield emptyFreelist();
       for (const tree of trees) yield* tree.pages();
-      yield whole;
+      yield paddedList;
     },
   };
 }
 
-function listed(tree: PlannedTree): Entry {
+function toBucketEntry(tree: PlannedTree): Entry {
   return { key: Buffer.from(tree.bucket.name, "latin1"), value: tree.header() };
 }
 
@@ -64,7 +64,7 @@ function emptyFreelist(): Buffer {
   return page;
 }
 
-/** One bucket's pages: its leaves from the first page on, then the levels of branches above them. */
+/** The pages of one bucket: its leaves, followed by each level of branches above them. */
 class PlannedTree {
   readonly bucket: Bucket;
   readonly pageCount: number;
@@ -82,16 +82,16 @@ class PlannedTree {
     let page = firstPage;
     let level: Child[] = this.#leaves.map((leaf) => {
       const child = { firstKey: leaf.firstKey, page };
-      page += pagesOf(leaf.bytes);
+      page += countPages(leaf.bytes);
       return child;
     });
     const branches = [];
     while (level.length > 1) {
       const above: Child[] = [];
-      for (const children of inBranches(level)) {
+      for (const children of groupIntoBranches(level)) {
         above.push({ firstKey: (children[0] as Child).firstKey, page });
         branches.push({ page, children });
-        page += pagesOf(branchBytes(children));
+        page += countPages(branchBytes(children));
       }
       level = above;
     }
@@ -99,10 +99,14 @@ class PlannedTree {
     this.pageCount = this.#isInline ? 0 : page - firstPage;
   }
 
-  /** The bucket's entry in the list: the page of its root, or all of its content. */
+  /**
+   * Returns the bucket's value in the bucket list: its root page id, or its whole content if it is
+   * inline.
+   */
   header(): Buffer {
     const header = Buffer.alloc(bucketHeaderBytes);
-    if (this.#isInline) return Buffer.concat([header, writeLeaf(0, copies(this.bucket.entries()))]);
+    if (this.#isInline)
+      return Buffer.concat([header, writeLeaf(0, copyAll(this.bucket.entries()))]);
     const root = this.#branches.at(-1)?.page ?? this.#firstPage;
     header.writeBigUInt64LE(BigInt(root), 0);
     return header;
@@ -114,29 +118,28 @@ class PlannedTree {
     let page = this.#firstPage;
     for (const { count, bytes } of this.#leaves) {
       const leaf = writeLeaf(page, take(entries, count));
-      if (leaf.length !== bytes)
-        throw new Error("a bucket's entries are not of their planned size");
-      yield inWholePages(leaf, pageBytes);
-      page += pagesOf(bytes);
+      if (leaf.length !== bytes) throw new Error("bucket entries changed size after planning");
+      yield padToPageSize(leaf, pageBytes);
+      page += countPages(bytes);
     }
     for (const { page: id, children } of this.#branches) {
-      yield inWholePages(writeBranch(id, children), pageBytes);
+      yield padToPageSize(writeBranch(id, children), pageBytes);
     }
   }
 }
 
-function pagesOf(bytes: number): number {
+function countPages(bytes: number): number {
   return Math.ceil(bytes / pageBytes);
 }
 
-/** Divides children among branches, at least two for each. */
-function inBranches(level: readonly Child[]): Child[][] {
+/** Groups children into branch pages, with at least two children on each full page. */
+function groupIntoBranches(level: readonly Child[]): Child[][] {
   const branches: Child[][] = [];
   let bytes = 0;
   for (const child of level) {
     const last = branches.at(-1);
     const added = branchBytes([child]);
-    if (last === undefined || (last.length >= 2 && bytes + added > fullBytes)) {
+    if (last === undefined || (last.length >= 2 && bytes + added > fillLimitBytes)) {
       branches.push([child]);
       bytes = added;
     } else {
@@ -157,7 +160,7 @@ function take(entries: Iterator<Entry>, count: number): Entry[] {
   return taken;
 }
 
-const copies = (entries: Iterable<Entry>) => Array.from(entries, copy);
+const copyAll = (entries: Iterable<Entry>) => Array.from(entries, copy);
 
 function copy({ key, value }: Entry): Entry {
   return { key: Uint8Array.from(key), value: Uint8Array.from(value) };

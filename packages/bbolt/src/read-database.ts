@@ -11,10 +11,13 @@ import {
   readPageHeader,
 } from "./page-format.ts";
 
-/** The buckets of a database, as they are in the file. */
+/** Read-only access to the buckets of a database file. */
 export interface DatabaseReader {
   readonly bucketNames: readonly string[];
-  /** A bucket's entries in the order of their keys; none when the bucket is missing. They are views into the file. */
+  /**
+   * Iterates a bucket's entries in key order, or nothing if the bucket does not exist. Keys and
+   * values are views into the file's buffer.
+   */
   entries(bucket: string): Iterable<Entry>;
 }
 
@@ -22,13 +25,13 @@ interface LeafElement extends Entry {
   readonly isBucket: boolean;
 }
 
-const smallestPage = 512;
-const largestPage = 64 * 1024;
+const minPageBytes = 512;
+const maxPageBytes = 64 * 1024;
 
 /**
- * Reads a bbolt database from the bytes of its file, whatever its page size. Nested buckets are ignored. Throws
- * BboltError for a file that is not a bbolt database, and for one whose pages do not fit together; the content of pages
- * has no checksum.
+ * Parses a bbolt database of any page size. Nested buckets are ignored. Throws BboltError if the
+ * file is not a bbolt database or its page structure is inconsistent. Corrupt keys and values go
+ * undetected, because bbolt does not checksum them.
  */
 export function readDatabase(file: Uint8Array): DatabaseReader {
   const bytes = Buffer.from(file.buffer, file.byteOffset, file.byteLength);
@@ -46,20 +49,23 @@ export function readDatabase(file: Uint8Array): DatabaseReader {
   };
 }
 
-/** The second meta page comes one page after the first, and only an intact first one says how large a page is. */
+/**
+ * Returns the current meta page. The second one's offset depends on the page size, so every page
+ * size is tried if the first one is corrupt.
+ */
 function newestMeta(file: Buffer): MetaPage {
   const first = readMetaPage(file, 0);
   const found = first === undefined ? [] : [first, readMetaPage(file, first.pageBytes)];
-  for (let size = smallestPage; first === undefined && size <= largestPage; size *= 2) {
+  for (let size = minPageBytes; first === undefined && size <= maxPageBytes; size *= 2) {
     found.push(readMetaPage(file, size));
   }
   const metas = found.filter((meta) => meta !== undefined);
   const newest = metas.toSorted((a, b) => b.transaction - a.transaction)[0];
-  if (newest === undefined) throw new BboltError("no bbolt database");
+  if (newest === undefined) throw new BboltError("not a bbolt database");
   const { pageBytes, pageCount } = newest;
-  const isFit = pageBytes >= smallestPage && pageBytes <= largestPage;
-  if (!isFit || pageCount * pageBytes > file.length) {
-    throw new BboltError(`the file ends before its ${pageCount} pages do`);
+  const isValidPageSize = pageBytes >= minPageBytes && pageBytes <= maxPageBytes;
+  if (!isValidPageSize || pageCount * pageBytes > file.length) {
+    throw new BboltError(`the file is truncated: expected ${pageCount} pages`);
   }
   return newest;
 }
@@ -73,28 +79,28 @@ class Pages {
     this.meta = meta;
   }
 
-  /** The entries of a bucket, given its entry in the list of buckets. */
+  /** Iterates a bucket's entries, given its value in the bucket list. */
   *bucket(header: Buffer): Iterable<Entry> {
-    if (header.length < bucketHeaderBytes) throw new BboltError("a bucket without its header");
+    if (header.length < bucketHeaderBytes) throw new BboltError("truncated bucket header");
     const root = Number(header.readBigUInt64LE(0));
     if (root === 0) yield* leafElements(header.subarray(bucketHeaderBytes));
     else yield* this.tree(root);
   }
 
-  /** All leaf elements below a page, from the first to the last. */
+  /** Iterates all leaf elements under `root`, in key order. */
   *tree(root: number): Iterable<LeafElement> {
-    const waiting = [root];
-    for (let visited = 0; waiting.length > 0; visited++) {
-      if (visited > this.meta.pageCount) throw new BboltError("pages lead in a circle");
-      const page = this.#page(waiting.pop() as number);
+    const stack = [root];
+    for (let visited = 0; stack.length > 0; visited++) {
+      if (visited > this.meta.pageCount) throw new BboltError("the page tree contains a cycle");
+      const page = this.#page(stack.pop() as number);
       if (readPageHeader(page).flags === pageFlags.leaf) yield* leafElements(page);
-      else waiting.push(...children(page).reverse());
+      else stack.push(...children(page).reverse());
     }
   }
 
   #page(id: number): Buffer {
     const { pageBytes, pageCount } = this.meta;
-    if (id >= pageCount) throw new BboltError(`page ${id} is not there`);
+    if (id >= pageCount) throw new BboltError(`page ${id} is out of range`);
     const page = this.#file.subarray(id * pageBytes);
     const header = readPageHeader(page);
     if (header.id !== id || id + header.overflow >= pageCount) {
@@ -106,13 +112,13 @@ class Pages {
 
 function* leafElements(page: Buffer): Iterable<LeafElement> {
   for (const element of elements(page, pageFlags.leaf, leafElementBytes)) {
-    const place = element + page.readUInt32LE(element + 4);
-    const valuePlace = place + page.readUInt32LE(element + 8);
-    const end = valuePlace + page.readUInt32LE(element + 12);
-    if (end > page.length) throw new BboltError("an entry reaches beyond its page");
+    const keyOffset = element + page.readUInt32LE(element + 4);
+    const valueOffset = keyOffset + page.readUInt32LE(element + 8);
+    const end = valueOffset + page.readUInt32LE(element + 12);
+    if (end > page.length) throw new BboltError("an entry extends past the end of its page");
     yield {
-      key: page.subarray(place, valuePlace),
-      value: page.subarray(valuePlace, end),
+      key: page.subarray(keyOffset, valueOffset),
+      value: page.subarray(valueOffset, end),
       isBucket: (page.readUInt32LE(element) & bucketFlag) !== 0,
     };
   }
@@ -124,14 +130,14 @@ function children(page: Buffer): number[] {
   );
 }
 
-/** The offset of a page's elements. */
+/** Yields the byte offset of each element header in a page. */
 function* elements(page: Buffer, flags: number, elementBytes: number): Iterable<number> {
   if (page.length < pageHeaderBytes || readPageHeader(page).flags !== flags) {
-    throw new BboltError("a page is not what it should be");
+    throw new BboltError("unexpected page type");
   }
   const { count } = readPageHeader(page);
   if (pageHeaderBytes + count * elementBytes > page.length) {
-    throw new BboltError("a page has more entries than it has room for");
+    throw new BboltError("a page's element count exceeds its size");
   }
   for (let index = 0; index < count; index++) yield pageHeaderBytes + index * elementBytes;
 }

@@ -8,7 +8,9 @@ import {
   writePageHeader,
 } from "./page-format.ts";
 
-/** A leaf of exactly the needed size. With `areBuckets`, each value is itself a bucket. */
+/**
+ * Encodes a leaf page, without padding. If `areBuckets` is true, each value is marked as a bucket.
+ */
 export function writeLeaf(id: number, entries: readonly Entry[], areBuckets = false): Buffer {
   const size = entries.reduce(
     (sum, { key, value }) => sum + leafElementBytes + key.length + value.length,
@@ -16,16 +18,16 @@ export function writeLeaf(id: number, entries: readonly Entry[], areBuckets = fa
   );
   const page = Buffer.alloc(size);
   writePageHeader(page, { id, flags: pageFlags.leaf, count: entries.length, overflow: 0 });
-  let place = pageHeaderBytes + entries.length * leafElementBytes;
+  let offset = pageHeaderBytes + entries.length * leafElementBytes;
   for (const [index, { key, value }] of entries.entries()) {
     const element = pageHeaderBytes + index * leafElementBytes;
     page.writeUInt32LE(areBuckets ? bucketFlag : 0, element);
-    page.writeUInt32LE(place - element, element + 4);
+    page.writeUInt32LE(offset - element, element + 4);
     page.writeUInt32LE(key.length, element + 8);
     page.writeUInt32LE(value.length, element + 12);
-    page.set(key, place);
-    page.set(value, place + key.length);
-    place += key.length + value.length;
+    page.set(key, offset);
+    page.set(value, offset + key.length);
+    offset += key.length + value.length;
   }
   return page;
 }
@@ -36,23 +38,23 @@ export interface Child {
   readonly page: number;
 }
 
-/** A branch of exactly the needed size. */
+/** Encodes a branch page, without padding. */
 export function writeBranch(id: number, children: readonly Child[]): Buffer {
   const page = Buffer.alloc(branchBytes(children));
   writePageHeader(page, { id, flags: pageFlags.branch, count: children.length, overflow: 0 });
-  let place = pageHeaderBytes + children.length * branchElementBytes;
+  let offset = pageHeaderBytes + children.length * branchElementBytes;
   for (const [index, { firstKey, page: child }] of children.entries()) {
     const element = pageHeaderBytes + index * branchElementBytes;
-    page.writeUInt32LE(place - element, element);
+    page.writeUInt32LE(offset - element, element);
     page.writeUInt32LE(firstKey.length, element + 4);
     page.writeBigUInt64LE(BigInt(child), element + 8);
-    page.set(firstKey, place);
-    place += firstKey.length;
+    page.set(firstKey, offset);
+    offset += firstKey.length;
   }
   return page;
 }
 
-/** The size of a branch with these children. */
+/** Returns the encoded size of a branch page with these children. */
 export function branchBytes(children: readonly Pick<Child, "firstKey">[]): number {
   return children.reduce(
     (sum, { firstKey }) => sum + branchElementBytes + firstKey.length,
@@ -60,11 +62,11 @@ export function branchBytes(children: readonly Pick<Child, "firstKey">[]): numbe
   );
 }
 
-/** The same page, padded to whole pages of the file. */
-export function inWholePages(page: Buffer, pageBytes: number): Buffer {
+/** Pads a page to a multiple of the page size and sets its overflow count. */
+export function padToPageSize(page: Buffer, pageBytes: number): Buffer {
   const pages = Math.ceil(page.length / pageBytes);
-  const whole = Buffer.alloc(pages * pageBytes);
-  page.copy(whole);
-  whole.writeUInt32LE(pages - 1, 12);
-  return whole;
+  const padded = Buffer.alloc(pages * pageBytes);
+  page.copy(padded);
+  padded.writeUInt32LE(pages - 1, 12);
+  return padded;
 }

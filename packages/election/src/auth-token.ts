@@ -1,6 +1,6 @@
 import { EtcdClientError, texts } from "./errors.ts";
 
-/** etcd's errors that a new token may fix. */
+/** The etcd errors that can be fixed by fetching a new token. */
 const staleTokenTexts: readonly string[] = [
   texts.invalidAuthToken,
   texts.userNameEmpty,
@@ -18,17 +18,22 @@ export class AuthToken {
   #token: Promise<string> | undefined;
   #renewing: Promise<string> | undefined;
 
-  /** `fetch` asks etcd for a token; it is called once at a time and must finish on its own. */
+  /**
+   * `fetch` requests a token from etcd. Calls to it never overlap, and it must time out on its own.
+   */
   constructor(fetch: () => Promise<string>) {
     this.#fetch = fetch;
   }
 
-  /** The current token, or a first one; "" when etcd has no authentication. */
+  /**
+   * Returns the cached token, fetching one if needed. The token is "" if etcd has authentication
+   * disabled.
+   */
   current(): Promise<string> {
     return this.#token ?? this.renew();
   }
 
-  /** A new token; a caller that asks while one is being fetched gets that one. */
+  /** Fetches a new token. Concurrent callers share one request. */
   renew(): Promise<string> {
     this.#renewing ??= this.#fresh().finally(() => {
       this.#renewing = undefined;
@@ -37,10 +42,13 @@ export class AuthToken {
     return this.#renewing;
   }
 
-  /** A token to replace this one, which etcd no longer accepts. */
+  /**
+   * Returns a replacement for a token that etcd has rejected, unless another caller already renewed
+   * it.
+   */
   async replace(stale: string): Promise<string> {
-    const present = await this.current();
-    return present === stale ? await this.renew() : present;
+    const cached = await this.current();
+    return cached === stale ? await this.renew() : cached;
   }
 
   async #fresh(): Promise<string> {

@@ -1,7 +1,7 @@
 /** Keys and values in this package: plain bytes, so that binary keys pass unchanged. */
 export type Bytes = Uint8Array;
 
-/** Text becomes its UTF-8 bytes, as a Go string does; bytes stay unchanged. */
+/** Encodes a string as UTF-8, like Go's `[]byte(s)`. Bytes are returned unchanged. */
 export function toBytes(value: string | Bytes): Bytes {
   return typeof value === "string" ? Buffer.from(value, "utf8") : value;
 }

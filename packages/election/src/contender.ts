@@ -10,33 +10,45 @@ import type { Compare, KeyRange, LeaseId, RangeRequest } from "./etcd-client.ts"
  *     cluster-leader/228fa2081821f5cb   created at 30   waits for the key created at 7
  */
 
-/** The prefix of an election's keys: its name unchanged, always followed by a slash (`/leader/` gives `/leader//`). */
+/**
+ * Returns the key prefix of an election. A slash is always appended, so `/leader/` becomes
+ * `/leader//`.
+ */
 export function contenderPrefix(name: string | Bytes): Bytes {
   return joinBytes(toBytes(name), toBytes("/"));
 }
 
-/** A contender's key: the prefix and the lease id like Go's %x, in lower-case hex without padding. */
+/**
+ * Returns a contender's key: the prefix followed by the lease id in unpadded lower-case hex, like
+ * Go's %x.
+ */
 export function contenderKey(prefix: Bytes, lease: LeaseId): Bytes {
   return joinBytes(prefix, toBytes(lease.toString(16)));
 }
 
-/** All contenders' keys. */
+/** Returns the range that contains every contender's key. */
 export function contenders(prefix: Bytes): KeyRange {
   return { key: prefix, rangeEnd: prefixEnd(prefix) };
 }
 
-/** The request for the leading contender. Mirrors: etcd clientv3 WithFirstCreate. */
+/** Builds the request for the leader's key. Mirrors: etcd clientv3 WithFirstCreate. */
 export function oldestContender(prefix: Bytes): RangeRequest {
   return { ...contenders(prefix), limit: 1, sortOrder: "ascend", sortTarget: "create" };
 }
 
-/** The request for the youngest contender up to a create revision. Mirrors: etcd clientv3 WithLastCreate. */
+/**
+ * Builds the request for the newest key created at or before `maxCreateRevision`. Mirrors: etcd
+ * clientv3 WithLastCreate.
+ */
 export function youngestContender(prefix: Bytes, maxCreateRevision: number): RangeRequest {
   const order = { limit: 1, sortOrder: "descend", sortTarget: "create" } as const;
   return { ...contenders(prefix), ...order, maxCreateRevision };
 }
 
-/** Holds when the key was created at this revision; 0: when there is no such key. */
+/**
+ * Builds a compare that holds if the key was created at `revision`. Revision 0 means that the key
+ * does not exist.
+ */
 export function createdAt(key: Bytes, revision: number): Compare {
   return { key, target: "create", result: "equal", operand: revision };
 }

@@ -1,11 +1,12 @@
 import { nothingSettled, type Timer } from "@leaderlab/clock";
 import type { CallbackStream, StreamListener, WatchResult } from "./etcd-client.ts";
-import { isPassing, type ResumeWatchOptions, revisionAfter } from "./resume-watch.ts";
+import { isTransient, type ResumeWatchOptions, revisionAfter } from "./resume-watch.ts";
 import { type Backoff, createBackoff } from "./until-available.ts";
 
 /**
- * Waits until a watched key is deleted, as iterating `resumeWatch` would, on a client that calls back: thousands of
- * waiting nodes then cost no promise each time that they connect again.
+ * Waits until a watched key is deleted. This is the callback-based equivalent of iterating
+ * `resumeWatch`: it allocates no promise per reconnect, which matters when thousands of simulated
+ * nodes are waiting.
  */
 export class DeleteWait implements StreamListener<WatchResult> {
   /** Rejects with the signal's reason, or with the EtcdClientError that ended the watch. */
@@ -33,19 +34,19 @@ export class DeleteWait implements StreamListener<WatchResult> {
     else this.#open();
   }
 
-  /** Called by the stream. */
+  /** Handles a watch response. */
   onMessage(result: WatchResult): unknown {
     this.#backoff.reset();
     this.#nextRevision = revisionAfter(result, this.#nextRevision);
     if (!result.events.some((event) => event.type === "delete")) return nothingSettled;
-    this.#leave();
+    this.#cleanUp();
     return this.#resolve();
   }
 
-  /** Called by the stream: it broke. */
+  /** Handles the end of the stream, and schedules a reconnect if the error is transient. */
   onEnd(error: unknown): unknown {
     this.#stream = undefined;
-    if (error !== undefined && !isPassing(error)) return this.#fail(error);
+    if (error !== undefined && !isTransient(error)) return this.#fail(error);
     const delayMs = this.#backoff.next();
     if (this.#timer !== undefined) this.#timer.reset(delayMs);
     else this.#timer = this.#options.clock.setTimer(delayMs, () => this.#open());
@@ -59,11 +60,11 @@ export class DeleteWait implements StreamListener<WatchResult> {
   }
 
   #fail(error: unknown): void {
-    this.#leave();
+    this.#cleanUp();
     this.#reject(error);
   }
 
-  #leave(): void {
+  #cleanUp(): void {
     this.#options.signal.removeEventListener("abort", this.#onAbort);
     this.#timer?.cancel();
     this.#stream?.close();

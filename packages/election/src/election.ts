@@ -9,11 +9,11 @@ import { untilAvailable } from "./until-available.ts";
 import { waitDeletes } from "./wait-deletes.ts";
 import { withDeadline } from "./with-deadline.ts";
 
-/** How long an aborted campaign tries to delete its key: the time that lnd gives a resignation. */
+/** How long an aborted campaign tries to delete its key. lnd uses the same timeout to resign. */
 const resignTimeoutMs = 5000;
 
 export interface CampaignOptions {
-  /** Ends the campaign. */
+  /** Aborts the campaign. */
   readonly signal?: AbortSignal | undefined;
   /**
    * What happens to the key when the signal aborts. "resign" (the default) deletes it, trying for at most 5 s, so that
@@ -130,8 +130,9 @@ export class Election<Holder extends LeaseHolder = Session> {
   }
 
   /**
-   * Deletes the contender's key, if it is still the one that the campaign put; the lease stays. It is no error when the
-   * key is gone or there was none. Whatever the result, this contender has left the election.
+   * Deletes the contender's key, unless it has been recreated since the campaign, and keeps the
+   * lease. A missing key is not an error. The contender leaves the election even if the request
+   * fails.
    */
   async resign(signal?: AbortSignal): Promise<void> {
     const key = this.#key;
@@ -150,7 +151,7 @@ export class Election<Holder extends LeaseHolder = Session> {
     this.#headerRevision = result.revision;
   }
 
-  /** The current leader. Rejects with "election: no leader" when there is no leader. */
+  /** Returns the current leader. Rejects with "election: no leader" if there is none. */
   async leader(signal?: AbortSignal): Promise<ObservedLeader> {
     const { client, clock } = this.session;
     const request = oldestContender(this.#prefix);
@@ -162,7 +163,7 @@ export class Election<Holder extends LeaseHolder = Session> {
     return { kv, revision: found.revision };
   }
 
-  /** Every leader and every value that it proclaims, from now on; see `observeLeader`. */
+  /** Yields the current leader, then each new leader and proclaimed value. See `observeLeader`. */
   observe(signal: AbortSignal): AsyncGenerator<ObservedLeader> {
     const { client, clock } = this.session;
     return observeLeader({ client, clock, name: this.#name, signal });
@@ -197,13 +198,16 @@ export class Election<Holder extends LeaseHolder = Session> {
     }
   }
 
-  /** Resigns after another error, which is the one that the caller must see. */
+  /** Resigns and ignores any failure, so that it does not mask the error being handled. */
   async #resignQuietly(): Promise<void> {
     const attempt = (signal: AbortSignal) => this.resign(signal);
     await withDeadline(this.session.clock, resignTimeoutMs, attempt).catch(() => {});
   }
 
-  /** A write: it waits for a connection, but is not repeated when one breaks. */
+  /**
+   * Sends a transaction. It waits for a connection, but is not retried once it may have reached
+   * etcd.
+   */
   #txn(request: TxnRequest, signal: AbortSignal | undefined): Promise<TxnResult> {
     const { client, clock } = this.session;
     return untilAvailable({ clock, signal, repeatable: false }, () => client.txn(request, signal));
@@ -221,7 +225,7 @@ export class Election<Holder extends LeaseHolder = Session> {
   }
 }
 
-/** The key that the transaction's compare found, from its first response. */
+/** Returns the key from the transaction's first response, which must be a range with a result. */
 function onlyKey(result: TxnResult): KeyValue {
   const first = result.responses[0];
   const kv = first?.kind === "range" ? first.response.kvs[0] : undefined;

@@ -24,26 +24,26 @@ export const statusCodeNames = [
 
 /** The error texts of this package. */
 export const texts = {
-  // Exactly those of Go's concurrency package.
+  // These match Go's concurrency package exactly.
   noLeader: "election: no leader",
   notLeader: "election: not leader",
   lockedByAnother: "mutex: Locked by another session",
   lockSessionExpired: "mutex: session is expired",
   lockReleased: "mutex: lock has already been released",
-  // Ours: Go's session closes a channel and gives no reason.
+  // These are our own, because Go's session closes a channel without giving a reason.
   sessionStopped: "session: no longer kept alive",
   sessionExpired: "session: etcd says that the lease is gone",
   sessionUnanswered: "session: no keep-alive was answered within the lease's TTL",
   unexpectedResponse: "etcd's response does not fit the request",
-  // Exactly those of Go's clients.
+  // These match Go's clients exactly.
   deadlineExceeded: "context deadline exceeded",
   clientClosed: "grpc: the client connection is closing",
-  // Ours: Go waits for a connection until its context ends.
+  // These are our own, because Go waits for a connection until its context ends.
   refused: "No connection established",
   noConnection: "no connection to etcd within the dial timeout",
   streamEnded: "etcd ended the stream",
   watchCanceled: "etcd canceled the watch",
-  // Exactly those of etcd's server: the client depends on them.
+  // These match etcd's server exactly. The client recognises errors by them.
   compacted: "etcdserver: mvcc: required revision has been compacted",
   leaseNotFound: "etcdserver: requested lease not found",
   invalidAuthToken: "etcdserver: invalid auth token",
@@ -52,7 +52,7 @@ export const texts = {
   authNotEnabled: "etcdserver: authentication is not enabled",
 } as const;
 
-/** The reasons of an ElectionError. */
+/** Identifies the cause of an ElectionError. */
 export type ElectionErrorKind =
   | "noLeader"
   | "notLeader"
@@ -64,7 +64,7 @@ export type ElectionErrorKind =
   | "sessionUnanswered"
   | "unexpectedResponse";
 
-/** A violation of the rules of an election, a lock or a session; `message` is Go's text where Go has one. */
+/** An election, lock or session operation failed. `message` matches Go's text where Go has one. */
 export class ElectionError extends Error {
   override readonly name = "ElectionError";
   /** etcd's election and lock services return such an error as gRPC's UNKNOWN. */
@@ -77,7 +77,7 @@ export class ElectionError extends Error {
   }
 }
 
-/** More about an EtcdClientError. */
+/** Options for the EtcdClientError constructor. */
 export interface EtcdClientErrorOptions extends ErrorOptions {
   /** True when the request was certainly not sent, so that a write can be repeated. */
   readonly notSent?: boolean;

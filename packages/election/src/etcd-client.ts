@@ -25,34 +25,43 @@ export interface EtcdClient {
   keepAlive(lease: LeaseId, signal: AbortSignal): KeepAliveStream;
   /** Ends a lease and deletes its keys. */
   revoke(lease: LeaseId, signal?: AbortSignal): Promise<void>;
-  /** Like `watch`, with callbacks: it saves a promise for each message, and a signal. Optional. */
+  /**
+   * A callback-based variant of `watch`, which avoids a promise per message and an AbortSignal per
+   * stream.
+   */
   openWatch?(
     range: KeyRange,
     startRevision: number,
     listener: StreamListener<WatchResult>,
   ): CallbackStream;
-  /** Like `keepAlive`, with callbacks. Optional. */
+  /** A callback-based variant of `keepAlive`. */
   openKeepAlive?(lease: LeaseId, listener: StreamListener<KeepAlive>): CallbackKeepAlive;
 }
 
-/** Receives what arrives on a stream. Both may return `nothingSettled`, like the callback of a timer. */
+/**
+ * Receives the messages of a stream. Both methods may return `nothingSettled`, like a timer
+ * callback.
+ */
 export interface StreamListener<T> {
   onMessage(message: T): unknown;
-  /** The stream is over, with an error. Called neither while it is being opened nor after `close`. */
+  /**
+   * Reports the error that ended the stream. It is never called synchronously on open, or after
+   * `close`.
+   */
   onEnd(error: unknown): unknown;
 }
 
-/** A stream that calls a listener back. */
+/** A stream that delivers its messages to a StreamListener. */
 export interface CallbackStream {
-  /** Leaves it: the listener is not called any more. */
+  /** Closes the stream. The listener is not called again. */
   close(): void;
 }
 
-/** A keep-alive stream that calls a listener back. */
+/** A keep-alive stream that delivers its responses to a StreamListener. */
 export interface CallbackKeepAlive extends CallbackStream {
   /**
-   * Sends a keep-alive; has no effect on a closed stream. The answer may come at once, during the call. May return
-   * `nothingSettled`, like the callback of a timer.
+   * Sends a keep-alive, unless the stream is closed. The response may be delivered synchronously.
+   * May return `nothingSettled`, like a timer callback.
    */
   send(): unknown;
 }
@@ -108,7 +117,7 @@ export interface TxnRequest {
   readonly failure: readonly RequestOp[];
 }
 
-/** A record as it was after some change. */
+/** A key and its value at one revision. */
 export interface KeyValue {
   readonly key: Bytes;
   readonly value: Bytes;

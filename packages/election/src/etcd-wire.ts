@@ -16,12 +16,13 @@ import type {
   WatchResult,
 } from "./etcd-client.ts";
 
-/*
- * From the port's words to etcd's messages as npm etcd3 loads them, and back: field names in snake_case, int64 as
- * decimal text. Enums go out by number, because npm etcd3 has names of its own for them and drops a name that it does
- * not know silently; they come in by its names. A field that has its default value is left out, so that the bytes
- * are those that Go's client sends; but the operand of a compare is there even when it is 0, as one of several in a
- * oneof.
+/**
+ * Converts between EtcdClient's types and etcd's messages as the etcd3 package represents them,
+ * with snake_case field names and int64 values as decimal strings.
+ *
+ * Enums are sent as numbers, because etcd3 renames them and silently drops names that it does not
+ * know. Fields with default values are omitted so that the bytes match Go's client. The exception
+ * is a compare's operand, which is part of a oneof and is sent even when it is 0.
  */
 
 /** A message in the form that npm etcd3 expects. */
@@ -43,7 +44,7 @@ function withoutDefaults(fields: Message): Message {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => isSet(value)));
 }
 
-/** A RangeRequest. */
+/** Builds a RangeRequest. */
 export function rangeMessage(request: RangeRequest): Message {
   return withoutDefaults({
     key: request.key,
@@ -57,19 +58,19 @@ export function rangeMessage(request: RangeRequest): Message {
   });
 }
 
-/** A DeleteRangeRequest. */
+/** Builds a DeleteRangeRequest. */
 export function deleteRangeMessage(range: KeyRange): Message {
   return withoutDefaults({ key: range.key, range_end: range.rangeEnd });
 }
 
-/** A WatchRequest that creates a watch. */
+/** Builds the WatchRequest that creates a watch. */
 export function watchCreateMessage(range: KeyRange, startRevision: number): Message {
   const { key, rangeEnd } = range;
   const create = { key, range_end: rangeEnd, start_revision: startRevision };
   return { create_request: withoutDefaults(create) };
 }
 
-/** A TxnRequest. */
+/** Builds a TxnRequest. */
 export function txnMessage(request: TxnRequest): Message {
   return {
     compare: request.compare.map(compareMessage),
@@ -139,7 +140,7 @@ export interface WireWatch {
   readonly compact_revision: string;
   readonly cancel_reason: string;
   readonly events: readonly {
-    /** npm etcd3's names, and those of the .proto file. */
+    /** The etcd3 package's enum names, or those of the .proto file. */
     readonly type: "Put" | "Delete" | "PUT" | "DELETE";
     readonly kv: WireKeyValue | null;
   }[];
@@ -209,7 +210,7 @@ function toRevision(header: WireHeader | null): number {
   return Number(header?.revision ?? 0);
 }
 
-/** etcd gives the reason as Go prints a gRPC error, or as plain text. */
+/** Converts a watch's cancel reason, which is either a gRPC error as Go prints it or plain text. */
 function cancellation(reason: string): EtcdClientError {
   const parts = /^rpc error: code = (\w+) desc = (.*)$/s.exec(reason);
   const code = statusCodeNames.find(

@@ -228,15 +228,83 @@ test("clients in one process have their own connections, so that one can be cut 
   other.close();
 });
 
-test("a call after UNAVAILABLE goes to the next endpoint", async () => {
-  const dead = `127.0.0.1:${await closedPort()}`;
-  const clock = createVirtualClock();
-  const server = await startGrpcServer(() => ok);
-  const client = createEtcd3Client({ endpoints: [dead, server.address], clock });
-  await assert.rejects(client.get({ key }), { code: "UNAVAILABLE" });
-  assert.equal((await client.get({ key })).revision, 0);
-  client.close();
-  await server.stop();
+test("a dead endpoint is skipped without failing a call", async () => {
+  await using live = await connect(() => ok);
+  const endpoints = [`127.0.0.1:${await closedPort()}`, live.server.address];
+  await using lab = await connect(() => ok, { endpoints });
+  for (let call = 0; call < 4; call++) await lab.client.get({ key });
+  assert.equal(live.server.requests.length, 4);
+});
+
+test("calls fail without being sent when every endpoint is dead", async () => {
+  const endpoints = [`127.0.0.1:${await closedPort()}`, `127.0.0.1:${await closedPort()}`];
+  await using lab = await connect(() => ok, { endpoints });
+  await assert.rejects(lab.client.get({ key }), { code: "UNAVAILABLE", notSent: true });
+  assert.equal(lab.clock.pending, 0);
+});
+
+test("calls alternate between connected endpoints, so a hung one gets only its share", async () => {
+  let isHung = false;
+  await using first = await connect(() => (isHung ? "silence" : ok));
+  await using second = await connect(() => ok);
+  const endpoints = [first.server.address, second.server.address];
+  await using lab = await connect(() => ok, { endpoints, requestTimeoutMs: 1000 });
+  for (let call = 0; !first.server.requests.length || !second.server.requests.length; call++) {
+    assert.ok(call < 2000, "one endpoint never got a call");
+    await lab.client.get({ key });
+  }
+  isHung = true;
+  const reachedHung = first.server.nextRequest();
+  const calls = [lab.client.get({ key }), lab.client.get({ key })];
+  const outcomes = calls.map((call) =>
+    call.then(
+      () => "OK",
+      ({ code }) => code,
+    ),
+  );
+  await Promise.all([reachedHung, Promise.any(calls)]);
+  await lab.clock.advance(1000);
+  assert.deepEqual((await Promise.all(outcomes)).sort(), ["DEADLINE_EXCEEDED", "OK"]);
+});
+
+test("waiting for one of several endpoints ends on abort, on the dial timeout and on close", async (t) => {
+  const mute = createServer((socket) => t.after(() => void socket.destroy())).listen(
+    0,
+    "127.0.0.1",
+  );
+  t.after(() => void mute.close());
+  await once(mute, "listening");
+  const address = `127.0.0.1:${(mute.address() as AddressInfo).port}`;
+  await using lab = await connect(() => ok, { endpoints: [address, address], dialTimeoutMs: 700 });
+  const controller = new AbortController();
+  const aborted = assert.rejects(lab.client.get({ key }, controller.signal), /stopped/);
+  const timedOut = assert.rejects(lab.client.get({ key }), { code: "UNAVAILABLE", notSent: true });
+  await once(mute, "connection");
+  controller.abort(new Error("stopped"));
+  await aborted;
+  await lab.clock.advance(700);
+  await timedOut;
+  const closed = assert.rejects(lab.client.get({ key }), { code: "CANCELLED" });
+  await lab.clock.advance(1);
+  lab.client.close();
+  await closed;
+  assert.equal(lab.clock.pending, 0);
+});
+
+test("an endpoint URL may have a path", async () => {
+  await using live = await connect(() => ok);
+  await using lab = await connect(() => ok, { endpoints: [`http://${live.server.address}/`] });
+  assert.equal((await lab.client.get({ key })).revision, 0);
+});
+
+test("loopback traffic bypasses a proxy from the environment", async (t) => {
+  const original = process.env;
+  t.after(() => {
+    process.env = original;
+  });
+  process.env = { https_proxy: `http://127.0.0.1:${await closedPort()}` };
+  await using lab = await connect(() => ok);
+  assert.equal((await lab.client.get({ key })).revision, 0);
 });
 
 test("channel options reach grpc-js: a given channel factory is used", async () => {

@@ -1,37 +1,45 @@
 import { createRequire } from "node:module";
+import { isIP } from "node:net";
 import { rootCertificates } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import type * as npmEtcd3 from "etcd3";
 import type { DialBackoff } from "./dial-backoff.ts";
+import { allowsProxy, type Endpoint, parseEndpoint } from "./endpoint.ts";
 import type { EtcdClient } from "./etcd-client.ts";
 import type { GrpcChannel, GrpcMetadata, GrpcService } from "./grpc-calls.ts";
 import { type Connection, GrpcEtcdClient, type ServiceName } from "./grpc-etcd-client.ts";
+import { createIpChannelFactory } from "./ip-channel.ts";
 
 const defaultDialTimeoutMs = 5000;
 
-/** What lnd allows an operation of its database. */
+/** Matches lnd's timeout for a database operation. */
 const defaultRequestTimeoutMs = 30_000;
 
+/** Options for `createEtcd3Client`. */
 export interface Etcd3ClientOptions {
-  /** `host:port`, `http://host:port` or `https://host:port`, at least one; calls go to one until it is UNAVAILABLE. */
+  /**
+   * One or more endpoints: `host:port`, or a URL with the scheme `http`, `https`, `unix` or `unixs`.
+   * Calls rotate over the endpoints that are connected, as in Go's client.
+   */
   readonly endpoints: readonly string[];
+  /** The clock that timeouts run on. */
   readonly clock: Clock;
-  /** PEM. Makes every endpoint TLS; without `ca`, Node's certificate authorities count. */
+  /** Enables TLS on every endpoint. All values are PEM; `ca` defaults to Node's root certificates. */
   readonly tls?: { readonly ca?: Buffer; readonly cert?: Buffer; readonly key?: Buffer };
+  /** Credentials for an etcd that has authentication enabled. */
   readonly user?: { readonly name: string; readonly password: string };
-  /** How long a call waits for a connection before it is UNAVAILABLE. Default 5000. */
+  /** How long a call waits for a connection before it fails with UNAVAILABLE. Default: 5000. */
   readonly dialTimeoutMs?: number;
-  /** How long a request waits for its response before it is DEADLINE_EXCEEDED. Default 30000; streams have no limit. */
+  /** How long a unary call waits for its response before it fails with DEADLINE_EXCEEDED. Default: 30000. */
   readonly requestTimeoutMs?: number;
-  /** Ends watches whose member has had no leader for 2 to 3 s. Mirrors: clientv3's WithRequireLeader. */
+  /** Ends watches whose member has had no leader for 2 to 3 s, like WithRequireLeader. Default: false. */
   readonly requireLeader?: boolean;
-  /** Called once for each endpoint, to reconnect as late as a Go client. Default: within a second. */
+  /** Creates each endpoint's backoff, to reconnect as slowly as Go. Default: retry within a second. */
   readonly createDialBackoff?: () => DialBackoff;
   /**
-   * Passed to grpc-js with each client: channel options such as "grpc.keepalive_time_ms", or a `channelFactoryOverride`
-   * that creates the channel itself. Only such a factory can skip the verification of a server's certificate; `tls` and
-   * the scheme of an endpoint do not affect a channel that it creates.
+   * grpc-js channel options, such as "grpc.keepalive_time_ms". A `channelFactoryOverride` creates
+   * the channel itself, and is the only way to skip verifying the server's certificate.
    */
   readonly channelOptions?: object;
 }
@@ -48,27 +56,36 @@ const clientOptionTable: OptionTable<Etcd3ClientOptions> = {
   channelOptions: true,
 };
 
-/** The port over real gRPC. */
+/** An EtcdClient that talks to etcd over gRPC. */
 export interface Etcd3Client extends EtcdClient {
-  /** Logs in, so that a wrong password shows before the first call; has no effect without a user. */
+  /** Logs in, so that a wrong password is reported before the first call. Does nothing without a user. */
   authenticate(signal?: AbortSignal): Promise<void>;
-  /** Ends every call and stream (CANCELLED) and closes the connections. Calls made afterwards reject the same way. */
+  /** Closes the connections. Pending and future calls reject with CANCELLED. */
   close(): void;
 }
 
 /**
- * A client over npm etcd3, which is loaded when the first connection is made. It connects at the first call. It has one
- * connection per endpoint, never repeats a call, and rejects with etcd's own codes and texts. A token that etcd no
- * longer accepts is renewed once. grpc-js never gives up a connection that it is still making: with a peer that drops
- * all packets, calls fail after the dial timeout, but the socket stays, even after `close`, until the peer or the
- * system's TCP ends it.
+ * Creates a gRPC client for etcd, which connects on the first call. It never retries a call, except
+ * once after renewing a rejected auth token, and it rejects with etcd's own codes and messages.
  *
- * Deviates: npm etcd3's own calls are not used, only its services and its choice of channels. They repeat requests,
- * open circuit breakers, log in over an extra connection that is never closed, cannot be cancelled, and drop gRPC's
- * code from errors.
+ * grpc-js cannot abandon a connection attempt. If the peer drops all packets, calls fail after the
+ * dial timeout, but the socket outlives `close` until TCP times out.
+ *
+ * Only the generated services and channels of the etcd3 package are used. Its high-level calls retry
+ * requests, open circuit breakers, cannot be cancelled, and drop the gRPC code from errors.
+ *
+ * @example
+ * const client = createEtcd3Client({ endpoints: ["127.0.0.1:2379"], clock: createRealClock() });
+ * const { kvs } = await client.get({ key: toBytes("config") });
+ * client.close();
  */
 export function createEtcd3Client(options: Etcd3ClientOptions): Etcd3Client {
   checkOptions("createEtcd3Client", options, clientOptionTable);
+  if (options.endpoints.length === 0) {
+    throw new RangeError(
+      'createEtcd3Client: endpoints is empty. Pass one such as "127.0.0.1:2379".',
+    );
+  }
   return new GrpcEtcdClient({
     ...options,
     connections: options.endpoints.map((endpoint) => new Etcd3Connection(endpoint, options)),
@@ -77,19 +94,19 @@ export function createEtcd3Client(options: Etcd3ClientOptions): Etcd3Client {
   });
 }
 
-/** One endpoint of npm etcd3, with all its services on one channel. */
+/** The connection to one endpoint. All services share one channel. */
 class Etcd3Connection implements Connection {
   readonly backoff: DialBackoff | undefined;
-  readonly #endpoint: string;
+  readonly #endpoint: Endpoint;
   readonly #options: Etcd3ClientOptions;
   #client: PooledClient | undefined;
   #channel: GrpcChannel | undefined;
 
   constructor(endpoint: string, options: Etcd3ClientOptions) {
     this.backoff = options.createDialBackoff?.();
-    this.#endpoint = endpoint;
+    this.#endpoint = parseEndpoint(endpoint);
     this.#options = options;
-    // An invalid key or certificate is refused here, not by the first call.
+    // Report an invalid key or certificate now rather than on the first call.
     if (options.tls !== undefined) this.#client = this.#createClient();
   }
 
@@ -110,21 +127,23 @@ class Etcd3Connection implements Connection {
   }
 
   close(): void {
-    // The channel first: npm etcd3 would wait a second for one that is connecting before it closes it.
+    // Close the channel first, because etcd3 waits a second for one that is still connecting.
     this.#channel?.close();
     this.#client?.close();
   }
 
   #createClient(): PooledClient {
     const { tls, channelOptions } = this.#options;
+    const { address, host, requiresTls } = this.#endpoint;
+    const isTlsToIp = (requiresTls || tls !== undefined) && isIP(host) !== 0;
     const channel = () => this.#channel;
     Etcd3 ??= loadEtcd3();
     return new Etcd3({
-      hosts: this.#endpoint,
+      hosts: requiresTls ? `https://${address}` : address,
       faultHandling: { host: () => noPolicy, global: noPolicy },
-      ...(tls && { credentials: credentialsOf(tls) }),
+      ...(tls && { credentials: toCredentials(tls) }),
       grpcOptions: {
-        // Our own loops decide when to try again: a call without a connection fails at once.
+        // Callers do their own retries, so a call without a connection must fail fast.
         "grpc.enable_retries": 0,
         "grpc.initial_reconnect_backoff_ms": 100,
         // grpc-js waits in real time, which must not add to a backoff on our own clock.
@@ -133,6 +152,8 @@ class Etcd3Connection implements Connection {
         "grpc.use_local_subchannel_pool": 1,
         "grpc.max_receive_message_length": -1,
         "grpc.max_send_message_length": -1,
+        "grpc.enable_http_proxy": allowsProxy(this.#endpoint, process.env) ? 1 : 0,
+        ...(isTlsToIp && { channelFactoryOverride: createIpChannelFactory(host, tls) }),
         ...channelOptions,
         // Called for each service's client: the first one creates the channel, the others reuse it.
         get channelOverride() {
@@ -143,12 +164,12 @@ class Etcd3Connection implements Connection {
   }
 }
 
-/** npm etcd3's client, and access to its connections, which are protected members. */
+/** etcd3's client, extended to expose its protected connection pool. */
 type PooledClient = InstanceType<ReturnType<typeof loadEtcd3>>;
 
 let Etcd3: ReturnType<typeof loadEtcd3> | undefined;
 
-/** Loading it with grpc-js takes about 100 ms of processor time. */
+/** Loads etcd3 on demand, because it and grpc-js take about 100 ms of CPU time to load. */
 function loadEtcd3() {
   const etcd3 = createRequire(import.meta.url)("etcd3") as typeof npmEtcd3;
   return class extends etcd3.Etcd3 {
@@ -171,7 +192,7 @@ const noPolicy = {
   execute: async (call) => await call({ signal: noSignal }),
 } as Partial<Policy> as Policy;
 
-function credentialsOf(tls: NonNullable<Etcd3ClientOptions["tls"]>) {
+function toCredentials(tls: NonNullable<Etcd3ClientOptions["tls"]>) {
   const { ca, cert, key } = tls;
   return {
     rootCertificate: ca ?? Buffer.from(rootCertificates.join("\n")),

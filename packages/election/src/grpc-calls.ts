@@ -5,6 +5,7 @@ import { type Message, toEtcdClientError } from "./etcd-wire.ts";
 /** The part of a grpc-js channel that is used here. */
 export interface GrpcChannel {
   getConnectivityState(tryToConnect: boolean): number;
+  watchConnectivityState(currentState: number, deadline: number, callback: () => void): void;
   close(): void;
 }
 
@@ -44,7 +45,7 @@ export interface GrpcCallsOptions {
   readonly requestTimeoutMs: number;
 }
 
-/** The channel, service and metadata of a call. */
+/** Everything needed to start a call, apart from its request. */
 export interface CallTarget {
   readonly service: GrpcService;
   readonly method: string;
@@ -59,20 +60,21 @@ export interface Duplex {
   readonly messages: AsyncIterable<unknown>;
 }
 
-/** grpc-js's number for "connected". */
-const ready = 2;
+/** Values of grpc-js's ConnectivityState enum. */
+export const connectivity = { ready: 2, transientFailure: 3, shutdown: 4 } as const;
 
 /** Whether the channel has a connection now. */
-export const isConnected = (channel: GrpcChannel) => channel.getConnectivityState(false) === ready;
+export const isConnected = (channel: GrpcChannel) =>
+  channel.getConnectivityState(false) === connectivity.ready;
 
 /**
- * Calls over grpc-js channels that can all be ended: each by its signal, by its timeouts on our own clock, and all at
- * once by `close`. A call without a connection within the dial timeout is UNAVAILABLE and was not sent; a unary call
- * without a response within the request timeout is DEADLINE_EXCEEDED; a stream has no such limit.
+ * Makes cancellable calls over grpc-js. A call ends when its signal aborts, when it times out on
+ * the injected clock, or on `close`. It fails with UNAVAILABLE if there is no connection within the
+ * dial timeout. Unary calls also fail with DEADLINE_EXCEEDED after the request timeout.
  */
 export class GrpcCalls {
   readonly #options: GrpcCallsOptions;
-  readonly #running = new Set<Running>();
+  readonly #active = new Set<ActiveCall>();
 
   constructor(options: GrpcCallsOptions) {
     this.#options = options;
@@ -83,12 +85,12 @@ export class GrpcCalls {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason);
       const call = service.unary[method]?.(request, metadata, {}, (error, response) => {
-        running.release();
+        active.release();
         if (error === null) resolve(response);
-        else reject(running.failure ?? toEtcdClientError(error));
+        else reject(active.failure ?? toEtcdClientError(error));
       });
-      const running = this.#start(target, call);
-      running.limit(this.#options.requestTimeoutMs);
+      const active = this.#start(target, call);
+      active.setDeadline(this.#options.requestTimeoutMs);
     });
   }
 
@@ -96,40 +98,40 @@ export class GrpcCalls {
     target.signal?.throwIfAborted();
     const call = target.service.duplex[target.method]?.(target.metadata, {});
     if (call === undefined) throw new TypeError(`no such method: ${target.method}`);
-    const running = this.#start(target, call);
+    const active = this.#start(target, call);
     // grpc-js emits the error again after the iteration has ended, when no listener is left.
     call.on("error", () => {});
-    return { write: (message) => void call.write(message), messages: read(call, running) };
+    return { write: (message) => void call.write(message), messages: read(call, active) };
   }
 
   close(): void {
-    for (const running of this.#running) {
-      running.fail(new EtcdClientError("CANCELLED", texts.clientClosed));
+    for (const active of this.#active) {
+      active.fail(new EtcdClientError("CANCELLED", texts.clientClosed));
     }
   }
 
-  #start(target: CallTarget, call: GrpcCall | undefined): Running {
+  #start(target: CallTarget, call: GrpcCall | undefined): ActiveCall {
     if (call === undefined) throw new TypeError(`no such method: ${target.method}`);
-    const running = new Running(this.#options, target, call, () => this.#running.delete(running));
-    this.#running.add(running);
-    return running;
+    const active = new ActiveCall(this.#options, target, call, () => this.#active.delete(active));
+    this.#active.add(active);
+    return active;
   }
 }
 
-async function* read(call: GrpcDuplex, running: Running): AsyncGenerator<unknown> {
+async function* read(call: GrpcDuplex, active: ActiveCall): AsyncGenerator<unknown> {
   try {
     for await (const message of call) yield message;
   } catch (error) {
-    throw running.failure ?? toEtcdClientError(error);
+    throw active.failure ?? toEtcdClientError(error);
   } finally {
-    running.release();
+    active.release();
     call.cancel();
   }
-  throw running.failure ?? new EtcdClientError("UNAVAILABLE", texts.streamEnded);
+  throw active.failure ?? new EtcdClientError("UNAVAILABLE", texts.streamEnded);
 }
 
-/** A running call, and the reason if we ended it. */
-class Running {
+/** An in-flight call with its timers. `failure` holds the reason if this side cancelled it. */
+class ActiveCall {
   failure: unknown;
   readonly #clock: Clock;
   readonly #call: GrpcCall;
@@ -155,9 +157,10 @@ class Running {
     });
   }
 
-  limit(timeoutMs: number): void {
-    const late = () => this.fail(new EtcdClientError("DEADLINE_EXCEEDED", texts.deadlineExceeded));
-    this.#after(timeoutMs, late);
+  setDeadline(timeoutMs: number): void {
+    const onTimeout = () =>
+      this.fail(new EtcdClientError("DEADLINE_EXCEEDED", texts.deadlineExceeded));
+    this.#after(timeoutMs, onTimeout);
   }
 
   fail(reason: unknown): void {

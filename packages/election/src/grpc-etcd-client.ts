@@ -16,24 +16,25 @@ import {
   type GrpcService,
   isConnected,
 } from "./grpc-calls.ts";
+import { RoundRobinBalancer } from "./round-robin.ts";
 
-/** The used services of etcd. */
+/** The etcd services that this client calls. */
 export type ServiceName = "KV" | "Watch" | "Lease" | "Auth";
 
 /** The connection to one endpoint. */
 export interface Connection {
-  /** While it waits, calls fail without being sent. */
+  /** While the backoff is pending, calls fail without being sent. */
   readonly backoff?: DialBackoff | undefined;
-  /** A service, and new metadata for one call to it. */
+  /** Returns the service's client and fresh metadata for one call. */
   service(name: ServiceName): Promise<{ service: GrpcService; metadata: GrpcMetadata }>;
   close(): void;
 }
 
 export interface GrpcEtcdClientOptions extends GrpcCallsOptions {
-  /** At least one; calls use one until it is UNAVAILABLE, then the next. */
+  /** One connection per endpoint. Calls rotate over those that are connected. */
   readonly connections: readonly Connection[];
   readonly user?: { readonly name: string; readonly password: string };
-  /** For watches; keep-alives always require one. */
+  /** Applies to watches. Keep-alives always require a leader. */
   readonly requireLeader?: boolean;
 }
 
@@ -43,13 +44,14 @@ export class GrpcEtcdClient implements EtcdClient {
   readonly #calls: GrpcCalls;
   readonly #token: AuthToken | undefined;
   readonly #requireLeader: boolean;
-  #current = 0;
+  readonly #balancer: RoundRobinBalancer;
   #closed = false;
 
   constructor(options: GrpcEtcdClientOptions) {
     const { connections, user } = options;
     this.#connections = connections;
     this.#calls = new GrpcCalls(options);
+    this.#balancer = new RoundRobinBalancer(options.clock, options.dialTimeoutMs);
     this.#requireLeader = options.requireLeader ?? false;
     if (user === undefined) return;
     this.#token = new AuthToken(async () => {
@@ -58,7 +60,10 @@ export class GrpcEtcdClient implements EtcdClient {
     });
   }
 
-  /** Logs in, so that a wrong password shows before the first call; does nothing without a user. */
+  /**
+   * Logs in, so that a wrong password is reported before the first call. Does nothing without a
+   * user.
+   */
   async authenticate(signal?: AbortSignal): Promise<void> {
     await abortable(this.#token?.renew(), signal);
   }
@@ -98,7 +103,7 @@ export class GrpcEtcdClient implements EtcdClient {
       service: "Watch",
       method: "watch",
       signal,
-      metadata: this.#requireLeader ? withLeader : {},
+      metadata: this.#requireLeader ? requireLeaderMetadata : {},
       onOpen: (write) => write(request),
     });
     for await (const message of stream) yield wire.toWatchResult(message as wire.WireWatch);
@@ -106,20 +111,20 @@ export class GrpcEtcdClient implements EtcdClient {
 
   keepAlive(lease: LeaseId, signal: AbortSignal): KeepAliveStream {
     const request = { ID: lease.toString() };
-    let early = false;
-    // Before the stream is open, several requests become one.
+    let hasPendingSend = false;
+    // Sends made before the stream is open are coalesced into one.
     let write = () => {
-      early = true;
+      hasPendingSend = true;
     };
     const stream = this.#stream({
       service: "Lease",
       method: "leaseKeepAlive",
       signal,
       // etcd then ends the stream while it has no leader, and we try another endpoint. Go's client does the same.
-      metadata: withLeader,
+      metadata: requireLeaderMetadata,
       onOpen: (writeNow) => {
         write = () => writeNow(request);
-        if (early) write();
+        if (hasPendingSend) write();
       },
     });
     return { send: () => write(), [Symbol.asyncIterator]: () => keepAlives(stream) };
@@ -154,11 +159,11 @@ export class GrpcEtcdClient implements EtcdClient {
     request: wire.Message,
     { token, signal }: { token: string | undefined; signal?: AbortSignal | undefined },
   ): Promise<unknown> {
-    const { index, ...target } = await this.#target(service, token);
+    const { backoff, ...target } = await this.#pickTarget(service, token, signal);
     try {
       return await this.#calls.unary({ ...target, method, signal }, request);
     } catch (error) {
-      this.#moveOnAfter(error, index);
+      updateBackoff(backoff, error);
       throw error;
     }
   }
@@ -167,48 +172,53 @@ export class GrpcEtcdClient implements EtcdClient {
   async *#stream(options: StreamOptions): AsyncGenerator<unknown> {
     const { service, method, signal, metadata = {}, onOpen } = options;
     const token = await abortable(this.#token?.renew(), signal);
-    const { index, ...target } = await this.#target(service, token);
+    const { backoff, ...target } = await this.#pickTarget(service, token, signal);
     for (const [key, value] of Object.entries(metadata)) target.metadata.set(key, value);
     const stream = this.#calls.duplex({ ...target, method, signal });
     onOpen((message) => stream.write(message));
     try {
       yield* stream.messages;
     } catch (error) {
-      this.#moveOnAfter(error, index);
+      updateBackoff(backoff, error);
       throw error;
     }
   }
 
-  async #target(service: ServiceName, token: string | undefined) {
-    const index = this.#current;
-    const connection = this.#closed ? undefined : this.#connections[index];
-    // The client may be closed while the connection is awaited.
-    const target = await connection?.service(service).catch((error: unknown) => {
+  async #pickTarget(service: ServiceName, token: string | undefined, signal?: AbortSignal) {
+    const target = await this.#connect(service, signal).catch((error: unknown) => {
+      // The client may have been closed while it was connecting.
       if (!this.#closed) throw error;
     });
     if (this.#closed || !target) throw new EtcdClientError("CANCELLED", texts.clientClosed);
-    if (connection?.backoff?.isWaiting) {
-      const error = new EtcdClientError("UNAVAILABLE", texts.refused, { notSent: true });
-      this.#moveOnAfter(error, index);
-      throw error;
+    if (target.backoff?.isWaiting) {
+      throw new EtcdClientError("UNAVAILABLE", texts.refused, { notSent: true });
     }
-    if (isConnected(target.service.channel)) connection?.backoff?.connected();
+    if (isConnected(target.service.channel)) target.backoff?.connected();
     if (token) target.metadata.set("token", token);
-    return { ...target, index };
+    return target;
   }
 
-  /** The next call uses the next endpoint when this one is away, unless another call has already switched. */
-  #moveOnAfter(error: unknown, index: number): void {
-    if (!(error instanceof EtcdClientError) || error.code !== "UNAVAILABLE") return;
-    const { backoff } = this.#connections[index] ?? {};
-    if (!error.notSent) backoff?.connected();
-    else if (error.message !== texts.noConnection) backoff?.refused();
-    if (this.#current === index) this.#current = (index + 1) % this.#connections.length;
+  async #connect(name: ServiceName, signal: AbortSignal | undefined) {
+    if (this.#closed) return undefined;
+    const targets = await Promise.all(
+      this.#connections.map(async (connection) => {
+        const { service, metadata } = await connection.service(name);
+        return { service, metadata, channel: service.channel, backoff: connection.backoff };
+      }),
+    );
+    return targets[targets.length === 1 ? 0 : await this.#balancer.pick(targets, signal)];
   }
 }
 
-/** etcd ends such a stream when its member has no leader. */
-const withLeader = { hasleader: "true" };
+/** Records in an endpoint's backoff whether a failed call had reached the server. */
+function updateBackoff(backoff: DialBackoff | undefined, error: unknown): void {
+  if (!(error instanceof EtcdClientError) || error.code !== "UNAVAILABLE") return;
+  if (!error.notSent) backoff?.connected();
+  else if (error.message !== texts.noConnection) backoff?.refused();
+}
+
+/** Metadata that makes etcd end the stream when its member has no leader. */
+const requireLeaderMetadata = { hasleader: "true" };
 
 interface StreamOptions {
   readonly service: ServiceName;
@@ -225,7 +235,9 @@ async function* keepAlives(messages: AsyncIterable<unknown>): AsyncGenerator<Kee
   }
 }
 
-/** Waits until the signal aborts, for a shared promise that continues without us. */
+/**
+ * Awaits a shared promise, but rejects early if `signal` aborts. The shared work is not cancelled.
+ */
 function abortable<T>(waited: Promise<T> | undefined, signal?: AbortSignal) {
   if (waited === undefined || signal === undefined) return waited;
   return new Promise<T>((resolve, reject) => {

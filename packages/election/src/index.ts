@@ -1,3 +1,15 @@
+/**
+ * Sessions, leader elections and locks in etcd, wire-compatible with Go's clientv3/concurrency.
+ *
+ * @example
+ * const session = await openSession(client, { clock, ttlSeconds: 15 });
+ * const election = new Election(session, "scheduler");
+ * await election.campaign("worker-1", { signal: session.signal });
+ * await lead(session.signal); // Stop working when the session ends.
+ * await session.close();
+ *
+ * @module
+ */
 export { type Bytes, equalBytes, joinBytes, prefixEnd, toBytes } from "./bytes.ts";
 export { contenderKey, contenderPrefix } from "./contender.ts";
 export type { LeaderNews } from "./deprecated.ts";

@@ -42,7 +42,7 @@ test("a third of the TTL counts from the response, minus the usual short travel 
 test("a keep-alive without a response is sent again every 500 ms", async () => {
   const lab = createLab();
   const session = await lab.join("node");
-  lab.etcd.deafKeepAlives = 3;
+  lab.etcd.keepAlivesToDrop = 3;
   await lab.clock.advance(6000);
   assert.deepEqual(sentAtMs(lab), [0, 2000, 2500, 3000, 3500, 5500]);
   assert.equal(session.signal.aborted, false);
@@ -103,7 +103,7 @@ test("an outage shorter than the TTL is survived", async () => {
 
 test("without a first response the session lives for 5 s, whatever its TTL", async () => {
   const lab = createLab();
-  lab.etcd.deafKeepAlives = 1000;
+  lab.etcd.keepAlivesToDrop = 1000;
   const session = await lab.join("node", { ttlSeconds: 90 });
   await lab.clock.advance(4999);
   assert.equal(session.signal.aborted, false);
@@ -113,7 +113,7 @@ test("without a first response the session lives for 5 s, whatever its TTL", asy
 
 test("with a dial timeout the first response may take that and a second more; after it the TTL counts", async () => {
   const lab = createLab();
-  lab.etcd.deafKeepAlives = 1000;
+  lab.etcd.keepAlivesToDrop = 1000;
   const dialTimeoutMs = 10_000;
   const unanswered = await lab.join("first", { ttlSeconds: 3, dialTimeoutMs });
   await lab.clock.advance(10_999);
@@ -121,7 +121,7 @@ test("with a dial timeout the first response may take that and a second more; af
   await lab.clock.advance(1);
   assert.equal(await unanswered.done, "unanswered");
 
-  lab.etcd.deafKeepAlives = 0;
+  lab.etcd.keepAlivesToDrop = 0;
   const answered = await lab.join("second", { ttlSeconds: 3, dialTimeoutMs });
   await lab.clock.advance(100);
   answered.client.setLink("silent");

@@ -23,7 +23,10 @@ const reconnectDelayMs = 500;
 /** How often the deadline is checked. Mirrors: etcd clientv3 deadlineLoop. */
 const deadlineTickMs = 1000;
 
-/** Why the keep-alives ended: on request, because etcd returned TTL 0, or because no response came in time. */
+/**
+ * Why keep-alives ended: the caller stopped them, etcd reported the lease as expired, or no
+ * response arrived in time.
+ */
 export type KeepAliveEnd = "stopped" | "expired" | "unanswered";
 
 export interface LeaseKeeperOptions {
@@ -55,17 +58,20 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
   readonly #startedMs: number;
   #deadlineMs: number;
   readonly #deadlineTimer: Timer;
-  /** Undefined while none is open. */
+  /** The open stream, or undefined while waiting to reconnect. */
   #stream: CallbackKeepAlive | undefined;
-  /** When the stream was opened: its ticks count from there. */
+  /** When the stream was opened. Ticks are counted from this time. */
   #openedMs = 0;
   /** The last tick at which a keep-alive was sent, and the next one. */
   #sentTick = 0;
   #nextTick = 0;
   #nextDueMs: number;
-  /** For the next tick, or for opening the next stream. */
+  /** Fires at the next tick, or when it is time to reopen the stream. */
   readonly #timer: Timer;
-  /** Whether an answer that comes now need not set the timer, as that is done afterwards. */
+  /**
+   * True during a send. A synchronous response then skips resetting the timer, because the sender
+   * resets it afterwards.
+   */
   #isSending = true;
   #end: KeepAliveEnd | undefined;
   #lastError: unknown;
@@ -78,13 +84,13 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     this.#startedMs = clock.now();
     this.#nextDueMs = this.#startedMs;
     this.#deadlineMs = this.#startedMs + options.firstAnswerTimeoutMs;
-    const look = () => this.#lookAtDeadline();
-    this.#deadlineTimer = clock.setTimer(this.#delayToDeadlineMs(), look);
+    const check = () => this.#checkDeadline();
+    this.#deadlineTimer = clock.setTimer(this.#delayToDeadlineMs(), check);
     this.ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
     });
     this.#open();
-    this.#timer = clock.setTimer(this.#delayToTickMs(), () => this.#goOn());
+    this.#timer = clock.setTimer(this.#delayToTickMs(), () => this.#onTimer());
     this.#isSending = false;
     if (this.#end !== undefined) this.#timer.cancel();
   }
@@ -99,26 +105,26 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     return this.#lastError;
   }
 
-  /** Sends no more and closes the stream. The lease is left as it is. */
+  /** Stops sending keep-alives and closes the stream, without revoking the lease. */
   stop(): void {
     this.#finish("stopped");
   }
 
-  /** Called by the stream. */
+  /** Handles a keep-alive response. */
   onMessage({ ttlSeconds }: KeepAlive): unknown {
     if (ttlSeconds <= 0) return this.#finish("expired");
     const ttlMs = ttlSeconds * 1000;
     const nowMs = this.#clock.now();
     this.#nextDueMs = nowMs + ttlMs / 3;
-    const isNearer = nowMs + ttlMs < this.#deadlineMs;
+    const isEarlier = nowMs + ttlMs < this.#deadlineMs;
     this.#deadlineMs = nowMs + ttlMs;
-    // The first answer may have been given more time than the TTL.
-    if (isNearer) this.#deadlineTimer.reset(this.#delayToDeadlineMs());
+    // The timeout for the first response may be longer than the TTL.
+    if (isEarlier) this.#deadlineTimer.reset(this.#delayToDeadlineMs());
     if (!this.#isSending) this.#timer.reset(this.#delayToTickMs());
     return nothingSettled;
   }
 
-  /** Called by the stream: it broke. */
+  /** Handles the end of the stream by scheduling a reconnect. */
   onEnd(error: unknown): unknown {
     if (error !== undefined) this.#lastError = error;
     this.#stream = undefined;
@@ -126,7 +132,7 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     return nothingSettled;
   }
 
-  #goOn(): unknown {
+  #onTimer(): unknown {
     this.#isSending = true;
     const outcome = this.#stream === undefined ? this.#open() : this.#sendAtTick(this.#stream);
     this.#isSending = false;
@@ -149,20 +155,20 @@ export class LeaseKeeper implements StreamListener<KeepAlive> {
     return isDue ? this.#stream.send() : nothingSettled;
   }
 
-  /** The time to the next tick at which a keep-alive is due; other ticks cost no timer. */
+  /** Returns the delay until the next tick at which a keep-alive is due. Idle ticks are skipped. */
   #delayToTickMs(): number {
     const dueTick = Math.ceil((this.#nextDueMs - tickToleranceMs - this.#openedMs) / tickMs);
     this.#nextTick = Math.max(this.#sentTick + 1, dueTick);
     return this.#openedMs + this.#nextTick * tickMs - this.#clock.now();
   }
 
-  /** The first check at which the deadline can have passed. */
+  /** Returns the delay until the first once-a-second check at or after the deadline. */
   #delayToDeadlineMs(): number {
     const ticks = Math.ceil((this.#deadlineMs - this.#startedMs) / deadlineTickMs);
     return this.#startedMs + ticks * deadlineTickMs - this.#clock.now();
   }
 
-  #lookAtDeadline(): unknown {
+  #checkDeadline(): unknown {
     if (this.#deadlineMs <= this.#clock.now()) return this.#finish("unanswered");
     this.#deadlineTimer.reset(this.#delayToDeadlineMs());
     return nothingSettled;

@@ -11,7 +11,7 @@ import { withDeadline } from "./with-deadline.ts";
 /** How long a failed `lock` tries to delete its key. */
 const cleanUpTimeoutMs = 5000;
 
-const nothing = new Uint8Array();
+const emptyBytes = new Uint8Array();
 
 /**
  * A lock shared by sessions: the oldest key under `name/` holds it. The same session may lock twice, and holds it once.
@@ -65,14 +65,16 @@ export class Mutex<Holder extends LeaseHolder = Session> {
     if (await this.#enter(signal)) return;
     const { client, clock } = this.session;
     const maxCreateRevision = this.#revision - 1;
-    const key = this.#key ?? nothing;
+    const key = this.#key ?? emptyBytes;
     let own: RangeResult;
     try {
       await waitDeletes({ client, clock, prefix: this.#prefix, maxCreateRevision, signal });
       const read = { clock, signal, repeatable: true };
       own = await untilAvailable(read, () => client.get({ key }, signal));
     } catch (error) {
-      await withDeadline(clock, cleanUpTimeoutMs, (late) => this.unlock(late)).catch(() => {});
+      await withDeadline(clock, cleanUpTimeoutMs, (deadline) => this.unlock(deadline)).catch(
+        () => {},
+      );
       throw error;
     }
     if (own.kvs.length === 0) throw new ElectionError("lockSessionExpired");
@@ -98,14 +100,16 @@ export class Mutex<Holder extends LeaseHolder = Session> {
     this.#revision = 0;
   }
 
-  /** Joins the queue, or finds this session's place in it; true when that place is the first. */
+  /**
+   * Joins the queue, or finds this session's existing key. Returns true if that key holds the lock.
+   */
   async #enter(signal: AbortSignal | undefined): Promise<boolean> {
     const { client, clock, lease } = this.session;
     const key = contenderKey(this.#prefix, lease);
     const owner = { kind: "range", request: oldestContender(this.#prefix) } as const;
     const request = {
       compare: [createdAt(key, 0)],
-      success: [{ kind: "put", request: { key, value: nothing, lease } } as const, owner],
+      success: [{ kind: "put", request: { key, value: emptyBytes, lease } } as const, owner],
       failure: [{ kind: "range", request: { key } } as const, owner],
     };
     const result = await untilAvailable({ clock, signal, repeatable: false }, () =>
@@ -120,9 +124,9 @@ export class Mutex<Holder extends LeaseHolder = Session> {
   }
 }
 
-/** The create revision of the one key that this range of the transaction found. */
-function createRevisionAt(result: TxnResult, place: number): number {
-  const found = result.responses[place];
+/** Returns the create revision of the key in the transaction's response at `index`. */
+function createRevisionAt(result: TxnResult, index: number): number {
+  const found = result.responses[index];
   const kv = found?.kind === "range" ? found.response.kvs[0] : undefined;
   if (kv === undefined) throw new ElectionError("unexpectedResponse");
   return kv.createRevision;

@@ -1,4 +1,7 @@
-/** A signal that never aborts; a new one each time, because Node warns about a signal with many listeners. */
+/**
+ * Returns a signal that never aborts. It is not shared, because Node warns about signals with many
+ * listeners.
+ */
 export function neverAborts(): AbortSignal {
   return new AbortController().signal;
 }

@@ -37,7 +37,7 @@ export async function* observeLeader(
   let reported: KeyValue | undefined;
   while (!options.signal.aborted) {
     try {
-      for await (const change of oneTerm(options)) {
+      for await (const change of observeTerm(options)) {
         if (reported !== undefined && isNoNewerThan(change.kv, reported)) continue;
         reported = change.kv;
         yield change;
@@ -49,14 +49,17 @@ export async function* observeLeader(
   }
 }
 
-/** Only values of one key can be compared: a successor's key may have been put before its predecessor's last value. */
+/**
+ * Compares revisions only within one key, because a successor's key may predate its predecessor's
+ * last value.
+ */
 function isNoNewerThan(kv: KeyValue, reported: KeyValue): boolean {
   return equalBytes(kv.key, reported.key) && kv.modRevision <= reported.modRevision;
 }
 
-/** The current leader, or the first to come, and its values until its key is deleted. */
-async function* oneTerm(options: ObserveLeaderOptions): AsyncGenerator<ObservedLeader> {
-  const first = await presentLeader(options);
+/** Yields the current or next leader, then its new values until its key is deleted. */
+async function* observeTerm(options: ObserveLeaderOptions): AsyncGenerator<ObservedLeader> {
+  const first = await findLeader(options);
   yield first;
   const watch = { ...options, range: { key: first.kv.key }, startRevision: first.revision + 1 };
   for await (const result of resumeWatch(watch)) {
@@ -67,7 +70,7 @@ async function* oneTerm(options: ObserveLeaderOptions): AsyncGenerator<ObservedL
   }
 }
 
-async function presentLeader(options: ObserveLeaderOptions): Promise<ObservedLeader> {
+async function findLeader(options: ObserveLeaderOptions): Promise<ObservedLeader> {
   const { client, clock, signal } = options;
   const prefix = contenderPrefix(options.name);
   const found = await untilAvailable({ clock, signal, repeatable: true }, () =>
@@ -75,11 +78,11 @@ async function presentLeader(options: ObserveLeaderOptions): Promise<ObservedLea
   );
   const leader = found.kvs[0];
   if (leader !== undefined) return { kv: leader, revision: found.revision };
-  return await firstPut(options, contenders(prefix), found.revision);
+  return await waitForFirstPut(options, contenders(prefix), found.revision);
 }
 
-/** The first put decides the leader; without a known key, deletions do not matter. */
-async function firstPut(
+/** Waits for the first put in an empty election. That key becomes the leader. */
+async function waitForFirstPut(
   options: ObserveLeaderOptions,
   range: ReturnType<typeof contenders>,
   startRevision: number,

@@ -6,7 +6,9 @@ import type {
   StreamListener,
 } from "./etcd-client.ts";
 
-/** Opens a keep-alive stream that calls back, on any client. */
+/**
+ * Opens a callback-based keep-alive stream, adapting `keepAlive` if the client has no native one.
+ */
 export function openKeepAlive(
   client: EtcdClient,
   lease: LeaseId,

@@ -35,13 +35,13 @@ export async function* resumeWatch(
       }
     } catch (error) {
       signal.throwIfAborted();
-      if (!isPassing(error)) throw error;
+      if (!isTransient(error)) throw error;
     }
     await backoff.wait();
   }
 }
 
-/** Where a watch continues if the stream breaks after this result. */
+/** Returns the revision from which to resume if the stream breaks after `result`. */
 export function revisionAfter(result: WatchResult, nextRevision: number): number {
   const last = result.events.at(-1);
   if (last !== undefined) return last.kv.modRevision + 1;
@@ -51,7 +51,7 @@ export function revisionAfter(result: WatchResult, nextRevision: number): number
 }
 
 /** Whether a watch is resumed after this error. Go also treats INTERNAL as temporary: for example a truncated frame. */
-export function isPassing(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   if (!(error instanceof EtcdClientError)) return false;
   return error.code === "UNAVAILABLE" || error.code === "INTERNAL";
 }

@@ -8,11 +8,14 @@ import { withDeadline } from "./with-deadline.ts";
 
 const defaultTtlSeconds = 60;
 
-/** How long Go's client waits for the first response without a dial timeout; with one, that and a second more. */
+/**
+ * Go's timeout for the first keep-alive response. With a dial timeout, Go uses that plus one second
+ * instead.
+ */
 const defaultFirstAnswerTimeoutMs = 5000;
-const beyondDialTimeoutMs = 1000;
+const dialTimeoutMarginMs = 1000;
 
-/** What an election or a lock needs of a session: a lease for its key, and an etcd client. */
+/** The part of a session that elections and locks use: a lease and an etcd client. */
 export interface LeaseHolder {
   readonly client: EtcdClient;
   readonly clock: Clock;
@@ -27,9 +30,7 @@ export interface SessionOptions {
   readonly lease?: LeaseId;
   /** How long the session lives without a first response to its keep-alives. Default 5000. */
   readonly firstAnswerTimeoutMs?: number;
-  /**
-   * The client's timeout for connecting. The first answer may then take one second more than this, whatever the TTL.
-   */
+  /** The client's dial timeout. If set, `firstAnswerTimeoutMs` defaults to this plus one second. */
   readonly dialTimeoutMs?: number;
   /** Stops trying to get a lease; has no effect on an open session. */
   readonly signal?: AbortSignal | undefined;
@@ -54,8 +55,8 @@ const sessionOptionTable: OptionTable<SessionOptions> = {
 export async function openSession(client: EtcdClient, options: SessionOptions): Promise<Session> {
   checkOptions("openSession", options, sessionOptionTable);
   const { clock, signal, lease: adopted = 0n } = options;
-  const asked = options.ttlSeconds ?? 0;
-  const ttlSeconds = asked > 0 ? asked : defaultTtlSeconds;
+  const requestedTtl = options.ttlSeconds ?? 0;
+  const ttlSeconds = requestedTtl > 0 ? requestedTtl : defaultTtlSeconds;
   if (adopted !== 0n) return new Session(client, { ...options, lease: adopted, ttlSeconds });
   const retry = { clock, signal, repeatable: true };
   const granted = await untilAvailable(retry, () => client.grant(ttlSeconds, signal));
@@ -95,8 +96,8 @@ export class Session implements LeaseHolder, AsyncDisposable {
   readonly done: Promise<KeepAliveEnd>;
   readonly #keeper: LeaseKeeper;
   #end: KeepAliveEnd | undefined;
-  /** Exists when somebody has asked for the signal. */
-  #over: AbortController | undefined;
+  /** Created lazily, on the first access to `signal`. */
+  #abortController: AbortController | undefined;
 
   /** Use `openSession`. */
   constructor(
@@ -112,18 +113,18 @@ export class Session implements LeaseHolder, AsyncDisposable {
     this.#keeper = new LeaseKeeper({ client, clock, lease, firstAnswerTimeoutMs });
     this.done = this.#keeper.ended.then((end) => {
       this.#end = end;
-      this.#over?.abort(this.#reason(end));
+      this.#abortController?.abort(this.#reason(end));
       return end;
     });
   }
 
   /** Aborts when the lease is no longer kept alive, with an ElectionError that says why. */
   get signal(): AbortSignal {
-    if (this.#over === undefined) {
-      this.#over = new AbortController();
-      if (this.#end !== undefined) this.#over.abort(this.#reason(this.#end));
+    if (this.#abortController === undefined) {
+      this.#abortController = new AbortController();
+      if (this.#end !== undefined) this.#abortController.abort(this.#reason(this.#end));
     }
-    return this.#over.signal;
+    return this.#abortController.signal;
   }
 
   /** When the lease may have expired if no further keep-alive is answered, in the clock's milliseconds. */
@@ -163,7 +164,7 @@ export class Session implements LeaseHolder, AsyncDisposable {
 
 /** Mirrors: etcd clientv3 NewLease. */
 function firstAnswerTimeoutFor(dialTimeoutMs: number): number {
-  return dialTimeoutMs > 0 ? dialTimeoutMs + beyondDialTimeoutMs : defaultFirstAnswerTimeoutMs;
+  return dialTimeoutMs > 0 ? dialTimeoutMs + dialTimeoutMarginMs : defaultFirstAnswerTimeoutMs;
 }
 
 const reasons = {

@@ -12,7 +12,10 @@ export interface Backoff {
   reset(): void;
 }
 
-/** Go waits 25 ms and leaves the rest to its connection's own, much longer backoff: see DialBackoff. */
+/**
+ * Creates an exponential backoff, by default from 25 ms to 500 ms. Go retries after 25 ms and
+ * relies on the connection's much longer backoff; see DialBackoff.
+ */
 export function createBackoff(
   clock: Clock,
   signal?: AbortSignal,
@@ -28,7 +31,7 @@ export function createBackoff(
 
 export interface UntilAvailableOptions {
   readonly clock: Clock;
-  /** Ends the attempts; without it they continue as long as etcd is away. */
+  /** Stops retrying. Without it, the call is retried for as long as etcd is unavailable. */
   readonly signal?: AbortSignal | undefined;
   /**
    * Whether the request is idempotent. If not, it is repeated only when it certainly never reached etcd; a connection
@@ -38,7 +41,7 @@ export interface UntilAvailableOptions {
 }
 
 /**
- * Repeats a call while etcd is away. Rejects with any error except UNAVAILABLE, and with the signal's reason when it
+ * Retries a call while etcd is unavailable. Rejects with any error except UNAVAILABLE, and with the signal's reason when it
  * aborts.
  *
  * Mirrors: etcd clientv3, which waits for a connection before each call and repeats reads, grants and revocations.

@@ -7,7 +7,7 @@ import {
 } from "node:http2";
 import type { AddressInfo } from "node:net";
 
-/** A message that came in on a call. */
+/** A message that the server received. */
 export interface GrpcRequest {
   /** As in "KV/Range". */
   readonly method: string;
@@ -15,12 +15,15 @@ export interface GrpcRequest {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** The response to it: messages, and then, with a status, the end of the call; "silence": nothing at all. */
+/**
+ * A scripted response: messages, optionally followed by a status that ends the call. "silence"
+ * sends nothing.
+ */
 export type GrpcAnswer =
   | { readonly messages?: readonly Uint8Array[]; readonly status?: number; readonly text?: string }
   | "silence";
 
-/** gRPC's bytes without a gRPC library, so that tests see what is really sent. */
+/** A gRPC server on raw HTTP/2, so that tests can check the exact bytes sent. */
 export interface GrpcServer {
   readonly address: string;
   readonly requests: GrpcRequest[];
@@ -35,7 +38,7 @@ export interface GrpcServer {
   stop(): Promise<void>;
 }
 
-/** Answers each message separately; the function sees them in the order of arrival. */
+/** Starts a server that calls `answer` for each incoming message, in order of arrival. */
 export async function startGrpcServer(
   answer: (request: GrpcRequest) => GrpcAnswer,
 ): Promise<GrpcServer> {

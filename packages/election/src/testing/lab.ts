@@ -3,13 +3,13 @@ import { openSession, type Session, type SessionOptions } from "../session.ts";
 import type { NaiveClient } from "./naive-client.ts";
 import { NaiveEtcd } from "./naive-etcd.ts";
 
-/** An etcd and any number of clients, all on one clock that the test moves. */
+/** A fake etcd and its clients, sharing one virtual clock. */
 export interface Lab {
   readonly clock: VirtualClock;
   readonly etcd: NaiveEtcd;
-  /** A new client with an open session; TTL 5 s by default. */
+  /** Connects a new client and opens a session, with a TTL of 5 s by default. */
   join(name: string, options?: Partial<SessionOptions>): Promise<Session & { client: NaiveClient }>;
-  /** Lets everything happen that does not need time to pass. */
+  /** Runs all pending work without advancing the clock. */
   settle(): Promise<void>;
 }
 

@@ -39,7 +39,7 @@ export class NaiveClient implements EtcdClient {
     this.#link = link;
     if (link === "refused") this.breakStreams();
     if (link === "silent") return;
-    for (const go of this.#waiting.splice(0)) go();
+    for (const resume of this.#waiting.splice(0)) resume();
   }
 
   /** Like a connection reset: streams fail, the next call succeeds. */
@@ -109,7 +109,7 @@ export class NaiveClient implements EtcdClient {
     const send = () => {
       if (this.#link === "refused") return inbox.fail(unavailable("connection refused", true));
       this.#whenUp(() => {
-        this.#see({ method: "keepAlive", request: lease });
+        this.#record({ method: "keepAlive", request: lease });
         const ttlSeconds = this.#etcd.renew(lease);
         const delayMs = this.#etcd.keepAliveDelayMs;
         if (ttlSeconds === undefined) return;
@@ -140,18 +140,18 @@ export class NaiveClient implements EtcdClient {
     answer: () => R,
   ): Promise<R> {
     signal?.throwIfAborted();
-    await this.#reach(signal);
+    await this.#waitForLink(signal);
     if (this.#link === "refused") throw unavailable("connection refused", true);
-    this.#see(call);
+    this.#record(call);
     const result = answer();
     const lost = this.#dropNext;
     this.#dropNext = false;
-    await this.#reach(signal);
+    await this.#waitForLink(signal);
     if (lost || this.#link !== "up") throw unavailable("connection reset", false);
     return result;
   }
 
-  #reach(signal: AbortSignal | undefined): Promise<void> {
+  #waitForLink(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       const onAbort = () => reject(signal?.reason);
       signal?.addEventListener("abort", onAbort, { once: true });
@@ -162,12 +162,12 @@ export class NaiveClient implements EtcdClient {
     });
   }
 
-  #whenUp(go: () => void): void {
-    if (this.#link === "silent") this.#waiting.push(go);
-    else go();
+  #whenUp(resume: () => void): void {
+    if (this.#link === "silent") this.#waiting.push(resume);
+    else resume();
   }
 
-  #see(call: Pick<ReceivedRequest, "method" | "request">): void {
+  #record(call: Pick<ReceivedRequest, "method" | "request">): void {
     this.#etcd.seen.push({ ...call, client: this.name, atMs: this.#etcd.clock.now() });
   }
 }

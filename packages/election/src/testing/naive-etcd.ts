@@ -40,9 +40,9 @@ export class NaiveEtcd {
   readonly clients: NaiveClient[] = [];
   readonly watchers = new Set<(change: Change) => void>();
   revision = 1;
-  /** How many of the next keep-alives get no response and renew nothing. */
-  deafKeepAlives = 0;
-  /** The travel time of the response to a keep-alive. */
+  /** The number of upcoming keep-alives to drop. */
+  keepAlivesToDrop = 0;
+  /** The latency of keep-alive responses. */
   keepAliveDelayMs = 0;
   readonly #keys = new Map<string, KeyValue>();
   readonly #leases = new Map<LeaseId, NaiveLease>();
@@ -60,7 +60,10 @@ export class NaiveEtcd {
     return client;
   }
 
-  /** Unreachable until `start`; leases do not expire meanwhile, and then get their full TTL, as after a restart. */
+  /**
+   * Makes etcd unreachable until `start`. As after a real restart, leases then get their full TTL
+   * again.
+   */
   stop(): void {
     for (const lease of this.#leases.values()) lease.timer.cancel();
     for (const client of this.clients) client.setLink("refused");
@@ -122,10 +125,13 @@ export class NaiveEtcd {
     return { id, ttlSeconds };
   }
 
-  /** The renewed TTL; 0 when the lease does not exist; undefined when the request got lost. */
+  /**
+   * Returns the renewed TTL, 0 if the lease does not exist, or undefined if the request was
+   * dropped.
+   */
   renew(id: LeaseId): number | undefined {
-    if (this.deafKeepAlives > 0) {
-      this.deafKeepAlives -= 1;
+    if (this.keepAlivesToDrop > 0) {
+      this.keepAlivesToDrop -= 1;
       return undefined;
     }
     const lease = this.#leases.get(id);
@@ -156,7 +162,9 @@ export class NaiveEtcd {
     lease.timer = this.clock.setTimer(lease.ttlSeconds * 1000, () => this.revoke(id));
   }
 
-  /** Everything in one write gets the next revision; a write that changes nothing uses none. */
+  /**
+   * Runs `change` at the next revision. A write that changes nothing does not consume a revision.
+   */
   #write<R>(change: (record: (event: WatchEvent) => void) => R): R {
     const events: WatchEvent[] = [];
     this.revision += 1;

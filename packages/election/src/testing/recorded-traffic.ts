@@ -9,9 +9,10 @@ export interface RecordedCall {
 }
 
 /**
- * Recorded traffic between real programs and a real etcd; each recording has a name that says what they did: "lnd: …"
- * is lnd 0.21 with etcd's Go client 3.5.12, "go: …" a program on Go's clientv3/concurrency 3.6.16. Where Go puts
- * several watches on one stream, they are separate here, and the cancellation of one is left out.
+ * Returns recorded traffic between a real client and a real etcd. Names starting with "lnd:" come
+ * from lnd 0.21 with etcd's Go client 3.5.12, and those starting with "go:" from
+ * clientv3/concurrency 3.6.16. Watches that Go multiplexes on one stream are stored separately,
+ * without their cancel requests.
  */
 export function recordedTraffic(name: string): readonly RecordedCall[] {
   const file = new URL("./recorded-traffic.json", import.meta.url);
@@ -37,16 +38,16 @@ export class Replay {
 
   readonly answer = ({ method, body }: GrpcRequest): GrpcAnswer => {
     const sent = body.toString("base64");
-    const place = this.#left.findIndex(
+    const index = this.#left.findIndex(
       (call) => call.method === method && call.requests[0] === sent,
     );
-    const [call] = place < 0 ? [] : this.#left.splice(place, 1);
+    const [call] = index < 0 ? [] : this.#left.splice(index, 1);
     if (call === undefined) {
       this.unexpected.push(`${method} ${sent}`);
       return { status: 2, text: "never recorded" };
     }
     const messages = call.responses.map((response) => Buffer.from(response, "base64"));
-    const stays = method === "Watch/Watch" || method === "Lease/LeaseKeepAlive";
-    return stays ? { messages } : { messages, status: 0 };
+    const isStream = method === "Watch/Watch" || method === "Lease/LeaseKeepAlive";
+    return isStream ? { messages } : { messages, status: 0 };
   };
 }
