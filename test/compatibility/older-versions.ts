@@ -2,28 +2,28 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../tidy/source-files.ts";
 
-/** The builds whose functions, flags, routes and files keep working: a release, and a commit after it. */
-export const olderVersions = ["0.1.0", "bfb3d79"] as const;
+/** The baselines whose functions, flags, routes and files must keep working: a release and later commits. */
+export const olderVersions = ["0.1.0", "bfb3d79", "425fbad"] as const;
 export type OlderVersion = (typeof olderVersions)[number];
 
-/** What a version offered: exported values by module, flags by command, routes of the playground's API. */
+/** A version's public surface: exported values by module, flags by command, and playground API routes. */
 export interface Surface {
   readonly exports: { readonly [module: string]: readonly string[] };
   readonly flags: { readonly [command: string]: readonly string[] };
   readonly routes?: readonly string[];
 }
 
-export function surfaceOf(version: OlderVersion): Surface {
+export function readSurface(version: OlderVersion): Surface {
   return JSON.parse(readFileSync(join(root, `test/data/surface-${version}.json`), "utf8"));
 }
 
-/** A file that a version wrote. */
-export function pathOf(version: OlderVersion, name: string): string {
+/** Returns the path of a file that an older version wrote. */
+export function storedPath(version: OlderVersion, name: string): string {
   return join(root, `test/data/leaderlab-${version}`, name);
 }
 
-export function textOf(version: OlderVersion, name: string): string {
-  return readFileSync(pathOf(version, name), "utf8");
+export function readStored(version: OlderVersion, name: string): string {
+  return readFileSync(storedPath(version, name), "utf8");
 }
 
 export function readJsonLines(text: string): readonly unknown[] {
@@ -33,17 +33,17 @@ export function readJsonLines(text: string): readonly unknown[] {
     .map((line) => JSON.parse(line));
 }
 
-/** The fields of an older reply that a newer one lacks, as paths. The elements of a list count together. */
+/** Returns the paths of fields that an older response has and a newer one lacks. Array elements are merged. */
 export function missingFields(then: unknown, now: unknown): readonly string[] {
-  const present = new Set(fieldsOf(now));
-  return [...new Set(fieldsOf(then))].filter((field) => !present.has(field));
+  const present = new Set(listFields(now));
+  return [...new Set(listFields(then))].filter((field) => !present.has(field));
 }
 
-function fieldsOf(value: unknown, path = ""): readonly string[] {
+function listFields(value: unknown, path = ""): readonly string[] {
   if (typeof value !== "object" || value === null) return [path];
-  if (Array.isArray(value)) return value.flatMap((element) => fieldsOf(element, `${path}[]`));
+  if (Array.isArray(value)) return value.flatMap((element) => listFields(element, `${path}[]`));
   return [
     path,
-    ...Object.entries(value).flatMap(([name, part]) => fieldsOf(part, `${path}.${name}`)),
+    ...Object.entries(value).flatMap(([name, part]) => listFields(part, `${path}.${name}`)),
   ];
 }

@@ -14,15 +14,15 @@ import { temporaryFolder } from "../harness/temporary-folder.ts";
 import {
   missingFields,
   type OlderVersion,
-  pathOf,
   readJsonLines,
-  textOf,
+  readStored,
+  storedPath,
 } from "./older-versions.ts";
 
-test("an etcd snapshot and a dump of 0.1.0 open, whole", async () => {
+test("an etcd snapshot and a dump of 0.1.0 open without loss", async () => {
   using copies = temporaryFolder();
   const stateFile = join(copies.path, "leaderlab-snapshot.db");
-  copyFileSync(pathOf("0.1.0", "leaderlab-snapshot.db"), stateFile);
+  copyFileSync(storedPath("0.1.0", "leaderlab-snapshot.db"), stateFile);
   await using restored = await startEtcd({ stateFile });
   assert.equal(restored.revision, 4);
   const keys = restored.list().map(({ key, value, version }) => [key, value, version]);
@@ -32,53 +32,80 @@ test("an etcd snapshot and a dump of 0.1.0 open, whole", async () => {
     [["leased/1"]],
   );
   await using loaded = await startEtcd();
-  loaded.load(textOf("0.1.0", "etcd-dump.jsonl"));
+  loaded.load(readStored("0.1.0", "etcd-dump.jsonl"));
   assert.equal(loaded.get("config/replicas")?.value, "4");
 });
 
-test("a wallet and a macaroon of bfb3d79 open: the same node with its invoice", async () => {
+test("a snapshot and a dump of a three-member etcd from 425fbad open without loss", async () => {
   using copies = temporaryFolder();
-  const folder = join(copies.path, "data/chain/bitcoin/regtest");
-  mkdirSync(folder, { recursive: true });
-  for (const name of ["wallet.db", "admin.macaroon"]) {
-    copyFileSync(pathOf("bfb3d79", name), join(folder, name));
+  const stateFile = join(copies.path, "leaderlab-snapshot.db");
+  copyFileSync(storedPath("425fbad", "etcd-members/snapshot.db"), stateFile);
+  await using restored = await startEtcd({ stateFile });
+  await using loaded = await startEtcd();
+  loaded.load(readStored("425fbad", "etcd-members/dump.jsonl"));
+  for (const etcd of [restored, loaded]) {
+    assert.equal(etcd.revision, 4);
+    assert.deepEqual(
+      etcd.list().map(({ key, value, version }) => [key, value, version]),
+      [
+        ["greeting", "hello from three", 2],
+        ["leased/1", "kept", 1],
+      ],
+    );
+    assert.deepEqual(
+      etcd.leases().map(({ keys }) => keys),
+      [["leased/1"]],
+    );
   }
-  await using node = await startLnd({ flags: [`--lnddir=${copies.path}`] });
-  const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
-  const macaroon = readFileSync(pathOf("bfb3d79", "admin.macaroon"), "hex");
-  const { GetInfo, ListInvoices } = lightning.methods;
-  const { identity_pubkey } = await client.unary(GetInfo, {}, { metadata: { macaroon } });
-  const { invoices } = await client.unary(ListInvoices, {}, { metadata: { macaroon } });
-  client.close();
-  assert.match(identity_pubkey, /^0315ded2/);
-  assert.deepEqual(
-    invoices.map(({ memo }) => memo),
-    ["kept in the log"],
-  );
 });
 
-/** The files of one kind that each version wrote. */
-const files = (names: Readonly<Record<OlderVersion, readonly string[]>>) =>
-  Object.entries(names).flatMap(([version, ofVersion]) =>
-    ofVersion.map((name) => ({ version: version as OlderVersion, name })),
+for (const [version, identity, memos] of [
+  ["bfb3d79", /^0315ded2/, ["kept in the log"]],
+  ["425fbad", /^02b7c8bc/, ["kept in version 3", "paid over a channel"]],
+] as const) {
+  test(`a wallet and a macaroon of ${version} open as the same node with its invoices`, async () => {
+    using copies = temporaryFolder();
+    const folder = join(copies.path, "data/chain/bitcoin/regtest");
+    mkdirSync(folder, { recursive: true });
+    for (const name of ["wallet.db", "admin.macaroon"]) {
+      copyFileSync(storedPath(version, name), join(folder, name));
+    }
+    await using node = await startLnd({ flags: [`--lnddir=${copies.path}`] });
+    const client = createRpcClient(node.rpcAddress, { ca: Buffer.from(node.cert) });
+    const macaroon = readFileSync(storedPath(version, "admin.macaroon"), "hex");
+    const { GetInfo, ListInvoices } = lightning.methods;
+    const { identity_pubkey } = await client.unary(GetInfo, {}, { metadata: { macaroon } });
+    const { invoices } = await client.unary(ListInvoices, {}, { metadata: { macaroon } });
+    client.close();
+    assert.match(identity_pubkey, identity);
+    assert.deepEqual(invoices.map(({ memo }) => memo).sort(), memos);
+  });
+}
+
+/** Flattens a table of file names by version. */
+const files = (names: Partial<Record<OlderVersion, readonly string[]>>) =>
+  Object.entries(names).flatMap(([version, inVersion]) =>
+    inVersion.map((name) => ({ version: version as OlderVersion, name })),
   );
 
 const timelines = {
   "0.1.0": ["timeline/playground.jsonl", "timeline/from-api.jsonl"],
   bfb3d79: ["playground.jsonl"],
+  "425fbad": ["timelines/up.jsonl", "timelines/race.jsonl"],
 };
 for (const { version, name } of files(timelines)) {
   test(`the timeline ${name} of ${version} is read`, () => {
-    assert.ok(parseTimeline(textOf(version, name), name).events.length > 5);
+    assert.ok(parseTimeline(readStored(version, name), name).events.length > 5);
   });
 }
 
 for (const { version, name } of files({
   "0.1.0": ["sim-seed7.jsonl"],
   bfb3d79: ["sim-seed11.jsonl"],
+  "425fbad": ["timelines/sim-seed13.jsonl"],
 })) {
-  test(`the simulation ${name} of ${version} is repeated`, async () => {
-    const { ending, stdout } = await runAt(["replay", pathOf(version, name)]);
+  test(`the simulation ${name} of ${version} replays`, async () => {
+    const { ending, stdout } = await runAt(["replay", storedPath(version, name)]);
     assert.deepEqual(ending, { code: 0 }, stdout);
   });
 }
@@ -88,18 +115,26 @@ for (const { version, name } of files({
   bfb3d79: ["scenario.yaml"],
 })) {
   test(`the scenario ${name} of ${version} runs, and prints every field of 0.1.0`, async () => {
-    const { ending, stdout } = await runAt(["scenario", "run", pathOf(version, name), "--json"]);
+    const { ending, stdout } = await runAt([
+      "scenario",
+      "run",
+      storedPath(version, name),
+      "--json",
+    ]);
     assert.deepEqual(ending, { code: 0 }, stdout);
     if (version !== "0.1.0") return;
-    const then = readJsonLines(textOf(version, "scenario/own-run.jsonl"));
+    const then = readJsonLines(readStored(version, "scenario/own-run.jsonl"));
     assert.deepEqual(missingFields(then, readJsonLines(stdout)), []);
   });
 }
 
-test("a network and shared links of bfb3d79 are understood, whole", () => {
-  const { peers, channels, mineEveryMs } = readNetworkPlan(textOf("bfb3d79", "network.yaml"), "");
+test("a network and shared links of bfb3d79 parse without loss", () => {
+  const { peers, channels, mineEveryMs } = readNetworkPlan(
+    readStored("bfb3d79", "network.yaml"),
+    "",
+  );
   assert.deepEqual([peers, channels.length, mineEveryMs], [["bob", "carol"], 2, 10_000]);
-  const links = textOf("bfb3d79", "links.txt").trim().split("\n");
+  const links = readStored("bfb3d79", "links.txt").trim().split("\n");
   const runs = links.map(readLink);
   assert.deepEqual(
     runs.map(({ problems, atMs, spec }) => [problems, atMs, spec.steps.length]),
@@ -110,17 +145,35 @@ test("a network and shared links of bfb3d79 are understood, whole", () => {
   );
 });
 
+test("a network and a shared link of 425fbad parse without loss", () => {
+  const { peers, channels } = readNetworkPlan(readStored("425fbad", "timelines/network.yaml"), "");
+  assert.deepEqual([peers, channels.length], [["bob", "carol"], 2]);
+  // The other links open lessons and questions, which need the page itself.
+  const [, link = ""] = readStored("425fbad", "links.txt").split("\n");
+  const { problems, atMs, spec } = readLink(link);
+  assert.deepEqual([problems, atMs, spec.steps.length], [[], 40_000, 1]);
+});
+
 test("reports have every field that they had", async () => {
-  const probe = pathOf("0.1.0", "reports/probe.sh");
+  const probe = storedPath("0.1.0", "reports/probe.sh");
   const reports = [
     ["0.1.0", "reports/check-lint.json", "check", "--lint-only", "--format=json", probe],
     ["0.1.0", "reports/timing.json", "timing", "--json", "--simulate=2"],
     ["0.1.0", "reports/sim-summary.json", "sim", "--json", "--seed=7", "--hours=0.2", "--nodes=3"],
     ["bfb3d79", "sim-summary.json", "sim", "--json", "--seed=11", "--hours=0.1", "--nodes=3"],
+    [
+      "425fbad",
+      "reports/sim-summary.json",
+      "sim",
+      "--json",
+      "--seed=11",
+      "--hours=0.1",
+      "--nodes=3",
+    ],
   ] as const;
   for (const [version, name, ...argv] of reports) {
     const { stdout } = await runAt(argv);
-    const missing = missingFields(JSON.parse(textOf(version, name)), JSON.parse(stdout));
+    const missing = missingFields(JSON.parse(readStored(version, name)), JSON.parse(stdout));
     assert.deepEqual(missing, [], `${name} of ${version}`);
   }
 });
@@ -137,10 +190,11 @@ test("the playground's API has every field that it had", async () => {
     ["bfb3d79", "api-snapshot.json", snapshot],
     ["bfb3d79", "invariants.json", invariants],
     ["bfb3d79", "openapi.json", describeApi()],
+    ["425fbad", "openapi.json", describeApi()],
   ] as const;
   for (const [version, name, reply] of replies) {
     const now = JSON.parse(JSON.stringify(reply));
-    const missing = missingFields(JSON.parse(textOf(version, name)), now);
+    const missing = missingFields(JSON.parse(readStored(version, name)), now);
     assert.deepEqual(missing, [], `${name} of ${version}`);
   }
 });

@@ -2,13 +2,15 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
 import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
-import { olderVersions, surfaceOf } from "./older-versions.ts";
+import { olderVersions, readSurface } from "./older-versions.ts";
 
 for (const version of olderVersions) {
-  const { exports, flags, routes = [] } = surfaceOf(version);
+  const { exports, flags, routes = [] } = readSurface(version);
 
   describe(`every value that ${version} exported can still be imported`, () => {
     for (const [module, names] of Object.entries(exports)) {
+      // Test helpers were never built, so no program outside this repository could import them.
+      if (module.endsWith("/testing")) continue;
       test(module, async () => {
         const exported = (await import(module)) as object;
         const missing = names.filter((name) => !(name in exported));
@@ -20,8 +22,8 @@ for (const version of olderVersions) {
   describe(`every command of ${version} still lists its flags`, () => {
     for (const [command, names] of Object.entries(flags)) {
       test(command, async () => {
-        const { ending, stdout } = await runAt([command, "--help"]);
-        const missing = names.filter((flag) => !stdout.includes(flag));
+        const { ending, seen } = await runAt([command, "--help"]);
+        const missing = names.filter((flag) => !seen.includes(flag));
         assert.deepEqual({ missing, ending }, { missing: [], ending: { code: 0 } });
       });
     }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { missingFields, textOf } from "../compatibility/older-versions.ts";
+import { missingFields, readStored } from "../compatibility/older-versions.ts";
 import { contentOf } from "../harness/await-file.ts";
 import { leaderlab } from "../harness/leaderlab.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -17,7 +17,7 @@ test("a program in any language finds a node by its ready file, which goes with 
   const ready = JSON.parse(await contentOf(path));
   assert.equal(statSync(path).mode & 0o777, 0o600);
   assert.deepEqual([ready.version, ready.state], [1, "SERVER_ACTIVE"]);
-  assert.deepEqual(missingFields(JSON.parse(textOf("bfb3d79", "ready-file.json")), ready), []);
+  assert.deepEqual(missingFields(JSON.parse(readStored("bfb3d79", "ready-file.json")), ready), []);
   assert.match(ready.rpcAddress, /^127\.0\.0\.1:\d+$/);
   assert.equal(readFileSync(ready.certPath, "utf8"), ready.cert);
   assert.equal(readFileSync(ready.macaroonPath, "hex"), ready.macaroon);
