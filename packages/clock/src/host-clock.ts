@@ -24,7 +24,7 @@ export interface HostClock extends Clock {
   readonly hasEnded: boolean;
   readonly driftPartsPerMillion: number;
   /** How far its time of day (`unixNow`) is set ahead. `now` and timers are monotonic, and ignore it. */
-  skewMs: number;
+  skewMs?: number;
   /** Holds every timer back, as SIGSTOP does. Has no effect on a paused clock. */
   pause(): void;
   /** Lets timers fire again, as SIGCONT does. Has no effect on a running clock. */
@@ -42,7 +42,10 @@ export interface HostClock extends Clock {
 }
 
 /** A host's clock that follows `base`. */
-export function createHostClock(base: Clock, options: HostClockOptions = {}): HostClock {
+export function createHostClock(
+  base: Clock,
+  options: HostClockOptions = {},
+): HostClock & { skewMs: number } {
   const clock = new DriftingClock(base);
   if (options.driftPartsPerMillion !== undefined) clock.setDrift(options.driftPartsPerMillion);
   clock.skewMs = options.skewMs ?? 0;

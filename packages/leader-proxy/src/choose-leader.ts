@@ -19,7 +19,7 @@ export interface BackendStatus {
   /** Its last state, in words; undefined while it cannot be reached. */
   readonly state: string | undefined;
   /** Undefined when it must not get traffic: it cannot be reached, or it is in another state. */
-  readonly activation: ActivationWindow | undefined;
+  readonly activation?: ActivationWindow | undefined;
   /** @deprecated Use `activation`. */
   readonly turn: ActivationWindow | undefined;
 }

@@ -30,6 +30,8 @@ export type {
 } from "./events.ts";
 export type {
   Arrived,
+  ArrivedHtlc,
+  FailedHtlc,
   ForwardChanges,
   Forwarder,
   HeldForward,

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { subsidyAt } from "./chain/block.ts";
 import type { Channel } from "./channels/channel.ts";
 import { channelPoint } from "./channels/closings.ts";
-import type { Arrived } from "./htlcs/htlc-progress.ts";
+import type { ArrivedHtlc } from "./htlcs/htlc-progress.ts";
 import { Ledger } from "./ledger.ts";
 import type { Route } from "./routes/route.ts";
 import { TestNode } from "./testing/test-node.ts";
@@ -56,7 +56,7 @@ test("balances are those of real nodes, to the satoshi", () => {
     from: alice.identity,
     hash,
     route,
-  }) as Arrived;
+  }) as ArrivedHtlc;
   assert.deepEqual(shown(first, alice), [788_690, 200_000, 649, 1288]);
   ledger.payments.settle(arrived, preimage);
   ledger.payments.settle(arrived, preimage);
@@ -68,7 +68,12 @@ test("HTLCs with the same index in both directions of a channel are resolved sep
   const { ledger, alice, bob, first } = threeNodes();
   const send = (from: TestNode, to: TestNode, amountMsat: bigint) => {
     const route = routeOf(ledger, from, to, amountMsat);
-    return ledger.payments.send({ id: `${sends++}`, from: from.identity, hash, route }) as Arrived;
+    return ledger.payments.send({
+      id: `${sends++}`,
+      from: from.identity,
+      hash,
+      route,
+    }) as ArrivedHtlc;
   };
   const [there, back] = [send(alice, bob, 5_000_000n), send(bob, alice, 3_000_000n)];
   ledger.payments.settle(there, preimage);
@@ -92,7 +97,7 @@ test("a node forwards over another channel to the same peer when the requested o
   });
   const parallel = bob.open(alice, 500_000n);
   ledger.mine(6);
-  assert.equal((sendFromCarol(route) as Arrived).channelId, parallel.id);
+  assert.equal((sendFromCarol(route) as ArrivedHtlc).channelId, parallel.id);
 });
 
 test("of two processes with one key, the one whose copy of a channel is old loses the channel", () => {
@@ -105,7 +110,7 @@ test("of two processes with one key, the one whose copy of a channel is old lose
   ledger.join(other);
   const route = routeOf(ledger, alice, bob, 5_000_000n);
   const id = `${sends++}`;
-  const arrived = ledger.payments.send({ id, from: alice.identity, hash, route }) as Arrived;
+  const arrived = ledger.payments.send({ id, from: alice.identity, hash, route }) as ArrivedHtlc;
   ledger.payments.settle(arrived, preimage);
   ledger.join(one);
   assert.equal(first.closing?.by, bob.identity);
@@ -120,7 +125,7 @@ test("a node whose database was put back loses the channels that have changed si
   const sent = ledger.payments.send({ id: `${sends++}`, from: alice.identity, hash, route });
   alice.join(new Map([[point, before]]));
   assert.equal(first.status, "open", "a state that was never stored cannot be lost");
-  ledger.payments.settle(sent as Arrived, preimage);
+  ledger.payments.settle(sent as ArrivedHtlc, preimage);
   ledger.noteSaved(alice.identity, first, after);
   alice.join(new Map([[point, after]]));
   assert.equal(first.status, "open");
@@ -137,7 +142,7 @@ test("each node learns of a payment in the recorded order", () => {
     from: alice.identity,
     hash,
     route,
-  }) as Arrived;
+  }) as ArrivedHtlc;
   ledger.payments.settle(settled, preimage);
   const htlcs = (node: TestNode) => node.reported().filter((words) => words.includes(" "));
   assert.deepEqual(htlcs(alice), ["SEND forward", "SEND settle"]);
@@ -151,7 +156,7 @@ test("each node learns of a payment in the recorded order", () => {
     from: alice.identity,
     hash,
     route,
-  }) as Arrived;
+  }) as ArrivedHtlc;
   ledger.payments.fail(failed, refusal);
   assert.deepEqual(htlcs(alice), ["SEND forward", "SEND forwardFail"]);
   assert.deepEqual(htlcs(bob), ["FORWARD forward", "FORWARD forwardFail", "UNKNOWN final"]);
@@ -220,7 +225,7 @@ test("no satoshi appears or vanishes, whatever nodes do", () => {
       const ledger = new Ledger(() => startMs);
       const nodes = ["a", "b", "c", "d"].map((name) => new TestNode(ledger, name));
       for (const node of nodes) ledger.fund(node.script, 10_000_000n);
-      const waiting: Arrived[] = [];
+      const waiting: ArrivedHtlc[] = [];
       for (const { what, one, other, amount } of actions) {
         try {
           act(what, { ledger, nodes, waiting, one, other, amount });
@@ -254,7 +259,7 @@ function checkChannel(channel: Channel): void {
 interface Turn {
   readonly ledger: Ledger;
   readonly nodes: readonly TestNode[];
-  readonly waiting: Arrived[];
+  readonly waiting: ArrivedHtlc[];
   readonly one: number;
   readonly other: number;
   readonly amount: number;

@@ -86,12 +86,12 @@ export class Payments {
 
   /** Whether an HTLC still waits for its node. */
   has(key: HtlcKey): boolean {
-    return this.#waiting.has(keyText(key));
+    return this.#waiting.has(this.#resolve(key));
   }
 
   /** Calls back once when a waiting HTLC moves on or ends; the returned function cancels that. */
   watch(key: HtlcKey, onMoved: () => void): () => void {
-    const watchers = this.#waiting.get(keyText(key))?.watchers.add(onMoved);
+    const watchers = this.#waiting.get(this.#resolve(key))?.watchers.add(onMoved);
     return () => watchers?.delete(onMoved);
   }
 
@@ -110,12 +110,12 @@ export class Payments {
 
   /** Settles a waiting HTLC and those before it; has no effect the second time. */
   settle(key: HtlcKey, preimage: string): void {
-    this.#move(keyText(key), (flight) => this.#end(flight, { status: "settled", preimage }));
+    this.#move(this.#resolve(key), (flight) => this.#end(flight, { status: "settled", preimage }));
   }
 
   /** Gives the locked amounts back. A payee gives a whole refusal, an interceptor only a code. */
   fail(key: HtlcKey, refusal: HtlcRefusal | WireFailure): void {
-    this.#move(keyText(key), (flight) => this.#refuse(flight, refusal));
+    this.#move(this.#resolve(key), (flight) => this.#refuse(flight, refusal));
   }
 
   /** Fails what is locked in a channel that closes. */
@@ -203,7 +203,14 @@ export class Payments {
     return this.#wait(flight, { ...received, status: "arrived" });
   }
 
-  #wait(flight: Flight, progress: HtlcProgress & HtlcKey): HtlcProgress {
+  /** Returns the key into `#waiting`. Without a node, tries both sides of the channel. */
+  #resolve({ node, channelId, htlcIndex }: HtlcKey): string {
+    if (node !== undefined) return keyText({ node, channelId, htlcIndex });
+    const suffix = `:${channelId}:${htlcIndex}`;
+    return [...this.#waiting.keys()].find((key) => key.endsWith(suffix)) ?? suffix;
+  }
+
+  #wait(flight: Flight, progress: HtlcProgress & Required<HtlcKey>): HtlcProgress {
     this.#waiting.set(keyText(progress), flight);
     this.#progress.set(flight.id, progress);
     return progress;
@@ -278,7 +285,7 @@ export class Payments {
   }
 }
 
-function keyText({ node, channelId, htlcIndex }: HtlcKey): string {
+function keyText({ node, channelId, htlcIndex }: Required<HtlcKey>): string {
   return `${node}:${channelId}:${htlcIndex}`;
 }
 

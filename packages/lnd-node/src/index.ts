@@ -31,7 +31,7 @@ export {
   parseListenAddress,
 } from "./config/listen-address.ts";
 export { ConfError } from "./config/lnd-conf.ts";
-export { describeFlags, type LndConfig } from "./config/lnd-config.ts";
+export { describeFlags, type LndConfig, type ResolvedLndConfig } from "./config/lnd-config.ts";
 export { lndFlagRows } from "./config/lnd-flags.ts";
 export { isOlder, type LndRelease, masterRelease, versionText } from "./config/lnd-release.ts";
 export { loadLndConfig } from "./config/load-lnd-config.ts";

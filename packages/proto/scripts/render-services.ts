@@ -3,7 +3,7 @@ import { bindingsOf } from "../src/http-bindings.ts";
 import { fullName, servicesOf } from "./load-protos.ts";
 import { isReadByStandard } from "./render-codecs.ts";
 import { optionsOf } from "./render-methods.ts";
-import { kindOf, typeName } from "./render-types.ts";
+import { isLateMember, kindOf, typeName } from "./render-types.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.\n\n`;
 
@@ -27,7 +27,8 @@ function renderService(service: protobuf.Service): string {
   const methods = service.methodsArray.map((method) => {
     const [request, response] = [method.resolvedRequestType, method.resolvedResponseType];
     if (request === null || response === null) throw new Error(`${method.fullName} is unresolved`);
-    return `    ${method.name}: describeMethod<gen.${service.name}Service["${method.name}"]>(
+    const types = `gen.${service.name}Service["${method.name}"]`;
+    return `    ${method.name}: describeMethod<${isLateMember(method) ? `NonNullable<${types}>` : types}>(
       {
         name: "${method.name}",
         path: "/${name}/${method.name}",

@@ -5,6 +5,24 @@ import { enumsOf, fullName, messagesOf, servicesOf } from "./load-protos.ts";
 const header = `// Written by \`npm run gen\` from protos/; do not edit.\n\n`;
 const wideIntegers = new Set(["int64", "uint64", "sint64", "fixed64", "sfixed64"]);
 
+/**
+ * Fields and methods that were added to a type after it was published. They are declared optional,
+ * so that programs which build such a type by hand still compile. Decoders always fill them in.
+ */
+const lateMembers: Readonly<Record<string, readonly string[]>> = {
+  "lnrpc.QueryRoutesRequest": ["outgoing_chan_id"],
+  "lnrpc.Lightning": ["SendPayment", "SendPaymentSync", "SendToRoute", "SendToRouteSync"],
+  "routerrpc.SendPaymentRequest": ["outgoing_chan_id"],
+  "routerrpc.RouteFeeRequest": ["outgoing_chan_ids"],
+  "routerrpc.ForwardHtlcInterceptRequest": ["outgoing_requested_node_id"],
+  "routerrpc.Router": ["SendPayment", "TrackPayment", "SendToRoute"],
+};
+
+/** Returns whether a field or method is declared optional because it was added late. */
+export function isLateMember({ parent, name }: protobuf.ReflectionObject): boolean {
+  return parent !== null && (lateMembers[fullName(parent)]?.includes(name) ?? false);
+}
+
 /** The packages in each file of types, by the file's name without its extension. */
 export interface TypeFiles {
   readonly [file: string]: readonly string[];
@@ -97,11 +115,12 @@ function renderMessage(node: protobuf.Type, place: Place): string {
 
 function decodedField(field: protobuf.Field, place: Place): string {
   const single = scalarType(field, "", place);
-  if (field.map) return `  ${field.name}: Record<string, ${single}>;`;
-  if (field.repeated) return `  ${field.name}: ${single}[];`;
+  const name = isLateMember(field) ? `${field.name}?` : field.name;
+  if (field.map) return `  ${name}: Record<string, ${single}>;`;
+  if (field.repeated) return `  ${name}: ${single}[];`;
   if (field.partOf) return `  ${field.name}?: ${single};`;
   const isMessage = field.resolvedType instanceof protobuf.Type;
-  return `  ${field.name}: ${isMessage ? `${single} | null` : single};`;
+  return `  ${name}: ${isMessage ? `${single} | null` : single};`;
 }
 
 function inputType(field: protobuf.Field, place: Place): string {
@@ -125,7 +144,7 @@ function renderService(service: protobuf.Service, place: Place): string {
   const lines = service.methodsArray.map((method) => {
     const request = referTo(resolved(method.resolvedRequestType), place);
     const response = referTo(resolved(method.resolvedResponseType), place);
-    return `  ${method.name}: {
+    return `  ${method.name}${isLateMember(method) ? "?" : ""}: {
     kind: "${kindOf(method)}";
     request: ${request};
     requestInput: ${request}Input;

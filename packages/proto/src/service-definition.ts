@@ -44,5 +44,5 @@ export interface MethodDefinition<T extends MethodTypes = MethodTypes> {
 export interface ServiceDefinition<S extends ServiceTypes<S> = Record<string, MethodTypes>> {
   /** `etcdserverpb.KV` */
   readonly name: string;
-  readonly methods: { readonly [M in keyof S]: MethodDefinition<S[M]> };
+  readonly methods: { readonly [M in keyof S]-?: MethodDefinition<NonNullable<S[M]>> };
 }

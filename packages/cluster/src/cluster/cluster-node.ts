@@ -239,7 +239,8 @@ export class ClusterNode {
 
   /** Sets its time of day ahead by this much, or back if negative. Timers are not affected. */
   shiftClock(byMs: number): void {
-    this.#parts.host.clock.skewMs += byMs;
+    const { clock } = this.#parts.host;
+    clock.skewMs = (clock.skewMs ?? 0) + byMs;
   }
 
   /** How much faster its clock runs than the cluster's, in parts per million. */

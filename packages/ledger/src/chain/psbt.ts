@@ -32,10 +32,10 @@ export interface PsbtParts {
   readonly inputs: readonly Outpoint[];
   readonly outputs: readonly TxOutput[];
   /** What each input says that it spends. */
-  readonly spent: readonly (TxOutput | undefined)[];
-  readonly isFinal: boolean;
+  readonly spent?: readonly (TxOutput | undefined)[];
+  readonly isFinal?: boolean;
   /** The bytes of the transaction without signatures. */
-  readonly unsigned: Uint8Array;
+  readonly unsigned?: Uint8Array;
 }
 
 /** What a wallet adds to a partially signed transaction. */
@@ -50,7 +50,7 @@ export interface PsbtTemplate {
 }
 
 /** Throws an Error for bytes that are no partially signed transaction. */
-export function readPsbt(bytes: Uint8Array): PsbtParts {
+export function readPsbt(bytes: Uint8Array): Required<PsbtParts> {
   const transaction = Transaction.fromPSBT(bytes, options);
   return {
     isFinal: transaction.inputsLength > 0 && transaction.isFinal,

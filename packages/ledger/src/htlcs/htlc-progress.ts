@@ -17,19 +17,20 @@ export interface SentPayment {
 
 /** Names an HTLC that a node has received. Each side of a channel numbers its own, so the node is part of the name. */
 export interface HtlcKey {
-  readonly node: string;
+  /** The receiving node. Default: the side of the channel where such an HTLC is waiting. */
+  readonly node?: string;
   readonly channelId: string;
   readonly htlcIndex: number;
 }
 
 /** An HTLC that waits for its payee's answer. */
-export interface Arrived extends HtlcKey, HtlcAmount {
+export interface ArrivedHtlc extends Required<HtlcKey>, HtlcAmount {
   readonly status: "arrived";
   readonly wireRecords: CustomRecords;
 }
 
 /** An HTLC that waits for the interceptor of a forwarding node. */
-export interface HeldForward extends Omit<Arrived, "status"> {
+export interface HeldForward extends Omit<ArrivedHtlc, "status"> {
   readonly status: "held";
   readonly hash: string;
   /** The node's part of the onion. */
@@ -38,7 +39,7 @@ export interface HeldForward extends Omit<Arrived, "status"> {
 }
 
 /** An attempt that has failed. */
-export interface Stopped {
+export interface FailedHtlc {
   readonly status: "failed";
   readonly code: WireFailure;
   /** The position of the node that reported it; 0 is the payer. */
@@ -47,11 +48,17 @@ export interface Stopped {
   readonly direction: string;
 }
 
+/** An `ArrivedHtlc` of which only the key is required. */
+export type Arrived = HtlcKey & Partial<ArrivedHtlc>;
+
+/** A `FailedHtlc` of which only the position is required. */
+export type Stopped = Pick<FailedHtlc, "direction" | "sourceIndex"> & Partial<FailedHtlc>;
+
 /** How far an attempt has come. */
 export type HtlcProgress =
   | HeldForward
-  | Arrived
-  | Stopped
+  | ArrivedHtlc
+  | FailedHtlc
   | { readonly status: "settled"; readonly preimage: string };
 
 /** What an interceptor changes when it resumes an HTLC. */

@@ -3,9 +3,9 @@ export interface ChannelPolicy {
   readonly baseFeeMsat: bigint;
   /** Millionths of the amount. */
   readonly feeRate: bigint;
-  /** Added for payments that come in over the channel; usually a discount. */
-  readonly inboundBaseFeeMsat: bigint;
-  readonly inboundFeeRate: bigint;
+  /** Added for payments that come in over the channel; usually a discount. Default 0. */
+  readonly inboundBaseFeeMsat?: bigint;
+  readonly inboundFeeRate?: bigint;
   readonly timeLockDelta: number;
   readonly minHtlcMsat: bigint;
   readonly maxHtlcMsat: bigint;
@@ -36,5 +36,6 @@ export function feeOf({ baseFeeMsat, feeRate }: ChannelPolicy, amountMsat: bigin
 
 /** The inbound fee for an amount that includes the outbound fee; negative for a discount. */
 export function inboundFeeOf(policy: ChannelPolicy, amountMsat: bigint): bigint {
-  return policy.inboundBaseFeeMsat + (amountMsat * policy.inboundFeeRate) / 1_000_000n;
+  const { inboundBaseFeeMsat = 0n, inboundFeeRate = 0n } = policy;
+  return inboundBaseFeeMsat + (amountMsat * inboundFeeRate) / 1_000_000n;
 }

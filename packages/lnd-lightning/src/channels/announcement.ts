@@ -1,5 +1,5 @@
 import type { LedgerNode } from "@leaderlab/ledger";
-import type { LndConfig } from "@leaderlab/lnd-node";
+import type { ResolvedLndConfig } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
 /** What a node says about itself in the graph; UpdateNodeAnnouncement changes it. */
@@ -15,7 +15,7 @@ const defaultColor = "#3399ff";
 /** From the flags; where none is given, what the node announced before. Mirrors: lnd server.setSelfNode. */
 export function firstAnnouncement(
   identity: string,
-  config: Pick<LndConfig, "alias" | "color" | "externalAddresses">,
+  config: Pick<ResolvedLndConfig, "alias" | "color" | "externalAddresses">,
   before: LedgerNode | undefined,
 ): Announcement {
   const { alias, externalAddresses } = config;

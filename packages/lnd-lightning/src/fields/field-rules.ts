@@ -34,7 +34,7 @@ export interface MethodFieldRule extends FieldRule {
 /** The rules for some methods of a service. The compiler checks the names of methods, fields and enum values. */
 export function fieldRules<S extends ServiceTypes<S>>(
   service: ServiceDefinition<S>,
-  rules: NoInfer<{ readonly [M in keyof S]?: FieldRule<FieldPath<S[M]["request"]>> }>,
+  rules: NoInfer<{ readonly [M in keyof S]?: FieldRule<FieldPath<NonNullable<S[M]>["request"]>> }>,
 ): readonly MethodFieldRule[] {
   const byName = rules as { readonly [method: string]: FieldRule | undefined };
   return (Object.values(service.methods) as MethodDefinition[])

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { ChannelSettings, LndConfig } from "@leaderlab/lnd-node";
+import type { ChannelSettings, ResolvedLndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
 import { type Announcement, firstAnnouncement } from "../channels/announcement.ts";
 import { Coins, type CoinsParts } from "../onchain/coins.ts";
@@ -21,7 +21,10 @@ export interface ChannelServices {
 
 /** What creating them needs. */
 export interface ChannelServicesParts extends CoinsParts {
-  readonly config: Pick<LndConfig, "alias" | "color" | "externalAddresses" | "channelSettings">;
+  readonly config: Pick<
+    ResolvedLndConfig,
+    "alias" | "color" | "externalAddresses" | "channelSettings"
+  >;
   readonly clock: Clock;
   /** Aborts when the node must stop. */
   readonly signal: AbortSignal;

@@ -3,10 +3,10 @@ import type { Ledger } from "@leaderlab/ledger";
 import {
   createNodeKeys,
   type KeyValueStore,
-  type LndConfig,
   type Log,
   type MacaroonService,
   type NodeKeys,
+  type ResolvedLndConfig,
 } from "@leaderlab/lnd-node";
 import { type NetworkParams, networkParams } from "../chain/network-params.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
@@ -36,7 +36,7 @@ export interface NodeServices extends PaymentServices, ChannelServices {
 /** What creating these services needs. */
 export interface NodeServicesParts {
   readonly config: Pick<
-    LndConfig,
+    ResolvedLndConfig,
     | "network"
     | "coinType"
     | "alias"

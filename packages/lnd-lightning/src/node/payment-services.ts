@@ -1,5 +1,5 @@
 import type { Clock, Random } from "@leaderlab/clock";
-import type { KeyValueStore, LndConfig, Log } from "@leaderlab/lnd-node";
+import type { KeyValueStore, Log, ResolvedLndConfig } from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
 import type { ReceivePayment } from "../htlc/lightning-network.ts";
 import { HtlcModifier } from "../invoices/htlc-modifier.ts";
@@ -28,7 +28,10 @@ export interface PaymentServices {
 
 /** What creating them needs. */
 export interface PaymentServicesParts extends HtlcSenderParts {
-  readonly config: Pick<LndConfig, "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments">;
+  readonly config: Pick<
+    ResolvedLndConfig,
+    "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments"
+  >;
   readonly store: KeyValueStore;
   readonly clock: Clock;
   readonly random: Random;

@@ -101,7 +101,7 @@ export function readOutputs(
 }
 
 /** Throws LndError for invalid bytes. */
-export function readPsbt(bytes: Uint8Array, ledger: Ledger): PsbtParts {
+export function readPsbt(bytes: Uint8Array, ledger: Ledger): Required<PsbtParts> {
   if (bytes.length === 0) throw new LndError("refusedValue", "EOF");
   if (!psbtMagic.equals(bytes.subarray(0, psbtMagic.length))) throw new LndError("psbtMagic");
   try {

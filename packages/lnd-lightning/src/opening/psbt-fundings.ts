@@ -15,7 +15,7 @@ interface Funding {
   readonly isWithheld: boolean;
   readonly channel: Deferred<Channel>;
   readonly timer: Timer;
-  verified?: PsbtParts;
+  verified?: Required<PsbtParts>;
 }
 
 /** What fundings need of their node. */
@@ -134,7 +134,10 @@ export class PsbtFundings {
   }
 }
 
-function checkPays({ outputs, spent }: PsbtParts, { verified, agreement }: Funding): void {
+function checkPays(
+  { outputs, spent }: Required<PsbtParts>,
+  { verified, agreement }: Funding,
+): void {
   if (verified !== undefined) throw new LndError("fundingState", "verified", "output_known");
   if (!outputs.some((output) => isSameOutput(output, agreement.output)))
     throw new LndError("noFundingOutput");
@@ -145,7 +148,7 @@ function checkPays({ outputs, spent }: PsbtParts, { verified, agreement }: Fundi
   if (worthOf(known) <= worthOf(outputs)) throw new LndError("fundingWithoutFee");
 }
 
-function checkUnchanged(signed: Transaction, verified: PsbtParts): void {
+function checkUnchanged(signed: Transaction, verified: Required<PsbtParts>): void {
   for (const part of ["outputs", "inputs"] as const) {
     if (signed[part].length !== verified[part].length)
       throw new LndError("fundingCountDiffers", part);

@@ -1,12 +1,12 @@
 import type { Clock } from "@leaderlab/clock";
 import type {
-  Arrived,
+  ArrivedHtlc,
+  FailedHtlc,
   HtlcKey,
   HtlcNotice,
   HtlcProgress,
   Ledger,
   SentPayment,
-  Stopped,
 } from "@leaderlab/ledger";
 import { type IncomingPayment, payeeRefusal } from "../htlc/incoming-payment.ts";
 import type { LightningNetwork, Reply } from "../htlc/lightning-network.ts";
@@ -142,7 +142,7 @@ export class HtlcSender {
 
   #incoming(
     { payment, attempt, route }: Delivery,
-    htlc: Omit<Arrived, "status" | "node">,
+    htlc: Omit<ArrivedHtlc, "status" | "node">,
   ): IncomingPayment {
     const { paymentAddr = "", totalMsat, amp, records } = lastHopOf(route);
     const { channelId: chanId, htlcIndex, timeLock: expiryHeight, amountMsat, wireRecords } = htlc;
@@ -177,7 +177,7 @@ export class HtlcSender {
   }
 
   #failed(
-    { code, sourceIndex }: Pick<Stopped, "code" | "sourceIndex">,
+    { code, sourceIndex }: Pick<FailedHtlc, "code" | "sourceIndex">,
     { route }: PaymentAttempt,
   ): AttemptResult {
     const { network, blockHeight } = this.#parts;

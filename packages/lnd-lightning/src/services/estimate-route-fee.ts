@@ -28,7 +28,7 @@ export async function estimateRouteFee(
     amountMsat: BigInt(amt_sat) * 1000n,
     finalCltvDelta: defaultCltvDelta + blockPadding,
     feeMsat,
-    firstChannels: request.outgoing_chan_ids,
+    firstChannels: request.outgoing_chan_ids ?? [],
     probability: services.missionControl.probability,
   });
   return describeFee(route);
@@ -54,7 +54,7 @@ async function probe(
     firstHopRecords: accountableRecord,
     limits: {
       feeMsat,
-      firstChannels: request.outgoing_chan_ids,
+      firstChannels: request.outgoing_chan_ids ?? [],
       hints: describeRouteHints(decoded.routeHints),
       timeoutMs: (request.timeout || defaultTimeoutSeconds) * 1000,
     },

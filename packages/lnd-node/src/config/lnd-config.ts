@@ -84,15 +84,15 @@ export interface LndConfig {
   /** Without one, and without `--sim.strict`, the backend that needs no chain. */
   readonly chainBackend: ChainBackend;
   /** The feature bits that the node announces. */
-  readonly features: readonly number[];
+  readonly features?: readonly number[];
   /** `--accept-keysend` */
   readonly acceptsKeysend: boolean;
-  readonly payments: PaymentConfig;
+  readonly payments?: PaymentConfig;
   /** `--bitcoin.defaultchanconfs`; 0: as many as lnd wants for a channel's size. */
   readonly channelConfirmations: number;
-  readonly channelSettings: ChannelSettings;
+  readonly channelSettings?: ChannelSettings;
   /** `--externalip`, as `HOST:PORT`. */
-  readonly externalAddresses: readonly string[];
+  readonly externalAddresses?: readonly string[];
   /** `--invoices.holdexpirydelta` */
   readonly holdExpiryDelta: number;
   readonly alias: string;
@@ -165,6 +165,10 @@ export interface LndConfig {
   readonly leaderCheck: HealthCheckConfig;
 }
 
+/** An `LndConfig` with its optional Lightning settings filled in, as the parser returns it. */
+export type ResolvedLndConfig = LndConfig &
+  Required<Pick<LndConfig, "features" | "payments" | "channelSettings" | "externalAddresses">>;
+
 function readNetworkDir(values: FlagValues, environment: LndEnvironment): string {
   const flag = "sim.lightning-network";
   const folder = cleanAndExpandPath(values.get(flag), environment);
@@ -178,10 +182,10 @@ export function buildLndConfig(
   values: FlagValues,
   checked: CheckedSettings,
   environment: LndEnvironment,
-): LndConfig {
+): ResolvedLndConfig {
   const { network } = checked;
   const ttlSeconds = values.get("cluster.leader-session-ttl");
-  const config: LndConfig = {
+  const config: ResolvedLndConfig = {
     strict: values.get("sim.strict"),
     middleware: readMiddlewareConfig(values),
     release: readRelease(values, environment),

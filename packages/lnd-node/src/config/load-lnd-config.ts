@@ -11,7 +11,7 @@ import type { FlagSettings } from "./flag-settings.ts";
 import { FlagValues } from "./flag-values.ts";
 import { FlagError, type ParsedFlags, parseFlags } from "./go-flags.ts";
 import { ConfError, readLndConf } from "./lnd-conf.ts";
-import { buildLndConfig, type LndConfig } from "./lnd-config.ts";
+import { buildLndConfig, type ResolvedLndConfig } from "./lnd-config.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { flagsOfLeaderGuide, lndFlagRows, lndFlags, lookUpLndFlags } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
@@ -30,7 +30,7 @@ export interface LogLine {
 /** A valid command line. */
 export interface AcceptedConfig {
   readonly outcome: "config";
-  readonly config: LndConfig;
+  readonly config: ResolvedLndConfig;
   /** Lines that lnd prints to stdout before its log. */
   readonly stdout: readonly string[];
   /** What lnd logs while it reads its configuration. */

@@ -2,6 +2,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import { type CreateInterceptor, createRouter, type Router } from "@leaderlab/rpc";
 import type { LndConfig } from "../config/lnd-config.ts";
 import { masterRelease } from "../config/lnd-release.ts";
+import { resolveConfig } from "../config/resolve-config.ts";
 import type { HostEnvironment, OpenPorts } from "../host/host-environment.ts";
 import type { Candidacy } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
@@ -68,7 +69,7 @@ export async function startNode(
   const deps = { ...options, log, middleware };
   const lifecycle = new NodeLifecycle(config, deps);
   const server = createServer({
-    config,
+    config: resolveConfig(config),
     clock,
     random,
     log,

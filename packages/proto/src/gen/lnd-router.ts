@@ -22,7 +22,7 @@ export interface SendPaymentRequest {
   payment_request: string;
   timeout_seconds: number;
   fee_limit_sat: string;
-  outgoing_chan_id: string;
+  outgoing_chan_id?: string;
   cltv_limit: number;
   route_hints: lnd.RouteHint[];
   dest_custom_records: Record<string, Buffer>;
@@ -90,7 +90,7 @@ export interface RouteFeeRequest {
   amt_sat: string;
   payment_request: string;
   timeout: number;
-  outgoing_chan_ids: string[];
+  outgoing_chan_ids?: string[];
 }
 export interface RouteFeeRequestInput {
   dest?: Uint8Array | undefined;
@@ -437,7 +437,7 @@ export interface ForwardHtlcInterceptRequest {
   onion_blob: Buffer;
   auto_fail_height: number;
   in_wire_custom_records: Record<string, Buffer>;
-  outgoing_requested_node_id: Buffer;
+  outgoing_requested_node_id?: Buffer;
 }
 export interface ForwardHtlcInterceptRequestInput {
   incoming_circuit_key?: CircuitKeyInput | undefined;
@@ -668,21 +668,21 @@ export interface RouterService {
     response: HtlcEvent;
     responseInput: HtlcEventInput;
   };
-  SendPayment: {
+  SendPayment?: {
     kind: "serverStream";
     request: SendPaymentRequest;
     requestInput: SendPaymentRequestInput;
     response: PaymentStatus;
     responseInput: PaymentStatusInput;
   };
-  TrackPayment: {
+  TrackPayment?: {
     kind: "serverStream";
     request: TrackPaymentRequest;
     requestInput: TrackPaymentRequestInput;
     response: PaymentStatus;
     responseInput: PaymentStatusInput;
   };
-  SendToRoute: {
+  SendToRoute?: {
     kind: "unary";
     request: SendToRouteRequest;
     requestInput: SendToRouteRequestInput;

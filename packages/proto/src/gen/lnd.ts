@@ -1735,7 +1735,7 @@ export interface QueryRoutesRequest {
   ignored_pairs: NodePair[];
   cltv_limit: number;
   dest_custom_records: Record<string, Buffer>;
-  outgoing_chan_id: string;
+  outgoing_chan_id?: string;
   last_hop_pubkey: Buffer;
   route_hints: RouteHint[];
   blinded_payment_paths: BlindedPaymentPath[];
@@ -3493,28 +3493,28 @@ export interface LightningService {
     response: AbandonChannelResponse;
     responseInput: AbandonChannelResponseInput;
   };
-  SendPayment: {
+  SendPayment?: {
     kind: "bidi";
     request: SendRequest;
     requestInput: SendRequestInput;
     response: SendResponse;
     responseInput: SendResponseInput;
   };
-  SendPaymentSync: {
+  SendPaymentSync?: {
     kind: "unary";
     request: SendRequest;
     requestInput: SendRequestInput;
     response: SendResponse;
     responseInput: SendResponseInput;
   };
-  SendToRoute: {
+  SendToRoute?: {
     kind: "bidi";
     request: SendToRouteRequest;
     requestInput: SendToRouteRequestInput;
     response: SendResponse;
     responseInput: SendResponseInput;
   };
-  SendToRouteSync: {
+  SendToRouteSync?: {
     kind: "unary";
     request: SendToRouteRequest;
     requestInput: SendToRouteRequestInput;

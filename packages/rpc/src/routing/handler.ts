@@ -57,7 +57,9 @@ export type Handler<T extends MethodTypes> = T["kind"] extends "unary"
       : Bidi<T["request"], T["responseInput"]>;
 
 /** The functions that answer a service. A missing method answers UNIMPLEMENTED. */
-export type Handlers<S extends ServiceTypes<S>> = { readonly [M in keyof S]?: Handler<S[M]> };
+export type Handlers<S extends ServiceTypes<S>> = {
+  readonly [M in keyof S]?: Handler<NonNullable<S[M]>>;
+};
 
 /** A method with its handler. */
 export interface Endpoint {

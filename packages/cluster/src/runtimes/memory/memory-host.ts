@@ -67,7 +67,7 @@ export class MemoryHost implements Host, NetworkHost {
 
   boot() {
     const { clock, seed } = this.#options;
-    const { driftPartsPerMillion, skewMs } = this.#clock;
+    const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
     const life = this.#lives++;
     return {

@@ -38,7 +38,7 @@ export class SocketsHost implements Host {
 
   boot() {
     const { clock, random } = this.#parts;
-    const { driftPartsPerMillion, skewMs } = this.#clock;
+    const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
     const { environment } = this.machine;
     return { clock: this.#clock, random, machine: environment };
