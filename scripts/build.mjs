@@ -1,18 +1,16 @@
-// Builds every package of the workspace, with tsc through turbo, whose cache has unchanged ones, and from them the package
-// `leaderlab`. When only the packages for running the lab are installed, it does so without types; `--no-types`
-// asks for that quicker build.
-import { spawnSync } from "node:child_process";
-import { delimiter, dirname, join } from "node:path";
+// Compiles every workspace package through turbo, then bundles the npm package `leaderlab` into
+// dist/. Without the development dependencies, or with `--no-types`, it skips the declarations.
 import { fileURLToPath } from "node:url";
 import { bundle } from "./bundle.mjs";
 import { copyDeclarations } from "./declarations.mjs";
-import { ensureInstalled, isComplete, isInstalled, root } from "./install.mjs";
+import { ensureInstalled, isComplete, isInstalled } from "./install.mjs";
 import { linkItself } from "./link-itself.mjs";
 import { isNpmsCopy, isPacked, writeDeclarations } from "./npms-copy.mjs";
 import { buildSite } from "./site.mjs";
 import { transpile } from "./transpile.mjs";
+import { runTurbo } from "./turbo.mjs";
 
-/** Builds the workspace; ends the process with an exit code when that fails. */
+/** Builds the workspace. Exits the process if that fails. */
 export async function build({ withTypes = true } = {}) {
   if (isNpmsCopy()) {
     if (isPacked()) return;
@@ -29,18 +27,8 @@ export async function build({ withTypes = true } = {}) {
   linkItself();
 }
 
-/** Compiles every package with tsc; ends the process with an exit code when that fails. */
 function compile() {
-  const turbo = join(root, "node_modules", "turbo", "bin", "turbo");
-  const args = [turbo, "run", "build", "--output-logs=errors-only"];
-  const env = {
-    ...process.env,
-    // The packages' scripts run with the same Node as this one; their results are cached for it only.
-    PATH: [dirname(process.execPath), process.env.PATH].join(delimiter),
-    TURBO_TELEMETRY_DISABLED: "1",
-    TURBO_NO_UPDATE_NOTIFIER: "1",
-  };
-  const result = spawnSync(process.execPath, args, { cwd: root, env, encoding: "utf8" });
+  const result = runTurbo(["build", "--output-logs=errors-only"], { encoding: "utf8" });
   if (result.status === 0) return;
   process.stderr.write(result.stdout + result.stderr);
   console.error("leaderlab: the build failed; see the compiler's messages above.");

@@ -1,19 +1,36 @@
+// Discovers test files. No list names them, so a new file cannot be forgotten.
 import { readdirSync, statSync } from "node:fs";
-import { join, relative, resolve } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
 import { root } from "../install.mjs";
 
-/** A file itself, or the files in a folder whose names end with `suffix`, as paths from the root of the workspace. */
-export function filesIn(place, suffix) {
-  const path = resolve(place);
-  if (statSync(path).isFile()) return [relative(root, path)];
-  return readdirSync(path, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith(suffix))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)))
-    .filter((file) => !file.includes("node_modules") && !file.includes("/dist/"))
+const skippedFolders = /^(node_modules|dist|\..*)$/;
+
+/** The folders of test/ whose tests all start processes, need other programs or run for long. */
+const slowFolders =
+  /^test\/(browser|e2e|embedding|fuzz|installation|interop|linearizability|proxies|race|watch-guarantees)\//;
+
+/**
+ * Returns the file at `path`, or every file under it whose name ends with `suffix`. The results are
+ * relative to the repository root.
+ */
+export function filesIn(path, suffix) {
+  if (statSync(path).isFile()) return [relative(root, resolve(path)).replaceAll(sep, "/")];
+  return readdirSync(path, { withFileTypes: true })
+    .filter((entry) =>
+      entry.isDirectory()
+        ? !skippedFolders.test(entry.name)
+        : entry.isFile() && entry.name.endsWith(suffix),
+    )
+    .flatMap(({ name }) => filesIn(join(path, name), suffix))
     .sort();
 }
 
-/** The test files at a path. */
-export function testFiles(place) {
-  return filesIn(place, ".test.ts");
+/** Returns the test files at or under `path`. */
+export function testFiles(path) {
+  return filesIn(path, ".test.ts");
+}
+
+/** Whether a test file belongs to `npm run test:wide` rather than to `npm test`. */
+export function isSlow(file) {
+  return file.endsWith(".slow.test.ts") || slowFolders.test(file);
 }

@@ -21,28 +21,24 @@ function printResult({ name, nesting, isPassed, isSkipped, reason, ms, error }) 
   if (error !== undefined) console.log(indent(error, nesting + 3));
 }
 
-/** Which files failed, the errors, and how to run each file alone; also those that failed only the first time. */
+/** Lists the failed files with their errors and the command that reruns each. */
 export function describeFailures(runs) {
-  const failed = runs.filter(hasFailed).map((run) => describe(run, "failed"));
-  const byChance = runs.filter(({ firstTry }) => firstTry);
-  const failedOnce = byChance.map(({ firstTry }) =>
-    describe(firstTry, "failed at first, passed the second time"),
-  );
-  return [...failed, ...failedOnce].join("");
+  return runs.filter(hasFailed).map(describeFailure).join("");
 }
 
-function describe(run, what) {
+function describeFailure(run) {
   const errors = run.results.filter(({ isPassed, error }) => !isPassed && error !== undefined);
   const lines = errors.map(({ name, error }) => `  ✖ ${name}\n${indent(error, 3)}`);
   if (run.problem !== undefined) lines.push(`  ✖ the file ${run.problem}`);
-  lines.push(`  run it alone: node scripts/run-tests.mjs ${run.file}`);
-  return `\n${paint("red", `${what}: ${run.file}`)}\n${lines.join("\n")}\n`;
+  if (run.diagnosis !== undefined) lines.push(`  ${run.diagnosis}`);
+  lines.push(`  Run it alone: node scripts/run-tests.mjs ${run.file}`);
+  return `\n${paint("red", `failed: ${run.file}`)}\n${lines.join("\n")}\n`;
 }
 
-/** Prints the slowest files, by processor time. */
-export function printCostliest(runs, most) {
-  console.log("\nthe costliest files (seconds of processor time, and from start to end):");
-  for (const run of [...runs].sort((a, b) => b.cpuSeconds - a.cpuSeconds).slice(0, most)) {
+/** Prints the `count` files that used the most CPU time. */
+export function printSlowest(runs, count) {
+  console.log("\nSlowest files (seconds of CPU time, and elapsed):");
+  for (const run of runs.toSorted((a, b) => b.cpuSeconds - a.cpuSeconds).slice(0, count)) {
     const numbers = [run.cpuSeconds, run.seconds].map((value) => value.toFixed(1).padStart(7));
     console.log(`${numbers.join("")}  ${run.file}`);
   }

@@ -1,4 +1,4 @@
-// Runs the compiled test files that the command line names, one after the other, each as a suite.
+// Runs the compiled test files on the command line one after the other, each as a suite.
 import { after, describe } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
@@ -11,6 +11,6 @@ for (const path of process.argv.slice(2)) {
       after(resolve);
     });
   });
-  // Lets the reporter note this file's processor time before the next file begins.
+  // Lets the reporter record this file's CPU time before the next file begins.
   await setTimeout(5);
 }

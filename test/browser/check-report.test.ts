@@ -31,10 +31,6 @@ test(
           ".map((text) => Number(/[0-9]+/.exec(text)[0]))",
       );
       assert.ok(Math.abs(ink - paper) > 150, `${colorScheme}: ${ink} on ${paper}`);
-      const shots = process.env["LEADERLAB_SCREENSHOTS"];
-      if (shots !== undefined) {
-        await page.screenshot({ path: join(shots, `report-${colorScheme}.png`), fullPage: true });
-      }
     }
     assert.deepEqual(errors, []);
   },

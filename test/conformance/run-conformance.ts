@@ -2,7 +2,6 @@
 //   npm run conformance -- [--etcd PROGRAM]... [--group NAME]... [--case WORDS]
 // Without --etcd it uses those it finds: LEADERLAB_ETCD36 or .cache/parts/etcd, and the etcd on the PATH. Exits with 1
 // when anything fails. With LEADERLAB_REQUIRE_PARTS=1 a missing real etcd is a failure.
-import { appendFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { CaseTarget, trialsOf } from "./case-target.ts";
 import { type Trying, tryAll, verdictOf } from "./case-verdict.ts";
@@ -64,7 +63,5 @@ console.log(`\n${renderResults(results)}`);
 for (const words of missing) console.log(`\nNOT COMPARED with ${words}`);
 const { passed, failed } = tallyOf(results);
 const missed = process.env["LEADERLAB_REQUIRE_PARTS"] === "1" ? missing.length : 0;
-const tally = process.env["LEADERLAB_TALLY"];
-if (tally !== undefined) appendFileSync(tally, `${passed} ${failed + missed}\n`);
-console.log(`\n${passed} equal, ${failed + missed} failing`);
+console.log(`\n${passed} passed, ${failed + missed} failed`);
 process.exitCode = failed + missed === 0 ? 0 : 1;

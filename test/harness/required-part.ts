@@ -86,7 +86,7 @@ export const parts = {
   anyPython: { program: "python3", install: "apt-get install python3" },
   /** With the packages of test/interop/python. */
   python: {
-    program: process.env["LEADERLAB_PYTHON"] ?? fileURLToPath(new URL("bin/python", pythonFolder)),
+    program: fileURLToPath(new URL("bin/python", pythonFolder)),
     install:
       "python3 -m venv .cache/python && .cache/python/bin/pip install -r test/interop/python/requirements.txt",
   },

@@ -18,7 +18,7 @@ const built = temporaryFolder();
 const { program, skip } = buildGo("raft", built.path);
 after(() => built[Symbol.dispose]());
 
-const steps = Number(process.env["LEADERLAB_STEPS"] ?? 5000);
+const steps = Number(process.env["LEADERLAB_OPERATIONS"] ?? 5000);
 const { seeds, again } = seedsOf("test/interop/raft.test.ts", { steps }, 6);
 
 test(`${seeds.length} random scripts of ${steps} steps give the same on the real raft`, {

@@ -5,7 +5,7 @@ import { raftBugs } from "./raft/raft-bugs.ts";
 import { BrokenRule } from "./raft/raft-rules.ts";
 import { type RaftBug, runRandomRaft } from "./raft/random-raft.ts";
 
-const steps = Number(process.env["LEADERLAB_STEPS"] ?? 5000);
+const steps = Number(process.env["LEADERLAB_OPERATIONS"] ?? 5000);
 const { seeds, again } = seedsOf("test/simulation/raft-rules.slow.test.ts", { steps }, 40);
 
 for (const members of [3, 5]) {

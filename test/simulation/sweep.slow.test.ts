@@ -3,13 +3,10 @@ import { test } from "node:test";
 import { describeScheduledFault, drawSchedule, simulate } from "@leaderlab/cluster";
 import { seedsOf } from "../harness/seeds.ts";
 
-/** Of two processes each takes every other seed: `1/2`, `2/2`. */
-const [part = 1, parts = 1] = (process.env["LEADERLAB_PART"] ?? "1/1").split("/").map(Number);
 const { seeds, again } = seedsOf("test/simulation/sweep.slow.test.ts", {}, 8);
-const mine = seeds.filter((_seed, index) => index % parts === part - 1);
 
-test(`with any faults, no invariant is violated: ${mine.length} seeds`, async () => {
-  for (const seed of mine) {
+test(`with any faults, no invariant is violated: ${seeds.length} seeds`, async () => {
+  for (const seed of seeds) {
     const ttlSeconds = [2, 5, 10, 30][seed % 4] ?? 5;
     const options = { seed, nodes: 2 + (seed % 5), ttlSeconds, durationMs: 240_000 };
     const schedule = drawSchedule({ ...options, profile: "chaos" });

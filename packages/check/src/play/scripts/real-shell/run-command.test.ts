@@ -79,9 +79,9 @@ test("a leftover child is killed with its command, and its open output does not 
 });
 
 test("nothing of this process's environment is seen, and nothing can be read", async () => {
-  process.env["LEADERLAB_SECRET"] = "secret";
+  process.env["EXAMPLE_SECRET"] = "secret";
   const { output } = await run("env; cat; pwd");
-  delete process.env["LEADERLAB_SECRET"];
+  delete process.env["EXAMPLE_SECRET"];
   assert.doesNotMatch(output, /secret/);
   assert.match(output, new RegExp(`${folder}$`));
 });

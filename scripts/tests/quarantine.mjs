@@ -1,0 +1,42 @@
+// The quarantine lists flaky tests whose cause is not fixed yet. They still run, but a failure
+// counts as skipped, and every run prints the list.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../install.mjs";
+
+/** A longer list means that flaky tests are being collected instead of fixed. */
+const maxEntries = 5;
+
+/** Reads the `{ file, test, reason }` entries. Exits with code 2 if the list is invalid. */
+export function readQuarantine(path = join(root, "test", "quarantine.json")) {
+  try {
+    const entries = JSON.parse(readFileSync(path, "utf8"));
+    if (entries.length > maxEntries) throw new Error(`more than ${maxEntries} entries; fix one`);
+    for (const { file, test, reason } of entries) {
+      if (!file || !test || !reason) throw new Error('an entry needs "file", "test" and "reason"');
+      if (!existsSync(join(root, file))) throw new Error(`${file} does not exist`);
+    }
+    return entries;
+  } catch (error) {
+    console.error(`run-tests: ${path}: ${error.message}`);
+    process.exit(2);
+  }
+}
+
+/** Turns the failures of a run into skips if all of them come from quarantined tests. */
+export function applyQuarantine(run, entries) {
+  const find = ({ name }) => entries.find(({ file, test }) => file === run.file && test === name);
+  // A test that fails only because of a subtest has no error of its own.
+  const causes = run.results.filter(({ isPassed, error }) => !isPassed && error !== undefined);
+  if (causes.length === 0 || !causes.every(find)) return run;
+  const skipped = { isPassed: true, isSkipped: true, reason: "failed, but is in quarantine" };
+  const results = run.results.map((one) => (one.isPassed ? one : { ...one, ...skipped }));
+  return { ...run, results };
+}
+
+/** Formats the list for the end of a run. */
+export function describeQuarantine(entries) {
+  if (entries.length === 0) return "Quarantine: empty.";
+  const lines = entries.map(({ file, test, reason }) => `  ${file}: ${test}\n    ${reason}`);
+  return `Quarantine (failures of these tests are not counted):\n${lines.join("\n")}`;
+}

@@ -1,0 +1,68 @@
+// Parses the command line of run-tests.mjs.
+import { existsSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { isSlow, testFiles } from "./find-files.mjs";
+
+const usage = `Usage: node scripts/run-tests.mjs [flags] FOLDER|FILE ...
+
+  --quick            Run only the files that belong to \`npm test\`.
+  --slow             Run only the files that belong to \`npm run test:wide\`.
+  --except PATH      Leave out a file or folder; may be repeated.
+  --concurrency N    Run N processes at a time. Default: 2, plus one for files that mostly wait.
+  --timeout SECONDS  Fail a file that reports no result for this long. Default: 300.
+  --quarantine FILE  The list of known flaky tests. Default: test/quarantine.json.
+  --list             Print the selected files instead of running them.
+
+Exit code 0: passed; 1: a test failed, or none passed; 2: bad input.`;
+
+const flags = {
+  quick: { type: "boolean" },
+  slow: { type: "boolean" },
+  except: { type: "string", multiple: true, default: [] },
+  concurrency: { type: "string" },
+  timeout: { type: "string", default: "300" },
+  quarantine: { type: "string" },
+  list: { type: "boolean" },
+  help: { type: "boolean", short: "h" },
+};
+
+/** Returns the selected files and the options of the run. Exits with code 2 on bad input. */
+export function parseRunnerOptions() {
+  const { values, positionals: paths } = parse();
+  if (values.help) {
+    console.log(usage);
+    process.exit(0);
+  }
+  if (paths.length === 0) refuse("expected a folder or a file, such as packages/election");
+  const missing = [...paths, ...values.except].find((path) => !existsSync(path));
+  if (missing !== undefined) refuse(`${missing} does not exist`);
+  const excluded = new Set(values.except.flatMap(testFiles));
+  const files = [...new Set(paths.flatMap(testFiles))].filter(
+    (file) => !excluded.has(file) && !(isSlow(file) ? values.quick : values.slow),
+  );
+  if (files.length === 0) refuse(`no matching *.test.ts under ${paths.join(" ")}`);
+  const positive = (name) =>
+    /^[1-9]\d{0,4}$/.test(values[name])
+      ? Number(values[name])
+      : refuse(`--${name} must be an integer from 1 to 99999`);
+  return {
+    files,
+    concurrency: values.concurrency === undefined ? undefined : positive("concurrency"),
+    timeoutMs: positive("timeout") * 1000,
+    quarantineFile: values.quarantine,
+    isListing: values.list === true,
+  };
+}
+
+function parse() {
+  try {
+    return parseArgs({ options: flags, allowPositionals: true });
+  } catch (error) {
+    return refuse(error.message);
+  }
+}
+
+function refuse(problem) {
+  console.error(`run-tests: ${problem}\n\n${usage}`);
+  process.exit(2);
+}

@@ -1,0 +1,2 @@
+// CommonJS, so that a bundler accepts any import from it.
+module.exports = {};

@@ -1,0 +1,59 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { importsOf, targetOf } from "./imports.ts";
+import { projectFiles, root } from "./source-files.ts";
+
+const files = projectFiles();
+const workspaces = files.flatMap(({ path, text }) => {
+  const folder = /^((?:packages|apps|compat)\/[^/]+)\/package\.json$/.exec(path)?.[1];
+  return folder === undefined ? [] : [{ folder, scripts: JSON.parse(text).scripts ?? {} }];
+});
+const testFiles = files.map(({ path }) => path).filter((path) => /\.test\.[cm]?[jt]s$/.test(path));
+
+test("every workspace is linted and typechecked, and runs the tests that it has", () => {
+  assert.ok(workspaces.length > 20);
+  for (const { folder, scripts } of workspaces) {
+    assert.ok(scripts.lint && scripts.typecheck, `${folder} needs a lint and a typecheck script`);
+    if (!testFiles.some((path) => path.startsWith(`${folder}/`))) continue;
+    assert.equal(scripts.test, "node ../../scripts/run-tests.mjs --quick .", folder);
+  }
+});
+
+test("every test file is where a task discovers it", () => {
+  const folders = ["test", ...workspaces.map(({ folder }) => folder)];
+  const isFound = (path: string) =>
+    path.endsWith(".ts") && folders.some((folder) => path.startsWith(`${folder}/`));
+  const isSample = (path: string) => /^test\/(data|parts)\//.test(path);
+  assert.deepEqual(
+    testFiles.filter((path) => !isFound(path) && !isSample(path)),
+    [],
+  );
+});
+
+test("no workspace imports another by a relative path, which turbo's cache would not notice", () => {
+  const escaping = workspaces.flatMap(({ folder }) =>
+    files
+      .filter(({ path }) => path.startsWith(`${folder}/`) && path.endsWith(".ts"))
+      .flatMap(importsOf)
+      .filter((found) => found.specifier.startsWith("."))
+      .filter((found) => !targetOf(found).startsWith(`${folder}/`))
+      .filter((found) => !/^(package\.json|test\/data\/.*)$/.test(targetOf(found))),
+  );
+  assert.deepEqual(escaping, []);
+});
+
+test("CONTRIBUTING.md or a page of docs/ documents every LEADERLAB_ variable", () => {
+  const names = (text: string) => text.match(/\bLEADERLAB_[A-Z0-9_]+/g) ?? [];
+  const docs = files.filter(({ path }) => /^docs\/[^/]+\.md$/.test(path)).map(({ text }) => text);
+  const documented = new Set(
+    names([readFileSync(`${root}/CONTRIBUTING.md`, "utf8"), ...docs].join("\n")),
+  );
+  const used = files
+    .filter(({ path }) => !path.endsWith(".md") && !path.startsWith("test/data/"))
+    .flatMap(({ text }) => names(text));
+  assert.deepEqual(
+    [...new Set(used)].filter((name) => !documented.has(name)),
+    [],
+  );
+});
