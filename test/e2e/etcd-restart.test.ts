@@ -60,7 +60,7 @@ test("written data survives a graceful stop, and leases have their whole TTL aga
   });
   assert.equal(existsSync(fileOf(folder.path)), false, "written at the end alone");
   assert.deepEqual(await one.kill("SIGTERM"), { code: null, signal: "SIGTERM" });
-  assert.match(one.output, /the state is written down when the server is stopped/);
+  assert.match(one.output, /the state is saved on a graceful stop/);
   assert.match(one.output, /"wrote the snapshot for the next run"/);
   assert.equal(statSync(fileOf(folder.path)).mode & 0o777, 0o600);
 

@@ -6,12 +6,14 @@ import type { EtcdConfig } from "./config/etcd-config.ts";
 import type { Settings } from "./config/settings.ts";
 import { startupFields, urlFields } from "./startup-fields.ts";
 
-/** `"msg":"starting an etcd server","etcd-version":…`: tools read the version and the settings from it. */
+/** Logs "starting an etcd server". Tools read the version and the settings from that line. */
 export function logStarting(config: EtcdConfig, settings: Settings, log: Log): void {
   log("info", "starting an etcd server", startupFields(config, settings));
 }
 
-/** The lines that test harnesses wait for; the last two or three once per address. */
+/**
+ * Logs the startup lines that test harnesses wait for. The "serving" lines repeat for each address.
+ */
 export function announce(
   config: EtcdConfig,
   server: { readonly endpoints: readonly string[] },
@@ -25,9 +27,9 @@ export function announce(
   for (const url of config.listenMetricsUrls) log("info", "serving metrics", { address: url.text });
   logPublished({ ...config, ...identity }, log);
   log("info", "set initial cluster version", { ...cluster, ...member, "cluster-version": "3.6" });
-  const places = listen.filter(({ serves }) => serves !== "metrics");
-  for (const [index, place] of places.entries()) {
+  const clientAddresses = listen.filter(({ serves }) => serves !== "metrics");
+  for (const [index, listener] of clientAddresses.entries()) {
     const [, address = ""] = (server.endpoints[index] ?? "").split("://");
-    logServing(place, address, log);
+    logServing(listener, address, log);
   }
 }

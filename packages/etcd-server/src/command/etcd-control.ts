@@ -9,33 +9,33 @@ import {
   startEtcdFromConfig,
 } from "./start-from-config.ts";
 
-/** An etcd that a command line describes, to be started by whoever controls it. */
+/** An etcd configured from a command line, which the control API starts, stops and restarts. */
 export interface ControllableEtcd {
-  /** The port of the control; 0 for a free one. */
+  /** The port of the control API. 0 picks a free one. */
   readonly controlPort: number;
   readonly members: number;
   readonly maxTxnOps: number;
-  /** How long clients may take to leave when it ends. */
+  /** How long open calls may take to finish during shutdown. */
   readonly graceMs: number;
-  /** Starts a process of an etcd with one member. */
-  startServer(wanted: ControlledProcess): Promise<EtcdServer>;
-  /** Starts an etcd of several members. */
+  /** Starts a single-member etcd. */
+  startServer(options: ControlledProcess): Promise<EtcdServer>;
+  /** Starts a multi-member cluster. */
   startMembers(clock: Clock, hooks: ClusterHooks): Promise<EtcdCluster>;
 }
 
-/** An etcd that runs, and is controlled over HTTP. */
+/** A running etcd with its control API. */
 export interface ControlledEtcd {
   readonly endpoints: readonly string[];
-  /** `http://127.0.0.1:PORT` */
+  /** The control API's URL, such as `http://127.0.0.1:PORT`. */
   readonly control: string;
-  /** Ends the control and the etcd. Rejects with StateFileError when the state cannot be written. */
+  /** Stops the control API and etcd. Rejects with StateFileError if the state cannot be saved. */
   stop(): Promise<void>;
 }
 
-/** How long clients may take to leave. etcd waits 7 s for open streams, which rarely end by themselves. */
+/** The shutdown grace period. etcd waits 7 s, but open streams rarely finish on their own. */
 export const graceMs = 1000;
 
-/** The etcd of a configuration, as somebody who controls it starts it. */
+/** Wraps a configuration so that the control API can start it. */
 export function controllableEtcd(config: EtcdConfig, parts: StartParts): ControllableEtcd {
   return {
     controlPort: Number(config.control),

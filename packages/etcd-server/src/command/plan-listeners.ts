@@ -5,10 +5,10 @@ import { configTexts } from "../common/config-texts.ts";
 import { FlagError } from "../common/flag-error.ts";
 import type { Log } from "../common/log.ts";
 import type { EtcdConfig } from "./config/etcd-config.ts";
-import { addressOf, type EtcdUrl, isSecureUrl, isUnixUrl } from "./config/etcd-url.ts";
+import { type EtcdUrl, isSecureUrl, isUnixUrl, toBindAddress } from "./config/etcd-url.ts";
 
-/** A configured address, before it is opened. */
-interface Planned {
+/** A configured address that has not been bound yet. */
+interface PlannedListener {
   readonly url: EtcdUrl;
   isSecure: boolean;
   isPlain: boolean;
@@ -26,37 +26,39 @@ const clientUrls = (config: EtcdConfig) => [
 ];
 
 /**
- * Refuses client URLs that need keys when there are none, and warns about those that ignore keys. Throws FlagError.
+ * Throws FlagError if a TLS URL has no certificate, and warns about plain URLs that ignore one.
  * Mirrors: etcd embed configureClientListeners.
  */
-export function checkClientUrls(config: EtcdConfig, hasKeys: boolean, log: Log): void {
+export function checkClientUrls(config: EtcdConfig, hasCertificate: boolean, log: Log): void {
   for (const url of clientUrls(config)) {
     const isSecure = isSecureUrl(url);
-    const said = { "client-url": url.text };
-    if (!isSecure && hasKeys) log("warn", configTexts.keysIgnored, said);
+    const fields = { "client-url": url.text };
+    if (!isSecure && hasCertificate) log("warn", configTexts.keysIgnored, fields);
     if (!isSecure && config.tls.clientCertAuth && !config.tls.isAuto) {
-      log("warn", configTexts.certAuthIgnored, said);
+      log("warn", configTexts.certAuthIgnored, fields);
     }
-    if (isSecure && !hasKeys) throw new FlagError(configTexts.keysMissing(url.text), "start");
+    if (isSecure && !hasCertificate)
+      throw new FlagError(configTexts.keysMissing(url.text), "start");
   }
-  if (!hasKeys && config.listenMetricsUrls.some(isSecureUrl)) {
+  if (!hasCertificate && config.listenMetricsUrls.some(isSecureUrl)) {
     throw new FlagError(configTexts.metricsKeysMissing, "start");
   }
 }
 
 /**
- * Where to listen: URLs with the same address share it, with and without TLS. If there are URLs for HTTP only, the
- * others serve only gRPC. Throws FlagError. Mirrors: etcd embed configureClientListeners, serveMetrics.
+ * Returns the addresses to listen on. An http and an https URL with the same address share one
+ * listener. If --listen-client-http-urls is set, the client URLs serve only gRPC. Throws FlagError.
+ * Mirrors: etcd embed configureClientListeners, serveMetrics.
  */
 export function planListeners(
   config: EtcdConfig,
   tls: MuxTls | undefined,
 ): readonly ListenAddress[] {
   const isSplit = config.listenClientHttpUrls.length > 0;
-  const planned = new Map<string, Planned>();
+  const planned = new Map<string, PlannedListener>();
   const add = (url: EtcdUrl, serves: ServedTraffic) => {
     const isSecure = isSecureUrl(url);
-    const address = addressOf(url);
+    const address = toBindAddress(url);
     const known = planned.get(address);
     if (known === undefined) {
       planned.set(address, { url, serves, isSecure, isPlain: !isSecure });
@@ -68,20 +70,20 @@ export function planListeners(
   };
   for (const url of config.listenClientUrls) add(url, isSplit ? "grpc" : "grpc+http");
   for (const url of config.listenClientHttpUrls) add(url, "http");
-  const places = [...planned.values()];
+  const listeners = [...planned.values()];
   for (const url of config.listenMetricsUrls) {
     const isSecure = isSecureUrl(url);
-    places.push({ url, serves: "metrics", isSecure, isPlain: !isSecure });
+    listeners.push({ url, serves: "metrics", isSecure, isPlain: !isSecure });
   }
-  return places.map((place) => ({
-    ...socketOf(place.url),
-    serves: place.serves,
-    ...(place.isSecure && tls !== undefined && { tls, alsoPlain: place.isPlain }),
+  return listeners.map((listener) => ({
+    ...toListenAddress(listener.url),
+    serves: listener.serves,
+    ...(listener.isSecure && tls !== undefined && { tls, alsoPlain: listener.isPlain }),
   }));
 }
 
-function socketOf(url: EtcdUrl): ListenAddress {
-  if (isUnixUrl(url)) return { socketPath: addressOf(url) };
+function toListenAddress(url: EtcdUrl): ListenAddress {
+  if (isUnixUrl(url)) return { socketPath: toBindAddress(url) };
   const { host, port } = splitGoHostPort(url.host);
   if (Number(port) > 65_535) {
     throw new FlagError(`listen tcp: ${goTexts.address(port, goTexts.invalidPort)}`, "start");

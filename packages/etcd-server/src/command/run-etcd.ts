@@ -25,45 +25,48 @@ import {
 import { createServerLog, type LogStreams, type ServerLog } from "./log/server-log.ts";
 import { startClusterFromConfig } from "./start-cluster-from-config.ts";
 import { type StartParts, startEtcdFromConfig } from "./start-from-config.ts";
-import { listenRefusal } from "./start-refusal.ts";
+import { toListenError } from "./startup-errors.ts";
 import { isInitialized } from "./startup-fields.ts";
 
-/** What etcd needs of its process. */
+/** The process facilities that `runEtcd` needs. */
 export interface EtcdProcess extends LogStreams {
   readonly variables: Variables;
   readonly clock: Clock;
   readonly random: Random;
-  /** Takes over the file of --ready-file; default: the flag is refused. Throws when the file has other content. */
+  /**
+   * Claims the path given by --ready-file, and throws if it holds an unrelated file. If omitted,
+   * the flag is rejected.
+   */
   openReadyFile?(path: string): EtcdReadyFile;
-  /** Starts an etcd and serves its control, for --control; default: the flag is refused. */
+  /** Starts etcd together with its control API, for --control. If omitted, the flag is rejected. */
   startControlled?(etcd: ControllableEtcd): Promise<ControlledEtcd>;
-  /** Resolves when the process receives a signal to end. */
+  /** Resolves when the process receives a termination signal. */
   untilSignal(): Promise<"SIGINT" | "SIGTERM" | "SIGHUP">;
 }
 
 /** A file that exists while clients can connect. */
 export interface EtcdReadyFile {
-  write(places: ReadyPlaces): void;
+  write(addresses: ReadyAddresses): void;
 }
 
-/** Where a running etcd is reached. */
-export interface ReadyPlaces {
+/** The addresses of a running etcd. */
+export interface ReadyAddresses {
   readonly endpoint: string;
   readonly endpoints: readonly string[];
-  /** With --control: `http://127.0.0.1:PORT` */
+  /** The control API's URL, if --control is set. */
   readonly control?: string;
 }
 
-/** The result: an exit code, or a signal that must be raised again. */
+/** How the process should end: with an exit code, or by re-raising a signal. */
 export type EtcdExit =
   | { readonly code: number }
   | { readonly signal: "SIGINT" | "SIGTERM" | "SIGHUP" };
 
-type Serve = Extract<EtcdCommand, { kind: "serve" }>;
+type ServeCommand = Extract<EtcdCommand, { kind: "serve" }>;
 
 /**
- * Runs etcd with a command line, with etcd's log lines, errors and exit codes, until it is stopped. Rejects only for
- * bugs of ours. Mirrors: etcd etcdmain startEtcdOrProxyV2.
+ * Runs the `etcd` command until it is stopped, with etcd's log lines, errors and exit codes. It
+ * rejects only on an internal error. Mirrors: etcd etcdmain startEtcdOrProxyV2.
  */
 export async function runEtcd(argv: readonly string[], process: EtcdProcess): Promise<EtcdExit> {
   const serverLog = createServerLog(process, process.clock);
@@ -79,7 +82,7 @@ export async function runEtcd(argv: readonly string[], process: EtcdProcess): Pr
     return await serve(command, ["etcd", ...argv], serverLog, process);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    refuse(error, argv, serverLog, process);
+    reportFlagError(error, argv, serverLog, process);
     return { code: error.exitCode };
   } finally {
     serverLog.close();
@@ -90,30 +93,30 @@ function logRunning(argv: readonly string[], { log }: ServerLog): void {
   log("info", "Running: ", { args: ["etcd", ...argv] });
 }
 
-/** A last line of our own for a mistyped flag, after the usage, which is our own, too. */
+/** Returns a "Did you mean" hint if the error is about a mistyped flag. */
 function flagHint(message: string): string {
   const unknown = goTexts.unknownFlag("");
   if (!message.startsWith(unknown)) return "";
-  const meant = nearest(
+  const suggestion = nearest(
     message.slice(unknown.length),
     flagTable.map(([name]) => name),
   );
-  return meant === undefined ? "" : `\nDid you mean --${meant}?\n`;
+  return suggestion === undefined ? "" : `\nDid you mean --${suggestion}?\n`;
 }
 
-/** How each kind of error is reported. */
-function refuse(
-  { manner, message }: FlagError,
+/** Prints a configuration error in the style that etcd uses for it. */
+function reportFlagError(
+  { style, message }: FlagError,
   argv: readonly string[],
   serverLog: ServerLog,
   { err }: EtcdProcess,
 ): void {
   const { log } = serverLog;
-  if (manner === "usage") err(`${message}\n${usage}${flagHint(message)}`);
-  else if (manner === "plain") err(`${message}\n`);
-  else if (manner === "panic") err(`panic: ${message}\n`);
-  else if (manner === "start") log("fatal", "discovery failed", { error: message });
-  else if (manner === "verify") {
+  if (style === "usage") err(`${message}\n${usage}${flagHint(message)}`);
+  else if (style === "plain") err(`${message}\n`);
+  else if (style === "panic") err(`panic: ${message}\n`);
+  else if (style === "start") log("fatal", "discovery failed", { error: message });
+  else if (style === "verify") {
     logRunning(argv, serverLog);
     log("warn", "failed to verify flags", { error: message });
     if (message !== configTexts.advertiseMissing) return;
@@ -122,35 +125,35 @@ function refuse(
 }
 
 async function serve(
-  { config, settings, withoutEffect }: Serve,
+  { config, settings, withoutEffect }: ServeCommand,
   commandLine: readonly string[],
   { log }: ServerLog,
   process: EtcdProcess,
 ): Promise<EtcdExit> {
-  const isAlone = config.members === 1;
-  if (isAlone) logDataDir(config, settings, log);
+  const isSingleMember = config.members === 1;
+  if (isSingleMember) logDataDir(config, settings, log);
   if (withoutEffect.length > 0) log("info", "flags without effect here", { flags: withoutEffect });
-  logWhereStateIs(config, log);
-  // etcd checks the settings a second time here, and repeats its warnings.
+  logPersistence(config, log);
+  // etcd validates the settings a second time here, which repeats its warnings.
   validateSettings({ settings, log, isFile: true });
   const readyFile = openReadyFile(config, process);
   const signal = process.untilSignal();
   const { clock, random } = process;
   const starting = new AbortController();
   void signal.then(() => starting.abort());
-  const parts = { clock, random, log, settings, commandLine, signal: starting.signal };
-  const server = await start(config, parts, process).catch((error) => {
+  const deps = { clock, random, log, settings, commandLine, signal: starting.signal };
+  const server = await start(config, deps, process).catch((error) => {
     if (error !== starting.signal.reason) throw error;
   });
-  // It was stopped while it waited for its data directory, or for a leader.
+  // A signal arrived while startup was waiting for the data directory lock or for a leader.
   if (server === undefined) return { signal: await signal };
   const { endpoints } = server;
   const control = "control" in server ? { control: server.control } : {};
   if ("control" in server) log("info", "serving control", { url: server.control });
   readyFile?.write({ endpoint: endpoints[0] ?? "", endpoints, ...control });
-  if (!isAlone) process.out(`export ETCDCTL_ENDPOINTS=${endpoints.join()}\n`);
-  log("info", "received signal; shutting down", { signal: signalWords[await signal] });
-  const member = isAlone ? memberFields(config) : { members: config.members };
+  if (!isSingleMember) process.out(`export ETCDCTL_ENDPOINTS=${endpoints.join()}\n`);
+  log("info", "received signal; shutting down", { signal: goSignalNames[await signal] });
+  const member = isSingleMember ? memberFields(config) : { members: config.members };
   log("info", "closing etcd server", member);
   try {
     await server.stop({ graceMs });
@@ -165,18 +168,18 @@ async function serve(
 
 function start(
   config: EtcdConfig,
-  parts: StartParts,
+  deps: StartParts,
   process: EtcdProcess,
 ): Promise<EtcdServer | EtcdCluster | ControlledEtcd> {
   if (config.control === "") {
     return config.members === 1
-      ? startEtcdFromConfig(config, parts)
-      : startClusterFromConfig(config, parts);
+      ? startEtcdFromConfig(config, deps)
+      : startClusterFromConfig(config, deps);
   }
   if (process.startControlled === undefined)
     throw new FlagError(configTexts.notSimulated("--control"));
-  return process.startControlled(controllableEtcd(config, parts)).catch((error) => {
-    throw listenRefusal(error);
+  return process.startControlled(controllableEtcd(config, deps)).catch((error) => {
+    throw toListenError(error);
   });
 }
 
@@ -203,13 +206,13 @@ function logDirType(config: EtcdConfig, log: Log): void {
   if (hasMemberFolder(config.dataDir)) log("warn", configTexts.memberNotRead, dataDir);
 }
 
-function logWhereStateIs({ snapshotOnExit, dataDir }: EtcdConfig, log: Log): void {
+function logPersistence({ snapshotOnExit, dataDir }: EtcdConfig, log: Log): void {
   if (!snapshotOnExit) {
     log("info", "the state is kept in memory only and is gone when the server stops");
     return;
   }
   const path = stateFileIn(dataDir);
-  log("info", "the state is written down when the server is stopped, and gone when it is killed", {
+  log("info", "the state is saved on a graceful stop, and lost if the server is killed", {
     path,
   });
 }
@@ -221,4 +224,4 @@ const memberFields = (config: EtcdConfig) => ({
   "advertise-client-urls": config.advertiseClientUrls,
 });
 
-const signalWords = { SIGINT: "interrupt", SIGTERM: "terminated", SIGHUP: "hangup" } as const;
+const goSignalNames = { SIGINT: "interrupt", SIGTERM: "terminated", SIGHUP: "hangup" } as const;

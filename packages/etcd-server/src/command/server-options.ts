@@ -2,7 +2,7 @@ import type { EtcdOptions } from "../server/etcd-options.ts";
 import type { EtcdConfig } from "./config/etcd-config.ts";
 import { parseRetention } from "./config/parse-retention.ts";
 
-/** What a configuration says of every member, alone or not. */
+/** Returns the server options that are the same for every member. */
 export function serverOptions(config: EtcdConfig): EtcdOptions {
   const { keepalive } = config;
   const autoCompaction = parseRetention(config.autoCompaction);

@@ -7,8 +7,8 @@ import { memberConfigs } from "./config/member-configs.ts";
 import { planListeners } from "./plan-listeners.ts";
 import { serverOptions } from "./server-options.ts";
 import type { StartParts } from "./start-from-config.ts";
-import { listenRefusal, refusing } from "./start-refusal.ts";
-import { warnOfQuota, warnOfRequestLimit } from "./start-warnings.ts";
+import { warnAboutQuota, warnAboutRequestLimit } from "./start-warnings.ts";
+import { toListenError, withStartupErrors } from "./startup-errors.ts";
 
 /**
  * Starts a cluster for a configuration of several members, and resolves when each answers. Rejects with FlagError when
@@ -23,8 +23,8 @@ export async function startClusterFromConfig(
   const advertised = members.flatMap(({ advertiseClientUrls }) => advertiseClientUrls);
   // A port that the system chooses is not known yet.
   const isKnown = !advertised.some((url) => url.endsWith(":0"));
-  const options = refusing(() => serverOptions(config));
-  warnOfRequestLimit(config.maxRequestBytes, log);
+  const options = withStartupErrors(() => serverOptions(config));
+  warnAboutRequestLimit(config.maxRequestBytes, log);
   for (const member of members) logStarting(member, settings, log);
   const cluster = await startEtcdCluster(
     {
@@ -41,9 +41,9 @@ export async function startClusterFromConfig(
     },
     hooks,
   ).catch((error) => {
-    throw listenRefusal(error);
+    throw toListenError(error);
   });
   if (/^simple(,|$)/.test(config.authToken)) log("warn", configTexts.simpleToken);
-  warnOfQuota(config.quotaBytes, computeContentLimit(config.members), log);
+  warnAboutQuota(config.quotaBytes, computeContentLimit(config.members), log);
   return cluster;
 }

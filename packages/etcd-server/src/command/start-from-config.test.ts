@@ -6,13 +6,13 @@ import { type TestContext, test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import { configTexts } from "../common/config-texts.ts";
 import { stateFileIn } from "../storage/backend/state-file.ts";
-import { keptLog, parsedFlags } from "../testing/parsed-flags.ts";
+import { parsedFlags, recordingLog } from "../testing/parsed-flags.ts";
 import { announce } from "./announce.ts";
 import { needsTls, planListeners } from "./plan-listeners.ts";
-import { type EtcdProcess, type ReadyPlaces, runEtcd } from "./run-etcd.ts";
+import { type EtcdProcess, type ReadyAddresses, runEtcd } from "./run-etcd.ts";
 import { serverOptions } from "./server-options.ts";
-import { listenRefusal } from "./start-refusal.ts";
-import { holdBack, warnOfQuota, warnOfRequestLimit } from "./start-warnings.ts";
+import { bufferLog, warnAboutQuota, warnAboutRequestLimit } from "./start-warnings.ts";
+import { toListenError } from "./startup-errors.ts";
 import { startupFields } from "./startup-fields.ts";
 
 const anyPort = ["--listen-client-urls=http://127.0.0.1:0", "--advertise-client-urls=http://lab:1"];
@@ -31,7 +31,7 @@ async function run(
 ) {
   let err = "";
   let interrupt = (_signal: "SIGINT") => {};
-  let ready: ReadyPlaces | undefined;
+  let ready: ReadyAddresses | undefined;
   const exit = await runEtcd(["--ready-file=ready", ...anyPort, ...args], {
     variables: {},
     clock: createVirtualClock(),
@@ -125,7 +125,7 @@ test("--snapshot-on-exit writes the state, and a file that cannot be written or 
   const refused = await run(args);
   assert.deepEqual(
     [refused.exit, refused.messages.at(-1)],
-    [{ code: 1 }, configTexts.stateRefused],
+    [{ code: 1 }, configTexts.stateLoadFailed],
   );
 });
 
@@ -155,7 +155,7 @@ test("each address is announced once for each of its schemes, with health only w
     "--listen-metrics-urls=http://127.0.0.1:65535",
     "--advertise-client-urls=http://lab:1",
   );
-  const { log, lines } = keptLog();
+  const { log, lines } = recordingLog();
   announce(
     config,
     { endpoints: ["https://a:1", "https://a:2", "http://a:3"] },
@@ -248,23 +248,23 @@ test("clients are pinged only if both times are positive, and the command keeps 
 
 test("limits cause a warning only beyond what etcd recommends, or the heap has room for", () => {
   const [mebibyte, gibibyte] = [2 ** 20, 2 ** 30];
-  const { log, lines } = keptLog();
-  warnOfRequestLimit(10 * mebibyte, log);
-  warnOfQuota(8 * gibibyte, 8 * gibibyte, log);
-  warnOfQuota(0, 2 * gibibyte, log);
+  const { log, lines } = recordingLog();
+  warnAboutRequestLimit(10 * mebibyte, log);
+  warnAboutQuota(8 * gibibyte, 8 * gibibyte, log);
+  warnAboutQuota(0, 2 * gibibyte, log);
   assert.equal(lines.length, 0);
-  warnOfRequestLimit(10 * mebibyte + 1, log);
-  warnOfQuota(8 * gibibyte + 1, 9 * gibibyte, log);
-  warnOfQuota(0, 2 * gibibyte - 1, log);
+  warnAboutRequestLimit(10 * mebibyte + 1, log);
+  warnAboutQuota(8 * gibibyte + 1, 9 * gibibyte, log);
+  warnAboutQuota(0, 2 * gibibyte - 1, log);
   assert.deepEqual(
     lines.map(({ msg }) => msg),
-    [configTexts.requestLimit, configTexts.quotaLimit, configTexts.quotaBeyondHeap],
+    [configTexts.requestLimit, configTexts.quotaLimit, configTexts.quotaExceedsHeap],
   );
 });
 
 test("log lines are held back until the start succeeds, or waits for another etcd", () => {
-  const { log, messages } = keptLog();
-  const held = holdBack(log);
+  const { log, messages } = recordingLog();
+  const held = bufferLog(log);
   held.log("info", "early");
   assert.deepEqual(messages(), []);
   held.log("info", configTexts.waitingForOwner);
@@ -275,7 +275,7 @@ test("log lines are held back until the start succeeds, or waits for another etc
 test("an address that is not available is reported as Go does, and other errors stay as they are", (t) => {
   const folder = folderOf(t);
   const textOf = (fields: object) =>
-    listenRefusal(Object.assign(new Error("as it was"), fields)).message;
+    toListenError(Object.assign(new Error("as it was"), fields)).message;
   const taken = { code: "EADDRINUSE", syscall: "bind", port: 1 };
   assert.equal(
     textOf({ ...taken, address: "::1" }),

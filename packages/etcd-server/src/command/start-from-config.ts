@@ -18,8 +18,8 @@ import { parseRetention } from "./config/parse-retention.ts";
 import type { Settings } from "./config/settings.ts";
 import { checkClientUrls, needsTls, planListeners } from "./plan-listeners.ts";
 import { serverOptions } from "./server-options.ts";
-import { listenRefusal, refusing } from "./start-refusal.ts";
-import { holdBack, warnOfQuota, warnOfRequestLimit } from "./start-warnings.ts";
+import { bufferLog, warnAboutQuota, warnAboutRequestLimit } from "./start-warnings.ts";
+import { toListenError, withStartupErrors } from "./startup-errors.ts";
 import { makeAutoTls } from "./tls/auto-tls.ts";
 import { openSslCiphers } from "./tls/cipher-suites.ts";
 import { clientTls, describeTls } from "./tls/client-tls.ts";
@@ -50,26 +50,26 @@ export async function startEtcdFromConfig(
 ): Promise<EtcdServer> {
   const { clock, random, log, controlled } = parts;
   log("info", "configuring peer listeners", { "listen-peer-urls": config.listenPeerUrls });
-  refusing(() => openSslCiphers(config.tls.cipherSuites));
+  withStartupErrors(() => openSslCiphers(config.tls.cipherSuites));
   const urls = config.listenClientUrls.map((url) => url.text);
   log("info", "configuring client listeners", { "listen-client-urls": urls });
   const tlsConfig = await findKeys(config, parts);
-  const hasKeys = tlsConfig.certFile !== "" || tlsConfig.keyFile !== "";
-  checkClientUrls({ ...config, tls: tlsConfig }, hasKeys, log);
-  refusing(() => parseRetention(config.autoCompaction));
+  const hasCertificate = tlsConfig.certFile !== "" || tlsConfig.keyFile !== "";
+  checkClientUrls({ ...config, tls: tlsConfig }, hasCertificate, log);
+  withStartupErrors(() => parseRetention(config.autoCompaction));
   // Before the keys, which etcd reads only when it is about to serve.
   planListeners(config, undefined);
   checkCluster(config, log);
-  warnOfRequestLimit(config.maxRequestBytes, log);
-  const tls = hasKeys && needsTls(config) ? loadKeys(config, tlsConfig, log) : undefined;
-  if (hasKeys) {
+  warnAboutRequestLimit(config.maxRequestBytes, log);
+  const tls = hasCertificate && needsTls(config) ? loadKeys(config, tlsConfig, log) : undefined;
+  if (hasCertificate) {
     const suites = { "cipher-suites": config.tls.cipherSuites };
     log("info", "starting with client TLS", { "tls-info": describeTls(tlsConfig), ...suites });
   }
   const listen = atLastPorts(planListeners(config, tls), controlled?.endpoints);
   for (const place of listen) removeStaleSocket(place);
   logStarting(config, parts.settings, log);
-  const held = holdBack(log);
+  const held = bufferLog(log);
   const server = await startEtcd({
     clock,
     random,
@@ -89,7 +89,7 @@ export async function startEtcdFromConfig(
   });
   if (/^simple(,|$)/.test(config.authToken)) log("warn", configTexts.simpleToken);
   held.release();
-  warnOfQuota(config.quotaBytes, server.core.quotaBytes, log);
+  warnAboutQuota(config.quotaBytes, server.core.quotaBytes, log);
   announce(config, server, listen, log);
   return server;
 }
@@ -119,12 +119,12 @@ function atLastPorts(
 }
 
 /** etcd logs its messages only if it continues, or fails for a reason of its own. */
-function startRefusal(error: Error, held: ReturnType<typeof holdBack>, log: Log): Error {
+function startRefusal(error: Error, held: ReturnType<typeof bufferLog>, log: Log): Error {
   const refusal =
-    error instanceof StateFileError ? new FlagError(error.message, "logged") : listenRefusal(error);
+    error instanceof StateFileError ? new FlagError(error.message, "logged") : toListenError(error);
   if (refusal === error || error instanceof StateFileError) held.release();
   if (error instanceof StateFileError) {
-    log("fatal", configTexts.stateRefused, { error: error.message });
+    log("fatal", configTexts.stateLoadFailed, { error: error.message });
   }
   return refusal;
 }

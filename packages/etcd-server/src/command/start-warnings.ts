@@ -4,8 +4,11 @@ import type { Log } from "../common/log.ts";
 
 const recommendedRequestBytes = 10 * 1024 ** 2;
 
-/** Requests may be larger than etcd recommends. Mirrors: etcd server/etcdserver bootstrap. */
-export function warnOfRequestLimit(bytes: number, log: Log): void {
+/**
+ * Warns if --max-request-bytes exceeds what etcd recommends. Mirrors: etcd server/etcdserver
+ * bootstrap.
+ */
+export function warnAboutRequestLimit(bytes: number, log: Log): void {
   if (bytes <= recommendedRequestBytes) return;
   log("warn", configTexts.requestLimit, {
     "max-request-bytes": bytes,
@@ -16,43 +19,43 @@ export function warnOfRequestLimit(bytes: number, log: Log): void {
 }
 
 const defaultQuotaBytes = 2 * 1024 ** 3;
-const largestQuotaBytes = 8 * 1024 ** 3;
+const maxQuotaBytes = 8 * 1024 ** 3;
 
 /**
- * The quota is larger than etcd recommends, or than what Node's heap has room for; `bytes` is as configured, and 0 the
- * default. Mirrors: etcd server/storage NewBackendQuota.
+ * Warns if the quota exceeds etcd's maximum, or what fits in Node's heap. `bytes` is the configured
+ * quota, where 0 means the default. Mirrors: etcd server/storage NewBackendQuota.
  */
-export function warnOfQuota(bytes: number, effectiveBytes: number, log: Log): void {
-  if (bytes > largestQuotaBytes) {
+export function warnAboutQuota(bytes: number, effectiveBytes: number, log: Log): void {
+  if (bytes > maxQuotaBytes) {
     log("warn", configTexts.quotaLimit, {
       "quota-name": "v3-applier",
       "quota-size-bytes": bytes,
       "quota-size": humanBytes(bytes),
-      "quota-maximum-size-bytes": largestQuotaBytes,
-      "quota-maximum-size": humanBytes(largestQuotaBytes),
+      "quota-maximum-size-bytes": maxQuotaBytes,
+      "quota-maximum-size": humanBytes(maxQuotaBytes),
     });
   }
   if ((bytes || defaultQuotaBytes) <= effectiveBytes) return;
-  log("warn", configTexts.quotaBeyondHeap, {
+  log("warn", configTexts.quotaExceedsHeap, {
     "quota-size-bytes": effectiveBytes,
     "quota-size": humanBytes(effectiveBytes),
   });
 }
 
 /**
- * Buffers log messages until the start has succeeded: etcd opens its ports first. A wait for the data directory begins
- * when they are known to be free.
+ * Buffers log lines until `release`, because etcd binds its ports before it logs them. The buffer
+ * is also flushed when startup begins to wait for the data directory lock.
  */
-export function holdBack(log: Log): { readonly log: Log; release(): void } {
-  const waiting: Parameters<Log>[] = [];
+export function bufferLog(log: Log): { readonly log: Log; release(): void } {
+  const buffered: Parameters<Log>[] = [];
   let isReleased = false;
   const release = () => {
     isReleased = true;
-    for (const line of waiting.splice(0)) log(...line);
+    for (const line of buffered.splice(0)) log(...line);
   };
   return {
     log: (...line) => {
-      waiting.push(line);
+      buffered.push(line);
       if (isReleased || line[1] === configTexts.waitingForOwner) release();
     },
     release,

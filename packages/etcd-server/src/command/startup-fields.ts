@@ -8,12 +8,12 @@ import type { Settings } from "./config/settings.ts";
 
 const gibibyte = 1024 ** 3;
 
-/** Whether the server begins with the state of a real etcd. */
+/** Returns whether the server starts from a real etcd's data directory. */
 export function isInitialized({ readsDataDir, dataDir }: EtcdConfig): boolean {
   return readsDataDir && hasMemberFolder(dataDir);
 }
 
-/** The URLs that etcd logs twice at the start. */
+/** Returns the URL fields, which appear in two of etcd's startup lines. */
 export function urlFields(config: EtcdConfig) {
   return {
     "initial-advertise-peer-urls": config.peerUrls,
@@ -25,8 +25,8 @@ export function urlFields(config: EtcdConfig) {
 }
 
 /**
- * Every setting as etcd logs it at the start, in its order; tools read the version and the settings from there. What
- * etcd says of Go is left out. Mirrors: print in etcd server/embed/etcd.go.
+ * Returns the fields of the "starting an etcd server" line in etcd's order, without those about the
+ * Go runtime. Mirrors: print in etcd server/embed/etcd.go.
  */
 export function startupFields(config: EtcdConfig, settings: Settings) {
   const text = (name: string) => settings.text(settings.current(name));
@@ -56,7 +56,7 @@ export function startupFields(config: EtcdConfig, settings: Settings) {
     "max-snapshots": number("max-snapshots"),
     "snapshot-catchup-entries": number("snapshot-catchup-entries"),
     ...urlFields(config),
-    // From where peers would be called.
+    // The local address for outgoing peer connections, which is not simulated.
     "experimental-local-address": "",
     cors: sorted("cors"),
     "host-whitelist": sorted("host-whitelist"),
@@ -87,7 +87,7 @@ export function startupFields(config: EtcdConfig, settings: Settings) {
     ...Object.fromEntries(discoveryKeys.map((name) => [name, text(name)])),
     "downgrade-check-interval": duration("downgrade-check-time"),
     "max-learners": number("max-learners"),
-    // The default is enforced, whatever was given.
+    // etcd enforces the default and ignores the flag.
     "v2-deprecation": "write-only",
   };
 }
@@ -100,7 +100,7 @@ const discoveryTimes = [
 ];
 const discoveryKeys = ["discovery-cert", "discovery-key", "discovery-cacert", "discovery-user"];
 
-/** etcd logs a number of revisions as nanoseconds. */
+/** Formats the retention. etcd logs a revision count as if it were a duration in nanoseconds. */
 function retentionText({ autoCompaction }: EtcdConfig): string {
   const parsed = parseRetention(autoCompaction);
   if (parsed === undefined) return "0s";

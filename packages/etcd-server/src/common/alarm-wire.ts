@@ -8,12 +8,12 @@ const types: Readonly<Record<string, AlarmType | undefined>> = {
   NOSPACE: "noSpace",
   CORRUPT: "corrupt",
 };
-/** Numbers of the enum, as stored in etcd's file. */
+/** The enum values that etcd stores in its database. */
 const numbers = { noSpace: 1, corrupt: 2 } as const;
 const names = { noSpace: "NOSPACE", corrupt: "CORRUPT" } as const;
 const actions = { GET: "get", ACTIVATE: "activate", DEACTIVATE: "deactivate" } as const;
 
-/** Converts the request. An unknown action makes etcd panic; here it is refused. */
+/** Converts an alarm request. An unknown action, which makes etcd panic, is rejected. */
 export function alarmRequest(request: etcd.AlarmRequest): AlarmRequest {
   const action = actions[request.action];
   if (action === undefined) {
@@ -23,7 +23,7 @@ export function alarmRequest(request: etcd.AlarmRequest): AlarmRequest {
   return { action, memberId: BigInt(request.memberID), type };
 }
 
-/** The wire name of an alarm type; a number if it has none. */
+/** Returns the alarm type's enum name, or its number if it is unknown. */
 export function alarmName({ type }: Alarm): string {
   return typeof type === "number" ? String(type) : names[type];
 }
@@ -36,19 +36,19 @@ export function wireAlarm({ memberId, type }: Alarm): etcd.AlarmMemberInput {
   };
 }
 
-/** The alarm in a status response: protobuf text format, with a space after each field. */
+/** Formats an alarm for a status response, in protobuf text format with a trailing space. */
 export function alarmText(alarm: Alarm): string {
   const member = alarm.memberId === 0n ? "" : `memberID:${alarm.memberId} `;
   return `${member}alarm:${alarmName(alarm)} `;
 }
 
-/** The number of an alarm type. */
+/** Returns the enum value of an alarm type. */
 export function alarmNumber(type: AlarmType): number {
   return typeof type === "number" ? type : numbers[type];
 }
 
-/** The alarm type with this number. */
-export function alarmTypeOf(number: number): AlarmType {
+/** Returns the alarm type for an enum value. */
+export function toAlarmType(number: number): AlarmType {
   if (number === numbers.noSpace) return "noSpace";
   return number === numbers.corrupt ? "corrupt" : number;
 }

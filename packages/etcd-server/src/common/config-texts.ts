@@ -1,9 +1,9 @@
 /**
- * etcd's errors and warnings about its configuration, each text defined only here. Values arrive quoted where etcd
- * quotes them. Mirrors: etcd 3.6.16 etcdmain and embed.
+ * The messages for configuration errors and warnings. Parameters named `quoted` must already be
+ * quoted as by Go's %q. Mirrors: etcd 3.6.16 etcdmain and embed.
  */
 export const configTexts = {
-  // The command line and its variables.
+  // Flags and environment variables.
   notAFlag: (quoted: string) => `${quoted} is not a valid flag`,
   invalidVariable: (quoted: string, variable: string, reason: string) =>
     `invalid value ${quoted} for ${variable}: ${reason}`,
@@ -14,8 +14,8 @@ export const configTexts = {
   specialVariable: "cannot set special environment variable",
   invalidChoice: "invalid value",
   invalidStage: (quoted: string) => `invalid value ${quoted}`,
-  bothOldAndNew: (old: string, now: string) =>
-    `cannot set --${old} and --${now} at the same time, please use --${now} only`,
+  bothOldAndNew: (old: string, renamed: string) =>
+    `cannot set --${old} and --${renamed} at the same time, please use --${renamed} only`,
   bothWarningDurations:
     "both --experimental-warning-unary-request-duration and --warning-unary-request-duration flags are set. Use only --warning-unary-request-duration",
   oldWarningDuration:
@@ -63,7 +63,7 @@ export const configTexts = {
     'multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery", "discovery-endpoints" or "discovery-srv"',
   bothDiscoveries:
     "both v2 discovery settings (discovery, discovery-proxy) and v3 discovery settings (discovery-token, discovery-endpoints, discovery-cert, discovery-key, discovery-cacert, discovery-user, discovery-password) are set",
-  halfDiscovery: "both --discovery-token and --discovery-endpoints must be set",
+  incompleteDiscovery: "both --discovery-token and --discovery-endpoints must be set",
   emptyDiscoveryEndpoint: "--discovery-endpoints must not contain empty endpoints",
   proxyFallback: (quoted: string) =>
     `v2 proxy is deprecated, and --discovery-fallback can't be configured as ${quoted}`,
@@ -83,16 +83,16 @@ export const configTexts = {
   initialized: "server has already been initialized",
   memberNotRead:
     "the default data directory has the state of a real etcd, which is read only when --data-dir names it: starting empty",
-  stateRefused: "the state in the data directory cannot be taken over",
+  stateLoadFailed: "failed to load the state in the data directory",
   lockedByAnother: "db file is flocked by another process, or taking too long",
 
-  // Times and limits.
+  // Timeouts and limits.
   heartbeat: (ms: number) => `--heartbeat-interval must be >0 (set to ${ms}ms)`,
   election: (ms: number) => `--election-timeout must be >0 (set to ${ms}ms)`,
   electionTooShort: (electionMs: number, heartbeatMs: number) =>
     `--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`,
-  electionTooLong: (electionMs: number, longestMs: number) =>
-    `--election-timeout[${electionMs}ms] is too long, and should be set less than ${longestMs}ms`,
+  electionTooLong: (electionMs: number, maxMs: number) =>
+    `--election-timeout[${electionMs}ms] is too long, and should be set less than ${maxMs}ms`,
   quotaLimit: "quota exceeds the maximum value",
   requestLimit: "exceeded recommended request limit",
   noCompactionMode: "undefined auto-compaction-mode",
@@ -101,18 +101,18 @@ export const configTexts = {
   mustBePositive: (flag: string, value: string) => `--${flag} must be >0 (set to ${value})`,
   tracing: (reason: string) => `distributed tracing configurition is not valid: (${reason})`,
   negativeSampling: "tracing sampling rate must be positive",
-  samplingTooHigh: (most: number) => `tracing sampling rate must be less than ${most}`,
+  samplingTooHigh: (max: number) => `tracing sampling rate must be less than ${max}`,
 
   // TLS.
   tlsVersion: (quoted: string) =>
     `unexpected TLS version ${quoted} (must be one of: TLS1.2, TLS1.3)`,
-  tlsVersionOrder: (least: string, most: string) =>
-    `min version (${least}) is greater than max version (${most})`,
+  tlsVersionOrder: (min: string, max: string) =>
+    `min version (${min}) is greater than max version (${max})`,
   suitesWithTls13: "cipher suites cannot be configured when only TLS1.3 is enabled",
   cipherSuite: (quoted: string) => `unexpected TLS cipher suite ${quoted}`,
-  halfKeyPair: (key: string, cert: string) =>
+  incompleteKeyPair: (key: string, cert: string) =>
     `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`,
-  halfClientKeyPair: (key: string, cert: string) =>
+  incompleteClientKeyPair: (key: string, cert: string) =>
     `ClientKeyFile and ClientCertFile must both be present or both absent: key: ${key}, cert: ${cert}]`,
   bothNamesAllowed: (names: string, hosts: string) =>
     `AllowedCNs and AllowedHostnames are mutually exclusive (cns=${names}, hostnames=${hosts})`,
@@ -123,7 +123,7 @@ export const configTexts = {
 
   simpleToken: "simple token is not cryptographically signed",
 
-  // The log.
+  // Logging.
   capnslog: "--logger=capnslog is removed in v3.5",
   logger: (quoted: string) => `unknown logger option ${quoted}`,
   logFormat: (format: string) => `unknown log format: ${format}, supported values json, console`,
@@ -142,28 +142,28 @@ export const configTexts = {
   fileUrls: (key: string, reason: string) => `unexpected error setting up ${key}: ${reason}`,
   fileOrigins: (reason: string) => `new UniqueURLs should never fail: ${reason}`,
   fileNotYaml: (reason: string) => `error converting YAML to JSON: yaml: ${reason}`,
-  fileNotFitting: (reason: string) =>
+  fileTypeMismatch: (reason: string) =>
     `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${reason}`,
 
-  // Ours.
+  // Messages specific to leaderlab.
   waitingForOwner:
     "another etcd uses this data directory: waiting until it stops. For a second etcd choose another --data-dir",
-  quotaBeyondHeap:
+  quotaExceedsHeap:
     "Node's heap has room for less than the quota, which is lowered; NODE_OPTIONS=--max-old-space-size=MEGABYTES sets the heap",
-  stateBeyondHeap: (path: string, heapMegabytes: number) =>
+  stateExceedsHeap: (path: string, heapMegabytes: number) =>
     `${path} needs more memory than Node's heap has: start with NODE_OPTIONS=--max-old-space-size=${heapMegabytes} or more`,
   stateFileInUse: (path: string) =>
     `another etcd uses ${path}: stop it first, or choose another file`,
   severalProcesses: (members: number) =>
     `leaderlab does not simulate an --initial-cluster of several processes: --members ${members} starts all members in one`,
-  members: (most: number, given: number) =>
-    `--members must be a whole number from 1 to ${most} (set to ${given})`,
+  members: (max: number, given: number) =>
+    `--members must be a whole number from 1 to ${max} (set to ${given})`,
   notWithMembers: (flag: string, reason: string) =>
     `--${flag} cannot be combined with --members: ${reason}`,
   memberUrls: (flag: string, members: number) =>
     `--${flag} takes one http URL for all ${members} members, whose port is that of the first, or one for each on the same host`,
   control: (given: string) => `--control takes a port from 0 to 65535, not "${given}"`,
   controlNeedsPort:
-    "--control needs a port in --listen-client-urls: programs are given addresses of it",
+    "--control needs a port in --listen-client-urls, because it proxies TCP connections to etcd",
   notSimulated: (flag: string) => `leaderlab does not simulate ${flag}; leave it out`,
 } as const;

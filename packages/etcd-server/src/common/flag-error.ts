@@ -1,22 +1,26 @@
 /**
- * How etcd reports an invalid configuration. `usage`: the text and the usage, code 2. `verify`: a log line "failed to
- * verify flags", code 1. `plain`: only the text, code 1. `panic`: the text after "panic: ", code 2. `logged`:
- * everything is in the log already, code
- * 1. `start`: a log line "discovery failed", code 1.
+ * How etcd reports an invalid configuration:
+ *
+ * - `usage`: the message and the usage text, with exit code 2.
+ * - `panic`: the message after "panic: ", with exit code 2.
+ * - `verify`: a "failed to verify flags" log line, with exit code 1.
+ * - `start`: a "discovery failed" log line, with exit code 1.
+ * - `plain`: only the message, with exit code 1.
+ * - `logged`: nothing more, because the error is already in the log. The exit code is 1.
  */
 export type FlagErrorStyle = "usage" | "verify" | "plain" | "panic" | "logged" | "start";
 
-/** A configuration that etcd refuses, with its text. */
+/** An invalid configuration, with etcd's message for it. */
 export class FlagError extends Error {
   override readonly name = "FlagError";
-  readonly manner: FlagErrorStyle;
+  readonly style: FlagErrorStyle;
 
-  constructor(message: string, manner: FlagErrorStyle = "verify") {
+  constructor(message: string, style: FlagErrorStyle = "verify") {
     super(message);
-    this.manner = manner;
+    this.style = style;
   }
 
   get exitCode(): 1 | 2 {
-    return this.manner === "usage" || this.manner === "panic" ? 2 : 1;
+    return this.style === "usage" || this.style === "panic" ? 2 : 1;
   }
 }

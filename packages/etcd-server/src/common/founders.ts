@@ -1,18 +1,18 @@
-/** The most members that etcd recommends. */
+/** The largest cluster size that etcd recommends. */
 export const maxMembers = 7;
 
-/** A member that founds a cluster in this process. */
+/** One of the initial members of an in-process cluster. */
 export interface Founder {
-  /** `etcd-1` */
+  /** The member's name, such as `etcd-1`. */
   readonly name: string;
-  /** Only the list of members shows it: no port is opened there. */
+  /** The peer URL shown in the member list. Nothing listens on it. */
   readonly peerUrl: string;
 }
 
 const firstPeerPort = 2380;
 const peerPortStep = 10_000;
 
-/** The members that found a cluster of this size. */
+/** Returns the initial members of a cluster of this size. */
 export function listFounders(members: number): readonly Founder[] {
   return Array.from({ length: members }, (_, index) => ({
     name: memberName(index),
@@ -20,5 +20,5 @@ export function listFounders(members: number): readonly Founder[] {
   }));
 }
 
-/** `etcd-1` for index 0. */
+/** Returns the name for a zero-based member index: `etcd-1` for 0. */
 export const memberName = (index: number): string => `etcd-${index + 1}`;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { HeapLimitError, maxContentBytes, requireHeapFor } from "./heap-limit.ts";
+import { assertFitsInHeap, HeapLimitError, maxContentBytes } from "./heap-limit.ts";
 
 const mebibyte = 1024 ** 2;
 
@@ -14,14 +14,14 @@ test("in a small heap, content leaves room for the program and its requests", ()
 });
 
 test("a state that does not fit is refused, with the heap that it needs", () => {
-  requireHeapFor([1e6, 1e6], 2.1e6);
+  assertFitsInHeap([1e6, 1e6], 2.1e6);
   assert.throws(
-    () => requireHeapFor(new Array(70).fill(mebibyte), 56 * mebibyte),
+    () => assertFitsInHeap(new Array(70).fill(mebibyte), 56 * mebibyte),
     (error) => {
       assert.ok(error instanceof HeapLimitError);
       assert.equal(error.neededMegabytes, 117);
       const heapBytes = (error.neededMegabytes + 48) * mebibyte;
-      requireHeapFor(new Array(70).fill(mebibyte), maxContentBytes(heapBytes));
+      assertFitsInHeap(new Array(70).fill(mebibyte), maxContentBytes(heapBytes));
       return true;
     },
   );
@@ -30,6 +30,6 @@ test("a state that does not fit is refused, with the heap that it needs", () => 
 test("content gets 70 % of the heap beyond 64 MiB, and a restored state a tenth more", () => {
   assert.equal(maxContentBytes(64 * mebibyte + 100_000_000), 70_000_000);
   // Each record takes 150 bytes besides its own.
-  requireHeapFor([400, 400], 1000);
-  assert.throws(() => requireHeapFor([400, 401], 1000), HeapLimitError);
+  assertFitsInHeap([400, 400], 1000);
+  assert.throws(() => assertFitsInHeap([400, 401], 1000), HeapLimitError);
 });

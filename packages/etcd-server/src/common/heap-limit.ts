@@ -1,28 +1,31 @@
 import { getHeapStatistics } from "node:v8";
 
-/** The part of V8's limit that is for new objects, and what the program itself needs, in bytes. */
+/** Heap reserved for V8's young generation and for the program itself. */
 const youngBytes = 48 * 1024 ** 2;
 const programBytes = 16 * 1024 ** 2;
-/** The rest of the heap is for requests, responses and the copy of the records that a snapshot needs. */
+/**
+ * The share of the usable heap that stored data may take. The rest is for requests, responses and
+ * snapshots.
+ */
 const contentShare = 0.7;
 
 /**
- * How much of V8's heap a store's content may take, in bytes. Beyond the limit of its heap, V8 ends the process and
- * everything is lost; `--max-old-space-size` sets it, and by default it follows from the machine's memory.
+ * Returns how many bytes of data a store may hold. V8 aborts the process when its heap is full, so
+ * the limit follows from the heap size, which `--max-old-space-size` sets.
  */
 export function maxContentBytes(heapBytes = getHeapStatistics().heap_size_limit): number {
   const usable = Math.max(programBytes, heapBytes - youngBytes - programBytes);
   return Math.floor(usable * contentShare);
 }
 
-/** The same for each of several members, which share the heap. */
+/** Returns the limit for each member when several share one heap. */
 export const computeContentLimit = (members: number): number =>
   Math.floor(maxContentBytes() / members);
 
-/** A state that needs more than V8's heap has. */
+/** A stored state is too large to load into V8's heap. */
 export class HeapLimitError extends Error {
   override readonly name = "HeapLimitError";
-  /** What `--max-old-space-size` must be at least. */
+  /** The smallest `--max-old-space-size` that would fit it. */
   readonly neededMegabytes: number;
 
   constructor(contentBytes: number) {
@@ -31,16 +34,19 @@ export class HeapLimitError extends Error {
   }
 }
 
-/** What a record takes beside its bytes in a file, and how much more than new content a restored one may take. */
+/**
+ * The in-memory overhead of a record, and how far a restored state may exceed the limit for new
+ * writes.
+ */
 const recordOverheadBytes = 150;
-const restoredShare = 1.1;
+const restoreTolerance = 1.1;
 
-/** Throws HeapLimitError when records of these lengths have no room: to begin with them would end the process. */
-export function requireHeapFor(
+/** Throws HeapLimitError if loading records of these sizes would exhaust the heap. */
+export function assertFitsInHeap(
   recordLengths: Iterable<number>,
   limitBytes = maxContentBytes(),
 ): void {
   let bytes = 0;
   for (const length of recordLengths) bytes += length + recordOverheadBytes;
-  if (bytes > limitBytes * restoredShare) throw new HeapLimitError(bytes);
+  if (bytes > limitBytes * restoreTolerance) throw new HeapLimitError(bytes);
 }

@@ -1,22 +1,22 @@
-/** etcd's log levels, the lowest first. */
+/** etcd's log levels, from least to most severe. */
 export type LogLevel = "debug" | "info" | "warn" | "error" | "fatal";
 
-/** Writes one line of the log: a message and its fields. */
+/** Writes one log entry, with optional structured fields. */
 export type Log = (
   level: LogLevel,
   message: string,
   fields?: { readonly [name: string]: unknown },
 ) => void;
 
-/** Discards everything: for a server inside a test or a playground. */
+/** A logger that discards everything. It is the default for embedded servers. */
 export const silentLog: Log = () => {};
 
-/** An error as a field of a log line: with its stack, since it is a bug of ours. */
+/** Formats an unexpected error for the log, including its stack trace. */
 export function describeError(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
-/** An error as a reason for people: what it says, without its stack. */
+/** Returns an error's message without its stack trace. */
 export function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

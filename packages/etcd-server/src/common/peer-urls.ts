@@ -1,24 +1,27 @@
 import { EtcdError } from "@leaderlab/etcd-core";
 
-/** Scheme, authority and what comes after a path, which must be empty. */
-const httpForm = /^(https?):\/\/([^/?#]*)([?#].*)?$/is;
-/** Optionally a user, a host that may be in brackets, and a port that may be empty. */
-const authorityForm = /^(?:[^@\s]*@)?(?:\[[0-9a-f:.%]+\]|[^\s:[\]<>"\\^`{|}]*):\d*$/i;
-const unixForm = /^unixs?:/i;
+/** Captures the scheme, the authority, and any query or fragment. A path is not allowed. */
+const httpPattern = /^(https?):\/\/([^/?#]*)([?#].*)?$/is;
+/**
+ * Matches `[user@]host:port`, where the host may be a bracketed IPv6 address and the port may be
+ * empty.
+ */
+const authorityPattern = /^(?:[^@\s]*@)?(?:\[[0-9a-f:.%]+\]|[^\s:[\]<>"\\^`{|}]*):\d*$/i;
+const unixPattern = /^unixs?:/i;
 
 /**
- * The sorted URLs on which other members reach a member. Throws `badMemberUrls` for an empty list, and for one that
- * does not have the form `http://host:port`. Mirrors: NewURLs in etcd client/pkg/types/urls.go.
+ * Validates and sorts a member's peer URLs. Throws `badMemberUrls` if the list is empty or a URL is
+ * not of the form `http://host:port`. Mirrors: NewURLs in etcd client/pkg/types/urls.go.
  */
 export function parsePeerUrls(urls: readonly string[]): readonly string[] {
   if (urls.length === 0) throw new EtcdError("badMemberUrls");
-  return urls.map((url) => readUrl(url.trim())).sort();
+  return urls.map((url) => normalizeUrl(url.trim())).sort();
 }
 
-function readUrl(url: string): string {
-  if (unixForm.test(url)) return withLowerScheme(url);
-  const [, , authority] = httpForm.exec(url) ?? [];
-  if (authority === undefined || !authorityForm.test(authority)) {
+function normalizeUrl(url: string): string {
+  if (unixPattern.test(url)) return withLowerScheme(url);
+  const [, , authority] = httpPattern.exec(url) ?? [];
+  if (authority === undefined || !authorityPattern.test(authority)) {
     throw new EtcdError("badMemberUrls");
   }
   return withLowerScheme(url);

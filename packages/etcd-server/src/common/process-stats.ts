@@ -1,44 +1,46 @@
 import { readdirSync, readFileSync } from "node:fs";
 
-/** The system's figures about this process. What this platform does not provide is undefined. */
-export interface ProcessFacts {
+/** Resource usage of this process. Values that the platform does not provide are undefined. */
+export interface ProcessStats {
   readonly cpuSeconds: number;
   readonly startedSeconds: number;
   readonly residentBytes: number;
   readonly virtualBytes: number | undefined;
-  /** Infinity: no limit. */
+  /** Infinity if there is no limit. */
   readonly maxVirtualBytes: number | undefined;
   readonly openFds: number | undefined;
   readonly maxFds: number | undefined;
-  /** Of the whole network namespace, as in Go's collector. */
+  /** Counted for the whole network namespace, as in Go's collector. */
   readonly receivedBytes: number | undefined;
   readonly transmittedBytes: number | undefined;
 }
 
-/** Reads them; without Linux's /proc only what Node provides. */
-export function readProcessFacts(): ProcessFacts {
+/** Reads the current usage. Without Linux's /proc, only the values that Node provides are set. */
+export function readProcessStats(): ProcessStats {
   const { user, system } = process.cpuUsage();
-  const limits = read("/proc/self/limits");
+  const limits = readOrEmpty("/proc/self/limits");
   const network = readNetwork();
   return {
     cpuSeconds: (user + system) / 1e6,
     startedSeconds: performance.timeOrigin / 1000,
     residentBytes: process.memoryUsage.rss(),
-    virtualBytes: kilobytes(/^VmSize:\s+(\d+) kB$/m.exec(read("/proc/self/status"))?.[1]),
-    maxVirtualBytes: limit(limits, "Max address space"),
-    openFds: count("/proc/self/fd"),
-    maxFds: limit(limits, "Max open files"),
+    virtualBytes: kilobytesToBytes(
+      /^VmSize:\s+(\d+) kB$/m.exec(readOrEmpty("/proc/self/status"))?.[1],
+    ),
+    maxVirtualBytes: parseSoftLimit(limits, "Max address space"),
+    openFds: countEntries("/proc/self/fd"),
+    maxFds: parseSoftLimit(limits, "Max open files"),
     receivedBytes: network.get("InOctets"),
     transmittedBytes: network.get("OutOctets"),
   };
 }
 
-/** How many files the process may have open; 0 if unknown. */
+/** Returns the limit on open file descriptors, or 0 if it is unknown. */
 export function fileDescriptorLimit(): number {
-  return limit(read("/proc/self/limits"), "Max open files") ?? 0;
+  return parseSoftLimit(readOrEmpty("/proc/self/limits"), "Max open files") ?? 0;
 }
 
-function read(file: string): string {
+function readOrEmpty(file: string): string {
   try {
     return readFileSync(file, "utf8");
   } catch {
@@ -46,7 +48,7 @@ function read(file: string): string {
   }
 }
 
-function count(folder: string): number | undefined {
+function countEntries(folder: string): number | undefined {
   try {
     return readdirSync(folder).length;
   } catch {
@@ -54,22 +56,22 @@ function count(folder: string): number | undefined {
   }
 }
 
-/** The soft limit in a line of /proc/self/limits. */
-function limit(limits: string, name: string): number | undefined {
+/** Parses the soft limit from a line of /proc/self/limits. */
+function parseSoftLimit(limits: string, name: string): number | undefined {
   const [, text] = new RegExp(`^${name}\\s+(\\S+)`, "m").exec(limits) ?? [];
   if (text === undefined) return undefined;
   return text === "unlimited" ? Number.POSITIVE_INFINITY : Number(text);
 }
 
-function kilobytes(digits: string | undefined): number | undefined {
+function kilobytesToBytes(digits: string | undefined): number | undefined {
   return digits === undefined ? undefined : Number(digits) * 1024;
 }
 
-/** Two lines with the same name: the titles, then the numbers. */
+/** Parses the IpExt counters, which are one line of names followed by one line of values. */
 function readNetwork(): ReadonlyMap<string, number> {
-  const [titles, numbers] = read("/proc/self/net/netstat")
+  const [names, numbers] = readOrEmpty("/proc/self/net/netstat")
     .split("\n")
     .filter((line) => line.startsWith("IpExt:"))
     .map((line) => line.split(" "));
-  return new Map(titles?.map((title, index) => [title, Number(numbers?.[index])]));
+  return new Map(names?.map((name, index) => [name, Number(numbers?.[index])]));
 }

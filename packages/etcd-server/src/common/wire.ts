@@ -14,8 +14,8 @@ export function toBytes(text: core.ByteString): Buffer {
 }
 
 /**
- * Converts an int64 of the wire to a number. Beyond 2^53 the last digits are lost, so this is only for revisions,
- * versions and limits: no store reaches such a revision, so larger stays larger.
+ * Converts an int64 string to a number. Precision is lost above 2^53, so use it only for revisions,
+ * versions and limits, where any such value is out of reach anyway.
  */
 export function toNumber(digits: string): number {
   return Number(digits);
@@ -68,7 +68,7 @@ export function deleteRangeRequest(request: etcd.DeleteRangeRequest): core.Delet
 
 export function txnRequest(request: etcd.TxnRequest): core.TxnRequest {
   return {
-    compare: request.compare.map(compareOf),
+    compare: request.compare.map(toCompare),
     success: request.success.map(requestOp),
     failure: request.failure.map(requestOp),
   };
@@ -82,14 +82,15 @@ const compareResults = {
 } as const;
 
 /**
- * A compare whose target does not match the field that is set compares with zero; an unknown result or target is passed
- * on as its number, and the core treats it like etcd.
+ * Converts a compare. If the operand that is set does not match the target, it compares against
+ * zero. Unknown enum values are passed on as numbers, and the core handles them as etcd does.
  */
-function compareOf(compare: etcd.Compare): core.Compare {
+function toCompare(compare: etcd.Compare): core.Compare {
   const key = fromBytes(compare.key);
   const rangeEnd = fromBytes(compare.range_end);
   const result = compareResults[compare.result] ?? Number(compare.result);
-  // No spread: lnd opens its wallet with a thousand compares, and copies would take a fifth of that.
+  // Avoid object spread here. lnd opens its wallet with a thousand compares, and copying them costs
+  // 20% of that request.
   switch (compare.target) {
     case "VERSION":
       return {
@@ -151,7 +152,7 @@ export function keyValue(kv: core.KeyValue): etcd.KeyValueInput {
   return new StoredKeyValue(kv);
 }
 
-/** Numbers and wire types of mvccpb.KeyValue's fields. */
+/** The protobuf tags of mvccpb.KeyValue's fields. */
 const tags = {
   key: 10,
   createRevision: 16,
@@ -161,7 +162,10 @@ const tags = {
   lease: 48,
 } as const;
 
-/** A record whose key and value are only copied when they are written. */
+/**
+ * A KeyValue message that encodes itself straight from the store's record, without intermediate
+ * buffers.
+ */
 class StoredKeyValue extends SelfWritingMessage implements etcd.KeyValueInput {
   readonly #kv: core.KeyValue;
 
@@ -205,7 +209,7 @@ class StoredKeyValue extends SelfWritingMessage implements etcd.KeyValueInput {
   }
 }
 
-/** Creates a header: the server knows the ids, the response its revision. */
+/** Builds a response header for a revision, with the server's cluster and member ids. */
 export type Header = (revision: number) => etcd.ResponseHeaderInput;
 
 export function rangeResponse(

@@ -1,12 +1,12 @@
-/** One object with the members of all three; unlike with spreading, getters stay getters. */
+/** Merges three objects into one. Unlike object spread, this preserves getters. */
 export function mergeObjects<A extends object, B extends object, C extends object>(
   a: A,
   b: B,
   c: C,
 ): A & B & C {
-  const whole = {};
+  const merged = {};
   for (const part of [a, b, c]) {
-    Object.defineProperties(whole, Object.getOwnPropertyDescriptors(part));
+    Object.defineProperties(merged, Object.getOwnPropertyDescriptors(part));
   }
-  return whole as A & B & C;
+  return merged as A & B & C;
 }

@@ -2,7 +2,7 @@ import type { ListenAddress } from "../api/listeners/listeners.ts";
 import type { Log } from "../common/log.ts";
 import type { MemberIdentity } from "../common/member-identity.ts";
 
-/** The others know the member's name and where its clients find it. */
+/** Logs that the member has published its name and client URLs to the cluster. */
 export function logPublished(
   { name, advertiseClientUrls, memberId, clusterId }: PublishedMember,
   log: Log,
@@ -20,9 +20,9 @@ interface PublishedMember extends MemberIdentity {
   readonly advertiseClientUrls: readonly string[];
 }
 
-/** A place where clients are answered from now on; `address` as `host:port`. */
-export function logServing(place: ListenAddress, address: string, log: Log): void {
-  const { serves: traffic = "grpc+http", tls, alsoPlain } = place;
+/** Logs that a listener has started serving clients. `address` is `host:port`. */
+export function logServing(listener: ListenAddress, address: string, log: Log): void {
+  const { serves: traffic = "grpc+http", tls, alsoPlain } = listener;
   log("info", "ready to serve client requests");
   const reportHealth = () => {
     if (traffic === "http") return;

@@ -1,7 +1,7 @@
 import { createEtcd } from "@leaderlab/etcd-core";
 import { parseDump } from "./dump-text.ts";
 
-/** Throws an Error for a text that `Control.load` cannot load: it says what is wrong with it. */
+/** Validates a dump without loading it into a server. Throws the same errors as `Control.load`. */
 export function checkDump(text: string): void {
   createEtcd().importState(parseDump(text));
 }

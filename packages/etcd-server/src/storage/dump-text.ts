@@ -4,15 +4,15 @@ const format = "leaderlab etcd dump";
 /** Must be increased when older dumps can no longer be read. */
 const version = 1;
 
-/** Lists of any length: one line per element. */
+/** The unbounded lists, which are written with one line per element. */
 const lists = ["records", "leases"] as const;
 
 /** Names of fields that contain bytes. */
 const byteFields: ReadonlySet<string> = new Set(["key", "value", "rangeEnd"]);
 
 /**
- * A whole state as JSON lines, the same for the same state: a first line with all single values, a line for each change
- * and each lease, and a last line that counts them. Bytes that are valid UTF-8 are written as text, others as
+ * Serialises a state as deterministic JSON lines: a header with the scalar values, one line for each revision of a key
+ * and for each lease, and a trailer that counts them. Bytes that are valid UTF-8 are written as text, others as
  * `{"base64":…}`; a 64-bit integer is `{"int64":"…"}`.
  *
  *     {"format":"leaderlab etcd dump","version":1,"revision":2,"compactRevision":-1,…}
@@ -29,10 +29,10 @@ export function formatDump(state: EtcdState): string {
     ...leases.map((lease) => ({ lease })),
     { end: { records: records.length, leases: leases.length } },
   ];
-  return lines.map((line) => `${JSON.stringify(encoded(line))}\n`).join("");
+  return lines.map((line) => `${JSON.stringify(encodeValue(line))}\n`).join("");
 }
 
-/** Parses the output of `formatDump`. Throws an Error that names the invalid line. */
+/** Parses the output of `formatDump`. Throws an Error that says which line is invalid. */
 export function parseDump(text: string): EtcdState {
   const [first, ...lines] = text
     .trimEnd()
@@ -59,35 +59,35 @@ type Line = Readonly<Record<string, unknown>>;
 
 function parseLine(line: string, number: number): Line {
   try {
-    return decoded(JSON.parse(line)) as Line;
+    return decodeValue(JSON.parse(line)) as Line;
   } catch {
     throw new Error(`load: line ${number} is not JSON`);
   }
 }
 
-function encoded(value: unknown, name = ""): unknown {
+function encodeValue(value: unknown, name = ""): unknown {
   if (typeof value === "bigint") return { int64: value.toString() };
   if (typeof value === "string" && byteFields.has(name)) return textOrBase64(value);
-  if (Array.isArray(value)) return value.map((item) => encoded(item, name));
+  if (Array.isArray(value)) return value.map((item) => encodeValue(item, name));
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([field, part]) => [field, encoded(part, field)]),
+    Object.entries(value).map(([field, part]) => [field, encodeValue(part, field)]),
   );
 }
 
-function decoded(value: unknown, name = ""): unknown {
+function decodeValue(value: unknown, name = ""): unknown {
   if (typeof value === "string" && byteFields.has(name))
     return Buffer.from(value).toString("latin1");
-  if (Array.isArray(value)) return value.map((item) => decoded(item, name));
+  if (Array.isArray(value)) return value.map((item) => decodeValue(item, name));
   if (typeof value !== "object" || value === null) return value;
   if ("int64" in value) return BigInt(value.int64 as string);
   if ("base64" in value) return Buffer.from(value.base64 as string, "base64").toString("latin1");
   return Object.fromEntries(
-    Object.entries(value).map(([field, part]) => [field, decoded(part, field)]),
+    Object.entries(value).map(([field, part]) => [field, decodeValue(part, field)]),
   );
 }
 
-/** Bytes that are text are easier to read as such. */
+/** Keeps valid UTF-8 readable, and encodes anything else as base64. */
 function textOrBase64(bytes: string): unknown {
   const buffer = Buffer.from(bytes, "latin1");
   const text = buffer.toString();

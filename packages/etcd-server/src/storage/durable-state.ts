@@ -9,10 +9,14 @@ import { hasMemberFolder, loadMemberFolder } from "./backend/member-folder.ts";
 import { loadStateFile, saveStateFile } from "./backend/state-file.ts";
 import { StateFileError } from "./backend/state-file-error.ts";
 import { snapshotPosition } from "./snapshot-position.ts";
-import { keepStateFile, type OwnFileOptions, ownStateFile } from "./state-file-lock.ts";
+import {
+  ensureStateFileLock,
+  lockStateFile,
+  type StateFileLockOptions,
+} from "./state-file-lock.ts";
 import type { Store } from "./store.ts";
 
-export interface DurableStateOptions extends OwnFileOptions {
+export interface DurableStateOptions extends StateFileLockOptions {
   /** Where the state is loaded from, and written to; undefined: it is lost with the server. */
   readonly path: string | undefined;
   /** The data directory of a real etcd, whose state is loaded when `path` has none. */
@@ -32,7 +36,7 @@ export interface DurableState {
 
 /**
  * Loads the state of the last run, or else that of a real etcd. Rejects with StateFileError when it is damaged, when
- * the folder to write to is not writable, and when another server uses the file; see `ownStateFile`.
+ * the folder to write to is not writable, and when another server uses the file; see `lockStateFile`.
  */
 export async function openDurableState(options: DurableStateOptions): Promise<DurableState> {
   if (options.path === undefined) {
@@ -40,7 +44,7 @@ export async function openDurableState(options: DurableStateOptions): Promise<Du
     return { save: async () => {}, release: () => {} };
   }
   const path = await findStateFile(options.path);
-  let lock = await ownStateFile(path, options);
+  let lock = await lockStateFile(path, options);
   const release = () => lock.release();
   try {
     await loadLast(path, options);
@@ -51,7 +55,7 @@ export async function openDurableState(options: DurableStateOptions): Promise<Du
   const save = async () => {
     // Whoever removed the folder meanwhile did not mean what is still in memory.
     await findStateFile(path);
-    lock = await keepStateFile(path, lock, options.waitClock);
+    lock = await ensureStateFileLock(path, lock, options.waitClock);
     await saveTo(path, options);
   };
   let saving: Promise<void> | undefined;

@@ -10,53 +10,53 @@ import { durationMs } from "@leaderlab/golang";
 
 /** How a server's time runs. */
 export type TimeMode =
-  /** Like the machine's, or like the given clock. */
+  /** Real time, or the time of the clock that was passed in. */
   | "real"
-  /** Faster or slower than the machine's. */
+  /** Faster or slower than real time. */
   | "scaled"
-  /** Stopped, until it is resumed or advanced: leases do not expire. */
+  /** Paused until it is resumed or advanced, so leases do not expire. */
   | "paused"
-  /** Always stopped: only `advance` moves it. */
+  /** Moves only when `advance` is called. */
   | "virtual";
 
-/** A server's time, and how to control it. */
+/** A server's clock and its controls. */
 export interface ServerTime {
   readonly clock: Clock;
   readonly mode: TimeMode;
-  /** Milliseconds, or a duration as Go writes it: `90s`, `1h30m`. */
+  /** Advances a stopped clock by milliseconds, or by a Go duration such as `90s` or `1h30m`. */
   advance(duration: number | string): Promise<void>;
   setSpeed(speed: number): void;
 }
 
 /**
- * The time of a server: "real" is the machine's, "virtual" is stopped from the start; a given clock is used
- * unchanged. `advance` works for a clock that supports it.
+ * Creates a server's time from the `clock` option. A clock that is passed in is used as is, and can
+ * be advanced only if it is virtual or scaled.
  */
 export function serverTime(given: Clock | "real" | "virtual" = "real"): ServerTime {
   if (given === "virtual") return virtualTime(createVirtualClock());
   if (given === "real") return scaledTime(createScaledClock(createRealClock()));
   if (isVirtual(given)) return virtualTime(given);
   if (isScaled(given)) return scaledTime(given);
-  return foreignTime(given);
+  return externalTime(given);
 }
 
-/** How far stopped time is moved at a time. */
+/** The step by which `whileTimePasses` advances a stopped clock. */
 const stepMs = 50;
 
-/** Waits for work that needs time: one that is stopped is moved until the work is over. */
+/** Awaits `work`. If the clock is stopped, it is advanced until the work settles. */
 export async function whileTimePasses<T>(
   time: Pick<ServerTime, "mode" | "advance">,
   work: Promise<T>,
 ): Promise<T> {
-  let isOver = false;
-  const over = work.finally(() => {
-    isOver = true;
+  let isSettled = false;
+  const result = work.finally(() => {
+    isSettled = true;
   });
-  // It is awaited below, maybe after it was rejected.
-  over.catch(() => {});
+  // Avoid an unhandled rejection while the loop below is still running.
+  result.catch(() => {});
   const isStopped = time.mode === "virtual" || time.mode === "paused";
-  while (isStopped && !isOver) await time.advance(stepMs);
-  return over;
+  while (isStopped && !isSettled) await time.advance(stepMs);
+  return result;
 }
 
 function virtualTime(clock: VirtualClock): ServerTime {
@@ -79,26 +79,27 @@ function scaledTime(clock: ScaledClock): ServerTime {
     },
     async advance(duration) {
       const ms = durationMs(duration);
-      if (clock.speed !== 0) throw new Error(`advance: time runs automatically here. ${stopIt}`);
+      if (clock.speed !== 0) throw new Error(`advance: time runs automatically here. ${pauseHint}`);
       await clock.advance(ms);
     },
     setSpeed: (speed) => clock.setSpeed(speed),
   };
 }
 
-function foreignTime(clock: Clock): ServerTime {
-  const refuse = (verb: string) => new Error(`${verb}: the clock that was given cannot do that`);
+function externalTime(clock: Clock): ServerTime {
+  const unsupported = (method: string) =>
+    new Error(`${method}: the clock that was given cannot do that`);
   return {
     clock,
     mode: "real",
-    advance: () => Promise.reject(refuse("advance")),
+    advance: () => Promise.reject(unsupported("advance")),
     setSpeed() {
-      throw refuse("setSpeed");
+      throw unsupported("setSpeed");
     },
   };
 }
 
-const stopIt = 'Stop it with pause(), or start the server with { clock: "virtual" }.';
+const pauseHint = 'Stop it with pause(), or start the server with { clock: "virtual" }.';
 
 function isVirtual(clock: Clock): clock is VirtualClock {
   return "runUntil" in clock;

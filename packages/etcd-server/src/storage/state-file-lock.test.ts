@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
 import { StateFileError } from "./backend/state-file-error.ts";
-import { ownStateFile } from "./state-file-lock.ts";
+import { lockStateFile } from "./state-file-lock.ts";
 
 let folder: string;
 let path: string;
@@ -33,12 +33,12 @@ function waiting(onSleep: (nowMs: number) => void = () => {}) {
 }
 
 test("a server waits for the state file of another one, and says so in etcd's words", async () => {
-  const first = await ownStateFile(path, waiting().options);
+  const first = await lockStateFile(path, waiting().options);
   const { options, messages } = waiting((nowMs) => {
     if (nowMs > 30_000) first.release();
   });
   const { signal } = new AbortController();
-  const second = await ownStateFile(path, { ...options, signal });
+  const second = await lockStateFile(path, { ...options, signal });
   assert.equal(options.waitClock.now() > 30_000, true);
   const [before, own, etcds, ...others] = messages;
   assert.equal(before, "before");
@@ -49,18 +49,18 @@ test("a server waits for the state file of another one, and says so in etcd's wo
 });
 
 test("without a signal the wait ends after ten seconds", async () => {
-  const first = await ownStateFile(path, waiting().options);
+  const first = await lockStateFile(path, waiting().options);
   const { options } = waiting();
   const message = `another etcd uses ${path}: stop it first, or choose another file`;
-  await assert.rejects(ownStateFile(path, options), new StateFileError(message));
+  await assert.rejects(lockStateFile(path, options), new StateFileError(message));
   assert.ok(options.waitClock.now() >= 9900 && options.waitClock.now() < 10_200);
   first.release();
 });
 
 test("what is wrong before the wait ends the start: a port that is taken, too", async () => {
-  const first = await ownStateFile(path, waiting().options);
+  const first = await lockStateFile(path, waiting().options);
   const taken = new Error("taken");
   const beforeWait = () => Promise.reject(taken);
-  await assert.rejects(ownStateFile(path, { ...waiting().options, beforeWait }), taken);
+  await assert.rejects(lockStateFile(path, { ...waiting().options, beforeWait }), taken);
   first.release();
 });

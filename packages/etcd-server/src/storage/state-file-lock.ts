@@ -5,49 +5,57 @@ import { configTexts } from "../common/config-texts.ts";
 import type { Log } from "../common/log.ts";
 import { StateFileError } from "./backend/state-file-error.ts";
 
-/** When etcd reports that it waits, and how long a start without a signal waits, in milliseconds. */
-const patienceMs = 10_000;
+/**
+ * How long to wait for the lock before logging again, or before giving up if there is no signal.
+ */
+const lockTimeoutMs = 10_000;
 
-export interface OwnFileOptions {
+export interface StateFileLockOptions {
   readonly log: Log;
-  /** In real time, as another process may have the file. */
+  /** A real-time clock, because the lock may be held by another process. */
   readonly waitClock: Pick<Clock, "now" | "sleep">;
-  /** Ends the wait. Without a signal it is limited to 10 seconds. */
+  /** Aborts the wait. Without a signal, the wait times out after 10 seconds. */
   readonly signal?: AbortSignal | undefined;
-  /** Called before a wait; what it rejects with ends the start. */
+  /** Runs before waiting for the lock. If it rejects, startup fails. */
   readonly beforeWait: () => Promise<void>;
 }
 
 /**
- * Makes a server the only one that uses a state file: of two, the last to stop would erase what the other wrote. Like
- * etcd, waits until the other has stopped. Rejects with StateFileError when that takes too long, and with the signal's
+ * Locks a state file, so that two servers cannot overwrite each other's state. Like etcd, it waits
+ * for the current owner to stop. Rejects with StateFileError on timeout, or with the signal's
  * reason. Mirrors: OpenBackend in etcd server/storage/backend.go.
  */
-export async function ownStateFile(path: string, options: OwnFileOptions): Promise<FileLock> {
+export async function lockStateFile(
+  path: string,
+  options: StateFileLockOptions,
+): Promise<FileLock> {
   const { log, waitClock: clock, signal, beforeWait } = options;
   const startMs = clock.now();
   const lock = (timeoutMs: number) =>
     lockForOwner(path, { clock, timeoutMs, ...(signal && { signal }) });
-  const free = await lock(1);
-  if (free !== undefined) return free;
+  const immediate = await lock(1);
+  if (immediate !== undefined) return immediate;
   await beforeWait();
   log("warn", configTexts.waitingForOwner, { path });
-  const soon = await lock(patienceMs);
-  if (soon !== undefined) return soon;
+  const afterWait = await lock(lockTimeoutMs);
+  if (afterWait !== undefined) return afterWait;
   if (signal === undefined) throw new StateFileError(configTexts.stateFileInUse(path));
   log("info", configTexts.lockedByAnother, { path, took: formatGoMs(clock.now() - startMs) });
   return (await lock(0)) as FileLock;
 }
 
-/** Makes sure that the file is still this server's: its folder may have been removed, and used by another one since. */
-export async function keepStateFile(
+/**
+ * Reacquires the lock if it was lost, which happens when its directory is deleted. Throws if
+ * another server has taken it.
+ */
+export async function ensureStateFileLock(
   path: string,
   lock: FileLock,
-  clock: OwnFileOptions["waitClock"],
+  clock: StateFileLockOptions["waitClock"],
 ): Promise<FileLock> {
   if (lock.isHeld()) return lock;
   lock.release();
-  const again = await lockForOwner(path, { clock, timeoutMs: 1 });
-  if (again === undefined) throw new StateFileError(configTexts.stateFileInUse(path));
-  return again;
+  const reacquired = await lockForOwner(path, { clock, timeoutMs: 1 });
+  if (reacquired === undefined) throw new StateFileError(configTexts.stateFileInUse(path));
+  return reacquired;
 }

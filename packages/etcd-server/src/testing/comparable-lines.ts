@@ -1,14 +1,17 @@
 import { configTexts } from "../common/config-texts.ts";
 
-/** Log messages that show how the configuration was read; of level info only these are compared. */
-const infoOf = new Set([
+/** The info-level messages that are compared, because they show how the configuration was read. */
+const comparedInfoMessages = new Set([
   "Running: ",
   "recognized and used environment variable",
   "loaded server configuration, other configuration command line flags and environment variables will be ignored if provided",
 ]);
-/** Messages about sockets that ours does not open or opens in another order, and about a slow or small machine. */
-const unheeded = new Set<string>([
-  configTexts.quotaBeyondHeap,
+/**
+ * Messages that are ignored, because they depend on peer sockets or on the speed and size of the
+ * machine.
+ */
+const ignoredMessages = new Set<string>([
+  configTexts.quotaExceedsHeap,
   "closing peer listener",
   "creating peer listener failed",
   "Failed to detect schema version",
@@ -21,13 +24,13 @@ const unheeded = new Set<string>([
   "waiting for ReadIndex response took too long, retrying",
 ]);
 
-/** The rest of a stream after this is not compared: the shutdown, a trace, the help text. */
+/** Marks where comparison stops: at the shutdown, a stack trace or the help text. */
 const endsAt =
   /^.*received signal; shutting down|^\n?goroutine \d+ \[|^Usage:$|^\nMember:$|^Git SHA:/m;
 
 /**
- * The part of etcd's output that shows how it read its configuration: its log without times, source positions and
- * unrelated messages, with the help text cut short.
+ * Normalises etcd's output for comparison with a recording. It drops timestamps, callers, unrelated
+ * messages and the body of the help text.
  */
 export function comparableLines(stream: string): string[] {
   const end = endsAt.exec(stream);
@@ -39,21 +42,24 @@ export function comparableLines(stream: string): string[] {
   return label === undefined ? kept : [...kept, `${label} …`];
 }
 
-/** A line of the console format without its time and source position; any other unchanged. */
+/**
+ * Strips the timestamp and caller from a console-format line. Other lines are returned unchanged.
+ */
 function consoleLine(line: string): string[] {
-  const [, level, said = ""] = /^[0-9-]+T[0-9:.]+Z\t(\w+)\t(.*)$/.exec(line) ?? [];
+  const [, level, entry = ""] = /^[0-9-]+T[0-9:.]+Z\t(\w+)\t(.*)$/.exec(line) ?? [];
   if (level === undefined) return [line];
-  const [message = "", fields = ""] = said.split("\t").slice(1);
-  if (level === "info" && !infoOf.has(message)) return [];
+  const [message = "", fields = ""] = entry.split("\t").slice(1);
+  if (level === "info" && !comparedInfoMessages.has(message)) return [];
   return [`${level} ${message} ${fields.replace(/(?<="args": \[")[^"]*/, "etcd")}`];
 }
 
 function logLine(line: string): string[] {
-  const { ts: _ts, caller: _caller, stacktrace: _stack, ...said } = JSON.parse(line);
-  if (said.logger !== undefined || unheeded.has(said.msg)) return [];
-  if ((said.level === "info" || said.level === "debug") && !infoOf.has(said.msg)) return [];
-  if (said.msg === "Running: ") said.args = ["etcd", ...said.args.slice(1)];
-  if (said["certificate-validity-bound-not-after"])
-    said["certificate-validity-bound-not-after"] = "";
-  return [JSON.stringify(said)];
+  const { ts: _ts, caller: _caller, stacktrace: _stack, ...entry } = JSON.parse(line);
+  if (entry.logger !== undefined || ignoredMessages.has(entry.msg)) return [];
+  if ((entry.level === "info" || entry.level === "debug") && !comparedInfoMessages.has(entry.msg))
+    return [];
+  if (entry.msg === "Running: ") entry.args = ["etcd", ...entry.args.slice(1)];
+  if (entry["certificate-validity-bound-not-after"])
+    entry["certificate-validity-bound-not-after"] = "";
+  return [JSON.stringify(entry)];
 }

@@ -2,7 +2,7 @@ import { createRpcClient, type RpcClient, type RpcError } from "@leaderlab/rpc/c
 import type { EtcdOptions } from "../server/etcd-options.ts";
 import { type EtcdServer, startEtcd } from "../server/etcd-server.ts";
 
-/** A server and a client of it; both end with the scope. */
+/** Starts a server and connects a client. Disposing of the result closes both. */
 export async function embeddedEtcd(
   options: EtcdOptions = {},
 ): Promise<AsyncDisposable & { readonly etcd: EtcdServer; readonly client: RpcClient }> {
@@ -18,7 +18,7 @@ export async function embeddedEtcd(
   };
 }
 
-/** Waits for the condition, one turn of the event loop at a time; for data over a socket on the same machine. */
+/** Polls `condition` on each event loop turn, for data that is in flight on a local socket. */
 export async function eventually(condition: () => boolean): Promise<void> {
   for (let turn = 0; !condition(); turn++) {
     if (turn > 100_000) throw new Error(`never: ${condition}`);
@@ -26,7 +26,7 @@ export async function eventually(condition: () => boolean): Promise<void> {
   }
 }
 
-/** `OK`, or the code and the text with which a call is refused. */
+/** Resolves with `OK`, or with the status code and message of a failed call. */
 export function outcomeOf(call: Promise<unknown>): Promise<string> {
   return call.then(
     () => "OK",

@@ -1,6 +1,6 @@
 import { type IncomingHttpHeaders, type RequestOptions, request } from "node:http";
 
-/** A whole response; the body has one character per byte. */
+/** A complete HTTP response. The body is decoded as Latin-1. */
 export interface HttpReply {
   readonly status: number | undefined;
   readonly headers: IncomingHttpHeaders;

@@ -4,16 +4,19 @@ import { parseEtcdFlags } from "../command/config/parse-etcd-flags.ts";
 import { createServerLog } from "../command/log/server-log.ts";
 import type { Log } from "../common/log.ts";
 
-/** A log that keeps its lines. */
-export function keptLog() {
+/** Returns a logger that records its entries. */
+export function recordingLog() {
   const lines: { readonly [field: string]: unknown; readonly msg: string }[] = [];
   const log: Log = (level, msg, fields) => void lines.push({ level, msg, ...fields });
   return { log, lines, messages: () => lines.map(({ msg }) => msg) };
 }
 
-/** The configuration for a command line, with what was logged on the way; nothing is started. */
+/**
+ * Parses a command line without starting a server, and returns the configuration and logged
+ * messages.
+ */
 export async function parsedFlags(...argv: readonly string[]) {
-  const { log, messages } = keptLog();
+  const { log, messages } = recordingLog();
   const serverLog = createServerLog({ out() {}, err() {} }, createVirtualClock());
   const command = await parseEtcdFlags(argv, {
     variables: {},

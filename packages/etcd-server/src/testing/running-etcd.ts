@@ -4,17 +4,19 @@ import { type EtcdExit, runEtcd } from "../command/run-etcd.ts";
 
 type LogLine = Readonly<Record<string, unknown>> & { readonly msg: string };
 
-/** An etcd that runs in this process with a command line. */
+/** An `etcd` command running in this process. */
 export interface RunningEtcd extends AsyncDisposable {
-  /** Where it serves clients, in order: `127.0.0.1:PORT`, the path of a socket. */
+  /** The client addresses, each `127.0.0.1:PORT` or a socket path. */
   readonly addresses: readonly string[];
-  /** Its JSON log lines on stderr. */
+  /** Returns the JSON log lines written to stderr so far. */
   readonly lines: () => readonly LogLine[];
-  /** Stops it, and waits until it has ended. */
+  /** Sends SIGTERM and waits for the command to finish. */
   stop(): Promise<EtcdExit>;
 }
 
-/** Starts one on a free port, with further arguments; rejects when it ends before it serves. */
+/**
+ * Runs the `etcd` command with these listen URLs and arguments. Rejects if it exits before serving.
+ */
 export async function startRunningEtcd(
   listen: string,
   args: readonly string[] = [],
@@ -33,7 +35,7 @@ export async function startRunningEtcd(
     out: () => {},
     err: (text) => {
       err += text;
-      // The log is complete a turn after the first port is announced.
+      // The remaining startup lines are logged in the same event loop turn.
       if (text.includes('"serving client traffic')) setImmediate(serving);
     },
     untilSignal: () =>

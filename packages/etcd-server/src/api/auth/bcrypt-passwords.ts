@@ -3,23 +3,23 @@ import { Worker } from "node:worker_threads";
 import { EtcdError } from "@leaderlab/etcd-core";
 import { RpcError } from "@leaderlab/rpc";
 
-/** Hashes passwords and compares them. */
+/** Hashes and verifies passwords. */
 export interface Passwords {
-  /** Rejects with `passwordTooLong` beyond 72 bytes. */
+  /** Hashes a password. Rejects with `passwordTooLong` if it exceeds 72 bytes. */
   hash(password: string): Promise<string>;
-  /** Also false for an invalid hash. */
+  /** Returns whether the password matches. A malformed hash never matches. */
   matches(password: string, hash: string): Promise<boolean>;
-  /** Frees its resources; pending work is refused. */
+  /** Stops the worker thread and rejects pending operations. */
   stop(): void;
 }
 
 /** bcrypt's range of costs; each step doubles the time. */
 export const bcryptCosts = { min: 4, max: 31, default: 10 } as const;
 
-/** How many passwords may wait; one more is refused with RESOURCE_EXHAUSTED. */
-const maxWaiting = 1000;
+/** The queue limit. Further requests are rejected with RESOURCE_EXHAUSTED. */
+const maxPending = 1000;
 
-/** What bcrypt uses; Go's refuses to hash more. */
+/** bcrypt ignores anything beyond this length, and Go's implementation rejects it. */
 const maxPasswordBytes = 72;
 
 /** Plain JavaScript, since a worker cannot load TypeScript sources. */
@@ -38,15 +38,15 @@ interface Task {
 }
 
 /**
- * bcrypt on its own thread: a cost of 10 takes some 60 ms, during which the store must keep running. The thread starts
- * with the first password and handles one at a time; while idle it keeps no process alive.
+ * Runs bcrypt on a worker thread, because one hash at cost 10 would block the event loop for about
+ * 60 ms. The worker starts on first use, and does not keep the process alive while idle.
  */
 export function createBcryptPasswords(cost: number): Passwords {
   const tasks = new Map<number, Task>();
   let worker: Worker | undefined;
   let lastId = 0;
 
-  const end = (error: Error) => {
+  const terminate = (error: Error) => {
     void worker?.terminate();
     worker = undefined;
     for (const { reject } of tasks.values()) reject(error);
@@ -63,12 +63,12 @@ export function createBcryptPasswords(cost: number): Passwords {
       tasks.delete(id);
       if (tasks.size === 0) started.unref();
     });
-    started.on("error", (error) => started === worker && end(error));
+    started.on("error", (error) => started === worker && terminate(error));
     return started;
   };
   const run = (task: { password: string; hash?: string; cost?: number }): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      if (tasks.size >= maxWaiting) {
+      if (tasks.size >= maxPending) {
         reject(new RpcError("RESOURCE_EXHAUSTED", "too many passwords are being checked"));
         return;
       }
@@ -88,6 +88,6 @@ export function createBcryptPasswords(cost: number): Passwords {
       if (!/^\$2[aby]?\$\d\d\$.{53}$/.test(hash)) return false;
       return (await run({ password, hash })) === true;
     },
-    stop: () => end(new RpcError("UNAVAILABLE", "etcdserver: server stopped")),
+    stop: () => terminate(new RpcError("UNAVAILABLE", "etcdserver: server stopped")),
   };
 }

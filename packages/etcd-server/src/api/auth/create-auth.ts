@@ -7,17 +7,20 @@ import { createTokenProvider } from "./create-token-provider.ts";
 import type { TokenProvider } from "./token-provider.ts";
 
 export interface AuthOptions {
-  /** Like etcd's flag: `simple` (the default), `jwt,sign-method=…`, or empty for no tokens. */
+  /**
+   * The token type, as for `--auth-token`: `simple` (the default), `jwt,sign-method=…`, or empty
+   * for none.
+   */
   readonly authToken?: string;
-  /** How long an unused simple token lives; default 300. */
+  /** How long an unused simple token stays valid. Default: 300. */
   readonly authTokenTtlSeconds?: number;
-  /** bcrypt's cost, from 4 to 31; default 10, also for any other number. */
+  /** The bcrypt cost, from 4 to 31. Default: 10, which also replaces an invalid value. */
   readonly bcryptCost?: number;
   /** Whether the common name of a client's certificate is a user name. */
   readonly clientCertAuth?: boolean;
 }
 
-/** What auth needs besides the store. */
+/** The authentication components that live outside the store. */
 export interface ServerAuth {
   readonly tokens: TokenProvider;
   readonly passwords: Passwords;
@@ -25,7 +28,7 @@ export interface ServerAuth {
   readonly guards: readonly Guard[];
 }
 
-/** Throws FlagError for an `authToken` that etcd refuses. */
+/** Creates the authentication components. Throws FlagError if `authToken` is invalid. */
 export function createServerAuth(
   options: AuthOptions,
   { clock, random, log }: { readonly clock: Clock; readonly random: Random; readonly log: Log },

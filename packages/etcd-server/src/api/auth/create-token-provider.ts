@@ -12,13 +12,13 @@ import type { TokenProvider } from "./token-provider.ts";
 
 /** The default lifetime of a JWT. */
 const defaultJwtTtlMs = 300_000;
-const methods = /^((HS|RS|ES|PS)(256|384|512)|EdDSA|none)$/;
+const signMethodPattern = /^((HS|RS|ES|PS)(256|384|512)|EdDSA|none)$/;
 const knownOptions: readonly string[] = ["sign-method", "pub-key", "priv-key", "ttl"];
 
 export interface TokenProviderOptions {
   /** `simple`, `jwt,sign-method=RS256,priv-key=FILE…`, or empty. */
   readonly authToken: string;
-  /** For simple tokens; 0 means 300. */
+  /** The TTL of simple tokens. 0 selects the default of 300. */
   readonly ttlSeconds: number;
   readonly clock: Clock;
   readonly random: Random;
@@ -26,8 +26,8 @@ export interface TokenProviderOptions {
 }
 
 /**
- * The token provider for `--auth-token`. Reads the key files that it names. Throws FlagError with etcd's short texts;
- * the log has the details.
+ * Creates the token provider for `--auth-token`, reading any key files that it names. Like etcd, it
+ * logs the details of an invalid value and throws a FlagError with a short message.
  *
  * Mirrors: NewTokenProvider in etcd server/auth/store.go.
  */
@@ -51,16 +51,16 @@ export function createTokenProvider(options: TokenProviderOptions): TokenProvide
   }
 }
 
-/** `type,name=value,…`; each name once. */
+/** Parses `type,name=value,…`. A duplicate name is an error. */
 function splitOptions(text: string, log: Log): [string, ReadonlyMap<string, string>] {
   const [type = "", ...pairs] = text.split(",");
   const settings = new Map<string, string>();
   for (const pair of pairs) {
     const [name = "", value = "", ...more] = pair.split("=");
-    const isTwice = settings.has(name);
-    if (more.length > 0 || !pair.includes("=") || isTwice) {
-      const twice = isTwice ? { "duplicate-parameter": name } : {};
-      log("error", "invalid token option", { option: text, ...twice });
+    const isDuplicate = settings.has(name);
+    if (more.length > 0 || !pair.includes("=") || isDuplicate) {
+      const duplicateField = isDuplicate ? { "duplicate-parameter": name } : {};
+      log("error", "invalid token option", { option: text, ...duplicateField });
       throw new FlagError(keyTexts.invalidOptions, "start");
     }
     settings.set(name, value);
@@ -85,7 +85,7 @@ function createJwtTokens(
     const ttl = settings.get("ttl") || undefined;
     const ttlMs = ttl === undefined ? defaultJwtTtlMs : toMs(parseGoDuration(ttl));
     const [publicPem, privatePem] = [read("pub-key"), read("priv-key")];
-    if (!methods.test(method)) throw new Error(keyTexts.invalidMethod);
+    if (!signMethodPattern.test(method)) throw new Error(keyTexts.invalidMethod);
     return { method, ttlMs, publicPem, privatePem };
   };
   const { method, ttlMs, publicPem, privatePem } = orInvalidOptions(load, log);

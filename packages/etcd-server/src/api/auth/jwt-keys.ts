@@ -17,21 +17,21 @@ const families: { readonly [prefix: string]: Family } = {
   Ed: "Ed25519",
 };
 const keyTypes = { RSA: "rsa", ECDSA: "ec", Ed25519: "ed25519" } as const;
-/** The formats of private keys that Go accepts, in its order. */
-const privateForms = {
+/** The private key formats that Go accepts, in the order that it tries them. */
+const privateKeyFormats = {
   RSA: ["pkcs1", "pkcs8"],
   ECDSA: ["sec1", "pkcs8"],
   Ed25519: ["pkcs8"],
 } as const;
 const otherParsers = { pkcs1: "ParsePKCS1PrivateKey", sec1: "ParseECPrivateKey" } as const;
-const shortestRsaBits = 2048;
+const minRsaBits = 2048;
 
 /**
- * The keys for a method, from the content of their files; an empty or missing one counts as absent. Throws FlagError
- * with etcd's text.
+ * Parses the PEM keys for a signing method. An empty file counts as absent. Throws FlagError with
+ * etcd's message.
  *
- * Mirrors: etcd server/auth/options.go, and golang-jwt, which checks the content of a PEM block and not its label.
- * Deviates: RSA keys of less than 2048 bits are refused.
+ * Mirrors: etcd server/auth/options.go, and golang-jwt, which ignores the label of a PEM block.
+ * Deviates: RSA keys shorter than 2048 bits are rejected.
  */
 export function jwtKeys(
   method: string,
@@ -41,55 +41,55 @@ export function jwtKeys(
   const family = families[method.slice(0, 2)];
   const isGiven = (pem: Buffer | undefined) => pem !== undefined && pem.length > 0;
   if (family === undefined) {
-    if (privatePem === undefined || !isGiven(privatePem)) throw refusal(keyTexts.missingKey);
+    if (privatePem === undefined || !isGiven(privatePem)) throw keyError(keyTexts.missingKey);
     return { sign: privatePem, verify: privatePem };
   }
-  const sign = isGiven(privatePem) ? privateKey(family, derOf(privatePem)) : undefined;
-  const given = isGiven(publicPem) ? publicKey(family, derOf(publicPem)) : undefined;
+  const sign = isGiven(privatePem) ? privateKey(family, pemToDer(privatePem)) : undefined;
+  const given = isGiven(publicPem) ? publicKey(family, pemToDer(publicPem)) : undefined;
   const verify = sign === undefined ? given : createPublicKey(sign);
-  if (verify === undefined) throw refusal(keyTexts.missingKey);
-  if (given !== undefined && !given.equals(verify)) throw refusal(keyTexts.keyMismatch);
-  const { modulusLength = shortestRsaBits } = verify.asymmetricKeyDetails ?? {};
-  if (modulusLength < shortestRsaBits) throw refusal(keyTexts.rsaTooShort);
+  if (verify === undefined) throw keyError(keyTexts.missingKey);
+  if (given !== undefined && !given.equals(verify)) throw keyError(keyTexts.keyMismatch);
+  const { modulusLength = minRsaBits } = verify.asymmetricKeyDetails ?? {};
+  if (modulusLength < minRsaBits) throw keyError(keyTexts.rsaTooShort);
   return { sign, verify };
 }
 
-function derOf(pem: Buffer | undefined): Buffer {
+function pemToDer(pem: Buffer | undefined): Buffer {
   const block = /-----BEGIN ([^-\n]+)-----\r?\n([^-]*)-----END \1-----/.exec(String(pem));
-  if (block === null) throw refusal(keyTexts.notPem);
+  if (block === null) throw keyError(keyTexts.notPem);
   return Buffer.from((block[2] ?? "").replace(/^.*:.*$/gm, ""), "base64");
 }
 
 function privateKey(family: Family, der: Buffer): KeyObject {
-  for (const type of privateForms[family]) {
+  for (const type of privateKeyFormats[family]) {
     const key = readPrivate(der, type);
     if (key?.asymmetricKeyType === keyTypes[family]) return key;
-    if (key !== undefined) throw refusal(keyTexts.otherKind(family, "private"));
+    if (key !== undefined) throw keyError(keyTexts.otherKind(family, "private"));
   }
   for (const type of ["pkcs1", "sec1"] as const) {
-    if (readPrivate(der, type)) throw refusal(keyTexts.otherFormat(otherParsers[type]));
+    if (readPrivate(der, type)) throw keyError(keyTexts.otherFormat(otherParsers[type]));
   }
-  throw refusal(keyTexts.unreadable);
+  throw keyError(keyTexts.unreadable);
 }
 
 function readPrivate(der: Buffer, type: "pkcs1" | "pkcs8" | "sec1"): KeyObject | undefined {
-  return attempt(() => createPrivateKey({ key: der, format: "der", type }));
+  return tryParse(() => createPrivateKey({ key: der, format: "der", type }));
 }
 
 function publicKey(family: Family, der: Buffer): KeyObject {
-  const takesMore = family !== "Ed25519";
+  const acceptsCertificate = family !== "Ed25519";
   const key =
-    attempt(() => createPublicKey({ key: der, format: "der", type: "spki" })) ??
-    (takesMore ? attempt(() => new X509Certificate(der).publicKey) : undefined) ??
+    tryParse(() => createPublicKey({ key: der, format: "der", type: "spki" })) ??
+    (acceptsCertificate ? tryParse(() => new X509Certificate(der).publicKey) : undefined) ??
     (family === "RSA"
-      ? attempt(() => createPublicKey({ key: der, format: "der", type: "pkcs1" }))
+      ? tryParse(() => createPublicKey({ key: der, format: "der", type: "pkcs1" }))
       : undefined);
-  if (key === undefined) throw refusal(keyTexts.unreadable);
+  if (key === undefined) throw keyError(keyTexts.unreadable);
   if (key.asymmetricKeyType === keyTypes[family]) return key;
-  throw refusal(keyTexts.otherKind(family, "public"));
+  throw keyError(keyTexts.otherKind(family, "public"));
 }
 
-function attempt<T>(read: () => T): T | undefined {
+function tryParse<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch {
@@ -97,6 +97,6 @@ function attempt<T>(read: () => T): T | undefined {
   }
 }
 
-function refusal(text: string): FlagError {
+function keyError(text: string): FlagError {
   return new FlagError(text, "start");
 }

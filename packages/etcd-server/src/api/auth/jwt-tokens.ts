@@ -5,7 +5,7 @@ import type { JwtKeys } from "./jwt-keys.ts";
 import { keyTexts } from "./key-texts.ts";
 import type { Bearer, Login, TokenProvider } from "./token-provider.ts";
 
-/** Loaded with the first token: most servers never see one. */
+/** Loads jose on first use, because most servers never handle a JWT. */
 const loadJose = () => import("jose");
 
 export interface JwtTokensOptions {
@@ -13,13 +13,13 @@ export interface JwtTokensOptions {
   readonly method: string;
   readonly keys: JwtKeys;
   readonly ttlMs: number;
-  /** Milliseconds since 1970. */
+  /** Returns the Unix time in milliseconds. */
   readonly unixNow: () => number;
 }
 
 /**
- * JSON web tokens with the claims exp, revision and username. Any holder of the key can create them, so none are
- * stored; any change of users or roles invalidates earlier tokens, since their revision is then old.
+ * Issues and verifies JWTs with the claims `exp`, `revision` and `username`. They are stateless.
+ * Any change to users or roles raises the auth revision and so invalidates earlier tokens.
  *
  * Mirrors: tokenJWT in etcd server/auth/jwt.go.
  */
@@ -40,7 +40,8 @@ export class JwtTokens implements TokenProvider {
     try {
       return await token.setProtectedHeader({ alg: method, typ: "JWT" }).sign(keys.sign);
     } catch {
-      // A key of the right kind that does not match, for example of another curve.
+      // The key has the right type but does not suit the algorithm, for example because of its
+      // curve.
       throw new RpcError("UNKNOWN", keyTexts.keyInvalid);
     }
   }
@@ -51,7 +52,7 @@ export class JwtTokens implements TokenProvider {
     try {
       const rules = { algorithms: [method], currentDate: new Date(unixNow()) };
       const { payload } = await jwtVerify(token, keys.verify, rules);
-      return () => this.#bearerOf(payload);
+      return () => this.#toCaller(payload);
     } catch {
       return () => undefined;
     }
@@ -59,9 +60,9 @@ export class JwtTokens implements TokenProvider {
 
   endLogins(): void {}
 
-  #bearerOf({ exp, username, revision }: JWTPayload) {
-    const isOver = exp !== undefined && Math.floor(this.#options.unixNow() / 1000) >= exp;
-    if (isOver || typeof username !== "string" || typeof revision !== "number") return undefined;
+  #toCaller({ exp, username, revision }: JWTPayload) {
+    const isExpired = exp !== undefined && Math.floor(this.#options.unixNow() / 1000) >= exp;
+    if (isExpired || typeof username !== "string" || typeof revision !== "number") return undefined;
     return { userName: username, authRevision: Math.trunc(revision) };
   }
 }

@@ -8,7 +8,7 @@ export const keyTexts = {
   notPem: "invalid key: Key must be a PEM encoded PKCS1 or PKCS8 key",
   otherFormat: (parser: string) =>
     `x509: failed to parse private key (use ${parser} instead for this key format)`,
-  otherKind: (kind: string, half: string) => `key is not a valid ${kind} ${half} key`,
+  otherKind: (kind: string, visibility: string) => `key is not a valid ${kind} ${visibility} key`,
   unreadable: "x509: the key cannot be parsed",
   rsaTooShort: "leaderlab does not simulate --auth-token with an RSA key of less than 2048 bits",
   keyInvalid: "key is invalid",

@@ -1,7 +1,10 @@
 import { EtcdError } from "@leaderlab/etcd-core";
 import type { TokenProvider } from "./token-provider.ts";
 
-/** For an empty `--auth-token`: only logins by certificate work. Mirrors: etcd server/auth/nop.go. */
+/**
+ * The provider for an empty `--auth-token`, where only certificate authentication works. Mirrors:
+ * etcd server/auth/nop.go.
+ */
 export const noTokens: TokenProvider = {
   assign() {
     throw new EtcdError("authFailed");

@@ -4,36 +4,37 @@ import type { Bearer, Login, TokenProvider } from "./token-provider.ts";
 const letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const letterCount = 16;
 
-/** The lifetime of a token when 0 seconds are requested. */
+/** The token lifetime if `ttlSeconds` is 0. */
 const defaultTtlSeconds = 300;
 
-/** The maximum number of tokens; beyond it the one that has been unused the longest ends. */
+/** The maximum number of tokens. Beyond it, the least recently used one is evicted. */
 const maxTokens = 100_000;
 
 export interface SimpleTokensOptions {
   readonly clock: Pick<Clock, "now">;
   readonly random: Pick<Random, "nextUint32">;
-  /** Each use restarts it; 0 means 300. */
+  /** The idle timeout of a token, which each use resets. 0 selects the default of 300. */
   readonly ttlSeconds: number;
 }
 
 interface SimpleToken {
   readonly userName: string;
-  endsMs: number;
+  expiresAtMs: number;
 }
 
 /**
- * etcd's tokens of 16 letters and a number, `nhmxiVquuLNoPdWo.8`, known only to the members that run when it is
- * created. The holder counts as logged in at this moment, so changes of users and roles do not invalidate them.
+ * etcd's simple tokens: 16 random letters and a raft index, such as `nhmxiVquuLNoPdWo.8`. They live
+ * in memory, so a member that was down at login does not know them. They always carry the current
+ * auth revision, so changes to users and roles do not invalidate them.
  *
- * Mirrors: tokenSimple in etcd server/auth/simple_token.go. Deviates: a token expires exactly, etcd's up to a second
- * later; and one with a future number is refused at once, while etcd waits for that number.
+ * Mirrors: tokenSimple in etcd server/auth/simple_token.go. Deviates: a token expires on time
+ * rather than up to a second late, and one with a future index is rejected rather than awaited.
  */
 export class SimpleTokens implements TokenProvider {
   readonly readsAtOnce = true;
   readonly #options: SimpleTokensOptions;
   readonly #ttlMs: number;
-  /** In the order in which they expire: each use moves a token to the end. */
+  /** Ordered by expiry time. Each use moves a token to the end. */
   readonly #tokens = new Map<string, SimpleToken>();
 
   constructor(options: SimpleTokensOptions) {
@@ -42,9 +43,9 @@ export class SimpleTokens implements TokenProvider {
   }
 
   assign({ userName, raftIndex, secret = this.drawSecret() }: Login): string {
-    this.#dropEnded();
+    this.#evictExpired();
     const token = `${secret}.${raftIndex}`;
-    this.#tokens.set(token, { userName, endsMs: this.#options.clock.now() + this.#ttlMs });
+    this.#tokens.set(token, { userName, expiresAtMs: this.#options.clock.now() + this.#ttlMs });
     return token;
   }
 
@@ -54,8 +55,8 @@ export class SimpleTokens implements TokenProvider {
       if (found === undefined) return undefined;
       const nowMs = this.#options.clock.now();
       this.#tokens.delete(token);
-      if (nowMs > found.endsMs) return undefined;
-      found.endsMs = nowMs + this.#ttlMs;
+      if (nowMs > found.expiresAtMs) return undefined;
+      found.expiresAtMs = nowMs + this.#ttlMs;
       this.#tokens.set(token, found);
       return { userName: found.userName, authRevision };
     };
@@ -68,20 +69,21 @@ export class SimpleTokens implements TokenProvider {
     }
   }
 
-  #dropEnded(): void {
+  #evictExpired(): void {
     const nowMs = this.#options.clock.now();
-    for (const [token, { endsMs }] of this.#tokens) {
-      if (nowMs <= endsMs && this.#tokens.size < maxTokens) return;
+    for (const [token, { expiresAtMs }] of this.#tokens) {
+      if (nowMs <= expiresAtMs && this.#tokens.size < maxTokens) return;
       this.#tokens.delete(token);
     }
   }
 
   drawSecret(): string {
-    let drawn = "";
-    while (drawn.length < letterCount) {
-      // Of the 64 numbers, those without a letter are drawn again, so that all letters are equally likely.
-      drawn += letters[this.#options.random.nextUint32() >>> 26] ?? "";
+    let secret = "";
+    while (secret.length < letterCount) {
+      // Rejection sampling: values from 52 to 63 are discarded, so that all letters are equally
+      // likely.
+      secret += letters[this.#options.random.nextUint32() >>> 26] ?? "";
     }
-    return drawn;
+    return secret;
   }
 }

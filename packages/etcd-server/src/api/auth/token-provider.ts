@@ -6,25 +6,34 @@ export interface Login {
   readonly authRevision: number;
   /** The index of the login's log entry. */
   readonly raftIndex: number;
-  /** The token's random part, when several members have to know it. */
+  /**
+   * The token's random part, if it was generated in advance so that all members store the same
+   * token.
+   */
   readonly secret?: string | undefined;
 }
 
 /**
- * The user of a token: undefined when it is invalid or has expired. Call it for each request, with the auth store's
- * revision.
+ * Returns a token's user, or undefined if the token is invalid or has expired. Call it for each
+ * request, with the current auth revision.
  */
 export type Bearer = (authRevision: number) => KnownCaller | undefined;
 
 /** Creates tokens for logins, and verifies them. */
 export interface TokenProvider {
-  /** The random part of a token that only those can verify who know it; absent: any member can verify each token. */
+  /** Generates the random part of a stateful token. Stateless providers such as JWT omit this. */
   drawSecret?(): string;
-  /** Throws an EtcdError if none can be created. The same login with a secret gives the same token. */
+  /**
+   * Issues a token, or throws an EtcdError. The same login and secret always produce the same
+   * token.
+   */
   assign(login: Login): string | Promise<string>;
-  /** Verifies the token of a call; whether synchronously is the same for every token. */
+  /** Verifies a token. The result is synchronous if `readsAtOnce` is true. */
   read(token: string): Bearer | Promise<Bearer>;
   readonly readsAtOnce: boolean;
-  /** Invalidates the tokens of a user, or of all (undefined), if that is possible. */
+  /**
+   * Invalidates a user's tokens, or all tokens if `userName` is undefined. Stateless providers
+   * ignore this.
+   */
   endLogins(userName: string | undefined): void;
 }

@@ -3,8 +3,8 @@ import type { Store } from "../../storage/store.ts";
 import { type HttpHandler, onGet, send } from "./exchange.ts";
 
 /**
- * /debug/vars. Mirrors: etcd server/etcdserver/api/etcdhttp/debug.go. Deviates: of Go's memory statistics only those
- * that exist in Node, too.
+ * Serves /debug/vars, with only those memory statistics that have a Node equivalent. Mirrors: etcd
+ * server/etcdserver/api/etcdhttp/debug.go.
  */
 export function debugVarsEndpoint(store: Store, commandLine: readonly string[]): HttpHandler {
   return onGet((exchange) => {
@@ -34,7 +34,10 @@ function memoryStatistics() {
   };
 }
 
-/** The vote is that for the leader; of the others' progress nothing is shown. */
+/**
+ * Approximates raft's status. It reports the leader as the vote, and omits the progress of
+ * followers.
+ */
 function raftStatus({ memberId, consensus }: Store) {
   const { term, leaderId, commitIndex, appliedIndex } = consensus.position;
   const id = memberId.toString(16);

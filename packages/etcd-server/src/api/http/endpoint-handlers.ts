@@ -15,10 +15,10 @@ export interface EndpointHandlersOptions {
   readonly metrics: Metrics;
 }
 
-/** A read of any key. */
+/** The range request that health checks use to probe the store. */
 const anyKey = { key: "\0", rangeEnd: "", limit: 1, keysOnly: true };
 
-/** The HTTP endpoints of a server besides its gateway, by path. */
+/** Returns the handlers for all HTTP endpoints except the gateway, by path. */
 export function createEndpointHandlers(
   options: EndpointHandlersOptions,
 ): ReadonlyMap<string, HttpHandler> {

@@ -4,22 +4,21 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** Decoded, without the query. */
+  /** The decoded path, without the query. */
   readonly path: string;
   readonly query: URLSearchParams;
 }
 
-/** Answers a request, now or later. */
+/** Handles a request, possibly asynchronously. */
 export type HttpHandler = (exchange: Exchange) => void;
 
 type Headers = Readonly<Record<string, string>>;
 
-/** The content type of text. */
 export const plainText: Headers = { "Content-Type": "text/plain; charset=utf-8" };
-/** The same, for browsers that would otherwise guess. */
+/** Plain text, with MIME sniffing disabled. */
 export const plainTextNoSniff: Headers = { ...plainText, "X-Content-Type-Options": "nosniff" };
 
-/** Answers with a body; for HEAD only with its length. */
+/** Sends a complete response. For HEAD, only the headers are sent. */
 export function send(
   { request, response }: Pick<Exchange, "request" | "response">,
   status: number,
@@ -30,9 +29,14 @@ export function send(
   response.end(request.method === "HEAD" ? undefined : body);
 }
 
-/** Answers with a line of text. Mirrors: net/http Error. */
-export function sendError(exchange: Exchange, status: number, text: string, more?: Headers): void {
-  send(exchange, status, { ...plainTextNoSniff, ...more }, `${text}\n`);
+/** Sends a plain-text error. Mirrors: net/http Error. */
+export function sendError(
+  exchange: Exchange,
+  status: number,
+  text: string,
+  headers?: Headers,
+): void {
+  send(exchange, status, { ...plainTextNoSniff, ...headers }, `${text}\n`);
 }
 
 /** Mirrors: net/http NotFound. */
@@ -40,7 +44,7 @@ export function sendNotFound(exchange: Exchange): void {
   sendError(exchange, 404, "404 page not found");
 }
 
-/** A handler for GET only; HEAD is refused, too. */
+/** Restricts a handler to GET. As in etcd, even HEAD gets 405. */
 export function onGet(handler: HttpHandler): HttpHandler {
   return (exchange) => {
     if (exchange.request.method === "GET") handler(exchange);

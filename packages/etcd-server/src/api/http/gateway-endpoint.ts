@@ -2,10 +2,10 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { type JsonDialect, type JsonGateway, RpcError, sendError } from "@leaderlab/rpc";
 import type { Exchange } from "./exchange.ts";
 
-/** Clients wait in real time, whatever the store's time is. */
+/** Connection timeouts run in real time, even if the store's clock is virtual. */
 const realClock = createRealClock();
 
-/** The prefix of headers that contain metadata. */
+/** Headers with this prefix are forwarded as gRPC metadata. */
 const metadataPrefix = "grpc-metadata-";
 
 /** The JSON format of etcd 3.6's gateway. */
@@ -23,8 +23,8 @@ export const etcdDialect: JsonDialect = {
   setTimer: (delayMs, callback) => realClock.setTimer(delayMs, callback),
 };
 
-/** /v3beta is an alias of /v3, kept by etcd for old clients. */
-export function answerGateway(
+/** Passes a request to the JSON gateway. /v3beta is etcd's legacy alias for /v3. */
+export function serveGateway(
   gateway: JsonGateway,
   { request, response }: Pick<Exchange, "request" | "response">,
 ): void {

@@ -10,13 +10,13 @@ import {
   sendError,
 } from "./exchange.ts";
 
-/** What the health of a server depends on. */
+/** The server state that health checks inspect. */
 export interface HealthSource {
   /** The names of the active alarms: NOSPACE, CORRUPT. */
   alarms(): readonly string[];
-  /** Reads a key; throws when the store cannot be read. */
+  /** Performs a serializable read, and throws if it fails. */
   read(): void;
-  /** Reads a key as a quorum has it; throws or rejects when that fails. */
+  /** Performs a linearizable read, and throws or rejects if it fails. */
   confirmedRead(): Awaitable<void>;
   readonly hasLeader: boolean;
   readonly isLearner: boolean;
@@ -28,14 +28,15 @@ export interface HealthObserver {
   check(type: CheckType, name: string, isHealthy: boolean): void;
 }
 
-/** Live: the process serves. Ready: the cluster does. */
+/** `livez` checks that the process is serving, and `readyz` that the cluster is. */
 export type CheckType = "livez" | "readyz";
 
-/** The reason for a failure, or nothing. */
+/** Returns the reason for a failure, or undefined on success. */
 type Check = () => Awaitable<string | undefined>;
 
 /**
- * /health with its parameters, /livez and /readyz with theirs, and a path for each of their checks.
+ * Returns the handlers for /health, /livez and /readyz, and for each individual check below the
+ * latter two.
  *
  * Mirrors: etcd server/etcdserver/api/etcdhttp/health.go.
  */
@@ -43,8 +44,8 @@ export function healthEndpoints(
   source: HealthSource,
   observer: HealthObserver,
 ): ReadonlyMap<string, HttpHandler> {
-  const read: Check = () => problemOf(source.read);
-  const confirmedRead: Check = () => problemOf(source.confirmedRead);
+  const read: Check = () => runCheck(source.read);
+  const confirmedRead: Check = () => runCheck(source.confirmedRead);
   const isCorrupt: Check = () =>
     source.alarms().includes("CORRUPT") ? "alarm activated: CORRUPT" : undefined;
   const checks: Readonly<Record<CheckType, Readonly<Record<string, Check>>>> = {
@@ -59,7 +60,7 @@ export function healthEndpoints(
   const handlers = new Map<string, HttpHandler>();
   handlers.set(
     "/health",
-    onGet((exchange) => void answerHealth(exchange, source, observer)),
+    onGet((exchange) => void serveHealth(exchange, source, observer)),
   );
   for (const type of ["livez", "readyz"] as const) {
     const run = async (exchange: Exchange, names: readonly string[]) => {
@@ -69,7 +70,7 @@ export function healthEndpoints(
         observer.check(type, name, problem === undefined);
         results.push({ name, problem });
       }
-      answerChecks(exchange, results);
+      sendCheckResults(exchange, results);
     };
     const names = Object.keys(checks[type]);
     handlers.set(
@@ -92,7 +93,7 @@ export function healthEndpoints(
   return handlers;
 }
 
-async function answerHealth(
+async function serveHealth(
   exchange: Exchange,
   source: HealthSource,
   observer: HealthObserver,
@@ -116,7 +117,7 @@ async function healthProblem(
   const alarm = source.alarms().find((name) => !excluded.includes(name));
   if (alarm !== undefined) return `ALARM ${alarm}`;
   if (!isSerializable && !source.hasLeader) return "RAFT NO LEADER";
-  const problem = await problemOf(isSerializable ? source.read : source.confirmedRead);
+  const problem = await runCheck(isSerializable ? source.read : source.confirmedRead);
   return problem && `RANGE ERROR:${problem}`;
 }
 
@@ -125,7 +126,7 @@ interface CheckResult {
   readonly problem: string | undefined;
 }
 
-function answerChecks(exchange: Exchange, results: readonly CheckResult[]): void {
+function sendCheckResults(exchange: Exchange, results: readonly CheckResult[]): void {
   const lines = results.map(({ name, problem }) =>
     problem === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${problem}\n`,
   );
@@ -137,7 +138,7 @@ function answerChecks(exchange: Exchange, results: readonly CheckResult[]): void
   send(exchange, 200, plainTextNoSniff, `${details}ok\n`);
 }
 
-async function problemOf(work: () => Awaitable<void>): Promise<string | undefined> {
+async function runCheck(work: () => Awaitable<void>): Promise<string | undefined> {
   try {
     await work();
     return undefined;

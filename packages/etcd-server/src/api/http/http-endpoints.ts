@@ -1,48 +1,51 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { JsonGateway } from "@leaderlab/rpc";
-import { type AccessRules, accessRefusal, allowOrigin, nameRefusal } from "./access-control.ts";
+import { type AccessRules, allowOrigin, checkAccess, checkCommonName } from "./access-control.ts";
 import { type Exchange, type HttpHandler, send, sendError, sendNotFound } from "./exchange.ts";
-import { answerGateway } from "./gateway-endpoint.ts";
+import { serveGateway } from "./gateway-endpoint.ts";
 import { cleanPath, redirect, requestPath } from "./request-path.ts";
 
 export interface HttpEndpointsOptions {
   /** If absent, /v3 is not served. */
   readonly gateway?: JsonGateway | undefined;
   readonly access: AccessRules;
-  /** Whether the common names in clients' certificates are currently users; default: never. */
+  /** Returns whether certificate common names currently identify users. Default: false. */
   readonly namesUsers?: () => boolean;
   /** The other endpoints, by path. */
   readonly handlers: ReadonlyMap<string, HttpHandler>;
 }
 
-/** Answers HTTP requests on etcd's client port. Mirrors: etcd embed createAccessController, createMux. */
+/**
+ * Creates the HTTP request handler for etcd's client port. Mirrors: etcd embed
+ * createAccessController, createMux.
+ */
 export function createHttpEndpoints(options: HttpEndpointsOptions) {
   const { gateway, access, handlers, namesUsers = () => false } = options;
-  const answer = (exchange: Exchange) => {
+  const route = (exchange: Exchange) => {
     const path = exchange.path.replace(/^\/v3beta\//, "/v3/");
     const clean = gateway !== undefined && path === "/v3" ? "/v3/" : cleanPath(path);
     const handler = handlers.get(path);
     if (clean !== path) redirect(exchange, clean);
     else if (handler !== undefined) handler(exchange);
-    else if (gateway !== undefined && path.startsWith("/v3/")) answerGateway(gateway, exchange);
+    else if (gateway !== undefined && path.startsWith("/v3/")) serveGateway(gateway, exchange);
     else sendNotFound(exchange);
   };
   return (request: IncomingMessage, response: ServerResponse): void => {
     response.removeHeader("Connection");
     const exchange: Exchange = { request, response, ...requestPath(request.url ?? "/") };
-    const refusal = accessRefusal(request, access);
-    if (refusal !== undefined) {
-      sendError(exchange, ...refusal);
+    const denial = checkAccess(request, access);
+    if (denial !== undefined) {
+      sendError(exchange, ...denial);
       return;
     }
     const isForGateway = gateway !== undefined && /^\/v3(beta)?\//.test(exchange.path);
-    const unnamed = isForGateway && namesUsers() ? nameRefusal(request) : undefined;
-    if (unnamed !== undefined) {
-      sendError(exchange, 400, unnamed);
+    const commonNameError = isForGateway && namesUsers() ? checkCommonName(request) : undefined;
+    if (commonNameError !== undefined) {
+      sendError(exchange, 400, commonNameError);
       return;
     }
     allowOrigin(request, response, access);
     if (request.method === "OPTIONS") send(exchange, 200, {}, "");
-    else answer(exchange);
+    else route(exchange);
   };
 }

@@ -7,7 +7,7 @@ import {
 } from "@leaderlab/golang";
 import { type HttpHandler, send } from "./exchange.ts";
 
-/** /metrics, for every method. Mirrors: promhttp.Handler. Deviates: it only has the text format. */
+/** Serves /metrics for any HTTP method, in the text format only. Mirrors: promhttp.Handler. */
 export function metricsEndpoint(families: () => readonly MetricFamily[]): HttpHandler {
   let scrapes = 0;
   return (exchange) => {
@@ -28,13 +28,13 @@ function scrapeFamilies(scrapes: number): readonly MetricFamily[] {
     singleMetric(
       "gauge",
       "promhttp_metric_handler_requests_in_flight",
-      "Requests for metrics that are being answered.",
+      "Scrapes currently being served.",
       1,
     ),
     {
       type: "counter",
       name: "promhttp_metric_handler_requests_total",
-      help: "Requests for metrics by status.",
+      help: "Total scrapes, by HTTP status code.",
       samples: [total("200", scrapes), total("500", 0), total("503", 0)],
     },
   ];

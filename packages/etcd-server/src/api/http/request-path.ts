@@ -1,14 +1,17 @@
 import { posix } from "node:path";
 import { type Exchange, send } from "./exchange.ts";
 
-/** The decoded path of a request target, and its query; for an absolute target (`http://host/path`), its path. */
+/**
+ * Splits a request target into its decoded path and query. It also accepts the absolute form,
+ * `http://host/path`.
+ */
 export function requestPath(target: string): { path: string; query: URLSearchParams } {
   const [, path = "", query = ""] =
     /^(?:https?:\/\/[^/?]*)?([^?]*)(?:\?(.*))?$/s.exec(target) ?? [];
-  return { path: decoded(path), query: new URLSearchParams(query) };
+  return { path: tryDecode(path), query: new URLSearchParams(query) };
 }
 
-function decoded(path: string): string {
+function tryDecode(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {
@@ -16,7 +19,7 @@ function decoded(path: string): string {
   }
 }
 
-/** The path without dots and double slashes. Mirrors: net/http cleanPath. */
+/** Removes dot segments and repeated slashes from a path. Mirrors: net/http cleanPath. */
 export function cleanPath(path: string): string {
   return posix.normalize(path.startsWith("/") ? path : `/${path}`);
 }
@@ -27,7 +30,7 @@ export function redirect(exchange: Exchange, path: string): void {
   const query = /\?.*$/s.exec(url)?.[0] ?? "";
   const location = `${encodeURI(path)}${query}`;
   const hasBody = method === "GET" || method === "HEAD";
-  const escaped = location.replace(/[&<>"']/g, (letter) => `&#${letter.charCodeAt(0)};`);
+  const escaped = location.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
   const link = `<a href="${escaped}">Temporary Redirect</a>.\n\n`;
   const type = hasBody ? { "Content-Type": "text/html; charset=utf-8" } : undefined;
   send(exchange, 307, { ...type, Location: location }, hasBody ? link : "");

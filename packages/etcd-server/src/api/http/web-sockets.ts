@@ -1,19 +1,20 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import { createWebSocketGateway, type JsonGateway, type UpgradeHandler } from "@leaderlab/rpc";
-import { type AccessRules, accessRefusal } from "./access-control.ts";
-import { answerGateway } from "./gateway-endpoint.ts";
+import { type AccessRules, checkAccess } from "./access-control.ts";
+import { serveGateway } from "./gateway-endpoint.ts";
 
 const realClock = createRealClock();
 
 /**
- * Accepts WebSockets under /v3, for browsers that watch: each message is another request of a stream, each line of the
- * response is a message. A unary request gets no response, since it does not end before the socket does.
+ * Accepts WebSocket upgrades under /v3, so that browsers can watch. Each incoming message is a
+ * stream request, and each response line is sent as a message. As in etcd, a unary call gets no
+ * response, because its request body only ends with the socket.
  *
  * Mirrors: grpc-websocket-proxy as etcd embed createMux configures it.
  */
 export function etcdWebSockets(gateway: JsonGateway, access: AccessRules): UpgradeHandler {
   const upgrade = createWebSocketGateway({
-    handle: (request, response) => answerGateway(gateway, { request, response }),
+    handle: (request, response) => serveGateway(gateway, { request, response }),
     method: "POST",
     takesBearer: true,
     forwardedHeaders: ["origin", "referer"],
@@ -26,6 +27,6 @@ export function etcdWebSockets(gateway: JsonGateway, access: AccessRules): Upgra
   });
   return (request, socket, head) =>
     /^\/v3(beta)?\//.test(request.url ?? "") &&
-    accessRefusal(request, access) === undefined &&
+    checkAccess(request, access) === undefined &&
     upgrade(request, socket, head);
 }

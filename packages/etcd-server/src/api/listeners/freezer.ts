@@ -3,8 +3,8 @@ import type { Socket } from "node:net";
 import type { Accept, CreateInterceptor } from "@leaderlab/rpc";
 
 /**
- * Holds a member's clients while its process is frozen: nothing that they send is read, nothing is answered, and their
- * connections stay open. Mirrors: SIGSTOP.
+ * Simulates SIGSTOP for a member's clients. While it is frozen, connections stay open but nothing
+ * is read or answered.
  */
 export class Freezer {
   readonly #sockets = new Set<Socket>();
@@ -32,13 +32,15 @@ export class Freezer {
     frozen.end();
   }
 
-  /** Calls that are under way. */
+  /** Suspends in-flight calls while frozen. */
   readonly interceptor: CreateInterceptor = () => {
     const pass = () => this.#frozen?.until.then(() => "pass" as const) ?? "pass";
     return { request: pass, response: pass };
   };
 
-  /** New connections. Those of gRPC also stop being read, so that pings go unanswered. */
+  /**
+   * Defers new connections while frozen. gRPC sockets are also paused, so that pings go unanswered.
+   */
   accepting(accept: Accept, protocol: "grpc" | "http"): Accept {
     return (socket) => {
       if (this.#frozen !== undefined) {
@@ -53,11 +55,11 @@ export class Freezer {
     };
   }
 
-  /** HTTP requests on connections that are open. */
-  answering(answer: RequestListener): RequestListener {
+  /** Defers HTTP requests on existing connections while frozen. */
+  answering(handler: RequestListener): RequestListener {
     return (request, response) => {
-      if (this.#frozen === undefined) answer(request, response);
-      else void this.#frozen.until.then(() => this.answering(answer)(request, response));
+      if (this.#frozen === undefined) handler(request, response);
+      else void this.#frozen.until.then(() => this.answering(handler)(request, response));
     };
   }
 }

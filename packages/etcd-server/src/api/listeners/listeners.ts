@@ -21,16 +21,16 @@ import { logRejected } from "./log-rejected.ts";
 
 /** An address to listen on. */
 export interface ListenAddress {
-  /** An IP address or `localhost`; absent with `socketPath`. */
+  /** An IP address or `localhost`. Omit it when using `socketPath`. */
   readonly host?: string;
-  /** 0: the system chooses. */
+  /** The TCP port. 0 picks a free one. */
   readonly port?: number;
-  /** A unix socket instead of a port. */
+  /** A Unix socket to listen on instead of a port. */
   readonly socketPath?: string;
   readonly tls?: MuxTls;
-  /** With `tls`: also accept connections without TLS. */
+  /** Accepts plaintext connections on the same port as `tls`. */
   readonly alsoPlain?: boolean;
-  /** Default: everything that etcd serves to clients. "metrics": the monitoring endpoints, over HTTP only. */
+  /** The traffic to serve. Default: "grpc+http". "metrics" serves only the monitoring endpoints. */
   readonly serves?: ServedTraffic;
 }
 
@@ -43,7 +43,7 @@ export interface ListenersOptions {
   readonly port?: number;
   readonly maxRequestBytes?: number;
   readonly maxConcurrentStreams?: number;
-  /** How long a gRPC connection may be silent before it is pinged; default: never. */
+  /** How long a gRPC connection may be idle before the server pings it. Default: no pings. */
   readonly keepaliveIntervalMs?: number;
   readonly keepaliveTimeoutMs?: number;
   /** A gRPC client that pings more often is disconnected; default: no limit. */
@@ -56,7 +56,9 @@ export interface ListenersOptions {
 
 /** The open ports of a server. */
 export interface Listeners {
-  /** Closes the ports and cuts every connection; with `graceMs` as `StopOptions` says. */
+  /**
+   * Closes the ports and all connections. If `graceMs` is set, open calls get that long to finish.
+   */
   stop(graceMs?: number): Promise<void>;
 }
 
@@ -68,27 +70,30 @@ export const defaultMaxRequestBytes = 1.5 * 1024 * 1024;
  */
 const grpcOverheadBytes = 512 * 1024;
 
-/** What is served on every address, and the addresses. */
-export interface ServedParts {
+/** The handlers behind every listener, and the gates in front of them. */
+export interface ListenerDeps {
   readonly router: Router;
   /** HTTP endpoints beside the gateway, by path. */
   readonly handlers: ReadonlyMap<string, HttpHandler>;
-  /** Each address is added when it is open. */
+  /** Receives each client endpoint's URL once it is listening. */
   readonly endpoints: string[];
-  /** See `HttpEndpointsOptions`; default: never. */
+  /** See `HttpEndpointsOptions`. */
   readonly namesUsers?: () => boolean;
-  /** Clients can connect, and get no answer until then; only monitoring addresses answer at once. */
+  /**
+   * Until this resolves, client connections are accepted but not served. Metrics listeners are
+   * exempt.
+   */
   readonly untilReady?: Promise<void> | undefined;
-  /** Holds clients while the process is frozen; default: it never is. */
+  /** Suspends clients while the member is frozen. */
   readonly freezer?: Freezer | undefined;
 }
 
 /**
- * Serves a router over gRPC, JSON and etcd's HTTP endpoints on every address. Rejects with Node's error when one is not
- * available; then nothing stays open.
+ * Serves gRPC, the JSON gateway and etcd's HTTP endpoints on every address. If one cannot be bound,
+ * it closes the others and rejects with Node's error.
  */
 export async function startListeners(
-  { router, handlers, endpoints, namesUsers, ...gate }: ServedParts,
+  { router, handlers, endpoints, namesUsers, ...gate }: ListenerDeps,
   options: ListenersOptions,
 ): Promise<Listeners> {
   const { log = silentLog, maxRequestBytes = defaultMaxRequestBytes } = options;
@@ -96,7 +101,7 @@ export async function startListeners(
   const maxMessageBytes = maxRequestBytes + grpcOverheadBytes;
   const dialect = { ...etcdDialect, maxMessageBytes };
   const gateway = hasGateway ? createJsonGateway(router, dialect) : undefined;
-  const answer = createHttpEndpoints({
+  const handleHttp = createHttpEndpoints({
     gateway,
     access,
     ...(namesUsers && { namesUsers }),
@@ -104,22 +109,18 @@ export async function startListeners(
   });
   const onFault = (error: unknown) =>
     log("error", "an HTTP request failed", { error: describeError(error) });
-  const answerOrHold = gate.freezer?.answering(answer) ?? answer;
-  const http = createHttpListener(
-    answerOrHold,
-    onFault,
-    gateway && etcdWebSockets(gateway, access),
-  );
+  const gatedHttp = gate.freezer?.answering(handleHttp) ?? handleHttp;
+  const http = createHttpListener(gatedHttp, onFault, gateway && etcdWebSockets(gateway, access));
   const metrics = createHttpListener(createMonitoringEndpoints(handlers), onFault);
-  const grpcOptions = grpcOptionsOf(options, maxMessageBytes);
-  const grpcAlone = createGrpcListener(router, grpcOptions);
+  const grpcOptions = toGrpcOptions(options, maxMessageBytes);
+  const grpcOnly = createGrpcListener(router, grpcOptions);
   const grpc = createGrpcListener(router, {
     ...grpcOptions,
     http: { headers: (request) => originHeaders(request, access), serve: http.serve },
   });
   const accepts = {
     grpc: gated(grpc.accept, "grpc", gate),
-    grpcAlone: gated(grpcAlone.accept, "grpc", gate),
+    grpcOnly: gated(grpcOnly.accept, "grpc", gate),
     http: gated(http.accept, "http", gate),
     metrics: metrics.accept,
   };
@@ -127,22 +128,22 @@ export async function startListeners(
   const stop = async (graceMs?: number) => {
     for (const mux of muxes) mux.close();
     if (graceMs !== undefined) {
-      await Promise.all([grpc.drain(graceMs), grpcAlone.drain(graceMs)]);
+      await Promise.all([grpc.drain(graceMs), grpcOnly.drain(graceMs)]);
     }
     grpc.destroy();
-    grpcAlone.destroy();
+    grpcOnly.destroy();
     await Promise.all(muxes.map((mux) => mux.stop()));
   };
   try {
-    for (const place of placesOf(options)) {
+    for (const address of resolveAddresses(options)) {
       const mux = await startPortMux({
-        ...place,
-        ...acceptsOf(place, accepts),
+        ...address,
+        ...selectHandlers(address, accepts),
         closesPlain: true,
         onTlsError: (error, peer, socket) => logRejected(log, { error, peer, socket }),
       });
       muxes.push(mux);
-      if (place.serves !== "metrics") endpoints.push(endpointOf(place, mux));
+      if (address.serves !== "metrics") endpoints.push(formatEndpoint(address, mux));
     }
   } catch (error) {
     await stop();
@@ -151,7 +152,7 @@ export async function startListeners(
   return { stop };
 }
 
-function grpcOptionsOf(options: ListenersOptions, maxRequestBytes: number): GrpcListenerOptions {
+function toGrpcOptions(options: ListenersOptions, maxRequestBytes: number): GrpcListenerOptions {
   const { keepaliveIntervalMs, keepaliveTimeoutMs, minPingIntervalMs } = options;
   return {
     maxRequestBytes,
@@ -166,11 +167,11 @@ function grpcOptionsOf(options: ListenersOptions, maxRequestBytes: number): Grpc
   };
 }
 
-/** Connections wait until the server is ready, and while its process is frozen. */
+/** Wraps `accept` so that connections wait until the server is ready and not frozen. */
 function gated(
   accept: Accept,
   protocol: "grpc" | "http",
-  { untilReady, freezer }: Pick<ServedParts, "untilReady" | "freezer">,
+  { untilReady, freezer }: Pick<ListenerDeps, "untilReady" | "freezer">,
 ): Accept {
   const running = freezer?.accepting(accept, protocol) ?? accept;
   return untilReady === undefined
@@ -178,28 +179,28 @@ function gated(
     : (socket) => void untilReady.then(() => running(socket));
 }
 
-/** Rejects with Node's error when a port is taken. Nothing stays open. */
+/** Probes the configured ports, and rejects with Node's error if one is in use. */
 export async function requireFreePorts(options: ListenersOptions): Promise<void> {
-  for (const { host, port } of placesOf(options)) {
+  for (const { host, port } of resolveAddresses(options)) {
     if (host !== undefined && port) await (await startPortMux({ host, port })).stop();
   }
 }
 
-const placesOf = ({ listen, host = "127.0.0.1", port = 0 }: ListenersOptions) =>
+const resolveAddresses = ({ listen, host = "127.0.0.1", port = 0 }: ListenersOptions) =>
   listen ?? [{ host, port }];
 
-/** The protocols of an address, and their handlers. */
-function acceptsOf(
+/** Selects the protocol handlers for an address. */
+function selectHandlers(
   { serves = "grpc+http" }: ListenAddress,
-  accepts: Readonly<Record<"grpc" | "grpcAlone" | "http" | "metrics", Accept>>,
+  accepts: Readonly<Record<"grpc" | "grpcOnly" | "http" | "metrics", Accept>>,
 ): { readonly grpc?: Accept; readonly http?: Accept } {
   if (serves === "metrics") return { http: accepts.metrics };
-  if (serves === "grpc") return { grpc: accepts.grpcAlone };
+  if (serves === "grpc") return { grpc: accepts.grpcOnly };
   return { http: accepts.http, ...(serves !== "http" && { grpc: accepts.grpc }) };
 }
 
-function endpointOf(place: ListenAddress, mux: PortMux): string {
-  const secure = place.tls !== undefined;
-  if (place.socketPath !== undefined) return `${secure ? "unixs" : "unix"}://${mux.address}`;
+function formatEndpoint(address: ListenAddress, mux: PortMux): string {
+  const secure = address.tls !== undefined;
+  if (address.socketPath !== undefined) return `${secure ? "unixs" : "unix"}://${mux.address}`;
   return `${secure ? "https" : "http"}://${mux.address}`;
 }

@@ -3,7 +3,7 @@ import type { TLSSocket } from "node:tls";
 import { goHandshakeError, goTexts } from "@leaderlab/golang";
 import { NoTlsRecordError } from "@leaderlab/rpc";
 import type { Log } from "../../common/log.ts";
-import { ClientRefusal } from "./client-refusal.ts";
+import { ClientCertificateError } from "./client-certificate-error.ts";
 
 /** A client that a TLS port rejected. */
 export interface RejectedClient {
@@ -12,19 +12,22 @@ export interface RejectedClient {
   readonly socket: Socket | TLSSocket;
 }
 
-/** A client that just disconnects is not logged; others are, with their names. Mirrors: etcd embed setupLogging. */
+/**
+ * Logs a failed TLS handshake. A plain disconnect is logged only at debug level. Mirrors: etcd
+ * embed setupLogging.
+ */
 export function logRejected(log: Log, { error, peer, socket }: RejectedClient): void {
-  const reason = reasonOf(error);
+  const reason = toGoMessage(error);
   const serverName = "servername" in socket ? socket.servername : undefined;
   log(reason === goTexts.eof ? "debug" : "warn", "rejected connection on client endpoint", {
     "remote-addr": peer,
     "server-name": typeof serverName === "string" ? serverName : "",
-    ...(error instanceof ClientRefusal && error.names),
+    ...(error instanceof ClientCertificateError && error.names),
     error: reason,
   });
 }
 
-function reasonOf(error: Error): string {
-  if (error instanceof ClientRefusal) return error.message;
+function toGoMessage(error: Error): string {
+  if (error instanceof ClientCertificateError) return error.message;
   return error instanceof NoTlsRecordError ? goTexts.noTlsRecord : goHandshakeError(error);
 }

@@ -19,12 +19,15 @@ const kindNames = {
   bidi: "bidi_stream",
 } as const satisfies Readonly<Record<MethodKind, string>>;
 
-/** How many client versions are counted separately: clients choose the name. */
+/** Caps the cardinality of the client version label, whose value clients control. */
 const maxClientVersions = 100;
 const unknownVersion = "unknown";
 
-/** Services whose methods etcd lists before they were called; of others only called methods are listed. */
-const shownAtOnce = [
+/**
+ * The services whose metrics etcd exports from the start. Other methods appear after their first
+ * call.
+ */
+const preregisteredServices = [
   etcd.kv,
   etcd.watch,
   etcd.lease,
@@ -37,8 +40,8 @@ const shownAtOnce = [
 /** The counters of one method. */
 interface MethodCounts {
   readonly labels: Labels;
-  /** Whether statuses without calls are listed. */
-  readonly showsAll: boolean;
+  /** Whether to export a zero for status codes that have not occurred. */
+  readonly isPreregistered: boolean;
   started: number;
   received: number;
   sent: number;
@@ -47,7 +50,7 @@ interface MethodCounts {
   readonly durations: Histogram | undefined;
 }
 
-/** Go's default bounds, in seconds. */
+/** The default histogram buckets of Prometheus's Go client, in seconds. */
 const durationBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 /**
@@ -57,23 +60,23 @@ const durationBounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
  */
 export class GrpcMetrics {
   readonly #methods = new Map<string, MethodCounts>();
-  /** Calls by client version: unary ones and streams. */
+  /** Call counts by client API version, for unary calls and for streams. */
   readonly #requests = { unary: new Map<string, number>(), stream: new Map<string, number>() };
   readonly #isExtensive: boolean;
   #receivedBytes = 0;
   #sentBytes = 0;
 
-  /** `isExtensive`: also measures durations, as with --metrics=extensive. */
+  /** If `isExtensive` is true, call durations are recorded too, as with --metrics=extensive. */
   constructor(isExtensive = false) {
     this.#isExtensive = isExtensive;
-    for (const { methods } of shownAtOnce) {
-      for (const method of Object.values(methods)) this.#countsOf(method, true);
+    for (const { methods } of preregisteredServices) {
+      for (const method of Object.values(methods)) this.#getCounts(method, true);
     }
   }
 
-  /** Sees every call. */
+  /** The router interceptor that counts each call. */
   readonly interceptor: CreateInterceptor = (call) => {
-    const counts = this.#countsOf(call.method);
+    const counts = this.#getCounts(call.method);
     counts.started += 1;
     this.#countRequest(call);
     return new CountedCall(call, counts);
@@ -99,17 +102,17 @@ export class GrpcMetrics {
         samples: methods.map((counts) => ({ labels: counts.labels, value: count(counts) })),
       }) as const;
     return [
-      perMethod("grpc_server_started_total", "Calls that were begun.", (one) => one.started),
+      perMethod("grpc_server_started_total", "Total RPCs started.", (counts) => counts.started),
       perMethod(
         "grpc_server_msg_received_total",
-        "Messages that came from clients.",
-        (one) => one.received,
+        "Total messages received.",
+        (counts) => counts.received,
       ),
-      perMethod("grpc_server_msg_sent_total", "Messages that went to clients.", (one) => one.sent),
+      perMethod("grpc_server_msg_sent_total", "Total messages sent.", (counts) => counts.sent),
       {
         type: "histogram",
         name: "grpc_server_handling_seconds",
-        help: "How long calls took.",
+        help: "RPC latency in seconds.",
         distributions: methods.flatMap(
           ({ durations, labels }) => durations?.distribution(labels) ?? [],
         ),
@@ -117,13 +120,13 @@ export class GrpcMetrics {
       {
         type: "counter",
         name: "grpc_server_handled_total",
-        help: "Calls that have ended, by their status.",
+        help: "Total RPCs completed, by status code.",
         samples: methods.flatMap(handledSamples),
       },
       {
         type: "counter",
         name: "etcd_server_client_requests_total",
-        help: "Calls by the version of the client's API.",
+        help: "Total requests, by client API version.",
         samples: (["unary", "stream"] as const).flatMap((type) =>
           [...this.#requests[type]].map(([version, value]) => ({
             labels: { type, client_api_version: version },
@@ -134,13 +137,13 @@ export class GrpcMetrics {
       singleMetric(
         "counter",
         "etcd_network_client_grpc_received_bytes_total",
-        "Bytes of messages that came from clients.",
+        "Total bytes received from gRPC clients.",
         this.#receivedBytes,
       ),
       singleMetric(
         "counter",
         "etcd_network_client_grpc_sent_bytes_total",
-        "Bytes of messages that went to clients.",
+        "Total bytes sent to gRPC clients.",
         this.#sentBytes,
       ),
     ];
@@ -161,27 +164,28 @@ export class GrpcMetrics {
     };
   }
 
-  #countsOf({ path, kind }: Pick<MethodDefinition, "path" | "kind">, showsAll = false) {
+  #getCounts({ path, kind }: Pick<MethodDefinition, "path" | "kind">, isPreregistered = false) {
     const known = this.#methods.get(path);
     if (known !== undefined) return known;
     const [, service = "", name = ""] = path.split("/");
     const labels = { grpc_service: service, grpc_method: name, grpc_type: kindNames[kind] };
     const durations = this.#isExtensive ? new Histogram(durationBounds) : undefined;
     const numbers = { started: 0, received: 0, sent: 0, handled: new Map() };
-    const counts: MethodCounts = { labels, showsAll, durations, ...numbers };
+    const counts: MethodCounts = { labels, isPreregistered, durations, ...numbers };
     this.#methods.set(path, counts);
     return counts;
   }
 
   #countRequest(call: Call): void {
     const counts = this.#requests[call.method.kind === "unary" ? "unary" : "stream"];
-    const asked = call.metadata("client-api-version")[0] ?? unknownVersion;
-    const version = counts.has(asked) || counts.size < maxClientVersions ? asked : unknownVersion;
+    const reported = call.metadata("client-api-version")[0] ?? unknownVersion;
+    const version =
+      counts.has(reported) || counts.size < maxClientVersions ? reported : unknownVersion;
     counts.set(version, (counts.get(version) ?? 0) + 1);
   }
 }
 
-/** Counts the messages of one call, and how it ends. */
+/** Counts the messages and the final status of one call. */
 class CountedCall implements Interceptor {
   readonly #call: Call;
   readonly #counts: MethodCounts;
@@ -200,32 +204,34 @@ class CountedCall implements Interceptor {
 
   response(message: unknown): "pass" {
     this.#counts.sent += 1;
-    // The gateway writes JSON directly; in etcd the server behind it encodes the message.
+    // Encode the response only to count its bytes, because etcd's gateway goes through gRPC and
+    // ours does not.
     if (this.#call.transport === "json") this.#call.method.encodeResponse(message as never);
     return "pass";
   }
 
-  end(refusal: RpcError | undefined): void {
+  end(error: RpcError | undefined): void {
     const { kind } = this.#call.method;
     const counts = this.#counts;
-    // An error counts as the missing response, the end of a stream of requests as another one.
-    if (kind === "unary" && refusal !== undefined) counts.sent += 1;
+    // etcd counts a unary error as a sent message, and the end of a client stream as a received
+    // one.
+    if (kind === "unary" && error !== undefined) counts.sent += 1;
     if (kind === "bidi" || kind === "clientStream") counts.received += 1;
-    const code = refusal?.code ?? "OK";
+    const code = error?.code ?? "OK";
     counts.handled.set(code, (counts.handled.get(code) ?? 0) + 1);
     counts.durations?.observe((performance.now() - this.#startedMs) / 1000);
   }
 }
 
-function handledSamples({ labels, showsAll, handled }: MethodCounts) {
-  const codes = showsAll ? (Object.keys(statusCodes) as StatusCode[]) : [...handled.keys()];
+function handledSamples({ labels, isPreregistered, handled }: MethodCounts) {
+  const codes = isPreregistered ? (Object.keys(statusCodes) as StatusCode[]) : [...handled.keys()];
   return codes.map((code) => ({
     labels: { ...labels, grpc_code: goCodeName(code) },
     value: handled.get(code) ?? 0,
   }));
 }
 
-/** The name of INVALID_ARGUMENT in Go is InvalidArgument. */
+/** Converts a status code to Go's spelling, such as INVALID_ARGUMENT to InvalidArgument. */
 function goCodeName(code: StatusCode): string {
   if (code === "OK") return code;
   if (code === "CANCELLED") return "Canceled";

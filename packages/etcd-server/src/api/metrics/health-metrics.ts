@@ -24,25 +24,25 @@ export class HealthMetrics implements HealthObserver {
       singleMetric(
         "counter",
         "etcd_server_health_success",
-        "Good answers of /health.",
+        "Total successful /health checks.",
         this.#successes,
       ),
       singleMetric(
         "counter",
         "etcd_server_health_failures",
-        "Bad answers of /health.",
+        "Total failed /health checks.",
         this.#failures,
       ),
       {
         type: "gauge",
         name: "etcd_server_healthcheck",
-        help: "The last result of each check of /livez and /readyz: 1 is good.",
+        help: "The latest result of each /livez and /readyz check: 1 for success.",
         samples: [...this.#last.values()],
       },
       {
         type: "counter",
         name: "etcd_server_healthchecks_total",
-        help: "Results of the checks of /livez and /readyz.",
+        help: "Total /livez and /readyz checks, by result.",
         samples: this.#checks.samples,
       },
     ];

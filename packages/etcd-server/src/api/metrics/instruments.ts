@@ -1,13 +1,15 @@
 import type { Distribution, Labels, Sample } from "@leaderlab/golang";
 
-/** How many label sets one instrument keeps; further ones are not counted separately. */
+/**
+ * Caps the number of label sets per instrument. Observations with further label sets are dropped.
+ */
 const maxLabelSets = 10_000;
 
-/** Counts by labels. */
+/** A counter with one value per label set. */
 export class LabelledCounter {
   readonly #samples = new Map<string, { readonly labels: Labels; value: number }>();
 
-  /** Increases the counter of these labels; adding 0 makes it visible. */
+  /** Increments the counter for these labels. Adding 0 exports the series without changing it. */
   add(labels: Labels, by = 1): void {
     const sample = this.#sample(labels);
     if (sample !== undefined) sample.value += by;
@@ -18,16 +20,16 @@ export class LabelledCounter {
   }
 
   #sample(labels: Labels) {
-    const key = keyOf(labels);
+    const key = toKey(labels);
     const known = this.#samples.get(key);
     if (known !== undefined || this.#samples.size >= maxLabelSets) return known;
-    const made = { labels, value: 0 };
-    this.#samples.set(key, made);
-    return made;
+    const sample = { labels, value: 0 };
+    this.#samples.set(key, sample);
+    return sample;
   }
 }
 
-/** Sorts values into buckets. */
+/** A histogram with fixed bucket bounds. */
 export class Histogram {
   readonly #bounds: readonly number[];
   readonly #counts: number[];
@@ -50,7 +52,7 @@ export class Histogram {
   }
 }
 
-/** Sorts values into buckets, by labels. */
+/** A family of histograms, one per label set. */
 export class LabelledHistogram {
   readonly #bounds: readonly number[];
   readonly #histograms = new Map<string, { readonly labels: Labels; histogram: Histogram }>();
@@ -59,9 +61,9 @@ export class LabelledHistogram {
     this.#bounds = bounds;
   }
 
-  /** The histogram of these labels; undefined when there are too many. */
+  /** Returns the histogram for these labels, or undefined if the cardinality limit is reached. */
   at(labels: Labels): Histogram | undefined {
-    const key = keyOf(labels);
+    const key = toKey(labels);
     const known = this.#histograms.get(key);
     if (known !== undefined) return known.histogram;
     if (this.#histograms.size >= maxLabelSets) return undefined;
@@ -77,13 +79,16 @@ export class LabelledHistogram {
   }
 }
 
-/** This many bounds, each a factor above the previous one. Mirrors: prometheus ExponentialBuckets. */
+/**
+ * Returns `count` bucket bounds that start at `first` and grow by `factor`. Mirrors: prometheus
+ * ExponentialBuckets.
+ */
 export function exponentialBounds(first: number, factor: number, count: number): readonly number[] {
   const bounds = [first];
   while (bounds.length < count) bounds.push((bounds.at(-1) ?? 0) * factor);
   return bounds;
 }
 
-function keyOf(labels: Labels): string {
+function toKey(labels: Labels): string {
   return JSON.stringify(Object.entries(labels).toSorted());
 }

@@ -12,11 +12,11 @@ export interface Metrics {
   readonly grpc: GrpcMetrics;
   readonly operations: OperationMetrics;
   readonly health: HealthMetrics;
-  /** All current values. */
+  /** Collects the current values. */
   families(store: Store): readonly MetricFamily[];
 }
 
-/** All counters at 0. `isExtensive`: also measures the duration of gRPC calls. */
+/** Creates a server's metrics. If `isExtensive` is true, they include gRPC call durations. */
 export function createMetrics(options: { readonly isExtensive?: boolean } = {}): Metrics {
   const grpc = new GrpcMetrics(options.isExtensive);
   const operations = new OperationMetrics();

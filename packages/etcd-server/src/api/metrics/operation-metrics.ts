@@ -2,17 +2,19 @@ import { EtcdError, type EtcdOperation } from "@leaderlab/etcd-core";
 import { type MetricFamily, singleMetric } from "@leaderlab/golang";
 import { exponentialBounds, Histogram, LabelledHistogram } from "./instruments.ts";
 
-const fractionsOfSeconds = exponentialBounds(0.0001, 2, 20);
+const latencyBounds = exponentialBounds(0.0001, 2, 20);
 
 /**
- * Measures the duration of the store's operations, in real time whatever the store's clock. Mirrors: etcd
- * server/etcdserver/txn/metrics.go.
+ * Measures the duration of store operations, in real time even if the store's clock is virtual.
+ * Mirrors: etcd server/etcdserver/txn/metrics.go.
  */
 export class OperationMetrics {
-  readonly #applied = new LabelledHistogram(fractionsOfSeconds);
-  readonly #ranges = new LabelledHistogram(fractionsOfSeconds);
-  /** The histogram of each successful operation: nearly all are, and finding it by its labels takes longer. */
-  readonly #usual = new Map<EtcdOperation, Histogram>();
+  readonly #applied = new LabelledHistogram(latencyBounds);
+  readonly #ranges = new LabelledHistogram(latencyBounds);
+  /**
+   * Caches the histogram for each successful operation, to avoid a label lookup on the hot path.
+   */
+  readonly #successHistograms = new Map<EtcdOperation, Histogram>();
   readonly #indexPauses = new Histogram(exponentialBounds(0.5, 2, 14));
   readonly #pauses = new Histogram(exponentialBounds(1, 2, 13));
   readonly #compactions = new Histogram(exponentialBounds(100, 2, 14));
@@ -28,7 +30,7 @@ export class OperationMetrics {
     try {
       const result = work();
       isSuccess = true;
-      this.#note(operation, result, performance.now() - startedMs);
+      this.#recordResult(operation, result, performance.now() - startedMs);
       return result;
     } catch (error) {
       // In etcd, compacting a compacted revision is not a failure.
@@ -44,67 +46,63 @@ export class OperationMetrics {
       {
         type: "histogram",
         name: "etcd_server_apply_duration_seconds",
-        help: "How long requests of the log took to apply.",
+        help: "Latency of applying raft entries.",
         distributions: this.#applied.distributions,
       },
       {
         type: "histogram",
         name: "etcd_server_range_duration_seconds",
-        help: "How long reads took.",
+        help: "Latency of range requests.",
         distributions: this.#ranges.distributions,
       },
       oneHistogram(
         "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
-        "How long others waited for a compaction of the index.",
+        "Pause caused by index compaction.",
         this.#indexPauses,
       ),
       oneHistogram(
         "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
-        "How long others waited for a compaction of the records.",
+        "Pause caused by database compaction.",
         this.#pauses,
       ),
       oneHistogram(
         "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
-        "How long compactions took.",
+        "Total duration of compactions.",
         this.#compactions,
       ),
       oneHistogram(
         "etcd_debugging_lease_ttl_total",
-        "Seconds that leases were granted for.",
+        "TTLs of granted leases, in seconds.",
         this.#leaseTtls,
       ),
-      oneHistogram(
-        "etcd_mvcc_hash_rev_duration_seconds",
-        "How long checksums of the keys took.",
-        this.#hashes,
-      ),
+      oneHistogram("etcd_mvcc_hash_rev_duration_seconds", "Latency of HashKV.", this.#hashes),
       oneHistogram(
         "etcd_mvcc_hash_duration_seconds",
-        "How long checksums of the whole file took: there is no file.",
+        "Latency of Hash. Not measured by leaderlab.",
         new Histogram(exponentialBounds(0.01, 2, 15)),
       ),
       oneHistogram(
         "etcd_disk_backend_defrag_duration_seconds",
-        "How long defragmentations took.",
+        "Latency of defragmentation.",
         this.#defragmentations,
       ),
       singleMetric(
         "gauge",
         "etcd_debugging_mvcc_db_compaction_last",
-        "When the last compaction was, in seconds since 1970; 0 before the first.",
+        "Unix time of the last compaction, or 0 if there was none.",
         this.#lastCompactionSeconds,
       ),
     ];
   }
 
   #observe(operation: EtcdOperation, isSuccess: boolean, seconds: number): void {
-    const known = isSuccess ? this.#usual.get(operation) : undefined;
-    const histogram = known ?? this.#histogramOf(operation, isSuccess);
-    if (isSuccess && histogram !== undefined) this.#usual.set(operation, histogram);
+    const known = isSuccess ? this.#successHistograms.get(operation) : undefined;
+    const histogram = known ?? this.#findHistogram(operation, isSuccess);
+    if (isSuccess && histogram !== undefined) this.#successHistograms.set(operation, histogram);
     histogram?.observe(seconds);
   }
 
-  #histogramOf(operation: EtcdOperation, isSuccess: boolean): Histogram | undefined {
+  #findHistogram(operation: EtcdOperation, isSuccess: boolean): Histogram | undefined {
     const success = String(isSuccess);
     if (operation === "HashKV") return this.#hashes;
     if (operation === "Defragment") return this.#defragmentations;
@@ -112,7 +110,7 @@ export class OperationMetrics {
     return this.#applied.at({ version: "v3", op: operation, success });
   }
 
-  #note(operation: EtcdOperation, result: unknown, durationMs: number): void {
+  #recordResult(operation: EtcdOperation, result: unknown, durationMs: number): void {
     if (operation === "LeaseGrant") {
       this.#leaseTtls.observe((result as { readonly ttlSeconds: number }).ttlSeconds);
     }

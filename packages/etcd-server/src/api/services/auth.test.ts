@@ -5,7 +5,7 @@ import { auth, cluster, kv, lease, maintenance, watch } from "@leaderlab/proto/e
 import { type CallSettings, createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 import { startEtcd } from "../../server/etcd-server.ts";
 import { embeddedEtcd, outcomeOf } from "../../testing/embedded-etcd.ts";
-import { keptLog } from "../../testing/parsed-flags.ts";
+import { recordingLog } from "../../testing/parsed-flags.ts";
 import { createServerAuth } from "../auth/create-auth.ts";
 
 const { Put, Range } = kv.methods;
@@ -169,7 +169,7 @@ test("on a member of several, a lease is renewed and shown only to users who may
 });
 
 test("a cost of bcrypt outside 4 to 31 causes a warning", () => {
-  const { log, lines } = keptLog();
+  const { log, lines } = recordingLog();
   for (const bcryptCost of [3, 4, 31, 32]) {
     createServerAuth(
       { bcryptCost },

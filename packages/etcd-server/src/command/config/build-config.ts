@@ -3,7 +3,7 @@ import type { Settings } from "./settings.ts";
 
 const defaultCluster = "default=http://localhost:2380";
 
-/** The configuration for valid settings. */
+/** Builds the configuration from settings that have been validated. */
 export function buildConfig(settings: Settings): EtcdConfig {
   const name = settings.text("name");
   const peerUrls = settings.urls("initial-advertise-peer-urls").map((url) => url.text);
@@ -54,21 +54,30 @@ export function buildConfig(settings: Settings): EtcdConfig {
   };
 }
 
-/** A name alone changes the default cluster. Mirrors: etcd embed UpdateDefaultClusterFromName. */
+/**
+ * Returns --initial-cluster. If only --name is set, the default follows it. Mirrors: etcd embed
+ * UpdateDefaultClusterFromName.
+ */
 function initialCluster(settings: Settings, name: string, peerUrls: readonly string[]): string {
   const given = settings.text("initial-cluster");
   if (name === "default" || given !== defaultCluster) return given;
   return peerUrls.map((url) => `${name}=${url}`).join(",");
 }
 
-/** Mirrors: etcd server/etcdserver NewServer. */
+/**
+ * Returns 1.5 election timeouts, rounded up to whole seconds. Mirrors: etcd server/etcdserver
+ * NewServer.
+ */
 function minLeaseTtlSeconds(settings: Settings): number {
   const heartbeatMs = settings.number("heartbeat-interval");
   const electionTicks = Math.trunc(settings.number("election-timeout") / heartbeatMs);
   return Math.ceil((Math.trunc((3 * electionTicks) / 2) * heartbeatMs) / 1000);
 }
 
-/** Without a minimum grpc-go's own applies. Mirrors: grpc-go defaultMinPingInterval. */
+/**
+ * Falls back to grpc-go's default of 5 minutes when the flag is 0. Mirrors: grpc-go
+ * defaultMinPingInterval.
+ */
 function minPingIntervalMs(givenMs: number): number {
   return givenMs > 0 ? givenMs : 300_000;
 }

@@ -6,43 +6,43 @@ import type { EtcdConfig } from "./etcd-config.ts";
 import { parseEtcdUrl } from "./etcd-url.ts";
 
 /**
- * Refuses a cluster that does not contain this member, or contains others: it could not form a cluster. Throws
- * FlagError. Mirrors: etcd types.NewURLsMap, config.ServerConfig VerifyBootstrap.
+ * Throws FlagError unless --initial-cluster lists exactly this member. Mirrors: etcd
+ * types.NewURLsMap, config.ServerConfig VerifyBootstrap.
  */
 export function checkCluster(config: EtcdConfig, log: Log): void {
   const members = parseCluster(config.cluster.initial);
-  const refuse = (error: string) => {
+  const bootstrapError = (error: string) => {
     log("error", "bootstrap failed", { error });
     return new FlagError(error, "start");
   };
-  const own = members.get(config.name);
-  if (config.cluster.state === "existing") throw refuse(configTexts.noPeers);
-  if (own === undefined) throw refuse(configTexts.notInCluster(goQuote(config.name)));
+  const ownUrls = members.get(config.name);
+  if (config.cluster.state === "existing") throw bootstrapError(configTexts.noPeers);
+  if (ownUrls === undefined) throw bootstrapError(configTexts.notInCluster(goQuote(config.name)));
   if (members.size > 1) {
-    throw refuse(configTexts.severalProcesses(members.size));
+    throw bootstrapError(configTexts.severalProcesses(members.size));
   }
-  if (config.maxLearners < 0) throw refuse(configTexts.tooManyLearners);
-  const cluster = [...own].sort();
+  if (config.maxLearners < 0) throw bootstrapError(configTexts.tooManyLearners);
+  const cluster = [...ownUrls].sort();
   const advertised = [...config.peerUrls].sort();
   if (sameUrls(cluster, advertised)) return;
   const text = advertised.join(",");
   const missing = cluster.filter((url) => !advertised.includes(url));
   const member = missing.map((url) => `${config.name}=${url}`).join(",");
-  throw refuse(
+  throw bootstrapError(
     missing.length > 0
       ? configTexts.clusterMismatch(member, text, cluster.join(","))
       : configTexts.advertisedMismatch(text, config.name, cluster.join(",")),
   );
 }
 
-/** etcd resolves names; ours knows one. */
-function sameUrls(some: readonly string[], others: readonly string[]): boolean {
+/** Compares two URL lists. etcd resolves host names first; this only resolves `localhost`. */
+function sameUrls(left: readonly string[], right: readonly string[]): boolean {
   const resolved = (urls: readonly string[]) =>
     urls
       .map((url) => url.replace("//localhost:", "//127.0.0.1:"))
       .sort()
       .join();
-  return resolved(some) === resolved(others);
+  return resolved(left) === resolved(right);
 }
 
 function parseCluster(text: string): ReadonlyMap<string, readonly string[]> {

@@ -3,13 +3,13 @@ import { FlagError } from "../../common/flag-error.ts";
 import { isUnixUrl } from "./etcd-url.ts";
 import type { Settings } from "./settings.ts";
 
-const lastPort = 65_535;
+const maxPort = 65_535;
 
-/** Refuses a --control that is no port, and one of an etcd that only listens on unix sockets. Throws FlagError. */
+/** Throws FlagError if --control is not a port number, or if etcd listens only on Unix sockets. */
 export function checkControl(settings: Settings): void {
   const given = settings.text("control");
   if (given === "" && !settings.has("control")) return;
-  if (!/^\d{1,5}$/.test(given) || Number(given) > lastPort) {
+  if (!/^\d{1,5}$/.test(given) || Number(given) > maxPort) {
     throw new FlagError(configTexts.control(given));
   }
   const [first] = settings.urls("listen-client-urls");

@@ -11,11 +11,11 @@ const fieldTypes: ReadonlyMap<string, "int" | "bool"> = new Map([
 ]);
 
 /**
- * Refuses the same --enable-log-rotation as etcd; the files are not rotated here. Throws FlagError. Mirrors: etcd embed
- * setupLogRotation.
+ * Validates the log rotation flags as etcd does, although logs are not rotated here. Throws
+ * FlagError. Mirrors: etcd embed setupLogRotation.
  */
 export function checkLogRotation(outputs: readonly string[], configJson: string): void {
-  const files = outputs.filter((place) => !["default", "stderr", "stdout"].includes(place));
+  const files = outputs.filter((output) => !["default", "stderr", "stdout"].includes(output));
   if (files.length > 1 || (outputs.length === 1 && files.length === 0)) {
     throw new FlagError(configTexts.rotationNeedsFile);
   }
@@ -31,14 +31,14 @@ export function checkLogRotation(outputs: readonly string[], configJson: string)
     const type = fieldTypes.get(name);
     const isNull = value.kind === "literal" && value.raw === "null";
     if (type === undefined || isNull) continue;
-    const isFit =
+    const hasExpectedType =
       type === "int"
         ? value.kind === "number" && /^-?\d+$/.test(value.raw)
         : value.kind === "literal";
-    if (isFit) continue;
+    if (hasExpectedType) continue;
     const kind = value.kind === "literal" ? "bool" : value.kind;
-    const place = `Go struct field logRotationConfig.Logger.${name} of type ${type}`;
-    throw new FlagError(configTexts.rotationType(`json: cannot unmarshal ${kind} into ${place}`));
+    const field = `Go struct field logRotationConfig.Logger.${name} of type ${type}`;
+    throw new FlagError(configTexts.rotationType(`json: cannot unmarshal ${kind} into ${field}`));
   }
 }
 

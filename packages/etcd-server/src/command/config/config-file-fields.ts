@@ -1,20 +1,23 @@
 import { type FlagKind, flagTable } from "./flag-table.ts";
 
-/** A key of a configuration file: the Go struct that contains it, its Go type and the corresponding flag. */
+/**
+ * Describes a configuration file key: its Go struct and type, which appear in errors, and the
+ * matching flag.
+ */
 export interface FileField {
   readonly struct: "Config" | "configJSON";
   readonly type: string;
   readonly flag: string;
 }
 
-/** A key of a transport security block, and the corresponding flags for clients and peers. */
+/** Describes a key in a transport security block, with its matching client and peer flags. */
 export interface SecurityField {
   readonly type: string;
   readonly client: string;
   readonly peer: string;
 }
 
-const typeOfKind: { readonly [kind in FlagKind]?: string } = {
+const goTypeByKind: { readonly [kind in FlagKind]?: string } = {
   string: "string",
   bool: "bool",
   int: "int",
@@ -32,23 +35,26 @@ const typeOfKind: { readonly [kind in FlagKind]?: string } = {
   v2Deprecation: "config.V2DeprecationEnum",
 };
 
-/** Flags without a top-level key: those of the security blocks and those that a file does not support. */
-const noKeyOfTheirOwn =
+/**
+ * Matches flags that have no top-level key, because they are nested in a block or exist only on the
+ * command line.
+ */
+const withoutTopLevelKey =
   /^(cert-file|key-file|client-.*|trusted-ca-file|auto-tls|peer-.*|raft-.*|socket-.*|version|config-file|discovery-(?!proxy$|srv$|srv-name$).*|experimental-snapshot-catchup-entries)$/;
 
 const inConfigJson = (name: string, kind: FlagKind): boolean =>
   name !== "listen-metrics-urls" &&
   (["urls", "origins", "featureGates"].includes(kind) || name === "host-whitelist");
 
-/** Every key of the top level. Mirrors: etcd embed Config and configJSON. */
+/** All top-level keys. Mirrors: etcd embed Config and configJSON. */
 export const fileFields: ReadonlyMap<string, FileField> = new Map<string, FileField>([
   ...flagTable
-    .filter(([name]) => !noKeyOfTheirOwn.test(name))
+    .filter(([name]) => !withoutTopLevelKey.test(name))
     .map(([name, kind]): [string, FileField] => [
       name,
       {
         struct: inConfigJson(name, kind) ? "configJSON" : "Config",
-        type: name === "host-whitelist" ? "string" : (typeOfKind[kind] ?? "string"),
+        type: name === "host-whitelist" ? "string" : (goTypeByKind[kind] ?? "string"),
         flag: name,
       },
     ]),
@@ -58,7 +64,7 @@ export const fileFields: ReadonlyMap<string, FileField> = new Map<string, FileFi
   ],
 ]);
 
-/** Every key of a transport security block. Mirrors: etcd embed securityConfig. */
+/** All keys of a transport security block. Mirrors: etcd embed securityConfig. */
 export const securityFields: ReadonlyMap<string, SecurityField> = new Map([
   ...["cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file"].map(
     (name): [string, SecurityField] => [

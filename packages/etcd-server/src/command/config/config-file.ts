@@ -11,24 +11,24 @@ import { Settings } from "./settings.ts";
 type Json = { readonly [key: string]: unknown };
 
 /**
- * The settings in a YAML or JSON configuration file. Throws FlagError with etcd's texts; for errors in YAML itself they
- * may be ours. Mirrors: etcd embed ConfigFromFile.
+ * Reads a YAML or JSON configuration file. Throws FlagError with etcd's message, except for some
+ * YAML syntax errors. Mirrors: etcd embed ConfigFromFile.
  */
 export function readConfigFile(path: string): Settings {
   const root = readRoot(path);
   const values = new Map<string, FlagValue>();
   const reader = new FieldReader(values);
-  // Go reads the keys in the order of the JSON that it generates from the YAML.
+  // etcd converts the YAML to JSON with sorted keys, which determines the order of errors.
   for (const key of Object.keys(root).sort()) reader.read(key, root[key]);
-  reader.refuseFirst();
-  readTexts(values);
-  // For these two, the zero value counts as absent.
+  reader.throwFirstError();
+  parseListValues(values);
+  // For these two keys, Go's zero value means "not set".
   if (values.get("self-signed-cert-validity") === 0) values.delete("self-signed-cert-validity");
   if (values.get("initial-cluster-state") === "") values.delete("initial-cluster-state");
-  const discovers = ["discovery", "discovery-srv", "discovery-endpoints"].some((name) =>
+  const usesDiscovery = ["discovery", "discovery-srv", "discovery-endpoints"].some((name) =>
     values.has(name),
   );
-  if (discovers && values.get("initial-cluster") === "default=http://localhost:2380") {
+  if (usesDiscovery && values.get("initial-cluster") === "default=http://localhost:2380") {
     values.delete("initial-cluster");
   }
   return new Settings(values, explicitNames(root));
@@ -45,7 +45,7 @@ function readRoot(path: string): Json {
     const root = readYaml(text) ?? {};
     if (isObject(root)) return root;
     throw new FlagError(
-      configTexts.fileNotFitting(`${kindOf(root)} into Go value of type embed.configYAML`),
+      configTexts.fileTypeMismatch(`${jsonTypeName(root)} into Go value of type embed.configYAML`),
     );
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
@@ -56,7 +56,7 @@ function readRoot(path: string): Json {
 const isObject = (value: unknown): value is Json =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-function kindOf(value: unknown): string {
+function jsonTypeName(value: unknown): string {
   if (Array.isArray(value)) return "array";
   return typeof value === "boolean" ? "bool" : typeof value;
 }
@@ -70,16 +70,19 @@ const integerRange: { readonly [type: string]: readonly [number, number] } = {
   uint32: [0, 2 ** 32 - 1],
 };
 
-/** Converts JSON values to flag values; of several invalid ones the first is reported at the end, as in Go. */
+/**
+ * Converts JSON values to flag values. Like Go, it keeps going after an invalid value and reports
+ * the first one.
+ */
 class FieldReader {
   readonly #values: Map<string, FlagValue>;
-  #refusal: FlagError | undefined;
+  #firstError: FlagError | undefined;
 
   constructor(values: Map<string, FlagValue>) {
     this.#values = values;
   }
 
-  /** Like in Go, the case of names does not matter. */
+  /** Reads one top-level key. Keys are case-insensitive, as in Go. */
   read(key: string, value: unknown): void {
     const name = key.toLowerCase();
     const field = fileFields.get(name);
@@ -91,70 +94,73 @@ class FieldReader {
     else if (name === "discovery-config") this.#readDiscovery(value);
   }
 
-  refuseFirst(): void {
-    if (this.#refusal !== undefined) throw this.#refusal;
+  throwFirstError(): void {
+    if (this.#firstError !== undefined) throw this.#firstError;
   }
 
   #readSecurity(name: string, value: unknown, side: "client" | "peer"): void {
     const block = this.#object(value, "embed.securityConfig", `configYAML.configJSON.${name}`);
     for (const [key, field] of securityFields) {
-      const place = `securityConfig.configJSON.${name}.${key}`;
-      this.#set(field[side], block[key], field.type, place);
+      const fieldPath = `securityConfig.configJSON.${name}.${key}`;
+      this.#set(field[side], block[key], field.type, fieldPath);
     }
   }
 
   #readSocketOptions(value: unknown): void {
-    const place = "configYAML.Config.socket-options";
-    const block = this.#object(value, "transport.SocketOpts", place);
+    const fieldPath = "configYAML.Config.socket-options";
+    const block = this.#object(value, "transport.SocketOpts", fieldPath);
     for (const key of ["reuse-port", "reuse-address"]) {
       this.#set(`socket-${key}`, block[key], "bool", `SocketOpts.Config.socket-options.${key}`);
     }
   }
 
   #readDiscovery(value: unknown): void {
-    const place = "configYAML.Config.discovery-config";
-    const block = this.#object(value, "v3discovery.DiscoveryConfig", place);
-    const within = "DiscoveryConfig.Config.discovery-config";
-    this.#set("discovery-token", block["token"], "string", `${within}.token`);
-    this.#set("discovery-endpoints", block["endpoints"], "[]string", `${within}.endpoints`);
+    const fieldPath = "configYAML.Config.discovery-config";
+    const block = this.#object(value, "v3discovery.DiscoveryConfig", fieldPath);
+    const parentPath = "DiscoveryConfig.Config.discovery-config";
+    this.#set("discovery-token", block["token"], "string", `${parentPath}.token`);
+    this.#set("discovery-endpoints", block["endpoints"], "[]string", `${parentPath}.endpoints`);
   }
 
-  #object(value: unknown, type: string, place: string): Json {
+  #object(value: unknown, type: string, fieldPath: string): Json {
     if (value === null || value === undefined) return {};
     if (isObject(value)) return value;
-    this.#refuse(kindOf(value), place, type);
+    this.#fail(jsonTypeName(value), fieldPath, type);
     return {};
   }
 
-  #set(flag: string, value: unknown, type: string, place: string): void {
+  #set(flag: string, value: unknown, type: string, fieldPath: string): void {
     if (value === null || value === undefined) return;
     const range = integerRange[type];
-    if (type === "[]string") this.#setList(flag, value, place);
+    if (type === "[]string") this.#setList(flag, value, fieldPath);
     else if (range !== undefined && typeof value === "number") {
-      const isFit = Number.isInteger(value) && value >= range[0] && value <= range[1];
-      if (isFit) this.#values.set(flag, type === "time.Duration" ? value / 1e6 : value);
-      else this.#refuse(`number ${value}`, place, type);
+      const isInRange = Number.isInteger(value) && value >= range[0] && value <= range[1];
+      if (isInRange) this.#values.set(flag, type === "time.Duration" ? value / 1e6 : value);
+      else this.#fail(`number ${value}`, fieldPath, type);
     } else if (range === undefined && typeof value === (type === "bool" ? "boolean" : "string")) {
       this.#values.set(flag, value as FlagValue);
-    } else this.#refuse(kindOf(value), place, type);
+    } else this.#fail(jsonTypeName(value), fieldPath, type);
   }
 
-  #setList(flag: string, value: unknown, place: string): void {
+  #setList(flag: string, value: unknown, fieldPath: string): void {
     const items = Array.isArray(value) ? (value as unknown[]) : undefined;
     const wrong = items?.find((item) => typeof item !== "string");
-    if (items === undefined) this.#refuse(kindOf(value), place, "[]string");
-    else if (wrong !== undefined) this.#refuse(kindOf(wrong), place, "string");
+    if (items === undefined) this.#fail(jsonTypeName(value), fieldPath, "[]string");
+    else if (wrong !== undefined) this.#fail(jsonTypeName(wrong), fieldPath, "string");
     else this.#values.set(flag, items as string[]);
   }
 
-  #refuse(what: string, place: string, type: string): void {
-    const reason = `${what} into Go struct field ${place} of type ${type}`;
-    this.#refusal ??= new FlagError(configTexts.fileNotFitting(reason));
+  #fail(actual: string, fieldPath: string, type: string): void {
+    const reason = `${actual} into Go struct field ${fieldPath} of type ${type}`;
+    this.#firstError ??= new FlagError(configTexts.fileTypeMismatch(reason));
   }
 }
 
-/** URL lists in etcd's order, with etcd's names for them. */
-const urlKeys: readonly (readonly [flag: string, called: string])[] = [
+/**
+ * The keys that hold URL lists, in the order that etcd parses them, and their names in etcd's
+ * errors.
+ */
+const urlKeys: readonly (readonly [flag: string, label: string])[] = [
   ["listen-peer-urls", "listen-peer-urls"],
   ["listen-client-urls", "listen-client-urls"],
   ["listen-client-http-urls", "listen-client-http-urls"],
@@ -163,12 +169,15 @@ const urlKeys: readonly (readonly [flag: string, called: string])[] = [
   ["listen-metrics-urls", "listen-metrics-urls"],
 ];
 
-/** Texts that contain lists; an empty one sets nothing. Gates come first, and etcd panics because of an origin. */
-function readTexts(values: Map<string, FlagValue>): void {
-  const take = (
+/**
+ * Parses the string values that hold lists, in etcd's order. An empty string leaves the default in
+ * place.
+ */
+function parseListValues(values: Map<string, FlagValue>): void {
+  const convert = (
     flag: string,
     read: (text: string) => FlagValue,
-    refuse: (why: string) => FlagError,
+    fail: (reason: string) => FlagError,
   ) => {
     const text = values.get(flag);
     if (typeof text !== "string") return;
@@ -178,22 +187,25 @@ function readTexts(values: Map<string, FlagValue>): void {
       values.set(flag, read(text));
     } catch (error) {
       if (!(error instanceof GoValueError)) throw error;
-      throw refuse(error.message);
+      throw fail(error.message);
     }
   };
   const gates = (text: string) => parseFlagValue("featureGates", text);
-  take("feature-gates", gates, (reason) => new FlagError(reason));
+  convert("feature-gates", gates, (reason) => new FlagError(reason));
   const urls = (text: string) => parseEtcdUrls(text).map((url) => url.text);
-  for (const [flag, called] of urlKeys) {
-    take(flag, urls, (reason) => new FlagError(configTexts.fileUrls(called, reason), "plain"));
+  for (const [flag, label] of urlKeys) {
+    convert(flag, urls, (reason) => new FlagError(configTexts.fileUrls(label, reason), "plain"));
   }
   const origins = (text: string) => parseFlagValue("origins", text);
-  take("cors", origins, (reason) => new FlagError(configTexts.fileOrigins(reason), "panic"));
+  convert("cors", origins, (reason) => new FlagError(configTexts.fileOrigins(reason), "panic"));
   const hosts = (text: string) => parseFlagValue("uniqueStrings", text);
-  take("host-whitelist", hosts, (reason) => new FlagError(reason));
+  convert("host-whitelist", hosts, (reason) => new FlagError(reason));
 }
 
-/** The keys of the file, and those of the block for peers as flags. */
+/**
+ * Returns the names that the file sets explicitly, with peer security keys translated to flag
+ * names.
+ */
 function explicitNames(root: Json): ReadonlySet<string> {
   const peer = root["peer-transport-security"];
   const peerNames = isObject(peer) ? Object.keys(peer).map((key) => `peer-${key}`) : [];

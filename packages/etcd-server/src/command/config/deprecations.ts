@@ -1,6 +1,6 @@
-const goneIn37 = (flag: string, use: string) =>
+const removedIn37 = (flag: string, use: string) =>
   `--${flag} is deprecated in v3.6 and will be decommissioned in v3.7. Use '${use}' instead.`;
-const goneIn37Unversioned = (flag: string, use: string) =>
+const removedIn37Short = (flag: string, use: string) =>
   `--${flag} is deprecated in 3.6 and will be decommissioned in 3.7. Use ${use} instead.`;
 
 const renamed = [
@@ -29,37 +29,40 @@ export const deprecations: ReadonlyMap<string, string> = new Map([
     "--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.",
   ],
   ...renamed.map(
-    (name) => [`experimental-${name}`, goneIn37(`experimental-${name}`, `--${name}`)] as const,
+    (name) => [`experimental-${name}`, removedIn37(`experimental-${name}`, `--${name}`)] as const,
   ),
   ...tracing.map(
     (name) =>
-      [`experimental-${name}`, goneIn37Unversioned(`experimental-${name}`, `--${name}`)] as const,
+      [`experimental-${name}`, removedIn37Short(`experimental-${name}`, `--${name}`)] as const,
   ),
   [
     "experimental-compaction-sleep-interval",
-    goneIn37("experimental-compaction-sleep-interval", "compaction-sleep-interval"),
+    removedIn37("experimental-compaction-sleep-interval", "compaction-sleep-interval"),
   ],
   [
     "experimental-txn-mode-write-with-shared-buffer",
-    goneIn37(
+    removedIn37(
       "experimental-txn-mode-write-with-shared-buffer",
       "--feature-gates=TxnModeWriteWithSharedBuffer=true",
     ),
   ],
   [
     "experimental-compact-hash-check-enabled",
-    goneIn37Unversioned(
+    removedIn37Short(
       "experimental-compact-hash-check-enabled",
       "'--feature-gates=CompactHashCheck=true'",
     ),
   ],
   [
     "experimental-compact-hash-check-time",
-    goneIn37Unversioned("experimental-compact-hash-check-time", "'--compact-hash-check-time'"),
+    removedIn37Short("experimental-compact-hash-check-time", "'--compact-hash-check-time'"),
   ],
 ]);
 
-/** Flags with a new name in 3.6; both names at once are refused. Mirrors: etcd embed `experimentalFlagMigrationMap`. */
+/**
+ * Maps flags that 3.6 renamed to their new names. Setting both is an error. Mirrors: etcd embed
+ * `experimentalFlagMigrationMap`.
+ */
 export const renamedFlags: ReadonlyMap<string, string> = new Map(
   [
     "compact-hash-check-time",

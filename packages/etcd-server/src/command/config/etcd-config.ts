@@ -1,23 +1,23 @@
 import type { AccessRules } from "../../api/http/access-control.ts";
 import type { EtcdUrl } from "./etcd-url.ts";
 
-/** etcd's configuration, as far as it has an effect here. */
+/** The parts of etcd's configuration that have an effect in leaderlab. */
 export interface EtcdConfig {
-  /** How many members are started in this process. */
+  /** The number of members to start in this process. */
   readonly members: number;
-  /** Written when clients can connect; empty: no file. */
+  /** A file to write once clients can connect, or empty for none. */
   readonly readyFile: string;
-  /** The port of the control; empty for none. */
+  /** The port of the control API, or empty for none. */
   readonly control: string;
   readonly name: string;
   readonly dataDir: string;
   /**
-   * Whether the state of a real etcd in `dataDir` is read: only when the folder was asked for. The default one may be
-   * there because a real etcd was tried in the same place.
+   * Whether to load a real etcd's state from `dataDir`. This is false for the default directory,
+   * which may be left over from running a real etcd in the same working directory.
    */
   readonly readsDataDir: boolean;
   readonly listenClientUrls: readonly EtcdUrl[];
-  /** If given: HTTP is served here and no longer on `listenClientUrls`. */
+  /** If set, HTTP is served on these URLs and `listenClientUrls` serves only gRPC. */
   readonly listenClientHttpUrls: readonly EtcdUrl[];
   readonly listenMetricsUrls: readonly EtcdUrl[];
   readonly listenPeerUrls: readonly string[];
@@ -25,7 +25,7 @@ export interface EtcdConfig {
   readonly peerUrls: readonly string[];
   readonly cluster: ClusterConfig;
   readonly maxTxnOps: number;
-  /** 0: etcd's default; negative: no limit. */
+  /** The backend quota. 0 selects etcd's default, and a negative value disables the quota. */
   readonly quotaBytes: number;
   readonly maxLearners: number;
   readonly hasStrictReconfigCheck: boolean;
@@ -33,7 +33,7 @@ export interface EtcdConfig {
   readonly snapshotOnExit: boolean;
   readonly maxRequestBytes: number;
   readonly maxConcurrentStreams: number;
-  /** One and a half election timeouts in whole seconds, rounded up: etcd grants no shorter lease. */
+  /** The shortest lease that etcd grants: 1.5 election timeouts, rounded up to whole seconds. */
   readonly minLeaseTtlSeconds: number;
   readonly electionTimeoutMs: number;
   readonly watchProgressIntervalMs: number;
@@ -43,7 +43,7 @@ export interface EtcdConfig {
   readonly hasGateway: boolean;
   /** Whether /metrics includes the duration of calls. */
   readonly hasExtensiveMetrics: boolean;
-  /** Which HTTP requests are allowed. */
+  /** The CORS and host allow lists. */
   readonly access: AccessRules;
   readonly authToken: string;
   readonly authTokenTtlSeconds: number;
@@ -51,15 +51,15 @@ export interface EtcdConfig {
   readonly tls: TlsConfig;
 }
 
-/** The configured cluster; ours has one member. */
+/** The bootstrap settings, from the --initial-cluster flags. */
 export interface ClusterConfig {
   readonly token: string;
-  /** `name=url,name=url`, as given or etcd's default. */
+  /** The member list, as `name=url,name=url`. */
   readonly initial: string;
   readonly state: string;
 }
 
-/** When silent connections are pinged and how long an answer may take; 0 for either turns it off. */
+/** The gRPC keepalive settings. The server sends no pings if the interval or the timeout is 0. */
 export interface KeepaliveConfig {
   /** A client that pings more often is disconnected. */
   readonly minPingIntervalMs: number;
@@ -67,7 +67,7 @@ export interface KeepaliveConfig {
   readonly timeoutMs: number;
 }
 
-/** The keys of client ports, and which clients are accepted. */
+/** The TLS settings for client ports. */
 export interface TlsConfig {
   readonly isAuto: boolean;
   readonly selfSignedValidityYears: number;
@@ -77,13 +77,13 @@ export interface TlsConfig {
   readonly clientKeyFile: string;
   readonly trustedCaFile: string;
   readonly clientCertAuth: boolean;
-  /** Revoked certificates; read for each connection. */
+  /** The certificate revocation list, which is reread for each connection. */
   readonly crlFile: string;
   readonly allowedHostnames: readonly string[];
   readonly allowedCommonNames: readonly string[];
   /** `TLS1.2`, `TLS1.3`, or empty. */
   readonly minVersion: string;
   readonly maxVersion: string;
-  /** Go's names. */
+  /** Cipher suites, by their Go names. */
   readonly cipherSuites: readonly string[];
 }

@@ -5,7 +5,7 @@ import { configTexts } from "../../common/config-texts.ts";
 /** A URL on which etcd listens or that it advertises. */
 export interface EtcdUrl {
   readonly scheme: "http" | "https" | "unix" | "unixs";
-  /** `host:port`; for a unix socket the part before the first slash of its path. */
+  /** `host:port`. For a Unix socket, the part of its path before the first slash. */
   readonly host: string;
   readonly path: string;
   /** The URL as Go prints it. */
@@ -25,7 +25,7 @@ export function parseEtcdUrl(given: string): EtcdUrl {
   return { scheme, host, path, text };
 }
 
-/** URLs separated by commas, sorted as etcd sorts them. Throws GoValueError. */
+/** Parses a comma-separated list of URLs and sorts it as etcd does. Throws GoValueError. */
 export function parseEtcdUrls(text: string): readonly EtcdUrl[] {
   const urls = text.split(",").map(parseEtcdUrl);
   return urls.sort((one, other) => (one.text < other.text ? -1 : one.text > other.text ? 1 : 0));
@@ -47,11 +47,14 @@ export const isSecureUrl = ({ scheme }: EtcdUrl): boolean =>
 /** Whether a URL is a unix socket. */
 export const isUnixUrl = ({ scheme }: EtcdUrl): boolean => scheme === "unix" || scheme === "unixs";
 
-/** The address to listen on: `127.0.0.1:2379` or the path of a socket. Mirrors: etcd embed resolveURL. */
-export const addressOf = (url: EtcdUrl): string =>
+/** Returns the address to bind: `host:port` or a socket path. Mirrors: etcd embed resolveURL. */
+export const toBindAddress = (url: EtcdUrl): string =>
   isUnixUrl(url) ? url.host + url.path : url.host;
 
-/** Refuses URLs on which etcd cannot listen. Throws GoValueError. Mirrors: etcd embed checkBindURLs. */
+/**
+ * Throws GoValueError unless each URL's host is an IP address or `localhost`. Mirrors: etcd embed
+ * checkBindURLs.
+ */
 export function checkBindUrls(urls: readonly EtcdUrl[]): void {
   for (const url of urls) {
     if (isUnixUrl(url)) continue;
@@ -61,7 +64,7 @@ export function checkBindUrls(urls: readonly EtcdUrl[]): void {
   }
 }
 
-/** Refuses URLs that cannot be reached. Throws GoValueError. Mirrors: etcd embed checkHostURLs. */
+/** Throws GoValueError if a URL has no host. Mirrors: etcd embed checkHostURLs. */
 export function checkHostUrls(urls: readonly EtcdUrl[]): void {
   for (const url of urls) {
     const { host } = splitGoHostPort(url.host);

@@ -1,7 +1,7 @@
 import { GoValueError, parseGoBool } from "@leaderlab/golang";
 import { configTexts } from "../../common/config-texts.ts";
 
-/** Every gate of etcd 3.6 with its default. Mirrors: etcd server/features. */
+/** The feature gates of etcd 3.6 and their defaults. Mirrors: etcd server/features. */
 const gates: ReadonlyMap<string, { readonly stage: "alpha" | "beta"; readonly isOn: boolean }> =
   new Map([
     ["CompactHashCheck", { stage: "alpha", isOn: false }],
@@ -17,7 +17,10 @@ const stages: ReadonlyMap<string, "alpha" | "beta"> = new Map([
   ["AllBeta", "beta"],
 ]);
 
-/** The gates that replace old flags. Mirrors: etcd features.ExperimentalFlagToFeatureMap. */
+/**
+ * Maps deprecated flags to the gates that replace them. Mirrors: etcd
+ * features.ExperimentalFlagToFeatureMap.
+ */
 export const gateFlags: ReadonlyMap<string, string> = new Map([
   ["experimental-stop-grpc-service-on-defrag", "StopGRPCServiceOnDefrag"],
   ["experimental-initial-corrupt-check", "InitialCorruptCheck"],
@@ -27,7 +30,10 @@ export const gateFlags: ReadonlyMap<string, string> = new Map([
   ["experimental-enable-lease-checkpoint-persist", "LeaseCheckpointPersist"],
 ]);
 
-/** Parses a text such as `LeaseCheckpoint=true,AllBeta=false`. Throws GoValueError with etcd's text. */
+/**
+ * Parses a value such as `LeaseCheckpoint=true,AllBeta=false`. Throws GoValueError with etcd's
+ * message.
+ */
 export function parseFeatureGates(text: string): ReadonlyMap<string, boolean> {
   const set = new Map<string, boolean>();
   for (const pair of text.split(",").filter((part) => part !== "")) {
@@ -56,7 +62,7 @@ function readBool(gate: string, text: string): boolean {
   }
 }
 
-/** Whether a gate is on, with these settings. */
+/** Returns whether a gate is enabled, falling back to its default. */
 export function isGateOn(set: ReadonlyMap<string, boolean>, gate: string): boolean {
   return set.get(gate) ?? gates.get(gate)?.isOn ?? false;
 }

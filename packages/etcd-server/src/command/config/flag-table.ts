@@ -1,6 +1,7 @@
 /**
- * How a flag's value is parsed; numbers by their Go type. `strings`: a list as written; `uniqueStrings`: sorted,
- * without duplicates; `origins`: URLs, or a star; `former`: a flag of older versions, accepted and ignored.
+ * How a flag's value is parsed. Numeric kinds are named after their Go type. `strings` is a list in
+ * the given order, `uniqueStrings` is sorted and deduplicated, and `origins` is a list of URLs or
+ * `*`. `former` marks a flag from older versions that is accepted and ignored.
  */
 export type FlagKind =
   | "string"
@@ -22,8 +23,8 @@ export type FlagKind =
   | "former";
 
 /**
- * What a flag does here. `noEffect`: it configures something that an in-memory store does not have, or that a client
- * cannot see; it is accepted, and named in the log. `refused`: a client could see that it is missing.
+ * How leaderlab treats a flag. A `noEffect` flag configures something that clients cannot observe,
+ * so it is accepted and logged. A `refused` flag would change what clients see, so it is an error.
  */
 export type FlagEffect = "used" | "noEffect" | "refused";
 
@@ -172,7 +173,7 @@ export const flagTable: readonly (readonly [string, FlagKind, string, FlagEffect
   ["unsafe-no-fsync", "bool", "false", "noEffect"],
   ["version", "bool", "false", "used"],
   ["config-file", "string", "", "used"],
-  // Our own: a real etcd is one member, and always persists its state.
+  // These flags are specific to leaderlab.
   ["members", "uint", "1", "used"],
   ["control", "string", "", "used"],
   ["ready-file", "string", "", "used"],

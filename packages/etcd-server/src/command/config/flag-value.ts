@@ -12,13 +12,13 @@ import { parseEtcdUrls } from "./etcd-url.ts";
 import { parseFeatureGates } from "./feature-gates.ts";
 import type { FlagKind } from "./flag-table.ts";
 
-/** A parsed flag value; durations in milliseconds, lists and URLs as lists of strings. */
+/** A parsed flag value. Durations are in milliseconds, and URL lists are arrays of strings. */
 export type FlagValue = string | boolean | number | readonly string[];
 
 /** Parses a flag's value as its kind. Throws GoValueError with the reason that Go's flag package gives. */
 export function parseFlagValue(kind: FlagKind, text: string): FlagValue {
   const parse = parsers[kind];
-  if (!plainKinds.has(kind)) return parse(text);
+  if (!builtInKinds.has(kind)) return parse(text);
   try {
     return parse(text);
   } catch (error) {
@@ -26,8 +26,8 @@ export function parseFlagValue(kind: FlagKind, text: string): FlagValue {
   }
 }
 
-/** Kinds of Go's flag package, which replaces strconv's messages by its own. */
-const plainKinds: ReadonlySet<FlagKind> = new Set([
+/** The kinds built into Go's flag package, which replaces strconv's error messages with its own. */
+const builtInKinds: ReadonlySet<FlagKind> = new Set([
   "bool",
   "int",
   "int64",

@@ -8,19 +8,19 @@ import { type FlagValue, parseFlagValue } from "./flag-value.ts";
 /** Environment variables. */
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-/** The kind of every flag that etcd takes. */
+/** The kind of every flag that etcd accepts. */
 export const flagKinds: ReadonlyMap<string, FlagKind> = new Map<string, FlagKind>([
   ...flagTable.map(([name, kind]) => [name, kind] as const),
   ...formerFlags.map((name) => [name, "former"] as const),
 ]);
 
-/** `max-txn-ops` is ETCD_MAX_TXN_OPS. */
-export const variableOf = (flag: string): string =>
+/** Returns a flag's environment variable, such as ETCD_MAX_TXN_OPS for `max-txn-ops`. */
+export const toVariableName = (flag: string): string =>
   `ETCD_${flag.toUpperCase().replaceAll("-", "_")}`;
 
 /**
- * The settings of ETCD_… variables for flags that are not given, in the order of their names. The log says which were
- * used and which are unknown. Throws FlagError for an invalid value, and for a variable next to its flag. Mirrors: etcd
+ * Reads the ETCD_* environment variables, and logs which were used and which are unknown. Throws
+ * FlagError if a value is invalid, or if its flag is also on the command line. Mirrors: etcd
  * pkg/flags SetFlagsFromEnv, verifyEnv.
  */
 export function flagsFromEnvironment(
@@ -34,9 +34,9 @@ export function flagsFromEnvironment(
   }
   const set = new Map<string, FlagValue>();
   const used = new Set<string>();
-  let refusal: FlagError | undefined;
+  let lastError: FlagError | undefined;
   for (const [name, kind] of [...flagKinds].sort(([one], [other]) => (one < other ? -1 : 1))) {
-    const variable = variableOf(name);
+    const variable = toVariableName(name);
     const text = environment[variable] ?? "";
     if (given.has(name) || text === "") continue;
     used.add(variable);
@@ -46,11 +46,11 @@ export function flagsFromEnvironment(
     } catch (error) {
       if (!(error instanceof GoValueError)) throw error;
       const { message } = error;
-      // The last invalid one is reported.
-      refusal = new FlagError(configTexts.invalidVariable(goQuote(text), variable, message));
+      // Like etcd, report only the last invalid variable.
+      lastError = new FlagError(configTexts.invalidVariable(goQuote(text), variable, message));
     }
   }
-  const shadowed = new Set([...given].map(variableOf));
+  const shadowed = new Set([...given].map(toVariableName));
   for (const [variable, text = ""] of Object.entries(environment)) {
     if (used.has(variable)) continue;
     if (shadowed.has(variable)) {
@@ -60,6 +60,6 @@ export function flagsFromEnvironment(
     if (!variable.startsWith("ETCD_")) continue;
     log("warn", configTexts.unknownVariable, { "environment-variable": `${variable}=${text}` });
   }
-  if (refusal !== undefined) throw refusal;
+  if (lastError !== undefined) throw lastError;
   return set;
 }

@@ -3,7 +3,10 @@ import { FlagError } from "../../common/flag-error.ts";
 import type { FlagKind } from "./flag-table.ts";
 import { type FlagValue, parseFlagValue } from "./flag-value.ts";
 
-/** A given flag: `--name=value`, `--name value`, and the same with one dash. */
+/**
+ * A flag from the command line, written as `--name=value` or `--name value`, with one or two
+ * dashes.
+ */
 export interface GivenFlag {
   readonly name: string;
   readonly value: FlagValue;
@@ -14,43 +17,43 @@ export interface GoFlags {
   readonly flags: readonly GivenFlag[];
   /** The first argument that is not a flag, and everything after it. */
   readonly rest: readonly string[];
-  /** Whether help was requested; then nothing after that was read. */
+  /** Whether help was requested. Parsing stops at that argument. */
   readonly isHelp: boolean;
 }
 
 /**
- * Splits a command line like Go's flag package: a bool has no separate value, `--` ends the flags, and so does the
- * first argument that is not a flag. Throws FlagError with Go's text.
+ * Parses a command line like Go's flag package. Boolean flags take no separate value, and parsing
+ * stops at `--` or at the first positional argument. Throws FlagError with Go's message.
  */
 export function parseGoFlags(
   argv: readonly string[],
-  kindOf: (name: string) => FlagKind | undefined,
+  lookUpKind: (name: string) => FlagKind | undefined,
 ): GoFlags {
   const flags: GivenFlag[] = [];
-  let at = 0;
-  while (at < argv.length) {
-    const argument = argv[at] ?? "";
+  let index = 0;
+  while (index < argv.length) {
+    const argument = argv[index] ?? "";
     if (!/^-./.test(argument)) break;
-    at += 1;
+    index += 1;
     if (argument === "--") break;
     const [, name = "", hasValue, inline = ""] = /^--?([^=]*)(=)?(.*)$/s.exec(argument) ?? [];
     if (name === "" || name.startsWith("-"))
       throw new FlagError(goTexts.badFlagSyntax(argument), "usage");
-    const kind = kindOf(name);
+    const kind = lookUpKind(name);
     if (kind === undefined && (name === "help" || name === "h"))
       return { flags, rest: [], isHelp: true };
     if (kind === undefined) throw new FlagError(goTexts.unknownFlag(name), "usage");
     let text = inline;
     if (!hasValue && (kind === "bool" || kind === "former")) text = "true";
     else if (!hasValue) {
-      const next = argv[at];
+      const next = argv[index];
       if (next === undefined) throw new FlagError(goTexts.flagNeedsArgument(name), "usage");
       text = next;
-      at += 1;
+      index += 1;
     }
     flags.push({ name, value: readFlagValue(name, kind, text) });
   }
-  return { flags, rest: argv.slice(at), isHelp: false };
+  return { flags, rest: argv.slice(index), isHelp: false };
 }
 
 /** Parses a flag's value. Throws FlagError with the text of Go's flag package. */
@@ -59,7 +62,7 @@ function readFlagValue(name: string, kind: FlagKind, text: string): FlagValue {
     return parseFlagValue(kind, text);
   } catch (error) {
     if (!(error instanceof GoValueError)) throw error;
-    const say = kind === "bool" ? goTexts.invalidBooleanFlag : goTexts.invalidFlag;
-    throw new FlagError(say(goQuote(text), name, error.message), "usage");
+    const formatError = kind === "bool" ? goTexts.invalidBooleanFlag : goTexts.invalidFlag;
+    throw new FlagError(formatError(goQuote(text), name, error.message), "usage");
   }
 }

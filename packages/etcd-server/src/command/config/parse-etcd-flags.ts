@@ -14,7 +14,7 @@ import { parseGoFlags } from "./go-flags.ts";
 import { Settings } from "./settings.ts";
 import { checkGateFlags, checkRenamedFlags, validateSettings } from "./validate.ts";
 
-/** The command: to serve, or only to print something. */
+/** What the command line asks for: to serve, or to print the version or help. */
 export type EtcdCommand =
   | { readonly kind: "version" }
   | { readonly kind: "help" }
@@ -22,30 +22,30 @@ export type EtcdCommand =
       readonly kind: "serve";
       readonly config: EtcdConfig;
       readonly settings: Settings;
-      /** Given flags that have no effect here. */
+      /** The given flags that have no effect in leaderlab. */
       readonly withoutEffect: readonly string[];
     };
 
-/** Other programs in etcd's binary, chosen by the first argument. */
-const otherPrograms = ["gateway", "grpc-proxy"];
+/** Subcommands of the real etcd binary that are not simulated. */
+const subcommands = ["gateway", "grpc-proxy"];
 
-/** What parsing a command line needs. */
+/** The dependencies of `parseEtcdFlags`. */
 export interface EtcdEnvironment {
   readonly variables: Variables;
-  /** Receives warnings, and is configured as soon as its settings are known. */
+  /** Receives warnings. It is configured as soon as the logging flags are parsed. */
   readonly serverLog: ServerLog;
 }
 
 /**
- * Reads etcd's command line, then its ETCD_… variables or, if one is named, its configuration file, which replaces
- * both. Throws FlagError with etcd's text. Mirrors: etcd etcdmain config.parse.
+ * Parses etcd's command line and ETCD_* variables. A configuration file, if given, replaces both.
+ * Throws FlagError with etcd's message. Mirrors: etcd etcdmain config.parse.
  */
 export async function parseEtcdFlags(
   argv: readonly string[],
   { variables, serverLog }: EtcdEnvironment,
 ): Promise<EtcdCommand> {
   const [program = ""] = argv;
-  if (otherPrograms.includes(program)) throw new FlagError(configTexts.notSimulated(program));
+  if (subcommands.includes(program)) throw new FlagError(configTexts.notSimulated(program));
   const { flags, rest, isHelp } = parseGoFlags(argv, (name) => flagKinds.get(name));
   if (isHelp) return { kind: "help" };
   if (rest[0] !== undefined) throw new FlagError(configTexts.notAFlag(goQuote(rest[0])));
@@ -54,7 +54,7 @@ export async function parseEtcdFlags(
   const file = String(given.get("config-file") || variables["ETCD_CONFIG_FILE"] || "");
   const settings =
     file === "" ? fromCommandLine(given, variables, serverLog) : await fromFile(file, serverLog);
-  refuseUnsimulated(settings);
+  rejectUnsupportedFlags(settings);
   checkMembers(settings);
   checkControl(settings);
   return {
@@ -78,32 +78,39 @@ function fromCommandLine(
   if (fallback === "proxy") throw new FlagError(configTexts.proxyFallback(goQuote(fallback)));
   checkRenamedFlags(settings);
   serverLog.configure(settings);
-  const refusal = attempt(() => validateSettings({ settings, log: serverLog.log, isFile: false }));
+  const validationError = catchFlagError(() =>
+    validateSettings({ settings, log: serverLog.log, isFile: false }),
+  );
   checkWarningDurations(settings, serverLog);
-  warnOfDeprecated(settings, serverLog);
-  if (refusal !== undefined) throw refusal;
+  warnAboutDeprecatedFlags(settings, serverLog);
+  if (validationError !== undefined) throw validationError;
   return settings;
 }
 
-/** A file that is refused is reported as if none of it had been read, including its log settings. */
+/**
+ * Reads the settings from a file. If it is invalid, the error is logged with the default log
+ * settings.
+ */
 async function fromFile(path: string, serverLog: ServerLog): Promise<Settings> {
   const { readConfigFile } = await import("./config-file.ts");
   const settings = readConfigFile(path);
   checkGateFlags(settings);
   checkRenamedFlags(settings);
   serverLog.configure(settings);
-  const refusal = attempt(() => validateSettings({ settings, log: serverLog.log, isFile: true }));
-  if (refusal !== undefined) {
+  const validationError = catchFlagError(() =>
+    validateSettings({ settings, log: serverLog.log, isFile: true }),
+  );
+  if (validationError !== undefined) {
     serverLog.close();
-    throw refusal;
+    throw validationError;
   }
   serverLog.log("info", configTexts.fileLoaded, { path });
   checkWarningDurations(settings, serverLog);
-  warnOfDeprecated(settings, serverLog);
+  warnAboutDeprecatedFlags(settings, serverLog);
   return settings;
 }
 
-function attempt(check: () => void): FlagError | undefined {
+function catchFlagError(check: () => void): FlagError | undefined {
   try {
     check();
     return undefined;
@@ -121,12 +128,12 @@ function checkWarningDurations(settings: Settings, { log }: ServerLog): void {
   log("warn", configTexts.oldWarningDuration);
 }
 
-function warnOfDeprecated({ explicit }: Settings, { log }: ServerLog): void {
+function warnAboutDeprecatedFlags({ explicit }: Settings, { log }: ServerLog): void {
   for (const [name, text] of deprecations) if (explicit.has(name)) log("warn", text);
 }
 
-/** A flag whose absence a client could see is refused by name rather than ignored. */
-function refuseUnsimulated(settings: Settings): void {
+/** Rejects flags that cannot be ignored safely, because clients would notice the difference. */
+function rejectUnsupportedFlags(settings: Settings): void {
   for (const [name, , , effect] of flagTable) {
     if (effect !== "refused" || !settings.has(name)) continue;
     const value = settings.text(name);

@@ -5,29 +5,32 @@ import type { EtcdConfig } from "./etcd-config.ts";
 
 const hourMs = 3_600_000;
 
-/** How much history to keep; undefined: all. Throws GoValueError. Mirrors: etcd embed parseCompactionRetention. */
+/**
+ * Parses the auto-compaction flags. Returns undefined if compaction is off. Throws GoValueError.
+ * Mirrors: etcd embed parseCompactionRetention.
+ */
 export function parseRetention({
   mode,
   retention,
 }: EtcdConfig["autoCompaction"]): AutoCompaction | undefined {
-  const count = wholeNumber(retention);
+  const count = parseCount(retention);
   const isPeriodic = mode === "periodic";
   if (count === 0) return undefined;
   if (count !== undefined) {
     return isPeriodic ? { mode, periodMs: count * hourMs } : { mode: "revision", revisions: count };
   }
-  const nanoseconds = durationOf(retention);
+  const nanoseconds = parseDuration(retention);
   if (nanoseconds === 0n) return undefined;
   if (nanoseconds < 0n) {
     throw new GoValueError(configTexts.notSimulated(`--auto-compaction-retention=${retention}`));
   }
-  // etcd also accepts a duration as a number of revisions: its nanoseconds.
+  // In revision mode, etcd treats a duration's nanoseconds as the number of revisions.
   return isPeriodic
     ? { mode, periodMs: toMs(nanoseconds) }
     : { mode: "revision", revisions: Number(nanoseconds) };
 }
 
-function durationOf(text: string): bigint {
+function parseDuration(text: string): bigint {
   try {
     return parseGoDuration(text);
   } catch (error) {
@@ -35,7 +38,7 @@ function durationOf(text: string): bigint {
   }
 }
 
-function wholeNumber(text: string): number | undefined {
+function parseCount(text: string): number | undefined {
   try {
     const value = parseGoInteger(text, { bits: 64, isSigned: true, anyBase: false });
     return value < 0n ? undefined : Number(value);

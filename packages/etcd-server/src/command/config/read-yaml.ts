@@ -5,18 +5,18 @@ export class YamlError extends Error {
   override readonly name = "YamlError";
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
+// biome-ignore lint/suspicious/noControlCharactersInRegex: matching them is the point.
 const controlCharacters = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
 /**
- * The first document of a YAML or JSON text, in YAML 1.1 as etcd reads it (`yes` is true); of a duplicate key the last
- * value counts. Throws YamlError: common mistakes with the text of Go's library, others with that of ours.
+ * Parses the first document of a YAML or JSON text as etcd does: YAML 1.1, where `yes` is true, and
+ * the last duplicate key wins. Throws YamlError, with go-yaml's message for common mistakes.
  */
 export function readYaml(text: string): unknown {
   if (controlCharacters.test(text)) throw new YamlError("control characters are not allowed");
   const document = parseDocument(text, { version: "1.1", merge: true, uniqueKeys: false });
   const error = document.errors.find(({ code }) => code !== "MULTIPLE_DOCS");
-  if (error !== undefined) throw new YamlError(reasonOf(error, text));
+  if (error !== undefined) throw new YamlError(toGoYamlMessage(error, text));
   const [warning] = document.warnings;
   if (warning !== undefined) throw new YamlError(plainMessage(warning));
   try {
@@ -28,8 +28,10 @@ export function readYaml(text: string): unknown {
   }
 }
 
-/** Mirrors: go-yaml, whose scanner counts lines from the second on and leaves out the first. */
-function reasonOf(error: YAMLError, text: string): string {
+/**
+ * Rewrites a parse error in the style of go-yaml, which omits the line number for the first line.
+ */
+function toGoYamlMessage(error: YAMLError, text: string): string {
   const line = error.linePos?.[0].line ?? 1;
   const at = line > 1 ? `line ${line}: ` : "";
   const message = plainMessage(error);

@@ -4,14 +4,14 @@ import { gateFlags, isGateOn, parseFeatureGates } from "./feature-gates.ts";
 import { flagTable } from "./flag-table.ts";
 import { type FlagValue, parseFlagValue } from "./flag-value.ts";
 
-/** Settings that a configuration file has and the command line does not. */
+/** List settings that exist only in the configuration file. */
 const fileOnlyLists: readonly string[] = ["client-cert-allowed-cn"];
 
 const rows = new Map(flagTable.map((row) => [row[0], row]));
 
-/** All settings, wherever they come from, with etcd's defaults for the rest. */
+/** The settings from flags, environment variables or a file, with etcd's defaults for the rest. */
 export class Settings {
-  /** Names that were set, for etcd's messages; a file may have names that are not flags. */
+  /** The names that were set explicitly. A configuration file may set names that are not flags. */
   readonly explicit: ReadonlySet<string>;
   readonly #values: ReadonlyMap<string, FlagValue>;
 
@@ -24,7 +24,7 @@ export class Settings {
     return this.#values.has(name);
   }
 
-  /** Whether it was set to something else than its default or nothing. */
+  /** Returns whether the setting has a non-empty value that differs from its default. */
   isChanged(name: string): boolean {
     const text = this.text(name);
     return this.has(name) && text !== "" && text !== String(this.#default(name));
@@ -34,7 +34,7 @@ export class Settings {
     return String(this.#value(name));
   }
 
-  /** A number, or a duration in milliseconds. */
+  /** Returns a number, or a duration in milliseconds. */
   number(name: string): number {
     return Number(this.#value(name));
   }
@@ -48,20 +48,22 @@ export class Settings {
     return Array.isArray(value) ? (value as readonly string[]) : [];
   }
 
-  /** The URLs of a flag; an empty value keeps the default. */
+  /** Returns a flag's URLs, or its default if the value is empty. */
   urls(name: string): readonly EtcdUrl[] {
     const given = this.list(name);
     const texts = given.length > 0 ? given : (this.#default(name) as readonly string[]);
     return texts.map(parseEtcdUrl);
   }
 
-  /** The name under which a flag was set: the old one if that was used, else the new one. */
+  /** Returns the `experimental-` name of a renamed flag if that was set, and otherwise `name`. */
   current(name: string): string {
     const old = `experimental-${name}`;
     return renamedFlags.has(old) && this.has(old) ? old : name;
   }
 
-  /** The gates that were set, by --feature-gates and by old flags. */
+  /**
+   * Returns the feature gates set by --feature-gates and by the deprecated flags that they replace.
+   */
   gates(): ReadonlyMap<string, boolean> {
     const set = new Map(parseFeatureGates(this.text("feature-gates")));
     for (const [flag, gate] of gateFlags) if (this.has(flag)) set.set(gate, this.flag(flag));

@@ -1,5 +1,5 @@
 import { version } from "../../common/version.ts";
-import { flagPurposes } from "./flag-purposes.ts";
+import { flagDescriptions } from "./flag-descriptions.ts";
 import { flagTable } from "./flag-table.ts";
 
 /** Printed after a command line that cannot be parsed. */
@@ -9,16 +9,16 @@ export const usage = `Usage:
     Start an etcd-compatible server in memory.
 
   leaderlab etcd --members 3
-    Start a cluster of several members, each with a port of its own.
+    Start a cluster of several members, each on its own port.
 
   leaderlab etcd --version
-    Show the version of etcd that is served.
+    Show the etcd version that is simulated.
 
   leaderlab etcd -h | --help
     Show every flag.
 
   leaderlab etcd --config-file FILE
-    Take everything from a file of YAML or JSON; other flags and variables are passed over then.
+    Read all settings from a YAML or JSON file. Other flags and variables are then ignored.
 `;
 
 const effects = {
@@ -41,7 +41,9 @@ const groups: ReadonlyMap<string, string> = new Map([
   ["members", "Leaderlab's own"],
 ]);
 
-/** Every flag in etcd's groups, with its default, its purpose and its effect here. */
+/**
+ * Returns the help text, which lists every flag in etcd's groups with its default and description.
+ */
 export function helpText(): string {
   const flags = flagTable
     .filter(([name]) => name !== "version" && name !== "config-file")
@@ -49,13 +51,13 @@ export function helpText(): string {
       const group = groups.get(name);
       const heading = group === undefined ? "" : `\n${group}:\n`;
       const shown = name === "data-dir" ? "NAME.etcd" : value;
-      const purpose = flagPurposes[name] ?? `A value of type ${kind}.`;
-      return `${heading}  --${name} '${shown}'\n    ${purpose}${effects[effect]}\n`;
+      const description = flagDescriptions[name] ?? `A value of type ${kind}.`;
+      return `${heading}  --${name} '${shown}'\n    ${description}${effects[effect]}\n`;
     });
   return flags.join("");
 }
 
-/** The four lines of `etcd --version`; harnesses parse the first. */
+/** Returns the output of `etcd --version`. Test harnesses parse its first line. */
 export function versionText(): string {
   return [
     `etcd Version: ${version}`,

@@ -7,19 +7,22 @@ import { checkBindUrls, checkHostUrls } from "./etcd-url.ts";
 import { gateFlags, isGateOn, parseFeatureGates } from "./feature-gates.ts";
 import type { Settings } from "./settings.ts";
 
-/** etcd's longest election timeout. */
-const longestElectionMs = 50_000;
+/** The largest election timeout that etcd accepts. */
+const maxElectionMs = 50_000;
 const maxSamplesPerMillion = 1_000_000;
 
-/** What a check needs. */
-interface Checked {
+/** The input to the validation steps. */
+interface ValidationContext {
   readonly settings: Settings;
   readonly log: Log;
-  /** A configuration file may listen without advertising. */
+  /** Whether the settings come from a file, which may set listen URLs without advertise URLs. */
   readonly isFile: boolean;
 }
 
-/** Refuses an old flag next to the gate that replaced it. Mirrors: etcd SetFeatureGatesFromExperimentalFlags. */
+/**
+ * Rejects a deprecated flag that is set together with the gate that replaced it. Mirrors: etcd
+ * SetFeatureGatesFromExperimentalFlags.
+ */
 export function checkGateFlags(settings: Settings): void {
   const text = settings.text("feature-gates");
   const set = parseFeatureGates(text);
@@ -30,35 +33,35 @@ export function checkGateFlags(settings: Settings): void {
   }
 }
 
-/** Refuses a flag given under both its old and its new name. */
+/** Rejects a flag that is set under both its old and its new name. */
 export function checkRenamedFlags({ explicit }: Settings): void {
-  for (const [old, now] of renamedFlags) {
-    if (explicit.has(old) && explicit.has(now)) {
-      throw new FlagError(configTexts.bothOldAndNew(old, now));
+  for (const [old, renamed] of renamedFlags) {
+    if (explicit.has(old) && explicit.has(renamed)) {
+      throw new FlagError(configTexts.bothOldAndNew(old, renamed));
     }
   }
 }
 
 /**
- * Refuses inconsistent settings, in the order of etcd's checks; warns about some others. Throws FlagError. Mirrors:
- * etcd embed Config.Validate.
+ * Validates the settings in the same order as etcd, and logs its warnings. Throws FlagError.
+ * Mirrors: etcd embed Config.Validate.
  */
-export function validateSettings(checked: Checked): void {
+export function validateSettings(context: ValidationContext): void {
   try {
-    checkUrls(checked);
-    checkBootstrap(checked.settings);
-    checkTimes(checked);
-    checkCompaction(checked.settings);
-    checkTracing(checked.settings);
-    checkFeatures(checked);
-    checkTls(checked.settings);
+    checkUrls(context);
+    checkBootstrap(context.settings);
+    checkTimeouts(context);
+    checkCompaction(context.settings);
+    checkTracing(context.settings);
+    checkFeatures(context);
+    checkTls(context.settings);
   } catch (error) {
     if (!(error instanceof GoValueError)) throw error;
     throw new FlagError(error.message);
   }
 }
 
-function checkUrls({ settings, log }: Checked): void {
+function checkUrls({ settings, log }: ValidationContext): void {
   checkBindUrls(settings.urls("listen-peer-urls"));
   checkBindUrls(settings.urls("listen-client-urls"));
   const httpUrls = settings.urls("listen-client-http-urls");
@@ -76,7 +79,10 @@ function checkUrls({ settings, log }: Checked): void {
   }
 }
 
-/** Flags of etcd's own discovery service; they are refused by name later. */
+/**
+ * The flags of etcd's v3 discovery service. They are validated here and rejected later as
+ * unsupported.
+ */
 const discoveryFlags = ["cert", "key", "cacert", "user", "password"].map(
   (name) => `discovery-${name}`,
 );
@@ -87,13 +93,13 @@ function checkBootstrap(settings: Settings): void {
     throw new FlagError(configTexts.clusterState(goQuote(state)));
   }
   const endpoints = settings.list("discovery-endpoints");
-  const ways = [
+  const bootstrapMethods = [
     settings.text("discovery") !== "",
     settings.has("initial-cluster") && settings.text("initial-cluster") !== "",
     settings.text("discovery-srv") !== "",
     endpoints.length > 0,
   ];
-  if (ways.filter((isGiven) => isGiven).length > 1) {
+  if (bootstrapMethods.filter((isGiven) => isGiven).length > 1) {
     throw new FlagError(configTexts.severalBootstraps);
   }
   const hasToken = settings.text("discovery-token") !== "";
@@ -102,13 +108,13 @@ function checkBootstrap(settings: Settings): void {
   if (settings.text("discovery-proxy") !== "" && hasV3) {
     throw new FlagError(configTexts.bothDiscoveries);
   }
-  if (hasToken !== endpoints.length > 0) throw new FlagError(configTexts.halfDiscovery);
+  if (hasToken !== endpoints.length > 0) throw new FlagError(configTexts.incompleteDiscovery);
   if (endpoints.some((endpoint) => endpoint.trim() === "")) {
     throw new FlagError(configTexts.emptyDiscoveryEndpoint);
   }
 }
 
-function checkTimes({ settings, isFile }: Checked): void {
+function checkTimeouts({ settings, isFile }: ValidationContext): void {
   const heartbeatMs = settings.number("heartbeat-interval");
   const electionMs = settings.number("election-timeout");
   if (heartbeatMs === 0) throw new FlagError(configTexts.heartbeat(heartbeatMs));
@@ -116,12 +122,12 @@ function checkTimes({ settings, isFile }: Checked): void {
   if (5 * heartbeatMs > electionMs) {
     throw new FlagError(configTexts.electionTooShort(electionMs, heartbeatMs));
   }
-  if (electionMs > longestElectionMs) {
-    throw new FlagError(configTexts.electionTooLong(electionMs, longestElectionMs));
+  if (electionMs > maxElectionMs) {
+    throw new FlagError(configTexts.electionTooLong(electionMs, maxElectionMs));
   }
   if (isFile || !settings.has("listen-client-urls") || settings.has("advertise-client-urls"))
     return;
-  // Several members advertise where they listen.
+  // With --members, the advertise URLs default to the listen URLs.
   if (settings.number("members") > 1) return;
   throw new FlagError(configTexts.advertiseMissing);
 }
@@ -141,7 +147,7 @@ function checkTracing(settings: Settings): void {
   throw new FlagError(configTexts.tracing(configTexts.samplingTooHigh(maxSamplesPerMillion)));
 }
 
-function checkFeatures({ settings, log }: Checked): void {
+function checkFeatures({ settings, log }: ValidationContext): void {
   const isOn = settings.isGateOn("LeaseCheckpoint");
   const isPersisted = settings.isGateOn("LeaseCheckpointPersist");
   if (isOn && !isPersisted) log("warn", configTexts.checkpointWithoutPersist);
@@ -157,13 +163,17 @@ function checkFeatures({ settings, log }: Checked): void {
 }
 
 function checkTls(settings: Settings): void {
-  const [least, most] = [settings.text("tls-min-version"), settings.text("tls-max-version")];
-  for (const version of [least, most]) {
+  const [minVersion, maxVersion] = [
+    settings.text("tls-min-version"),
+    settings.text("tls-max-version"),
+  ];
+  for (const version of [minVersion, maxVersion]) {
     if (version === "" || version === "TLS1.2" || version === "TLS1.3") continue;
     throw new FlagError(configTexts.tlsVersion(goQuote(version)));
   }
-  if (most !== "" && least > most) throw new FlagError(configTexts.tlsVersionOrder(least, most));
-  if (least === "TLS1.3" && settings.list("cipher-suites").length > 0) {
+  if (maxVersion !== "" && minVersion > maxVersion)
+    throw new FlagError(configTexts.tlsVersionOrder(minVersion, maxVersion));
+  if (minVersion === "TLS1.3" && settings.list("cipher-suites").length > 0) {
     throw new FlagError(configTexts.suitesWithTls13);
   }
 }

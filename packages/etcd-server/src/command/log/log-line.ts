@@ -1,6 +1,6 @@
 import type { LogLevel } from "../../common/log.ts";
 
-/** The content of one line. */
+/** One log entry, before formatting. */
 export interface LogEntry {
   readonly level: LogLevel;
   readonly message: string;
@@ -8,7 +8,9 @@ export interface LogEntry {
   readonly unixMs: number;
 }
 
-/** The position of a message in etcd's source, which log viewers show. Mirrors: etcd 3.6.16. */
+/**
+ * Maps messages to their location in etcd's source, for the `caller` field. Mirrors: etcd 3.6.16.
+ */
 const callers: ReadonlyMap<string, string> = new Map([
   ["Running: ", "etcdmain/etcd.go:64"],
   ["failed to verify flags", "etcdmain/etcd.go:66"],
@@ -39,19 +41,29 @@ const callers: ReadonlyMap<string, string> = new Map([
   ["closed etcd server", "embed/etcd.go:428"],
 ]);
 
-const callerOf = (message: string): string => callers.get(message) ?? "leaderlab/etcd";
+const findCaller = (message: string): string => callers.get(message) ?? "leaderlab/etcd";
 
-const moment = (unixMs: number): string => new Date(unixMs).toISOString().replace("Z", "000Z");
+const formatTimestamp = (unixMs: number): string =>
+  new Date(unixMs).toISOString().replace("Z", "000Z");
 
-/** `{"level":"info","ts":…,"caller":…,"msg":…, …}`: UTC, microseconds, as etcd's zap writes it. */
+/** Formats an entry as a JSON line like etcd's zap logger, with a UTC timestamp in microseconds. */
 export function jsonLogLine({ level, message, fields, unixMs }: LogEntry): string {
-  const said = { level, ts: moment(unixMs), caller: callerOf(message), msg: message, ...fields };
-  return `${JSON.stringify(said)}\n`;
+  const record = {
+    level,
+    ts: formatTimestamp(unixMs),
+    caller: findCaller(message),
+    msg: message,
+    ...fields,
+  };
+  return `${JSON.stringify(record)}\n`;
 }
 
-/** The same for people: columns, and the fields as JSON with spaces. Mirrors: zap's console encoder. */
+/**
+ * Formats an entry as tab-separated columns, followed by its fields as JSON. Mirrors: zap's console
+ * encoder.
+ */
 export function consoleLogLine({ level, message, fields, unixMs }: LogEntry): string {
-  const columns = [moment(unixMs), level, callerOf(message), message];
+  const columns = [formatTimestamp(unixMs), level, findCaller(message), message];
   if (Object.keys(fields).length > 0) columns.push(spacedJson(fields));
   return `${columns.join("\t")}\n`;
 }

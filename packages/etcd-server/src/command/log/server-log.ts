@@ -8,51 +8,64 @@ import { checkLogRotation } from "../config/check-log-rotation.ts";
 import type { Settings } from "../config/settings.ts";
 import { consoleLogLine, jsonLogLine } from "./log-line.ts";
 
-/** The outputs of a process. */
+/** The standard output and standard error of a process. */
 export interface LogStreams {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
 }
 
-/** The log of a server: it works before the configuration is read, and then follows it. */
+/**
+ * The server's logger. It starts with default settings, so that it can be used before the flags are
+ * parsed.
+ */
 export interface ServerLog {
   readonly log: Log;
   /** Applies --logger, --log-level, --log-format and --log-outputs. Throws FlagError with etcd's text. */
   configure(settings: Settings): void;
-  /** Closes its files; later lines go to stderr. */
+  /** Closes any log files. Later lines go to stderr. */
   close(): void;
 }
 
-const ranks: readonly (LogLevel | "none")[] = ["debug", "info", "warn", "error", "fatal", "none"];
+const levelOrder: readonly (LogLevel | "none")[] = [
+  "debug",
+  "info",
+  "warn",
+  "error",
+  "fatal",
+  "none",
+];
 
-/** What is written and where. */
+/** The minimum level, format and outputs of the log. */
 interface Destination {
-  readonly least: LogLevel | "none";
+  readonly minLevel: LogLevel | "none";
   readonly line: typeof jsonLogLine;
   readonly write: readonly ((text: string) => void)[];
 }
 
-/** A log in etcd's format: JSON lines of level info and above on stderr, until it is configured. */
+/**
+ * Creates a logger that writes etcd-style JSON lines to stderr at level info, until it is
+ * configured.
+ */
 export function createServerLog(streams: LogStreams, clock: Pick<Clock, "unixNow">): ServerLog {
-  const first: Destination = { least: "info", line: jsonLogLine, write: [streams.err] };
+  const defaults: Destination = { minLevel: "info", line: jsonLogLine, write: [streams.err] };
   const files = new Set<number>();
-  let destination = first;
+  let destination = defaults;
   return {
     log(level, message, fields = {}) {
-      const { least, line, write } = destination;
-      if (ranks.indexOf(level) < ranks.indexOf(least)) return;
+      const { minLevel, line, write } = destination;
+      if (levelOrder.indexOf(level) < levelOrder.indexOf(minLevel)) return;
       const text = line({ level, message, fields, unixMs: clock.unixNow() });
       for (const writeTo of write) writeTo(text);
     },
     configure(settings) {
       checkLogger(settings);
-      const least = readLevel(settings.text("log-level"));
+      const minLevel = readLevel(settings.text("log-level"));
       const line = readFormat(settings.text("log-format"));
       const outputs = mergeOutputs(settings.list("log-outputs"));
-      destination = { least, line, write: openOutputs(outputs, streams, files) };
+      destination = { minLevel, line, write: openOutputs(outputs, streams, files) };
     },
     close() {
-      destination = first;
+      destination = defaults;
       for (const file of files) closeSync(file);
       files.clear();
     },
@@ -75,7 +88,7 @@ function checkLogger(settings: Settings): void {
   throw new FlagError(configTexts.notSimulated("--log-outputs=systemd/journal"));
 }
 
-/** The names of zap's levels; etcd panics for any other. */
+/** Maps zap's level names to ours. etcd panics on any other name. */
 const levels: { readonly [name: string]: LogLevel | "none" } = {
   "": "info",
   debug: "debug",
@@ -99,10 +112,10 @@ function readFormat(text: string): typeof jsonLogLine {
   throw new FlagError(configTexts.logFormat(text));
 }
 
-/** Without duplicates; /dev/null silences all. Mirrors: etcd logutil mergePaths. */
+/** Deduplicates the outputs. /dev/null silences all of them. Mirrors: etcd logutil mergePaths. */
 function mergeOutputs(outputs: readonly string[]): readonly string[] {
   if (outputs.includes("/dev/null")) return [];
-  return [...new Set(outputs.map((place) => (place === "default" ? "stderr" : place)))].sort();
+  return [...new Set(outputs.map((output) => (output === "default" ? "stderr" : output)))].sort();
 }
 
 function openOutputs(
@@ -110,19 +123,19 @@ function openOutputs(
   { out, err }: LogStreams,
   files: Set<number>,
 ): readonly ((text: string) => void)[] {
-  return outputs.map((place) => {
-    if (place === "stderr") return err;
-    if (place === "stdout") return out;
-    const file = openFile(place);
+  return outputs.map((output) => {
+    if (output === "stderr") return err;
+    if (output === "stdout") return out;
+    const file = openFile(output);
     files.add(file);
     return (text) => {
-      writeWhole(file, text);
+      writeIgnoringErrors(file, text);
     };
   });
 }
 
-/** A full disk must not stop the server. */
-function writeWhole(file: number, text: string): void {
+/** Writes to a log file and ignores errors, because a full disk must not stop the server. */
+function writeIgnoringErrors(file: number, text: string): void {
   try {
     writeSync(file, text);
   } catch {
@@ -131,21 +144,21 @@ function writeWhole(file: number, text: string): void {
 }
 
 /** Mirrors: zap.Open. */
-function openFile(place: string): number {
-  const refuse = (reason: string) => new FlagError(configTexts.logSink(goQuote(place), reason));
-  let path = place;
+function openFile(output: string): number {
+  const sinkError = (reason: string) => new FlagError(configTexts.logSink(goQuote(output), reason));
+  let path = output;
   try {
-    const url = parseGoUrl(place);
+    const url = parseGoUrl(output);
     if (url.scheme !== "" && url.scheme !== "file")
-      throw refuse(configTexts.noSink(goQuote(url.scheme)));
+      throw sinkError(configTexts.noSink(goQuote(url.scheme)));
     if (url.scheme === "file") path = url.path;
   } catch (error) {
-    if (error instanceof GoValueError) throw refuse(error.message);
+    if (error instanceof GoValueError) throw sinkError(error.message);
     throw error;
   }
   try {
     return openSync(path, "a", 0o666);
   } catch (error) {
-    throw refuse(goFileError("open", path, error));
+    throw sinkError(goFileError("open", path, error));
   }
 }

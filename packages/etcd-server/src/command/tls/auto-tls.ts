@@ -11,44 +11,48 @@ import type { EtcdConfig, TlsConfig } from "../config/etcd-config.ts";
 
 const dayMs = 86_400_000;
 
-/** What creating a certificate needs. */
-export interface AutoTlsParts {
+/** The dependencies for generating a certificate. */
+export interface AutoTlsDeps {
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
   readonly log: Log;
 }
 
 /**
- * The keys of `--auto-tls`: those in the data directory, or new ones, stored there like etcd's. The certificate names
- * only the hosts of the listen URLs: one for 0.0.0.0 can never be verified, with etcd as here. No client certificates
- * are requested then, whatever else is configured. Rejects with FlagError. Mirrors: etcd transport.SelfCert.
+ * Loads the --auto-tls certificate from the data directory, or generates and stores one. As in
+ * etcd, it covers only the hosts of the listen URLs, so one for 0.0.0.0 can never be verified, and
+ * client certificates are not requested. Rejects with FlagError. Mirrors: etcd transport.SelfCert.
  */
-export async function makeAutoTls(config: EtcdConfig, parts: AutoTlsParts): Promise<TlsConfig> {
+export async function makeAutoTls(config: EtcdConfig, deps: AutoTlsDeps): Promise<TlsConfig> {
   try {
-    return await selfSigned(config, parts);
+    return await selfSigned(config, deps);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    parts.log("fatal", "failed to get client self-signed certs", { error: error.message });
+    deps.log("fatal", "failed to get client self-signed certs", { error: error.message });
     throw new FlagError(error.message, "logged");
   }
 }
 
-async function selfSigned(config: EtcdConfig, { clock, random, log }: AutoTlsParts) {
+async function selfSigned(config: EtcdConfig, { clock, random, log }: AutoTlsDeps) {
   const { tls } = config;
   const folder = autoTlsFolder(config.dataDir);
   const [certFile, keyFile] = [resolve(folder, "cert.pem"), resolve(folder, "key.pem")];
-  const kept = { ...tls, trustedCaFile: "", clientCertAuth: false, crlFile: "" };
-  const found: TlsConfig = {
-    ...kept,
-    ...{ certFile, keyFile, clientCertFile: certFile, clientKeyFile: keyFile },
-    ...{ allowedHostnames: [], allowedCommonNames: [] },
+  const withoutClientAuth = { ...tls, trustedCaFile: "", clientCertAuth: false, crlFile: "" };
+  const autoTls: TlsConfig = {
+    ...withoutClientAuth,
+    certFile,
+    keyFile,
+    clientCertFile: certFile,
+    clientKeyFile: keyFile,
+    allowedHostnames: [],
+    allowedCommonNames: [],
   };
   if (tls.selfSignedValidityYears === 0) {
     log("warn", "cannot generate cert", { error: configTexts.selfSignedValidity });
     throw new FlagError(configTexts.selfSignedValidity);
   }
   makeFolder(folder, log);
-  if (existsSync(certFile) && existsSync(keyFile)) return found;
+  if (existsSync(certFile) && existsSync(keyFile)) return autoTls;
   const notAfter = clock.unixNow() + tls.selfSignedValidityYears * 365 * dayMs;
   log("warn", "automatically generate certificates", {
     "certificate-validity-bound-not-after": new Date(notAfter).toISOString().replace("Z", "000Z"),
@@ -69,24 +73,28 @@ async function selfSigned(config: EtcdConfig, { clock, random, log }: AutoTlsPar
   log("info", "created cert file", { path: certFile });
   writeFileSync(keyFile, files.key, { mode: 0o600 });
   log("info", "created key file", { path: keyFile });
-  return found;
+  return autoTls;
 }
 
-/** The folder of the `--auto-tls` certificate. Mirrors: etcd embed ClientSelfCert. */
+/** Returns the directory of the --auto-tls certificate. Mirrors: etcd embed ClientSelfCert. */
 export function autoTlsFolder(dataDir: string): string {
   return join(dataDir, "fixtures", "client");
 }
 
-/** One folder at a time: Node's recursive version never returns where nothing can be created. */
+/**
+ * Creates directories one by one, because Node's recursive mkdir can loop forever on paths such as
+ * /proc.
+ */
 function makeFolder(folder: string, log: Log): void {
   const path = resolve(folder);
   const missing: string[] = [];
-  for (let at = path; !existsSync(at); at = dirname(at)) missing.unshift(at);
-  for (const each of missing) {
+  for (let current = path; !existsSync(current); current = dirname(current))
+    missing.unshift(current);
+  for (const directory of missing) {
     try {
-      mkdirSync(each, { mode: 0o700 });
+      mkdirSync(directory, { mode: 0o700 });
     } catch (thrown) {
-      const error = goTexts.path("mkdir", each, goErrorReason(thrown));
+      const error = goTexts.path("mkdir", directory, goErrorReason(thrown));
       log("warn", "cannot create cert directory", { error });
       throw new FlagError(error);
     }
@@ -94,8 +102,8 @@ function makeFolder(folder: string, log: Log): void {
 }
 
 function alternativeNames(hosts: readonly string[]) {
-  const bare = hosts.map((host) => /^\[?(.*?)\]?(:\d*)?$/.exec(host)?.[1] ?? "");
-  const names = [...new Set(bare.filter((host) => host !== ""))];
+  const hostnames = hosts.map((host) => /^\[?(.*?)\]?(:\d*)?$/.exec(host)?.[1] ?? "");
+  const names = [...new Set(hostnames.filter((host) => host !== ""))];
   return {
     dnsNames: names.filter((name) => isIP(name) === 0),
     ipAddresses: names.filter((name) => isIP(name) !== 0),

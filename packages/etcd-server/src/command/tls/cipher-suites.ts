@@ -5,7 +5,7 @@ import { configTexts } from "../../common/config-texts.ts";
 /** The cipher suites of TLS 1.3, which cannot be configured in Go. */
 const tls13 = ["TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"];
 
-/** Go's names and OpenSSL's. */
+/** Maps Go's cipher suite names to OpenSSL's. */
 const openSslNames: ReadonlyMap<string, string> = new Map([
   ["TLS_RSA_WITH_RC4_128_SHA", "RC4-SHA"],
   ["TLS_RSA_WITH_3DES_EDE_CBC_SHA", "DES-CBC3-SHA"],
@@ -34,8 +34,9 @@ const openSslNames: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * OpenSSL's list for suites with Go's names, including those of TLS 1.3 as in Go; undefined if none are given. Suites
- * that this Node does not have are left out. Throws GoValueError. Mirrors: etcd tlsutil.GetCipherSuites.
+ * Converts Go cipher suite names to an OpenSSL cipher list, or returns undefined for an empty list.
+ * TLS 1.3 suites are always included, as in Go, and suites that this Node lacks are dropped. Throws
+ * GoValueError. Mirrors: etcd tlsutil.GetCipherSuites.
  */
 export function openSslCiphers(suites: readonly string[]): string | undefined {
   if (suites.length === 0) return undefined;

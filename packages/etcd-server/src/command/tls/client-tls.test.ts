@@ -11,12 +11,12 @@ import { NoTlsRecordError } from "@leaderlab/rpc";
 import { createCertificate } from "@leaderlab/rpc/certificate";
 import { logRejected } from "../../api/listeners/log-rejected.ts";
 import { silentLog } from "../../common/log.ts";
-import { keptLog, parsedFlags } from "../../testing/parsed-flags.ts";
+import { parsedFlags, recordingLog } from "../../testing/parsed-flags.ts";
 import type { TlsConfig } from "../config/etcd-config.ts";
 import { makeAutoTls } from "./auto-tls.ts";
 import { clientTls } from "./client-tls.ts";
-import { createClientCheck } from "./refuse-client.ts";
 import { revokedSerials } from "./revoked-serials.ts";
+import { createClientCheck } from "./verify-client.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "client-tls-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -85,7 +85,7 @@ test("clients are asked for a certificate with --client-cert-auth or a trusted a
 });
 
 test("files that are missing or broken at a handshake are logged, and read again at the next", () => {
-  const { log, messages } = keptLog();
+  const { log, messages } = recordingLog();
   const { refresh } = clientTls({ ...keys, certFile: fileOf("changing", pair.cert) }, log);
   assert.ok(refresh);
   assert.equal(refresh(), undefined);
@@ -146,7 +146,7 @@ test("a revocation list may be empty or long, with either kind of time", () => {
 });
 
 test("a rejected client is logged with the names of its certificate", () => {
-  const { log, lines } = keptLog();
+  const { log, lines } = recordingLog();
   const error = refusalOf({ allowedCommonNames: ["bob"] }) ?? assert.fail("accepted");
   logRejected(log, {
     error,
@@ -180,7 +180,7 @@ test("--auto-tls creates a private key and a certificate for its hosts once, and
     "--self-signed-cert-validity=2",
     "--client-cert-auth",
   );
-  const { log, messages } = keptLog();
+  const { log, messages } = recordingLog();
   const parts = {
     clock: createVirtualClock(Date.UTC(2025, 0)),
     random: createSeededRandom(1),

@@ -8,15 +8,18 @@ import { FlagError } from "../../common/flag-error.ts";
 import type { Log } from "../../common/log.ts";
 import type { TlsConfig } from "../config/etcd-config.ts";
 import { openSslCiphers } from "./cipher-suites.ts";
-import { createClientCheck } from "./refuse-client.ts";
+import { createClientCheck } from "./verify-client.ts";
 
 const versions = { "TLS1.2": "TLSv1.2", "TLS1.3": "TLSv1.3" } as const;
 
-/** The TLS configuration of a port; throws FlagError for unusable files, with etcd's text. Mirrors: etcd TLSInfo. */
+/**
+ * Builds the TLS options for a client port. Throws FlagError with etcd's message if a file is
+ * unusable. Mirrors: etcd TLSInfo.
+ */
 export function clientTls(config: TlsConfig, log: Log): MuxTls {
   const { certFile, keyFile } = config;
   if (certFile === "" || keyFile === "")
-    throw new FlagError(configTexts.halfKeyPair(keyFile, certFile));
+    throw new FlagError(configTexts.incompleteKeyPair(keyFile, certFile));
   const files = createKeyPair(certFile, keyFile, log);
   checkClientPair(config);
   const names = config.allowedCommonNames;
@@ -26,25 +29,25 @@ export function clientTls(config: TlsConfig, log: Log): MuxTls {
     );
     throw new FlagError(configTexts.bothNamesAllowed(texts[0] ?? "", texts[1] ?? ""));
   }
-  const asksClients = config.clientCertAuth || config.trustedCaFile !== "";
+  const requestsClientCert = config.clientCertAuth || config.trustedCaFile !== "";
   const ciphers = openSslCiphers(config.cipherSuites);
   return {
     ...files.read(),
     refresh: files.refresh,
-    minVersion: versionOf(config.minVersion) ?? "TLSv1.2",
-    ...(config.maxVersion !== "" && { maxVersion: versionOf(config.maxVersion) ?? "TLSv1.3" }),
+    minVersion: toNodeVersion(config.minVersion) ?? "TLSv1.2",
+    ...(config.maxVersion !== "" && { maxVersion: toNodeVersion(config.maxVersion) ?? "TLSv1.3" }),
     ...(ciphers !== undefined && { ciphers }),
-    ...(asksClients && { requestCert: true, refuse: createClientCheck(config) }),
-    ...(config.trustedCaFile !== "" && { ca: readOrRefuse(config.trustedCaFile) }),
+    ...(requestsClientCert && { requestCert: true, refuse: createClientCheck(config) }),
+    ...(config.trustedCaFile !== "" && { ca: readTlsFile(config.trustedCaFile) }),
   };
 }
 
-const versionOf = (text: string) => versions[text as keyof typeof versions];
+const toNodeVersion = (text: string) => versions[text as keyof typeof versions];
 
-/** etcd logs this before the first connection. */
+/** Validates --client-cert-file and --client-key-file. They are otherwise unused. */
 function checkClientPair({ clientCertFile, clientKeyFile }: TlsConfig): void {
   if ((clientCertFile === "") !== (clientKeyFile === "")) {
-    throw new FlagError(configTexts.halfClientKeyPair(clientKeyFile, clientCertFile));
+    throw new FlagError(configTexts.incompleteClientKeyPair(clientKeyFile, clientCertFile));
   }
   if (clientCertFile !== "") readPair(clientCertFile, clientKeyFile);
 }
@@ -55,22 +58,22 @@ interface KeyPair {
 }
 
 /**
- * A certificate on disk that may be replaced while in use: it is checked before each handshake. Mirrors: etcd
- * TLSInfo.baseConfig GetCertificate.
+ * Loads a key pair that can be rotated while the server runs. The files are checked for changes
+ * before each handshake. Mirrors: etcd TLSInfo.baseConfig GetCertificate.
  */
 function createKeyPair(certFile: string, keyFile: string, log: Log) {
-  const stamp = () =>
+  const fingerprint = () =>
     [certFile, keyFile]
       .map((path) => statSync(path))
-      .map((at) => `${at.mtimeMs}/${at.size}/${at.ino}`)
+      .map((stats) => `${stats.mtimeMs}/${stats.size}/${stats.ino}`)
       .join();
   let pair = readPair(certFile, keyFile);
-  let seen = stamp();
+  let seen = fingerprint();
   return {
     read: () => pair,
     refresh: (): KeyPair | undefined => {
       try {
-        const now = stamp();
+        const now = fingerprint();
         if (now === seen) return undefined;
         pair = readPair(certFile, keyFile);
         seen = now;
@@ -90,17 +93,17 @@ function createKeyPair(certFile: string, keyFile: string, log: Log) {
 
 /** Reads a certificate and its key, and checks that they match. */
 function readPair(certFile: string, keyFile: string): KeyPair {
-  const pair = { cert: readOrRefuse(certFile), key: readOrRefuse(keyFile) };
+  const pair = { cert: readTlsFile(certFile), key: readTlsFile(keyFile) };
   try {
     createSecureContext(pair);
   } catch (error) {
-    throw new FlagError(pairReason(pair, error as Error));
+    throw new FlagError(describeKeyPairError(pair, error as Error));
   }
   return pair;
 }
 
-/** Mirrors: Go tls.X509KeyPair. */
-function pairReason({ cert, key }: KeyPair, error: Error): string {
+/** Returns Go's message for an invalid key pair. Mirrors: Go tls.X509KeyPair. */
+function describeKeyPairError({ cert, key }: KeyPair, error: Error): string {
   const pem = (what: string, data: Buffer, type: RegExp) =>
     /-----BEGIN /.test(data.toString("latin1"))
       ? type.test(data.toString("latin1"))
@@ -114,7 +117,7 @@ function pairReason({ cert, key }: KeyPair, error: Error): string {
   );
 }
 
-function readOrRefuse(path: string): Buffer {
+function readTlsFile(path: string): Buffer {
   try {
     return readFile(path);
   } catch (error) {
@@ -122,7 +125,7 @@ function readOrRefuse(path: string): Buffer {
   }
 }
 
-/** The field `tls-info` of etcd's log. Mirrors: etcd TLSInfo.String. */
+/** Formats the `tls-info` log field. Mirrors: etcd TLSInfo.String. */
 export function describeTls(config: TlsConfig): string {
   return [
     `cert = ${config.certFile}`,

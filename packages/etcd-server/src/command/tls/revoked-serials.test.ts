@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainHex, RevocationListError, revokedSerials } from "./revoked-serials.ts";
+import { normalizeHex, RevocationListError, revokedSerials } from "./revoked-serials.ts";
 
 /** Made with `openssl ca -gencrl -outform DER`: one certificate is revoked. */
 const list = Buffer.from(
@@ -13,8 +13,8 @@ test("a revocation list contains the serial numbers that it revokes", () => {
 });
 
 test("serial numbers are compared without leading zeros", () => {
-  assert.equal(plainHex("00AB"), "ab");
-  assert.equal(plainHex("0"), "0");
+  assert.equal(normalizeHex("00AB"), "ab");
+  assert.equal(normalizeHex("0"), "0");
 });
 
 test("an invalid revocation list is refused, wherever it is truncated", () => {

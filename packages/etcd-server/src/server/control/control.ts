@@ -5,24 +5,30 @@ import type { Fault } from "./fault.ts";
 import type { Faults, InjectedFault } from "./faults.ts";
 import { byteString } from "./inspection.ts";
 
-/** What a program can do to a server without the network. Clients see the effects, and cannot do it themselves. */
+/**
+ * Test controls for a server. They act directly on the store, and clients see only their effects.
+ */
 export interface Control {
-  /** How time runs here: "real" by default. */
+  /** How the server's clock runs. Default: "real". */
   readonly time: TimeMode;
   /**
-   * Advances stopped time by milliseconds, or by a duration as Go writes it (`90s`), and does everything that is due on
-   * the way: leases expire, watchers are notified. Rejects with an Error while time is running.
+   * Advances a paused or virtual clock by milliseconds or by a Go duration such as `90s`. Timers
+   * that fall due run on the way, so leases expire and watchers are notified. Rejects if the clock
+   * is running.
    */
   advance(duration: number | string): Promise<void>;
-  /** Stops time. Requests are answered as before; leases do not expire. */
+  /** Pauses the clock. Requests are still served, but leases do not expire. */
   pause(): void;
-  /** Lets time run again, at the machine's speed. */
+  /** Resumes the clock at normal speed. */
   resume(): void;
-  /** From 0 (paused) over 1 (real) to 1000. Throws a RangeError, and an Error on virtual time. */
+  /**
+   * Sets the clock's speed, from 0 (paused) to 1000, where 1 is real time. Throws on a virtual
+   * clock.
+   */
   setSpeed(speed: number): void;
   /**
-   * Ends a lease as if it had expired. An id is a bigint, or text as clients print it: decimal, or `0x…`. Throws an
-   * EtcdError (`leaseNotFound`).
+   * Expires a lease now. The id is a bigint, or a decimal or `0x` hex string. Throws an EtcdError
+   * (`leaseNotFound`) if there is no such lease.
    */
   expireLease(id: bigint | string): void;
   /** Injects a fault until it is undone: `using fault = etcd.injectFault({ … })`. Throws a RangeError. */
@@ -30,28 +36,29 @@ export interface Control {
   /** The active faults. */
   readonly faults: readonly InjectedFault[];
   /**
-   * The whole state as text: versioned JSON lines, the same for the same state. It contains the hashes of passwords.
+   * Serialises the whole state as deterministic, versioned JSON lines. The result includes password
+   * hashes.
    */
   dump(): string;
   /**
-   * Replaces the whole state by a dumped one; leases continue with the time they had left. Throws an Error for an
-   * invalid dump, and while there are watchers; nothing is changed then.
+   * Replaces the whole state with a dump. Leases keep their remaining time. Throws, and changes
+   * nothing, if the dump is invalid or any watcher is active.
    */
   load(text: string): void;
-  /** Writes a key directly; returns the new revision. */
+  /** Writes a key directly, and returns the new revision. */
   put(key: string | Uint8Array, value: string | Uint8Array): number;
-  /** Deletes a key directly; returns whether it existed. */
+  /** Deletes a key directly, and returns whether it existed. */
   delete(key: string | Uint8Array): boolean;
 }
 
-export interface ControlParts {
+export interface ControlDeps {
   readonly store: Pick<Store, "applyAsServer">;
   readonly time: ServerTime;
   readonly faults: Faults;
 }
 
-/** The control of a server with these parts. */
-export function createControl({ store, time, faults }: ControlParts): Control {
+/** Creates the test controls for a server. */
+export function createControl({ store, time, faults }: ControlDeps): Control {
   return {
     get time() {
       return time.mode;

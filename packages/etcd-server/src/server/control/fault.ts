@@ -6,39 +6,44 @@ import { type StatusCode, statusCodes } from "@leaderlab/rpc";
  * effect) or, with `at: "response"`, responses (of requests that took effect). In a stream each message is affected
  * separately.
  *
- *     { method: "Put", code: "UNAVAILABLE", text: "etcdserver: leader changed", count: 1 }   refuses the next put
+ *     { method: "Put", code: "UNAVAILABLE", text: "etcdserver: leader changed", count: 1 }   fails the next put
  *     { method: "Put", at: "response", drop: true }                  puts succeed, but their clients never learn of it
  *     { method: "LeaseKeepAlive", drop: true }                       keep-alives do not arrive: leases expire
  *     { method: "Watch", at: "response", hang: true }                no more events, until the fault is undone
  *     { delayMs: 200, rate: 0.1 }                                    one request in ten is slow
  */
 export interface Fault {
-  /** `Put`, `KV/Put`, `etcdserverpb.KV/Put` or `KV/*`; default: every method. */
+  /**
+   * The methods to affect: `Put`, `KV/Put`, `etcdserverpb.KV/Put` or `KV/*`. Default: all methods.
+   */
   readonly method?: string;
-  /** Default "request". */
+  /** Whether to affect requests or responses. Default: "request". */
   readonly at?: "request" | "response";
-  /** Waits this long, on the server's clock, before the rest. */
+  /** Delays the message by this long on the server's clock, before any other effect. */
   readonly delayMs?: number;
-  /** Refuses with this code, which also ends a stream. */
+  /** Fails the call or stream with this status code. */
   readonly code?: StatusCode;
   /** The error text; default "injected fault". */
   readonly text?: string;
-  /** Holds messages until the fault is undone. If the client gives up before, its message is withdrawn. */
+  /**
+   * Holds messages until the fault is undone. A held message is discarded if its client cancels.
+   */
   readonly hang?: boolean;
-  /** Loses messages. A unary call is then never answered: its client waits until its own deadline. */
+  /** Drops messages. A unary call then gets no response, and runs into the client's deadline. */
   readonly drop?: boolean;
-  /** The probability for each message, above 0 and up to 1; default 1. */
+  /** The probability that a message is affected, in (0, 1]. Default: 1. */
   readonly rate?: number;
-  /** The maximum number of affected messages; default: all until the fault is undone. */
+  /** The maximum number of messages to affect. Default: unlimited. */
   readonly count?: number;
 }
 
-/** Why a fault is invalid; undefined if it is valid. */
-export function faultProblem(fault: Fault): string | undefined {
+/** Returns what is wrong with a fault, or undefined if it is valid. */
+export function validateFault(fault: Fault): string | undefined {
   const { delayMs, code, text, hang = false, drop = false, rate = 1, count = 1 } = fault;
-  const endings = [code !== undefined, hang, drop].filter(Boolean).length;
-  if (endings === 0 && delayMs === undefined) return "expected one of code, delayMs, hang and drop";
-  if (endings > 1) return "code, hang and drop exclude each other";
+  const effectCount = [code !== undefined, hang, drop].filter(Boolean).length;
+  if (effectCount === 0 && delayMs === undefined)
+    return "expected one of code, delayMs, hang and drop";
+  if (effectCount > 1) return "code, hang and drop exclude each other";
   if (delayMs !== undefined && !(delayMs >= 0)) return `delayMs is ${delayMs}`;
   if (code !== undefined && (code === "OK" || !Object.hasOwn(statusCodes, code))) {
     return `code ${code} is not one of gRPC's`;
@@ -49,8 +54,8 @@ export function faultProblem(fault: Fault): string | undefined {
   return undefined;
 }
 
-/** The paths of the methods that a fault affects. */
-export function methodsOf(
+/** Returns the paths of the methods that a fault matches. */
+export function matchMethods(
   { method = "*" }: Fault,
   served: readonly MethodDefinition[],
 ): ReadonlySet<string> {

@@ -4,7 +4,7 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import type { MethodDefinition } from "@leaderlab/proto";
 import * as etcd from "@leaderlab/proto/etcd";
 import { embeddedEtcd, eventually } from "../../testing/embedded-etcd.ts";
-import { type Fault, faultProblem } from "./fault.ts";
+import { type Fault, validateFault } from "./fault.ts";
 import { createFaults } from "./faults.ts";
 
 const { Put, Range } = etcd.kv.methods;
@@ -159,7 +159,7 @@ test("a fault's numbers are valid up to their limits", () => {
     { drop: true, rate: 1, count: 1 },
     { hang: true, delayMs: 1 },
   ];
-  for (const fault of valid) assert.equal(faultProblem(fault), undefined);
+  for (const fault of valid) assert.equal(validateFault(fault), undefined);
   const invalid: readonly Fault[] = [
     { delayMs: -1 },
     { delayMs: Number.NaN },
@@ -171,7 +171,7 @@ test("a fault's numbers are valid up to their limits", () => {
       { drop: true, count: number },
     ]),
   ];
-  for (const fault of invalid) assert.ok(faultProblem(fault), JSON.stringify(fault));
+  for (const fault of invalid) assert.ok(validateFault(fault), JSON.stringify(fault));
 });
 
 test("a client that leaves withdraws its held or delayed message", async () => {

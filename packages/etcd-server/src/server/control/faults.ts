@@ -7,42 +7,44 @@ import {
   RpcError,
   type StatusCode,
 } from "@leaderlab/rpc";
-import { type Fault, faultProblem, methodsOf } from "./fault.ts";
+import { type Fault, matchMethods, validateFault } from "./fault.ts";
 
 /** A fault that is active until it is undone, or has reached its count. Disposing of it undoes it. */
 export interface InjectedFault extends Disposable {
   readonly fault: Fault;
-  /** The number of affected messages. */
+  /** The number of messages affected so far. */
   readonly struck: number;
   /** Whether it can affect further messages. */
   readonly active: boolean;
-  /** Ends it: held messages continue. Has no effect the second time. */
+  /** Removes the fault and releases any held messages. Calling it again has no effect. */
   undo(): void;
 }
 
-/** The faults of a server. */
+/** The fault injector of one server. */
 export interface Faults {
-  /** For the router. */
+  /** The router interceptor that applies the faults. */
   readonly interceptor: CreateInterceptor;
-  /** The active ones, in the order in which they were injected and are applied. */
+  /**
+   * The active faults, in the order in which they were injected. They are applied in that order.
+   */
   readonly active: readonly InjectedFault[];
-  /** Throws an Error that says why the fault is invalid. */
+  /** Activates a fault. Throws a RangeError if it is invalid. */
   inject(fault: Fault): InjectedFault;
 }
 
-export interface FaultsParts {
+export interface FaultsDeps {
   readonly clock: Clock;
   readonly random: Random;
-  /** Every served method: a fault that matches none is refused. */
+  /** All served methods. A fault that matches none of them is rejected. */
   readonly methods: readonly MethodDefinition[];
 }
 
-/** Starts without faults; a call then only costs a look at an empty list. */
-export function createFaults({ clock, random, methods }: FaultsParts): Faults {
+/** Creates a fault injector with no active faults. */
+export function createFaults({ clock, random, methods }: FaultsDeps): Faults {
   const active = new Set<ActiveFault>();
-  const strike = async (call: Call, at: "request" | "response"): Promise<MessageOutcome> => {
+  const applyFaults = async (call: Call, at: "request" | "response"): Promise<MessageOutcome> => {
     for (const fault of [...active]) {
-      if (!fault.strikes(call, at)) continue;
+      if (!fault.shouldAffect(call, at)) continue;
       if ((await fault.effect(call)) === "lose") return "lose";
     }
     return "pass";
@@ -51,7 +53,7 @@ export function createFaults({ clock, random, methods }: FaultsParts): Faults {
     // A fault may be injected while a stream is open.
     if (active.size === 0 && call.method.kind === "unary") return undefined;
     const outcome = (at: "request" | "response") => () =>
-      active.size === 0 ? "pass" : strike(call, at);
+      active.size === 0 ? "pass" : applyFaults(call, at);
     return { request: outcome("request"), response: outcome("response") };
   };
   return {
@@ -60,13 +62,13 @@ export function createFaults({ clock, random, methods }: FaultsParts): Faults {
       return [...active];
     },
     inject(fault) {
-      const problem = faultProblem(fault);
+      const problem = validateFault(fault);
       if (problem !== undefined) throw new RangeError(`injectFault: ${problem}`);
-      const struckMethods = methodsOf(fault, methods);
-      if (struckMethods.size === 0) {
+      const matchedMethods = matchMethods(fault, methods);
+      if (matchedMethods.size === 0) {
         throw new RangeError(`injectFault: no method is called ${fault.method}`);
       }
-      const injected = new ActiveFault(fault, struckMethods, { clock, random });
+      const injected = new ActiveFault(fault, matchedMethods, { clock, random });
       injected.onEnd = () => active.delete(injected);
       active.add(injected);
       return injected;
@@ -80,14 +82,14 @@ class ActiveFault implements InjectedFault {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #undone = new AbortController();
-  #struck = 0;
+  #affectedCount = 0;
   #active = true;
   onEnd: () => void = () => {};
 
   constructor(
     fault: Fault,
     methods: ReadonlySet<string>,
-    { clock, random }: Pick<FaultsParts, "clock" | "random">,
+    { clock, random }: Pick<FaultsDeps, "clock" | "random">,
   ) {
     this.fault = { ...fault };
     this.#methods = methods;
@@ -96,30 +98,30 @@ class ActiveFault implements InjectedFault {
   }
 
   get struck(): number {
-    return this.#struck;
+    return this.#affectedCount;
   }
 
   get active(): boolean {
     return this.#active;
   }
 
-  /** Whether this message is affected, which counts towards the limit. */
-  strikes({ method }: Call, at: "request" | "response"): boolean {
+  /** Decides whether to affect this message, and counts it if so. */
+  shouldAffect({ method }: Call, at: "request" | "response"): boolean {
     const { rate = 1, count = Number.POSITIVE_INFINITY } = this.fault;
     if (!this.#active || (this.fault.at ?? "request") !== at) return false;
     if (!this.#methods.has(method.path)) return false;
     if (rate < 1 && this.#random.nextFloat() >= rate) return false;
-    this.#struck += 1;
-    if (this.#struck >= count) this.#end();
+    this.#affectedCount += 1;
+    if (this.#affectedCount >= count) this.#end();
     return true;
   }
 
   async effect({ signal }: Call): Promise<MessageOutcome> {
     const { delayMs = 0, code, text = "injected fault", drop, hang } = this.fault;
-    if (delayMs > 0) await this.#clock.sleep(delayMs, signal).catch(() => refuse("CANCELLED"));
-    if (code !== undefined) refuse(code, text);
+    if (delayMs > 0) await this.#clock.sleep(delayMs, signal).catch(() => fail("CANCELLED"));
+    if (code !== undefined) fail(code, text);
     if (drop) return "lose";
-    if (hang) await this.#held(signal);
+    if (hang) await this.#waitUntilUndone(signal);
     return "pass";
   }
 
@@ -137,23 +139,23 @@ class ActiveFault implements InjectedFault {
     this.onEnd();
   }
 
-  /** Resolves when the fault is undone; rejects when the client gives up. */
-  async #held(signal: AbortSignal): Promise<void> {
+  /** Resolves when the fault is undone, or rejects when the client cancels. */
+  async #waitUntilUndone(signal: AbortSignal): Promise<void> {
     const undone = this.#undone.signal;
     await new Promise<void>((resolve) => {
       if (signal.aborted || undone.aborted) return resolve();
-      const go = () => {
-        signal.removeEventListener("abort", go);
-        undone.removeEventListener("abort", go);
+      const release = () => {
+        signal.removeEventListener("abort", release);
+        undone.removeEventListener("abort", release);
         resolve();
       };
-      signal.addEventListener("abort", go);
-      undone.addEventListener("abort", go);
+      signal.addEventListener("abort", release);
+      undone.addEventListener("abort", release);
     });
-    if (signal.aborted) refuse("CANCELLED");
+    if (signal.aborted) fail("CANCELLED");
   }
 }
 
-function refuse(code: StatusCode, text = "context canceled"): never {
+function fail(code: StatusCode, text = "context canceled"): never {
   throw new RpcError(code, text);
 }

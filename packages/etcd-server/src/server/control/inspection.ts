@@ -2,7 +2,7 @@ import type { KeyValue, WatcherFacts } from "@leaderlab/etcd-core";
 import { toBytes } from "../../common/wire.ts";
 import type { Store } from "../../storage/store.ts";
 
-/** A key, for inspection. */
+/** A key as reported by `Inspection`. */
 export interface InspectedKey {
   /** Key and value decoded as UTF-8; `keyBytes` and `valueBytes` are exact. */
   readonly key: string;
@@ -12,11 +12,11 @@ export interface InspectedKey {
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
-  /** 0n: no lease. */
+  /** The lease id, or 0n if the key has none. */
   readonly lease: bigint;
 }
 
-/** A lease, for inspection. */
+/** A lease as reported by `Inspection`. */
 export interface InspectedLease {
   readonly id: bigint;
   readonly grantedTtlSeconds: number;
@@ -26,35 +26,37 @@ export interface InspectedLease {
   readonly keys: readonly string[];
 }
 
-/** A watcher, for inspection. */
+/** A watcher as reported by `Inspection`. */
 export interface InspectedWatcher {
-  /** The number of its watch stream since the start; the id is unique within the stream. */
+  /** The sequence number of its watch stream. `id` is unique only within that stream. */
   readonly stream: number;
   readonly id: bigint;
   /** Decoded as UTF-8. */
   readonly key: string;
-  /** Empty: a single key; `"\0"`: every key from `key` on. */
+  /** Empty for a single key, or `"\0"` for all keys from `key` onwards. */
   readonly rangeEnd: string;
-  /** 0: from its creation on. */
+  /** The first revision watched, or 0 if it started at the current revision. */
   readonly startRevision: number;
   /** Whether it is up to date, catching up, or lost its history to a compaction. */
   readonly state: WatcherFacts["state"];
 }
 
-/** Direct access to a store: shows what a client would see now, without being recorded. */
+/**
+ * Reads a store directly. The results match what a client would see, but are not recorded in the
+ * history.
+ */
 export interface Inspection {
-  /** Undefined for a missing key. */
+  /** Returns a key, or undefined if it does not exist. */
   get(key: string | Uint8Array): InspectedKey | undefined;
-  /** Every key with this prefix, ascending; by default all keys. */
+  /** Returns the keys with this prefix in ascending order. Default: all keys. */
   list(prefix?: string | Uint8Array): readonly InspectedKey[];
-  /** The newest revision; 1 while nothing was written. */
+  /** The current revision. An empty store is at revision 1. */
   readonly revision: number;
-  /** The one that expires first at the front. */
+  /** Returns all leases, ordered by expiry time. */
   leases(): readonly InspectedLease[];
   watchers(): readonly InspectedWatcher[];
 }
 
-/** Looks into this store. */
 export function createInspection({ applyAsServer }: Pick<Store, "applyAsServer">): Inspection {
   return {
     get(key) {
@@ -93,7 +95,7 @@ export function byteString(key: string | Uint8Array): string {
   return Buffer.from(key as string).toString("latin1");
 }
 
-/** The end of the range of keys with a prefix; "\0", which means no end, when no key is larger. */
+/** Returns the range end for a prefix, or "\0" (unbounded) if no key sorts after it. */
 function prefixEnd(prefix: string): string {
   const head = prefix.replace(/\xff+$/, "");
   if (head === "") return "\0";

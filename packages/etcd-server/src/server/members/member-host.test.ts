@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import type { Call } from "@leaderlab/rpc";
 import { Freezer } from "../../api/listeners/freezer.ts";
-import { keptLog } from "../../testing/parsed-flags.ts";
+import { recordingLog } from "../../testing/parsed-flags.ts";
 import { startEtcdCluster } from "./etcd-cluster.ts";
 import { LeaderLog } from "./member-log.ts";
 
@@ -38,7 +38,7 @@ test("each change of a member's process is reported, and one that does not run h
 });
 
 test("members advertise the given URLs, and log under their own names", async () => {
-  const { log, lines } = keptLog();
+  const { log, lines } = recordingLog();
   const advertiseClientUrls = ["http://a:1", "http://b:1"];
   await using cluster = await startEtcdCluster({
     ...options,
@@ -67,7 +67,7 @@ test("members advertise the given URLs, and log under their own names", async ()
 });
 
 test("a member logs each change of its leader in raft's words", () => {
-  const { log, messages } = keptLog();
+  const { log, messages } = recordingLog();
   const leaders = new LeaderLog(10n, log);
   for (const [term, leader] of [undefined, 11n, 11n, 10n, undefined].entries())
     leaders.note(leader, term);

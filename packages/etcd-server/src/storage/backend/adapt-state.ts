@@ -1,16 +1,15 @@
 import { type EtcdState, promoteLeases } from "@leaderlab/etcd-core";
 import type { RestoredState } from "./decode-buckets.ts";
 
-/** The log of a member before the first request. */
+/** The raft index of a new single-member cluster before its first request. */
 const freshRaftIndex = 4;
 
-/** A new cluster works at the version of its members. */
-const ownVersion = "3.6.0";
+/** The cluster version of a newly bootstrapped cluster. */
+const bootstrapVersion = "3.6.0";
 
 /**
- * Makes a state from a file that of this member. The file may have been written by another member, of another cluster:
- * then its members are dropped, as `etcdutl snapshot restore` does, and this one is alone. Every lease gets its whole
- * TTL again.
+ * Adapts a restored state to this member, and resets every lease to its full TTL. If the file comes
+ * from another cluster, its membership is dropped, as `etcdutl snapshot restore` does.
  */
 export function adaptState(
   { state, raftIndex }: RestoredState,
@@ -19,14 +18,14 @@ export function adaptState(
     electionTimeoutMs,
   }: { readonly memberId: bigint; readonly electionTimeoutMs?: number | undefined },
 ): EtcdState {
-  const isOwn = state.membership.members.some(({ id }) => id === memberId);
+  const isSameCluster = state.membership.members.some(({ id }) => id === memberId);
   return {
     ...state,
     leases: promoteLeases(state.leases, electionTimeoutMs),
-    membership: isOwn ? state.membership : { members: [], removedIds: [] },
-    clusterVersion: isOwn
+    membership: isSameCluster ? state.membership : { members: [], removedIds: [] },
+    clusterVersion: isSameCluster
       ? state.clusterVersion
-      : { version: ownVersion, downgradeTarget: undefined },
-    proposals: isOwn ? Math.max(0, raftIndex - freshRaftIndex) : 0,
+      : { version: bootstrapVersion, downgradeTarget: undefined },
+    proposals: isSameCluster ? Math.max(0, raftIndex - freshRaftIndex) : 0,
   };
 }

@@ -1,12 +1,12 @@
 import type { Bucket } from "@leaderlab/bbolt";
 import { Crc32c } from "@leaderlab/etcd-core";
 
-/** Values that naturally differ between members. */
+/** Keys in the meta bucket that may differ between healthy members. */
 const ignored: ReadonlySet<string> = new Set(["consistent_index", "term", "storageVersion"]);
 
 /**
- * The checksum over everything that a member stores, by which tests compare members. Mirrors: Hash in etcd
- * server/storage/backend/backend.go, DefaultIgnores in schema/bucket.go.
+ * Computes the checksum of the whole database, which is used to compare members. Mirrors: Hash in
+ * etcd server/storage/backend/backend.go, DefaultIgnores in schema/bucket.go.
  */
 export function backendHash(buckets: readonly Bucket[]): number {
   const crc = new Crc32c();

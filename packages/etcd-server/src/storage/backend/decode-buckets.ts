@@ -1,27 +1,27 @@
 import type { DatabaseReader, Entry } from "@leaderlab/bbolt";
 import type { Alarm, EtcdState, LeaseState, StoredRecord } from "@leaderlab/etcd-core";
-import { alarmTypeOf } from "../../common/alarm-wire.ts";
-import { requireHeapFor } from "../../common/heap-limit.ts";
-import { bytesIn, decodeFields, numberIn } from "./proto-fields.ts";
+import { toAlarmType } from "../../common/alarm-wire.ts";
+import { assertFitsInHeap } from "../../common/heap-limit.ts";
+import { decodeFields, getBytes, getVarint } from "./proto-fields.ts";
 import { readAuth } from "./stored-auth.ts";
 import { decodeMember } from "./stored-member.ts";
 
-/** The version that etcd's own restore assumes when none is stored: 3.5 did not store it. */
-const unnamedVersion = "3.5.0";
+/** The cluster version to assume when none is stored, as etcd's own restore does. */
+const defaultClusterVersion = "3.5.0";
 const recordKeyBytes = 17;
 
-/** A state from a file, and the position of its log. */
+/** A state read from a database file, with the raft index that it was saved at. */
 export interface RestoredState {
   readonly state: Omit<EtcdState, "proposals">;
   readonly raftIndex: number;
 }
 
 /**
- * The state in etcd's file, whichever program wrote it. Throws an Error for a file that is not etcd's, and a
- * HeapLimitError for one that is too large. A compaction
- * that had begun counts as done.
+ * Decodes the state in an etcd database. An unfinished compaction counts as complete. Throws an
+ * Error if the database is not etcd's, or HeapLimitError if it is too large to load.
  *
- * Mirrors: restore in etcd server/storage/mvcc/kvstore.go, initAndRecover in server/lease/lessor.go.
+ * Mirrors: restore in etcd server/storage/mvcc/kvstore.go, initAndRecover in
+ * server/lease/lessor.go.
  */
 export function decodeBuckets(database: DatabaseReader): RestoredState {
   for (const name of ["key", "meta"]) {
@@ -34,7 +34,7 @@ export function decodeBuckets(database: DatabaseReader): RestoredState {
     -1,
     ...compactions.map((bytes) => (bytes ? revision(bytes) : -1)),
   );
-  requireHeapFor(lengths(database.entries("key")));
+  assertFitsInHeap(lengths(database.entries("key")));
   const { records, last } = readRecords(database.entries("key"));
   return {
     raftIndex: Number(uint64(meta.get("consistent_index") ?? Buffer.alloc(8))),
@@ -42,8 +42,8 @@ export function decodeBuckets(database: DatabaseReader): RestoredState {
       revision: Math.max(1, last, compactRevision),
       compactRevision,
       records,
-      leases: Array.from(database.entries("lease"), leaseOf),
-      alarms: Array.from(database.entries("alarm"), alarmOf),
+      leases: Array.from(database.entries("lease"), decodeLease),
+      alarms: Array.from(database.entries("alarm"), decodeAlarm),
       auth: readAuth(database),
       membership: {
         members: Array.from(database.entries("members"), ({ key, value }) =>
@@ -54,7 +54,7 @@ export function decodeBuckets(database: DatabaseReader): RestoredState {
         ),
       },
       clusterVersion: {
-        version: cluster.get("clusterVersion")?.toString() ?? unnamedVersion,
+        version: cluster.get("clusterVersion")?.toString() ?? defaultClusterVersion,
         downgradeTarget: downgradeTarget(cluster.get("downgrade")),
       },
     },
@@ -72,53 +72,60 @@ function byName(entries: Iterable<Entry>): ReadonlyMap<string, Buffer> {
   return new Map(named);
 }
 
-/** A record without a key only marks a revision, as `etcdutl snapshot restore --bump-revision` creates one. */
+/**
+ * Decodes the key bucket. Records with an empty key, written by `etcdutl snapshot restore
+ * --bump-revision`, only raise the revision.
+ */
 function readRecords(entries: Iterable<Entry>): { records: StoredRecord[]; last: number } {
   const records: StoredRecord[] = [];
   const keys = new Map<string, string>();
   let last = 0;
   for (const { key, value } of entries) {
-    const stored = recordOf(Buffer.from(key), value, keys);
+    const stored = decodeRecord(Buffer.from(key), value, keys);
     last = stored.record.modRevision;
     if (stored.record.key !== "") records.push(stored);
   }
   return { records, last };
 }
 
-/** All versions of a key share one copy of it. */
-function recordOf(bucketKey: Buffer, value: Uint8Array, keys: Map<string, string>): StoredRecord {
-  if (bucketKey.length < recordKeyBytes) throw new Error("a record without its revision");
+/** Decodes one record. `keys` interns key strings, so that all versions of a key share one. */
+function decodeRecord(
+  bucketKey: Buffer,
+  value: Uint8Array,
+  keys: Map<string, string>,
+): StoredRecord {
+  if (bucketKey.length < recordKeyBytes) throw new Error("a record has a truncated revision");
   const fields = decodeFields(value);
-  const written = latin1(bytesIn(fields, 1));
-  const key = keys.get(written) ?? written;
+  const raw = latin1(getBytes(fields, 1));
+  const key = keys.get(raw) ?? raw;
   keys.set(key, key);
   const isTombstone = bucketKey.length > recordKeyBytes;
   const record = {
     key,
-    value: isTombstone ? "" : latin1(bytesIn(fields, 5)),
-    createRevision: isTombstone ? 0 : Number(numberIn(fields, 2)),
+    value: isTombstone ? "" : latin1(getBytes(fields, 5)),
+    createRevision: isTombstone ? 0 : Number(getVarint(fields, 2)),
     modRevision: revision(bucketKey),
-    version: isTombstone ? 0 : Number(numberIn(fields, 4)),
-    lease: isTombstone ? 0n : BigInt.asIntN(64, numberIn(fields, 6)),
+    version: isTombstone ? 0 : Number(getVarint(fields, 4)),
+    lease: isTombstone ? 0n : BigInt.asIntN(64, getVarint(fields, 6)),
   };
   return { record, subRevision: Number(bucketKey.readBigUInt64BE(9)) };
 }
 
-function leaseOf({ value }: Entry): LeaseState {
+function decodeLease({ value }: Entry): LeaseState {
   const fields = decodeFields(value);
-  const grantedTtlSeconds = Number(BigInt.asIntN(64, numberIn(fields, 2)));
-  const id = BigInt.asIntN(64, numberIn(fields, 1));
+  const grantedTtlSeconds = Number(BigInt.asIntN(64, getVarint(fields, 2)));
+  const id = BigInt.asIntN(64, getVarint(fields, 1));
   return { id, grantedTtlSeconds, remainingMs: 1000 * grantedTtlSeconds };
 }
 
-function alarmOf({ key }: Entry): Alarm {
+function decodeAlarm({ key }: Entry): Alarm {
   const fields = decodeFields(key);
-  return { memberId: numberIn(fields, 1), type: alarmTypeOf(Number(numberIn(fields, 2))) };
+  return { memberId: getVarint(fields, 1), type: toAlarmType(Number(getVarint(fields, 2))) };
 }
 
-function downgradeTarget(written: Buffer | undefined): string | undefined {
-  if (written === undefined) return undefined;
-  const { enabled, "target-version": target } = JSON.parse(written.toString());
+function downgradeTarget(raw: Buffer | undefined): string | undefined {
+  if (raw === undefined) return undefined;
+  const { enabled, "target-version": target } = JSON.parse(raw.toString());
   return enabled === true ? String(target) : undefined;
 }
 

@@ -123,7 +123,7 @@ test("what a file lacks has etcd's defaults, and a record without a key only rai
   }).state;
   assert.deepEqual([bumped.revision, bumped.compactRevision, bumped.records], [7, 3, []]);
   assert.throws(() => read({ key: {} }), /no bucket meta/);
-  assert.throws(() => read({ key: { short: "" }, meta: {} }), /without its revision/);
+  assert.throws(() => read({ key: { short: "" }, meta: {} }), /truncated revision/);
 });
 
 test("a negative lease id survives, with its whole TTL", () => {
@@ -144,5 +144,5 @@ test("a varint takes another byte at each power of 128, and has at most ten", ()
     assert.equal(encodeFields([[1, value]]).toString("hex"), hex);
     assert.deepEqual(decodeFields(Buffer.from(hex, "hex")), [[1, value]]);
   }
-  assert.throws(() => decodeFields(Buffer.from(`08${"80".repeat(10)}00`, "hex")), /cut off/);
+  assert.throws(() => decodeFields(Buffer.from(`08${"80".repeat(10)}00`, "hex")), /truncated/);
 });

@@ -10,49 +10,52 @@ import { encodeFields, type ProtoField } from "./proto-fields.ts";
 import { authEntries, roleEntry, userEntry } from "./stored-auth.ts";
 import { encodeMember, memberKey } from "./stored-member.ts";
 
-/** The log's position, which etcd's file stores next to the store's state. */
+/** The raft index and term that etcd's database stores alongside the data. */
 export interface SnapshotPosition {
   readonly raftIndex: number;
   readonly raftTerm: number;
 }
 
-/** Since this version the storage names its version. */
+/** The first etcd version that records its storage version in the database. */
 export const firstNamedVersion = "3.6.0";
 
 /**
- * The content of etcd's file for a state, bucket by bucket in the order of their names.
+ * Encodes a state as the buckets of etcd's database, sorted by name.
  *
  * Mirrors: etcd server/storage/schema.
  */
-export function encodeBuckets(state: EtcdState, log: SnapshotPosition): readonly Bucket[] {
+export function encodeBuckets(state: EtcdState, position: SnapshotPosition): readonly Bucket[] {
   return [
-    listed(
+    smallBucket(
       "alarm",
-      state.alarms.map((alarm) => ({ key: encodeAlarm(alarm), value: nothing })),
+      state.alarms.map((alarm) => ({ key: encodeAlarm(alarm), value: emptyValue })),
     ),
-    listed("auth", authEntries(state.auth)),
-    listed("authRoles", state.auth.roles.map(roleEntry)),
-    listed("authUsers", state.auth.users.map(userEntry)),
-    listed("cluster", clusterEntries(state)),
+    smallBucket("auth", authEntries(state.auth)),
+    smallBucket("authRoles", state.auth.roles.map(roleEntry)),
+    smallBucket("authUsers", state.auth.users.map(userEntry)),
+    smallBucket("cluster", clusterEntries(state)),
     { name: "key", entries: () => recordEntries(state), sizes: () => recordSizes(state) },
-    listed("lease", state.leases.map(leaseEntry)),
-    listed(
+    smallBucket("lease", state.leases.map(leaseEntry)),
+    smallBucket(
       "members",
-      state.membership.members.map((one) => ({ key: memberKey(one.id), value: encodeMember(one) })),
+      state.membership.members.map((member) => ({
+        key: memberKey(member.id),
+        value: encodeMember(member),
+      })),
     ),
-    listed(
+    smallBucket(
       "members_removed",
       state.membership.removedIds.map((id) => ({ key: memberKey(id), value: text("removed") })),
     ),
-    listed("meta", metaEntries(state, log)),
+    smallBucket("meta", metaEntries(state, position)),
   ];
 }
 
-const nothing = new Uint8Array();
-const text = (written: string) => Buffer.from(written);
+const emptyValue = new Uint8Array();
+const text = (value: string) => Buffer.from(value);
 
-/** A bucket with few entries, sorted by key. */
-function listed(name: string, entries: readonly Entry[]): Bucket {
+/** Builds a small bucket from unsorted entries. */
+function smallBucket(name: string, entries: readonly Entry[]): Bucket {
   const sorted = entries.toSorted((a, b) => Buffer.compare(a.key, b.key));
   return { name, entries: () => sorted };
 }
@@ -79,7 +82,10 @@ function encodeAlarm(alarm: EtcdState["alarms"][number]): Uint8Array {
   return encodeFields(fields.filter(([, value]) => value !== 0n));
 }
 
-/** The remaining time of a lease is not stored: after a restart it has its whole TTL. */
+/**
+ * Encodes a lease. Like etcd, this omits the remaining time, so a lease has its full TTL after a
+ * restart.
+ */
 function leaseEntry({ id, grantedTtlSeconds }: LeaseState): Entry {
   const fields: ProtoField[] = [
     [1, id],

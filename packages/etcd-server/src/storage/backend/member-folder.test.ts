@@ -7,7 +7,7 @@ import { planDatabase } from "@leaderlab/bbolt";
 import { createEtcd } from "@leaderlab/etcd-core";
 import { startEtcd } from "../../server/etcd-server.ts";
 import { encodeBuckets } from "./encode-buckets.ts";
-import { lastLogIndex } from "./log-end.ts";
+import { lastLogIndex } from "./last-wal-index.ts";
 import { loadMemberFolder } from "./member-folder.ts";
 import { encodeFields } from "./proto-fields.ts";
 
@@ -115,7 +115,7 @@ test("a database of an etcd before 3.5 is refused with what to do", async () => 
 test("a folder without a database is refused by name", async () => {
   await assert.rejects(startEtcd({ clock: "virtual", dataDir }), {
     name: "StateFileError",
-    message: /member is a real etcd's, and its database cannot be read: ENOENT.*choose another/,
+    message: /member belongs to a real etcd, but its database cannot be read: ENOENT.*choose another/,
   });
 });
 

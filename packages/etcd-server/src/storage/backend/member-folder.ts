@@ -4,18 +4,18 @@ import { type DatabaseReader, readDatabase } from "@leaderlab/bbolt";
 import { readDatabaseFile } from "@leaderlab/files";
 import { errorMessage } from "../../common/log.ts";
 import { decodeBuckets, type RestoredState } from "./decode-buckets.ts";
-import { lastLogIndex } from "./log-end.ts";
-import { refuseBeyondHeap, StateFileError } from "./state-file-error.ts";
+import { lastLogIndex } from "./last-wal-index.ts";
+import { rethrowHeapLimit, StateFileError } from "./state-file-error.ts";
 
-/** Whether a data directory has the state of a real etcd: it was used by one, or `etcdutl snapshot restore` made it. */
+/** Returns whether a data directory was written by a real etcd or by `etcdutl snapshot restore`. */
 export function hasMemberFolder(dataDir: string): boolean {
   return existsSync(join(dataDir, "member"));
 }
 
 /**
- * The state of a real etcd that was stopped. Nothing in its data directory is changed. Rejects with StateFileError when
- * the database is missing or damaged, and when the log has changes that the database lacks: the log's entries are not
- * read, and a state without them would have lost writes.
+ * Loads the state of a stopped real etcd, without modifying its data directory. Rejects with
+ * StateFileError if the database is missing or corrupt. It also rejects if the write-ahead log is
+ * ahead of the database, because the log is not replayed and those writes would be lost.
  */
 export async function loadMemberFolder(dataDir: string): Promise<RestoredState> {
   const member = join(dataDir, "member");
@@ -23,25 +23,28 @@ export async function loadMemberFolder(dataDir: string): Promise<RestoredState> 
   try {
     const logIndex = await lastLogIndex(join(member, "wal"));
     const database = readDatabase(readDatabaseFile(path));
-    requireFullIndex(database);
+    assertSupportedVersion(database);
     const restored = decodeBuckets(database);
     if (logIndex <= restored.raftIndex) return restored;
   } catch (error) {
-    refuseBeyondHeap(path, error);
+    rethrowHeapLimit(path, error);
     const reason = errorMessage(error);
     throw new StateFileError(
-      `${member} is a real etcd's, and its database cannot be read: ${reason}. It was left as it is; ` +
+      `${member} belongs to a real etcd, but its database cannot be read: ${reason}. It was left as it is; ` +
         "choose another --data-dir, or move it away to start empty",
     );
   }
   throw new StateFileError(
-    `${member} is a real etcd's that still runs or was killed: its log has changes that its database lacks. ` +
+    `${member} belongs to a real etcd that still runs or was killed: its log has changes that its database lacks. ` +
       "Start it once more and stop it with Ctrl-C, or choose another --data-dir",
   );
 }
 
-/** Before 3.5, etcd did not store with each change which entry of the log it came from; since then it stores the term, too. */
-function requireFullIndex(database: DatabaseReader): void {
+/**
+ * Rejects databases from before etcd 3.5, whose consistent index is unreliable. They have no `term`
+ * key.
+ */
+function assertSupportedVersion(database: DatabaseReader): void {
   for (const { key } of database.entries("meta"))
     if (Buffer.from(key).toString() === "term") return;
   throw new Error(

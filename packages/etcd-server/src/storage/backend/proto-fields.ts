@@ -1,10 +1,13 @@
-/** A protobuf field on the wire: a number, or bytes (a text, a message). */
+/** A protobuf field: its number, and either a varint or length-delimited bytes. */
 export type ProtoField = readonly [field: number, value: bigint | Uint8Array];
 
 const varintType = 0;
 const bytesType = 2;
 
-/** Encodes a message with these fields, for the parts of etcd's file that no service's .proto file defines. */
+/**
+ * Encodes a protobuf message from raw fields. It is used for stored messages that no service's
+ * .proto file defines.
+ */
 export function encodeFields(fields: readonly ProtoField[]): Buffer {
   const parts = fields.map(([field, value]) =>
     typeof value === "bigint"
@@ -14,7 +17,9 @@ export function encodeFields(fields: readonly ProtoField[]): Buffer {
   return Buffer.concat(parts);
 }
 
-/** The fields of a message. Throws an Error for a truncated one or other kinds of fields. */
+/**
+ * Decodes a protobuf message into raw fields. Throws if it is truncated or uses another wire type.
+ */
 export function decodeFields(message: Uint8Array): ProtoField[] {
   const reader = new Reader(message);
   const fields: ProtoField[] = [];
@@ -23,27 +28,29 @@ export function decodeFields(message: Uint8Array): ProtoField[] {
     const type = head & 7;
     if (type === varintType) fields.push([head >>> 3, reader.varint()]);
     else if (type === bytesType) fields.push([head >>> 3, reader.bytes(Number(reader.varint()))]);
-    else throw new Error(`a message with a field of kind ${type}`);
+    else throw new Error(`unsupported protobuf wire type ${type}`);
   }
   return fields;
 }
 
-/** The last number in a field, 0n if it is missing. */
-export function numberIn(fields: readonly ProtoField[], wanted: number): bigint {
-  const found = fields.findLast(([field, value]) => field === wanted && typeof value === "bigint");
+/** Returns the last varint value of a field, or 0n if it is absent. */
+export function getVarint(fields: readonly ProtoField[], fieldNumber: number): bigint {
+  const found = fields.findLast(
+    ([field, value]) => field === fieldNumber && typeof value === "bigint",
+  );
   return typeof found?.[1] === "bigint" ? found[1] : 0n;
 }
 
-/** All byte values of a field. */
-export function allBytesIn(fields: readonly ProtoField[], wanted: number): Uint8Array[] {
+/** Returns all values of a repeated bytes field. */
+export function getRepeatedBytes(fields: readonly ProtoField[], fieldNumber: number): Uint8Array[] {
   return fields.flatMap(([field, value]) =>
-    field === wanted && typeof value !== "bigint" ? [value] : [],
+    field === fieldNumber && typeof value !== "bigint" ? [value] : [],
   );
 }
 
-/** The last byte value of a field, empty if it is missing. */
-export function bytesIn(fields: readonly ProtoField[], wanted: number): Uint8Array {
-  return allBytesIn(fields, wanted).at(-1) ?? new Uint8Array();
+/** Returns the last value of a bytes field, or empty bytes if it is absent. */
+export function getBytes(fields: readonly ProtoField[], fieldNumber: number): Uint8Array {
+  return getRepeatedBytes(fields, fieldNumber).at(-1) ?? new Uint8Array();
 }
 
 function tag(field: number, type: number): bigint {
@@ -60,33 +67,33 @@ function varint(value: bigint): Buffer {
 
 class Reader {
   readonly #message: Uint8Array;
-  #place = 0;
+  #offset = 0;
 
   constructor(message: Uint8Array) {
     this.#message = message;
   }
 
   get isAtEnd(): boolean {
-    return this.#place >= this.#message.length;
+    return this.#offset >= this.#message.length;
   }
 
   varint(): bigint {
     let value = 0n;
     for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = this.#message[this.#place];
+      const byte = this.#message[this.#offset];
       if (byte === undefined) break;
-      this.#place += 1;
+      this.#offset += 1;
       value |= BigInt(byte & 127) << shift;
       if (byte < 128) return BigInt.asUintN(64, value);
     }
-    throw new Error("a message that is cut off");
+    throw new Error("truncated protobuf message");
   }
 
   bytes(length: number): Uint8Array {
-    const end = this.#place + length;
-    if (end > this.#message.length) throw new Error("a message that is cut off");
-    const bytes = this.#message.subarray(this.#place, end);
-    this.#place = end;
+    const end = this.#offset + length;
+    if (end > this.#message.length) throw new Error("truncated protobuf message");
+    const bytes = this.#message.subarray(this.#offset, end);
+    this.#offset = end;
     return bytes;
   }
 }

@@ -149,7 +149,7 @@ test("a truncated, modified or foreign file is refused with the reason", () => {
   const altered = Buffer.from(file);
   altered.writeUInt8(altered.readUInt8(9000) ^ 1, 9000);
   for (const [broken, message] of [
-    [Buffer.alloc(0), /it has no checksum at its end, or is cut off \(0 bytes\)/],
+    [Buffer.alloc(0), /it has no checksum at its end, or is truncated \(0 bytes\)/],
     [file.subarray(0, file.length - 32), /it has no checksum at its end/],
     [file.subarray(0, 5000), /it has no checksum at its end/],
     [file.subarray(0, 4096 + 32), /its checksum does not match its content/],

@@ -4,24 +4,24 @@ import type { EtcdState } from "@leaderlab/etcd-core";
 import { decodeBuckets, type RestoredState } from "./decode-buckets.ts";
 import { encodeBuckets, type SnapshotPosition } from "./encode-buckets.ts";
 
-/** The checksum at the end of a file of `etcdctl snapshot save`. */
+/** The size of the SHA-256 checksum that `etcdctl snapshot save` appends to the database. */
 const checksumBytes = 32;
 /** The size of a database is a multiple of this. */
 const pageUnitBytes = 512;
 
-/** A snapshot that can be sent. */
+/** A snapshot that is encoded while it is read. */
 export interface SnapshotSource {
-  /** Without the checksum. */
+  /** The size of the database, excluding the checksum. */
   readonly bytes: number;
-  /** The database in pieces; can be read once. */
+  /** Yields the database in chunks. It can be iterated only once. */
   pages(): Iterable<Uint8Array>;
-  /** The checksum over the pieces read so far. */
+  /** Returns the checksum of the chunks yielded so far. */
   checksum(): Buffer;
 }
 
-/** A state as etcd's file. Only the layout is computed immediately. */
-export function encodeSnapshot(state: EtcdState, log: SnapshotPosition): SnapshotSource {
-  const plan = planDatabase(encodeBuckets(state, log));
+/** Encodes a state as an etcd snapshot. Only the layout is computed up front. */
+export function encodeSnapshot(state: EtcdState, position: SnapshotPosition): SnapshotSource {
+  const plan = planDatabase(encodeBuckets(state, position));
   const hash = createHash("sha256");
   return {
     bytes: plan.bytes,
@@ -36,12 +36,12 @@ export function encodeSnapshot(state: EtcdState, log: SnapshotPosition): Snapsho
 }
 
 /**
- * Reads a file written by this module or `etcdctl snapshot save`. Throws an Error that says what is wrong: a missing or
- * wrong checksum, not a database, or not etcd's.
+ * Parses a snapshot written by leaderlab or `etcdctl snapshot save`. Throws if the checksum is
+ * missing or wrong, or if the file is not an etcd database.
  */
 export function readSnapshot(file: Buffer): RestoredState {
   if (file.length % pageUnitBytes !== checksumBytes) {
-    throw new Error(`it has no checksum at its end, or is cut off (${file.length} bytes)`);
+    throw new Error(`it has no checksum at its end, or is truncated (${file.length} bytes)`);
   }
   const database = file.subarray(0, file.length - checksumBytes);
   const checksum = file.subarray(file.length - checksumBytes);

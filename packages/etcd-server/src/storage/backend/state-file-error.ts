@@ -6,8 +6,11 @@ export class StateFileError extends Error {
   override readonly name = "StateFileError";
 }
 
-/** Throws for a state that needs a larger heap, with what to do; its file is good. */
-export function refuseBeyondHeap(path: string, error: unknown): void {
+/**
+ * Converts a HeapLimitError into a StateFileError that explains how to raise the limit. Other
+ * errors are left to the caller.
+ */
+export function rethrowHeapLimit(path: string, error: unknown): void {
   if (!(error instanceof HeapLimitError)) return;
-  throw new StateFileError(configTexts.stateBeyondHeap(path, error.neededMegabytes));
+  throw new StateFileError(configTexts.stateExceedsHeap(path, error.neededMegabytes));
 }

@@ -6,19 +6,20 @@ import { errorMessage } from "../../common/log.ts";
 import type { RestoredState } from "./decode-buckets.ts";
 import type { SnapshotPosition } from "./encode-buckets.ts";
 import { encodeSnapshot, readSnapshot } from "./snapshot-file.ts";
-import { refuseBeyondHeap, StateFileError } from "./state-file-error.ts";
+import { rethrowHeapLimit, StateFileError } from "./state-file-error.ts";
 
 /**
- * The file of `--snapshot-on-exit`. Not where etcd has its database: without its log a real etcd could not use it
- * there, while a snapshot with its own name can be restored into one.
+ * Returns the path that --snapshot-on-exit uses. It is not etcd's own database path, because a real
+ * etcd could not open a database without its write-ahead log. It can restore this file as a
+ * snapshot.
  */
 export function stateFileIn(dataDir: string): string {
   return join(dataDir, "leaderlab-snapshot.db");
 }
 
 /**
- * The state in a file; undefined if it does not exist. Rejects with StateFileError for a damaged one, which stays as it
- * is.
+ * Loads a state file, or returns undefined if it does not exist. Rejects with StateFileError if it
+ * is corrupt, and leaves it untouched.
  */
 export async function loadStateFile(path: string): Promise<RestoredState | undefined> {
   let file: Buffer;
@@ -31,7 +32,7 @@ export async function loadStateFile(path: string): Promise<RestoredState | undef
   try {
     return readSnapshot(file);
   } catch (error) {
-    refuseBeyondHeap(path, error);
+    rethrowHeapLimit(path, error);
     const reason = errorMessage(error);
     throw new StateFileError(
       `${path} is damaged: ${reason}. It was left as it is; ` +
@@ -40,55 +41,52 @@ export async function loadStateFile(path: string): Promise<RestoredState | undef
   }
 }
 
-/**
- * Writes the state into the file, with access for its owner only. Whatever happens, the file afterwards has either its
- * old content or the complete new state. Rejects with StateFileError.
- */
+/** Saves the state atomically, with mode 0600. Rejects with StateFileError. */
 export async function saveStateFile(
   path: string,
   state: EtcdState,
-  log: SnapshotPosition,
+  position: SnapshotPosition,
 ): Promise<void> {
-  const draft = `${path}.tmp`;
+  const tempPath = `${path}.tmp`;
   try {
-    const file = await open(draft, "w", 0o600);
+    const file = await open(tempPath, "w", 0o600);
     try {
-      await writeSnapshot(file, state, log);
+      await writeSnapshot(file, state, position);
       await file.sync();
     } finally {
       await file.close();
     }
-    await rename(draft, path);
+    await rename(tempPath, path);
     await syncFolder(dirname(path));
   } catch (error) {
-    await rm(draft, { force: true }).catch(() => {});
+    await rm(tempPath, { force: true }).catch(() => {});
     const reason = errorMessage(error);
     throw new StateFileError(`the state could not be written into ${path}: ${reason}`);
   }
 }
 
-/** Small pages are written together. */
+/** Pages are batched into writes of at least this size. */
 const writeBytes = 1024 * 1024;
 
 async function writeSnapshot(
   file: FileHandle,
   state: EtcdState,
-  log: SnapshotPosition,
+  position: SnapshotPosition,
 ): Promise<void> {
-  const snapshot = encodeSnapshot(state, log);
-  let waiting: Uint8Array[] = [];
+  const snapshot = encodeSnapshot(state, position);
+  let batch: Uint8Array[] = [];
   let bytes = 0;
   for (const page of snapshot.pages()) {
-    waiting.push(page);
+    batch.push(page);
     bytes += page.length;
     if (bytes < writeBytes) continue;
-    await file.appendFile(Buffer.concat(waiting));
-    [waiting, bytes] = [[], 0];
+    await file.appendFile(Buffer.concat(batch));
+    [batch, bytes] = [[], 0];
   }
-  await file.appendFile(Buffer.concat([...waiting, snapshot.checksum()]));
+  await file.appendFile(Buffer.concat([...batch, snapshot.checksum()]));
 }
 
-/** So that the new name survives a crash of the machine, too. */
+/** Flushes a directory, so that a rename in it survives a power failure. */
 async function syncFolder(folder: string): Promise<void> {
   const handle = await open(folder, "r");
   try {

@@ -1,11 +1,11 @@
 import type { DatabaseReader, Entry } from "@leaderlab/bbolt";
 import type { AuthState } from "@leaderlab/etcd-core";
 import {
-  allBytesIn,
-  bytesIn,
   decodeFields,
   encodeFields,
-  numberIn,
+  getBytes,
+  getRepeatedBytes,
+  getVarint,
   type ProtoField,
 } from "./proto-fields.ts";
 
@@ -13,10 +13,10 @@ type User = AuthState["users"][number];
 type Role = AuthState["roles"][number];
 type Permission = Role["permissions"][number];
 
-/** Numbers of the enum, as stored in etcd's file. */
+/** The permission types, indexed by the enum values that etcd stores. */
 const permissionTypes = ["read", "write", "readWrite"] as const;
 
-/** A user, keyed by name. Mirrors: User in etcd api/authpb/auth.proto. */
+/** Encodes a user, keyed by name. Mirrors: User in etcd api/authpb/auth.proto. */
 export function userEntry({ name, passwordHash, roles }: User): Entry {
   const options = encodeFields(passwordHash === undefined ? [[1, 1n]] : []);
   const value = encodeFields([
@@ -28,7 +28,7 @@ export function userEntry({ name, passwordHash, roles }: User): Entry {
   return { key: Buffer.from(name), value };
 }
 
-/** A role, keyed by name. */
+/** Encodes a role, keyed by name. */
 export function roleEntry({ name, permissions }: Role): Entry {
   const value = encodeFields([
     [1, Buffer.from(name)],
@@ -46,7 +46,7 @@ function encodePermission({ type, key, rangeEnd }: Permission): Buffer {
   ]);
 }
 
-/** Whether auth is on, and its revision; users and roles have their own buckets. */
+/** Encodes the auth bucket: the enabled flag and the auth revision. */
 export function authEntries({ isEnabled, revision }: AuthState): Entry[] {
   const revisionBytes = Buffer.alloc(8);
   revisionBytes.writeBigUInt64BE(BigInt(revision));
@@ -56,7 +56,7 @@ export function authEntries({ isEnabled, revision }: AuthState): Entry[] {
   ];
 }
 
-/** Reads users, roles and the settings. */
+/** Decodes the auth settings, users and roles. */
 export function readAuth(database: DatabaseReader): AuthState {
   const values = new Map<string, Buffer>();
   for (const { key, value } of database.entries("auth")) values.set(text(key), Buffer.from(value));
@@ -64,32 +64,34 @@ export function readAuth(database: DatabaseReader): AuthState {
   return {
     isEnabled: values.get("authEnabled")?.[0] === 1,
     revision: Math.max(1, Number(revision)),
-    users: Array.from(database.entries("authUsers"), userOf),
-    roles: Array.from(database.entries("authRoles"), roleOf),
+    users: Array.from(database.entries("authUsers"), decodeUser),
+    roles: Array.from(database.entries("authRoles"), decodeRole),
   };
 }
 
-function userOf({ key, value }: Entry): User {
+function decodeUser({ key, value }: Entry): User {
   const fields = decodeFields(value);
-  const password = text(bytesIn(fields, 2));
+  const password = text(getBytes(fields, 2));
   return {
     name: text(key),
     passwordHash: password === "" ? undefined : password,
-    roles: allBytesIn(fields, 3).map(text),
+    roles: getRepeatedBytes(fields, 3).map(text),
   };
 }
 
-function roleOf({ key, value }: Entry): Role {
-  const permissions = allBytesIn(decodeFields(value), 2).map(decodeFields).map(permissionOf);
+function decodeRole({ key, value }: Entry): Role {
+  const permissions = getRepeatedBytes(decodeFields(value), 2)
+    .map(decodeFields)
+    .map(decodePermission);
   return { name: text(key), permissions };
 }
 
-function permissionOf(fields: readonly ProtoField[]): Permission {
-  const number = Number(numberIn(fields, 1));
+function decodePermission(fields: readonly ProtoField[]): Permission {
+  const number = Number(getVarint(fields, 1));
   return {
     type: permissionTypes[number] ?? number,
-    key: Buffer.from(bytesIn(fields, 2)).toString("latin1"),
-    rangeEnd: Buffer.from(bytesIn(fields, 3)).toString("latin1"),
+    key: Buffer.from(getBytes(fields, 2)).toString("latin1"),
+    rangeEnd: Buffer.from(getBytes(fields, 3)).toString("latin1"),
   };
 }
 

@@ -1,11 +1,14 @@
 import type { Member } from "@leaderlab/etcd-core";
 
-/** A member's key in etcd's file. */
+/** Returns a member's key in etcd's database: its id in hex. */
 export function memberKey(id: bigint): Buffer {
   return Buffer.from(id.toString(16));
 }
 
-/** A member as stored in etcd's file: JSON with a 64-bit id, which JSON.stringify cannot write. */
+/**
+ * Encodes a member as JSON. The id is spliced in by hand, because JSON.stringify cannot write a
+ * 64-bit integer.
+ */
 export function encodeMember(member: Member): Buffer {
   const { id, name, peerUrls, clientUrls, isLearner } = member;
   const rest = JSON.stringify({
@@ -24,12 +27,12 @@ export function decodeMember(key: Uint8Array, value: Uint8Array): Member {
   return {
     id: BigInt(`0x${Buffer.from(key).toString()}`),
     name: String(fields["name"] ?? ""),
-    peerUrls: texts(fields["peerURLs"]),
-    clientUrls: texts(fields["clientURLs"]),
+    peerUrls: toStrings(fields["peerURLs"]),
+    clientUrls: toStrings(fields["clientURLs"]),
     isLearner: fields["isLearner"] === true,
   };
 }
 
-function texts(value: unknown): readonly string[] {
+function toStrings(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TLSSocket } from "node:tls";
 import type { TlsConfig } from "../config/etcd-config.ts";
-import { createClientCheck } from "./refuse-client.ts";
+import { createClientCheck } from "./verify-client.ts";
 
 test("each reason for which OpenSSL distrusts a client is logged in Go's words", () => {
   const reasons = {

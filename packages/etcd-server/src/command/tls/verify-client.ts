@@ -3,12 +3,12 @@ import { isIP } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { readFile } from "@leaderlab/files";
 import { goReadError, goTexts } from "@leaderlab/golang";
-import { ClientRefusal } from "../../api/listeners/client-refusal.ts";
+import { ClientCertificateError } from "../../api/listeners/client-certificate-error.ts";
 import { configTexts } from "../../common/config-texts.ts";
 import type { TlsConfig } from "../config/etcd-config.ts";
-import { plainHex, RevocationListError, revokedSerials } from "./revoked-serials.ts";
+import { normalizeHex, RevocationListError, revokedSerials } from "./revoked-serials.ts";
 
-/** Why Node does not trust a certificate, with Go's text. */
+/** Maps Node's certificate verification errors to Go's messages. */
 const untrustedReasons: { readonly [code: string]: string } = {
   CERT_HAS_EXPIRED: goTexts.outOfDate,
   CERT_NOT_YET_VALID: goTexts.outOfDate,
@@ -16,21 +16,21 @@ const untrustedReasons: { readonly [code: string]: string } = {
 };
 
 /**
- * Checks a client after a handshake in which a certificate was requested. Rejected are clients without one, with one
- * that the trusted authority did not sign, with a name that is not allowed, or with a revoked one. The revocation list
- * is read each time. Mirrors: etcd transport TLSInfo, checkCRL.
+ * Returns a check that runs after the TLS handshake. It rejects a client whose certificate is
+ * missing, untrusted, revoked, or for a name that is not allowed. Mirrors: etcd transport TLSInfo,
+ * checkCRL.
  */
 export function createClientCheck(config: TlsConfig): (socket: TLSSocket) => Error | undefined {
   return (socket) => {
     const certificate = socket.getPeerX509Certificate();
-    if (certificate === undefined) return new ClientRefusal(goTexts.noClientCertificate);
+    if (certificate === undefined) return new ClientCertificateError(goTexts.noClientCertificate);
     if (!socket.authorized) {
       const reason =
         untrustedReasons[String(socket.authorizationError)] ?? goTexts.unknownAuthority;
-      return new ClientRefusal(goTexts.distrusted(reason));
+      return new ClientCertificateError(goTexts.distrusted(reason));
     }
     if (!isAllowed(certificate, config)) {
-      return new ClientRefusal(configTexts.nameNotAllowed, certificate);
+      return new ClientCertificateError(configTexts.nameNotAllowed, certificate);
     }
     return config.crlFile === "" ? undefined : checkRevoked(certificate, config.crlFile);
   };
@@ -50,17 +50,17 @@ function isAllowed(certificate: X509Certificate, config: TlsConfig): boolean {
   );
 }
 
-/** A list has an entry of some 40 bytes for each revoked certificate. */
+/** Allows more than a million revoked certificates, at about 40 bytes each. */
 const maxCrlBytes = 64 * 1024 ** 2;
 
 function checkRevoked(certificate: X509Certificate, crlFile: string): Error | undefined {
-  const serial = plainHex(certificate.serialNumber);
+  const serial = normalizeHex(certificate.serialNumber);
   try {
     if (!revokedSerials(readFile(crlFile, maxCrlBytes)).has(serial)) return undefined;
-    return new ClientRefusal(configTexts.revoked(serial), certificate);
+    return new ClientCertificateError(configTexts.revoked(serial), certificate);
   } catch (error) {
     const reason =
       error instanceof RevocationListError ? error.message : goReadError(crlFile, error);
-    return new ClientRefusal(reason, certificate);
+    return new ClientCertificateError(reason, certificate);
   }
 }

@@ -4,8 +4,8 @@ import { dirname } from "node:path";
 import { GoValueError, goListenError } from "@leaderlab/golang";
 import { FlagError } from "../common/flag-error.ts";
 
-/** Runs a check of values; what it refuses ends the start with etcd's log line. */
-export function refusing<T>(work: () => T): T {
+/** Runs `work`, and converts a GoValueError into a startup FlagError. */
+export function withStartupErrors<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -14,18 +14,21 @@ export function refusing<T>(work: () => T): T {
   }
 }
 
-/** An address that is not available, in Go's words; any other error stays as it is. */
-export function listenRefusal(thrown: unknown): Error {
+/**
+ * Converts a failure to bind into a FlagError with Go's message. Other errors are returned
+ * unchanged.
+ */
+export function toListenError(thrown: unknown): Error {
   const error = thrown as NodeJS.ErrnoException & { address?: string; port?: number };
   const { code, syscall, address = "", port = 0 } = error;
   if (code === undefined || (syscall !== "listen" && syscall !== "bind")) return error;
   const isPath = isIP(address) === 0;
   const host = isIP(address) === 6 ? `[${address}]` : address;
-  const place = isPath ? `unix ${address}` : `tcp ${host}:${port}`;
-  // For a missing folder Node reports a denied permission.
+  const target = isPath ? `unix ${address}` : `tcp ${host}:${port}`;
+  // Node reports EACCES when the socket's directory does not exist.
   const isMissing = isPath && code === "EACCES" && !existsSync(dirname(address));
   return new FlagError(
-    goListenError(place, isMissing ? Object.assign(new Error(), { code: "ENOENT" }) : error),
+    goListenError(target, isMissing ? Object.assign(new Error(), { code: "ENOENT" }) : error),
     "start",
   );
 }
