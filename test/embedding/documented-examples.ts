@@ -3,6 +3,7 @@ import { root } from "../tidy/source-files.ts";
 
 /** The pages whose examples are run. */
 export const pagesWithExamples = [
+  "README.md",
   "docs/embedding.md",
   "docs/election.md",
   "docs/contract.md",
