@@ -16,5 +16,11 @@ export {
   ScriptedPayments,
 } from "./payments/scripted-payments.ts";
 export { createLightningServer, type LightningServerOptions } from "./server/lightning-server.ts";
-export { type ApiUsage, type ApiUse, UsageCounter } from "./versions/api-usage.ts";
+export {
+  type ApiUsage,
+  type ApiUse,
+  type MethodUsage,
+  setupCallKey,
+  UsageCounter,
+} from "./versions/api-usage.ts";
 export { readUsage, reportingCounters, usageVariable } from "./versions/usage-files.ts";

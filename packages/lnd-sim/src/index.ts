@@ -6,6 +6,7 @@ export {
   createLightningNetwork,
   type DecidePayment,
   type LightningNetwork,
+  type MethodUsage,
   type OutgoingPayment,
   type PaymentResult,
 } from "@leaderlab/lnd-lightning";

@@ -14,10 +14,10 @@ const placeholders = new Map<string, (node: Lnd) => string>([
 ]);
 const pattern = /\{(peer-)?([a-z][a-z0-9-]*)\}/g;
 
-/** The placeholders of the program's node; with `peer-` in front they describe its peer. */
+/** The placeholders for the program's node, as a list for help texts. A `peer-` prefix selects the peer. */
 export const nodePlaceholders = [...placeholders.keys()].map((name) => `{${name}}`).join(", ");
 
-/** The variables that a program always gets: LND_ADDRESS, LND_PEER_ADDRESS and so on. */
+/** The environment variables that the program always receives: LND_ADDRESS, LND_PEER_ADDRESS and so on. */
 export const defaultVariables = [
   "address",
   "rest-url",
@@ -28,12 +28,12 @@ export const defaultVariables = [
   .flatMap((name) => [name, `peer-${name}`])
   .map((name) => [`LND_${name.toUpperCase().replaceAll("-", "_")}`, `{${name}}`] as const);
 
-/** The first word in braces that is not a placeholder. */
+/** Returns the first `{word}` that is not a known placeholder. */
 export function unknownPlaceholder(text: string): string | undefined {
   return [...text.matchAll(pattern)].find((match) => !placeholders.has(match[2] ?? ""))?.[0];
 }
 
-/** Replaces the placeholders; other braces stay. */
+/** Substitutes known placeholders and leaves other braces unchanged. */
 export function fillPlaceholders(text: string, node: Lnd, peer: Lnd): string {
   return text.replaceAll(
     pattern,

@@ -1,4 +1,4 @@
-import { rmSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { startNetwork } from "@leaderlab/lnd-sim";
 import { createRunFolder, removeRunFolders } from "@leaderlab/lnd-sim/run-folder";
 import { readUsage, usageVariable, versionVariable } from "@leaderlab/lnd-sim/versions";
@@ -39,16 +39,16 @@ export async function rehearseUpgrade(
     signal = received;
   });
   const rehearsal = { options, terminal, interrupted };
-  const before = await runOn(options.from, rehearsal);
+  const before = await runOnVersion(options.from, rehearsal);
   if (signal !== undefined) return { signal };
-  const after = await runOn(options.to, rehearsal);
+  const after = await runOnVersion(options.to, rehearsal);
   if (signal !== undefined) return { signal };
   const report = compareRuns(before, after);
   terminal.out(options.isJson ? `${JSON.stringify(report)}\n` : renderUpgrade(report));
   return { code: exitCodes[report.verdict] };
 }
 
-async function runOn(
+async function runOnVersion(
   { text: version, api }: ChosenVersion,
   rehearsal: Rehearsal,
 ): Promise<VersionRun> {
@@ -61,7 +61,6 @@ async function runOn(
   try {
     await network.fund(channel.from, walletSatoshis);
     const nodes = [network.node(channel.from), network.node(channel.to)] as const;
-    for (const node of nodes) node.history.clear();
     const variables = [...defaultVariables, ...options.variables].map(([name, text]) => [
       name,
       fillPlaceholders(text, ...nodes),
@@ -74,20 +73,22 @@ async function runOn(
     };
     terminal.err(`Running ${options.command[0]} against lnd ${version} …\n`);
     const failure = await runProgram(env, rehearsal);
-    return {
-      version: api,
-      failure,
-      nodes: [...nodes.map((node) => node.history.usage()), ...readUsage(folder)],
-    };
+    const provided = nodes.map((node) => node.history.usage());
+    try {
+      return { version: api, failure, nodes: [...provided, ...readUsage(folder)] };
+    } catch (error) {
+      return { version: api, failure, nodes: provided, usageError: (error as Error).message };
+    }
   } catch (error) {
     throw error instanceof RaceError ? new InputError(error.message) : error;
   } finally {
     await network.stop();
-    rmSync(folder, { recursive: true, force: true });
+    // A daemon that the program left behind may still be writing here, which must not cost the verdict.
+    await rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(() => {});
   }
 }
 
-/** Resolves with how the program failed, or undefined when it passed. */
+/** Runs the program. Resolves with a description of its failure, or undefined if it passed. */
 async function runProgram(
   env: Terminal["env"],
   { options, terminal, interrupted }: Rehearsal,

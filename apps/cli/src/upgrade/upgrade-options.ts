@@ -31,17 +31,17 @@ const flags = {
   to: versionFlag("The version to upgrade to"),
   env: repeatedFlag({
     placeholder: "NAME=TEXT",
-    help: `Another variable for the program. The text may contain ${nodePlaceholders}, and the same for the peer: {peer-address}.`,
+    help: `An extra environment variable for the program. TEXT may contain ${nodePlaceholders}. Add the prefix peer- for the peer, as in {peer-address}.`,
     read: readVariable,
   }),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
-    help: "A flag of lnd for both nodes, such as --lnd-flag=--accept-keysend.",
+    help: "An lnd flag for both nodes, such as --lnd-flag=--accept-keysend.",
     read: anyText,
   }),
   timeout: flag({
     placeholder: "DURATION",
-    help: "A run that takes longer is killed and counts as failed.",
+    help: "The time limit for each run. A run that exceeds it is killed and counts as failed.",
     initial: "30m",
     read: duration,
   }),
@@ -49,13 +49,13 @@ const flags = {
   json: toggle("Print the report as JSON."),
 };
 
-/** The command line of `leaderlab upgrade`. */
+/** The command-line definition of `leaderlab upgrade`. */
 export const upgradeLine: CommandLine<typeof flags, UpgradeOptions> = {
   name: "upgrade",
   forms: ["--from VERSION --to VERSION [flags] -- PROGRAM [ARGUMENT ...]"],
   about: [
     "Runs a program, usually its tests, against two versions of lnd, and lists the calls, routes and fields it used that are removed, changed, deprecated or new.",
-    "Each run gets a fresh node with coins and a channel to a peer, in LND_ADDRESS, LND_REST_URL, LND_CERT_PATH, LND_MACAROON_PATH and LND_MACAROON_HEX; the peer is in LND_PEER_ADDRESS and so on. Nodes that the program starts with startLnd, startNetwork or leaderlab lnd take the run's version and are included in the report.",
+    "Each run gets a fresh node with coins and a channel to a peer, in LND_ADDRESS, LND_REST_URL, LND_CERT_PATH, LND_MACAROON_PATH and LND_MACAROON_HEX; the peer is in LND_PEER_ADDRESS and so on. Nodes that the program starts with startLnd, startNetwork or leaderlab lnd use the run's version and are included in the report.",
   ].join("\n\n"),
   flags,
   hasWords: true,
@@ -64,22 +64,22 @@ export const upgradeLine: CommandLine<typeof flags, UpgradeOptions> = {
     "--from 0.18 --to 0.21 --env 'LND_SOCKET={address}' -- pytest",
   ],
   notes:
-    "Exits with 0 when the program works on the new version; with 1 when it fails only there, or uses something that is removed there; with 2 when it fails on both, or never calls a node.",
+    "Exit code 0: the program works on the new version. 1: it fails only there, or uses something that was removed. 2: inconclusive, for example because it fails on both versions or a run made no successful calls.",
   read(values, command) {
     const { from, to, env: variables, timeout: timeoutMs } = values;
     if (from === undefined || to === undefined) {
-      throw new UsageError("name both versions, such as --from 0.20 --to 0.21");
+      throw new UsageError("both versions are required, such as --from 0.20 --to 0.21");
     }
     if (!isOlder(from.api, to.api))
       throw new UsageError("--to must be a later minor version than --from");
-    if (!command[0]) throw new UsageError("name the program after --, such as -- npm test");
+    if (!command[0]) throw new UsageError("a program is required after --, such as -- npm test");
     if (timeoutMs <= 0 || timeoutMs > maxTimeoutMs)
       throw new UsageError("--timeout must be between 1ms and 24h");
     const unknown = unknownPlaceholder(variables.map(([, text]) => text).join(" "));
     if (unknown !== undefined) {
       throw new UsageError(`--env: unknown placeholder ${unknown}; expected ${nodePlaceholders}`);
     }
-    const lndFlags = values["lnd-flag"].map((one) => (one.startsWith("-") ? one : `--${one}`));
+    const lndFlags = values["lnd-flag"].map((text) => (text.startsWith("-") ? text : `--${text}`));
     return {
       from,
       to,

@@ -1,99 +1,104 @@
-import type { ApiUsage, ApiUse } from "@leaderlab/lnd-sim";
+import type { ApiUsage, ApiUse, MethodUsage } from "@leaderlab/lnd-sim";
 import { isOlder } from "@leaderlab/lnd-sim/versions";
+import { decideVerdict, type RunSummary, type Verdict } from "./upgrade-verdict.ts";
 
 /** One run of the program. */
 export interface VersionRun {
   readonly version: string;
-  /** Such as `exit code 1`; undefined when it passed. */
+  /** How the program failed, such as `exit code 1`. Undefined if it passed. */
   readonly failure: string | undefined;
   readonly nodes: readonly ApiUsage[];
+  /** Why the reports of nodes that the program started could not be read. */
+  readonly usageError?: string;
 }
 
-/** In the order of the report; a use is listed under the first that applies. */
+/** The report's sections, in order. A finding is listed under the first one that applies. */
 const headings = { removed: "Removed", changed: "Changed", deprecated: "Deprecated", added: "New" };
 type Change = keyof typeof headings;
 const changes = Object.keys(headings) as Change[];
 
-/** Something that the program used and the upgrade affects. */
+/** A part of the API that the program used and that the upgrade affects. */
 export interface UpgradeFinding extends Omit<ApiUse, "count"> {
   readonly change: Change;
   /** How often it was used in each run. */
   readonly counts: { readonly from: number; readonly to: number };
 }
 
-interface RunSummary extends Omit<VersionRun, "nodes"> {
-  readonly passed: boolean;
-  readonly calls: number;
-}
-
-/** The result of `leaderlab upgrade`, and its JSON. */
-export interface UpgradeReport {
+/** The result of `leaderlab upgrade`, which `--json` prints. */
+export interface UpgradeReport extends Verdict {
+  /** The version of this report's format. */
+  readonly version: 1;
   readonly from: RunSummary;
   readonly to: RunSummary;
   readonly findings: readonly UpgradeFinding[];
-  readonly verdict: "works" | "breaks" | "inconclusive";
-  readonly summary: string;
 }
 
-/** Compares the run on the old version with that on the new one. */
+/** Compares the run on the old version with the run on the new version. */
 export function compareRuns(before: VersionRun, after: VersionRun): UpgradeReport {
   const applies = (change: Change, since: string | undefined) => {
     if (since === undefined || isOlder(after.version, since)) return false;
     return change === "removed" || change === "deprecated" || isOlder(before.version, since);
   };
-  const uses = new Map([before, after].flatMap(usesOf).map((use) => [use.name, use]));
+  const uses = new Map([before, after].flatMap(listUses).map((use) => [use.name, use]));
   const findings = [...uses.values()].flatMap(({ count: _, ...use }) => {
-    const change = changes.find((one) => applies(one, use.versions[one]));
-    const counts = { from: countIn(before, use.name), to: countIn(after, use.name) };
+    const change = changes.find((kind) => applies(kind, use.versions[kind]));
+    const counts = { from: countUses(before, use.name), to: countUses(after, use.name) };
     return change === undefined ? [] : [{ change, ...use, counts }];
   });
   findings.sort(
     (a, b) => changes.indexOf(a.change) - changes.indexOf(b.change) || (a.name < b.name ? -1 : 1),
   );
-  const runs = { from: summarize(before), to: summarize(after), findings };
-  const [verdict, summary] = judge(runs);
-  return { ...runs, verdict, summary };
+  const runs = { from: summarize(before), to: summarize(after) };
+  const usesRemovedApi = findings.some(
+    ({ change, counts }) => change === "removed" && counts.to > 0,
+  );
+  return { version: 1, ...runs, findings, ...decideVerdict(runs, usesRemovedApi) };
 }
 
-function usesOf({ nodes }: VersionRun): readonly ApiUse[] {
+function listUses({ nodes }: VersionRun): readonly ApiUse[] {
   return nodes.flatMap(({ uses }) => uses);
 }
 
-function countIn(run: VersionRun, name: string): number {
-  return usesOf(run).reduce((sum, use) => sum + (use.name === name ? use.count : 0), 0);
+function countUses(run: VersionRun, name: string): number {
+  return sum(listUses(run).map((use) => (use.name === name ? use.count : 0)));
 }
 
-function summarize({ version, failure, nodes }: VersionRun): RunSummary {
-  const calls = nodes.reduce((sum, node) => sum + node.calls, 0);
-  return { version, passed: failure === undefined, failure, calls };
+function summarize({ version, failure, nodes, usageError }: VersionRun): RunSummary {
+  const matching = nodes.filter((node) => (node.version ?? version) === version);
+  const methods = mergeMethods(matching.flatMap((node) => node.methods ?? []));
+  const calls = sum(matching.map((node) => node.calls));
+  return {
+    version,
+    passed: failure === undefined,
+    failure,
+    calls,
+    succeeded: sum(methods.map((method) => method.succeeded)),
+    methods,
+    otherVersionCalls: sum(nodes.map((node) => node.calls)) - calls,
+    ...(usageError !== undefined && { usageError }),
+  };
 }
 
-function judge({
-  from,
-  to,
-  findings,
-}: Pick<UpgradeReport, "from" | "to" | "findings">): [UpgradeReport["verdict"], string] {
-  if (from.calls + to.calls === 0) {
-    return [
-      "inconclusive",
-      "The program never called a node. Point it at LND_ADDRESS, or name its own variables with --env.",
-    ];
-  }
-  if (from.passed && !to.passed)
-    return ["breaks", `The upgrade to lnd ${to.version} breaks the program.`];
-  if (findings.some(({ change, counts }) => change === "removed" && counts.to > 0)) {
-    return ["breaks", `The program uses something that lnd ${to.version} no longer has.`];
-  }
-  if (!to.passed) {
-    return [
-      "inconclusive",
-      `The program fails on both versions. Make it pass on ${from.version} first.`,
-    ];
-  }
-  return ["works", `The program works on lnd ${to.version}, as far as this run exercised it.`];
+/** Adds up the counts of several nodes, sorted by method name. */
+function mergeMethods(methods: readonly MethodUsage[]): readonly MethodUsage[] {
+  return [...new Set(methods.map(({ name }) => name))].sort().map((name) => {
+    const total = (field: Exclude<keyof MethodUsage, "name">) =>
+      sum(methods.map((method) => (method.name === name ? method[field] : 0)));
+    return {
+      name,
+      calls: total("calls"),
+      succeeded: total("succeeded"),
+      failed: total("failed"),
+      notSimulated: total("notSimulated"),
+    };
+  });
 }
 
-/** The report for people. */
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
+
+/** Renders the report as text. */
 export function renderUpgrade({ from, to, findings, summary }: UpgradeReport): string {
   const runs = [from, to].map(({ version, failure, calls }) => {
     const outcome = failure === undefined ? "passed" : `failed (${failure})`;
@@ -101,7 +106,7 @@ export function renderUpgrade({ from, to, findings, summary }: UpgradeReport): s
   });
   const describe = (finding: UpgradeFinding) => [
     `  ${finding.name}  (${finding.counts.from}× on ${from.version}, ${finding.counts.to}× on ${to.version})`,
-    `    ${adviceOf(finding)}`,
+    `    ${formatAdvice(finding)}`,
   ];
   const sections = changes.flatMap((change) => {
     const lines = findings.filter((finding) => finding.change === change).flatMap(describe);
@@ -110,7 +115,7 @@ export function renderUpgrade({ from, to, findings, summary }: UpgradeReport): s
   return [runs, ...sections, [summary]].map((lines) => `\n${lines.join("\n")}\n`).join("");
 }
 
-function adviceOf({ change, versions, replacement, note }: UpgradeFinding): string {
+function formatAdvice({ change, versions, replacement, note }: UpgradeFinding): string {
   if (change === "added") return `requires ${versions.added} or later`;
   if (change === "changed") return `since ${versions.changed}: ${note}`;
   const advice = replacement === undefined ? "leave it out" : `use ${replacement}`;

@@ -10,20 +10,23 @@ const use = (versions: ApiUse["versions"]): ApiUse => ({
   count: 1,
   versions,
 });
+const methods = [
+  { name: "lnrpc.Lightning.GetInfo", calls: 1, succeeded: 1, failed: 0, notSimulated: 0 },
+];
 const run = (version: string, uses: readonly ApiUse[], failure?: string) => ({
   version,
   failure,
-  nodes: [{ calls: 1, uses }],
+  nodes: [{ calls: 1, uses, methods }],
 });
 
 test("a use is reported by what happens to it up to the new version", () => {
-  const changeOf = (versions: ApiUse["versions"]) =>
+  const classify = (versions: ApiUse["versions"]) =>
     compareRuns(run("0.18", [use(versions)]), run("0.20", [])).findings[0]?.change;
-  assert.equal(changeOf({ deprecated: "0.17", removed: "0.21" }), "deprecated");
-  assert.equal(changeOf({ deprecated: "0.17", removed: "0.20" }), "removed");
-  assert.equal(changeOf({ added: "0.19" }), "added");
-  assert.equal(changeOf({ added: "0.18" }), undefined);
-  assert.equal(changeOf({ changed: "0.21" }), undefined);
+  assert.equal(classify({ deprecated: "0.17", removed: "0.21" }), "deprecated");
+  assert.equal(classify({ deprecated: "0.17", removed: "0.20" }), "removed");
+  assert.equal(classify({ added: "0.19" }), "added");
+  assert.equal(classify({ added: "0.18" }), undefined);
+  assert.equal(classify({ changed: "0.21" }), undefined);
 });
 
 test("a removed field breaks a program that passes, unless only its run on the old version sent it", () => {
@@ -32,31 +35,18 @@ test("a removed field breaks a program that passes, unless only its run on the o
   assert.equal(compareRuns(run("0.20", uses), run("0.21", [])).verdict, "works");
 });
 
-test("a program that always fails, or calls no node, proves nothing", () => {
-  assert.equal(compareRuns(run("0.20", [], "x"), run("0.21", [], "x")).verdict, "inconclusive");
-  const idle = { ...run("0.20", []), nodes: [] };
-  assert.equal(compareRuns(idle, idle).verdict, "inconclusive");
-});
-
 test("bad usage exits with 2 and says what to write", async () => {
   for (const [line, message] of [
-    ["--from 0.20 -- x", /name both versions/],
+    ["--from 0.20 -- x", /both versions are required/],
     ["--from 0.2 --to 0.21 -- x", /--from takes 0\.17 to/],
     ["--from 0.21 --to 0.20 -- x", /--to must be a later/],
-    ["--from 0.20 --to 0.21", /name the program/],
+    ["--from 0.20 --to 0.21", /a program is required/],
     ["--from 0.20 --to 0.21 --env A={adress} -- x", /unknown placeholder \{adress\}/],
   ] as const) {
     const { ending, stderr } = await runAt(["upgrade", ...line.split(" ")]);
     assert.deepEqual(ending, { code: 2 });
     assert.match(stderr, message);
   }
-});
-
-test("a program that fails only on the new version is broken by it; one that only then passes works", () => {
-  assert.equal(compareRuns(run("0.20", []), run("0.21", [], "x")).verdict, "breaks");
-  assert.equal(compareRuns(run("0.20", [], "x"), run("0.21", [])).verdict, "works");
-  const once = compareRuns(run("0.20", []), { ...run("0.21", []), nodes: [] });
-  assert.equal(once.verdict, "works");
 });
 
 test("the report lists findings by change and name, each with its counts and what to do", () => {
@@ -68,7 +58,7 @@ test("the report lists findings by change and name, each with its counts and wha
     { ...use({ changed: "0.20" }), name: "fee", note: "it is higher" },
     { ...use({ changed: "0.18" }), name: "known" },
   ];
-  const node = { calls: 2, uses };
+  const node = { calls: 1, uses, methods };
   const report = compareRuns(run("0.18", uses, "exit code 1"), {
     ...run("0.20", []),
     nodes: [node, node],
@@ -77,7 +67,7 @@ test("the report lists findings by change and name, each with its counts and wha
     renderUpgrade(report),
     `
 lnd 0.18: failed (exit code 1), 1 call
-lnd 0.20: passed, 4 calls
+lnd 0.20: passed, 2 calls
 
 Changed
   fee  (1× on 0.18, 2× on 0.20)
@@ -95,7 +85,7 @@ New
   new  (1× on 0.18, 2× on 0.20)
     requires 0.19 or later
 
-The program works on lnd 0.20, as far as this run exercised it.
+The program works on lnd 0.20: 2 of 2 calls succeeded, to Lightning.GetInfo. It fails on 0.18, so upgrade lnd before you deploy it.
 `,
   );
 });

@@ -64,7 +64,7 @@ export function createLightningServer(
       view: {
         schema: VersionSchema.of(release.api),
         onUnknown(kind, name) {
-          for (const counter of counters) counter.onUnknown(kind, name);
+          for (const counter of counters) counter.onUnknown(kind, name, release.api);
         },
       },
     }),

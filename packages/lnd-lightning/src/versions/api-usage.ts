@@ -7,37 +7,61 @@ import {
   lndVersions,
   methodKey,
 } from "@leaderlab/proto/lnd-history";
-import { type ApiView, type Call, type CreateInterceptor, pathPattern } from "@leaderlab/rpc";
+import { type Call, type CreateInterceptor, pathPattern } from "@leaderlab/rpc";
 import { setFields } from "../fields/set-fields.ts";
+import { hasMethod } from "./as-version.ts";
 import { behaviourChanges } from "./behaviour-changes.ts";
 import { fieldReplacements, methodReplacements } from "./replacements.ts";
 
-/** Something that a client used and that is not the same in all versions of lnd. */
+/** A method, route, field, enum value or behaviour that a client used and that differs between lnd versions. */
 export interface ApiUse {
   readonly kind: "method" | "route" | "field" | "value" | "behaviour";
-  /** `lnrpc.Lightning.SendPaymentSync`, `POST /v1/channels/transactions`, `lnrpc.SendCoinsRequest.sat_per_byte` */
+  /** For example `lnrpc.Lightning.SendPaymentSync`, `POST /v1/channels/transactions` or `lnrpc.SendCoinsRequest.sat_per_byte`. */
   readonly name: string;
   /** The number of calls or requests that used it. */
   readonly count: number;
-  /** The first version in which each happened; `added` is missing for what the oldest version has. */
+  /** The version in which each change happened. `added` is absent if the oldest version already had it. */
   readonly versions: {
     readonly [Event in "added" | "deprecated" | "removed" | "changed"]?: string;
   };
   readonly replacement?: string;
-  /** For a behaviour: what has changed. */
+  /** Describes the change, if `kind` is `behaviour`. */
   readonly note?: string;
 }
 
-/** What clients used of a node. */
-export interface ApiUsage {
-  /** All calls, including those that are the same in every version. */
+/** The outcomes of the calls to one method, over gRPC and REST together. */
+export interface MethodUsage {
+  /** The full method name, such as `lnrpc.Lightning.GetInfo`. */
+  readonly name: string;
   readonly calls: number;
-  readonly uses: readonly ApiUse[];
+  /** Calls that got a response or ended without an error. */
+  readonly succeeded: number;
+  /** Calls that ended with an error before any response. Cancelled calls are not included. */
+  readonly failed: number;
+  /** Calls that the real lnd supports and the simulation rejected. Not included in `failed`. */
+  readonly notSimulated: number;
 }
 
-/** Counts what clients use. It has at most one entry for each row of lnd's API history. */
+/** The parts of a node's API that clients have used. */
+export interface ApiUsage {
+  /** The number of calls, including those that are the same in every version. */
+  readonly calls: number;
+  readonly uses: readonly ApiUse[];
+  /** Call outcomes by method. Absent until the first call. */
+  readonly methods?: readonly MethodUsage[];
+  /** The node's API version, such as `0.20`. Set only in reports to `leaderlab upgrade`. */
+  readonly version?: string;
+}
+
+/** The metadata key that marks leaderlab's own calls, such as funding a wallet, so that they are not counted. */
+export const setupCallKey = "leaderlab-setup";
+
+type Outcome = "succeeded" | "failed" | "notSimulated";
+
+/** Counts API usage. Its size is bounded: one entry per method and per row of lnd's API history. */
 export class UsageCounter {
   readonly #uses = new Map<string, ApiUse>();
+  readonly #methods = new Map<string, MethodUsage>();
   #calls = 0;
   readonly #onChange: () => void;
 
@@ -47,55 +71,88 @@ export class UsageCounter {
   }
 
   get usage(): ApiUsage {
-    return { calls: this.#calls, uses: [...this.#uses.values()] };
+    const methods = [...this.#methods.values()];
+    return {
+      calls: this.#calls,
+      uses: [...this.#uses.values()],
+      ...(methods.length > 0 && { methods }),
+    };
   }
 
   clear(): void {
     this.#uses.clear();
+    this.#methods.clear();
     this.#calls = 0;
   }
 
   readonly interceptor: CreateInterceptor = (call) => {
+    if (call.metadata(setupCallKey).length > 0) return undefined;
     this.#countCall(call.method, call.transport);
+    let hasResponded = false;
     return {
       request: (request) => {
         this.#countRequest(call, request);
         return "pass";
       },
+      response: () => {
+        if (!hasResponded) this.#countOutcome(call.method, "succeeded");
+        hasResponded = true;
+        return "pass";
+      },
+      end: (error) => {
+        if (hasResponded || error?.code === "CANCELLED") return;
+        const failure = error?.code === "UNIMPLEMENTED" ? "notSimulated" : "failed";
+        this.#countOutcome(call.method, error === undefined ? "succeeded" : failure);
+      },
     };
   };
 
-  /** Counts what the node's version lacks and another version has. */
-  readonly onUnknown: NonNullable<ApiView["onUnknown"]> = (kind, name) => {
+  /** Counts a request for a method, route or field that a node with API `version` does not serve. */
+  onUnknown(kind: "method" | "route" | "field", name: string, version = "master"): void {
     if (kind === "field") {
       const snakeCase = (text: string) => text.replace(/[A-Z]/g, "_$&").toLowerCase();
       this.#countField(`field ${name.replace(/\.\w+$/, snakeCase)}`);
       return;
     }
     const [verb, path = ""] = name.split(" ");
-    const isMeant = (method: MethodDefinition) =>
+    const isRequested = (method: MethodDefinition) =>
       method.path === name ||
       method.bindings.some((one) => one.verb === verb && pathPattern(one).matches(path));
     const methods = Object.values(lnd).flatMap((service) => Object.values(service.methods));
-    const method: MethodDefinition | undefined = methods.find(isMeant);
-    if (method !== undefined) this.#countCall(method, kind === "route" ? "json" : "grpc");
-  };
+    const method: MethodDefinition | undefined = methods.find(isRequested);
+    if (method === undefined) return;
+    this.#countCall(method, kind === "route" ? "json" : "grpc");
+    this.#countOutcome(method, hasMethod(version, method.path) ? "notSimulated" : "failed");
+  }
+
+  #increment(method: MethodDefinition, field: "calls" | Outcome): void {
+    const name = methodName(method);
+    const empty = { name, calls: 0, succeeded: 0, failed: 0, notSimulated: 0 };
+    const usage = this.#methods.get(name) ?? empty;
+    this.#methods.set(name, { ...usage, [field]: usage[field] + 1 });
+  }
+
+  #countOutcome(method: MethodDefinition, outcome: Outcome): void {
+    this.#increment(method, outcome);
+    this.#onChange();
+  }
 
   #countCall(method: MethodDefinition, transport: Call["transport"]): void {
     this.#calls += 1;
+    this.#increment(method, "calls");
     const key = methodKey(method.path);
     if (!hasApiHistory(key)) {
       this.#onChange();
       return;
     }
-    const [kind, nameOf] =
+    const [kind, formatName] =
       transport === "json" ? ["route" as const, routeName] : ["method" as const, methodName];
     const replacement = methodReplacements[method.name];
     this.#count({
       kind,
-      name: nameOf(method),
-      versions: versionsOf(key),
-      ...(replacement && { replacement: nameOf(replacement) }),
+      name: formatName(method),
+      versions: getVersions(key),
+      ...(replacement && { replacement: formatName(replacement) }),
     });
   }
 
@@ -124,7 +181,7 @@ export class UsageCounter {
   #countField(key: ApiKey): void {
     if (!hasApiHistory(key)) return;
     const [kind, name] = key.split(" ") as [ApiUse["kind"], string];
-    const versions = versionsOf(key);
+    const versions = getVersions(key);
     const replacement =
       (versions.deprecated ?? versions.removed) && fieldReplacements[name.replace(/.*\./, "")];
     this.#count({ kind, name, versions, ...(replacement && { replacement }) });
@@ -144,14 +201,14 @@ function routeName({ bindings: [first] }: Pick<MethodDefinition, "bindings">): s
   return `${first?.verb} ${first?.path}`;
 }
 
-/** Whether a field is worth a line of its own: it did not merely come or go with its method or parent field. */
+/** Reports whether a field changed by itself, rather than being added or removed with its method or parent field. */
 function hasOwnHistory(key: ApiKey, parent: ApiKey): boolean {
   return lndVersions.some(
     (one) => apiStatus(key, one) !== "present" && apiStatus(parent, one) !== "absent",
   );
 }
 
-function versionsOf(key: ApiKey): ApiUse["versions"] {
+function getVersions(key: ApiKey): ApiUse["versions"] {
   const statuses = lndVersions.map((version) => apiStatus(key, version));
   const first = statuses.findIndex((status) => status !== "absent");
   const added = first > 0 ? lndVersions[first] : undefined;

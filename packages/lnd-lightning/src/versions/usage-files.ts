@@ -4,40 +4,61 @@ import {
   readdirSync,
   readFileSync,
   renameSync,
+  rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
 import { type ApiUsage, UsageCounter } from "./api-usage.ts";
 
-/** The environment variable by which `leaderlab upgrade` names the folder that nodes of other processes report to. */
+/** The environment variable that tells nodes in other processes where `leaderlab upgrade` collects usage reports. */
 export const usageVariable = "LEADERLAB_LND_USAGE";
 
 const fileName = "usage.json";
+/** A report that lists all of lnd's API is far smaller than this. */
+const maxReportBytes = 4 * 1024 * 1024;
 
 /**
- * Under `leaderlab upgrade`, a counter that reports to it; otherwise none. Its file is written at each call, because
- * test runners kill their processes.
+ * Returns a counter that reports to `leaderlab upgrade` if this process runs under it, and otherwise none. The report
+ * is rewritten on every change, because test runners often kill their worker processes.
  */
-export function reportingCounters(): readonly UsageCounter[] {
+export function reportingCounters(version = "master"): readonly UsageCounter[] {
   const parent = process.env[usageVariable];
   if (parent === undefined || !existsSync(parent)) return [];
   const path = join(mkdtempSync(join(parent, "node-")), fileName);
-  const counter: UsageCounter = new UsageCounter(() => {
+  const write = () => {
     try {
-      writeFileSync(`${path}.new`, JSON.stringify(counter.usage));
+      writeFileSync(`${path}.new`, JSON.stringify({ ...counter.usage, version }));
       renameSync(`${path}.new`, path);
-    } catch (error) {
-      // A node may outlive the command that asked for the report.
-      if (existsSync(parent)) throw error;
+    } catch {
+      // The disk is full, or the node has outlived the command. A stale report would pass as complete.
+      discard(path);
     }
-  });
+  };
+  const counter = new UsageCounter(write);
+  write();
   return [counter];
 }
 
-/** What each node has reported to a folder. */
+function discard(path: string): void {
+  try {
+    rmSync(path, { force: true });
+  } catch {
+    // Counting must never fail the call that is being counted.
+  }
+}
+
+/** Reads the report of every node in a folder. Throws if a report is missing or corrupt. */
 export function readUsage(parent: string): readonly ApiUsage[] {
   return readdirSync(parent)
-    .map((name) => join(parent, name, fileName))
-    .filter((path) => existsSync(path))
-    .map((path) => JSON.parse(readFileSync(path, "utf8")));
+    .filter((name) => name.startsWith("node-"))
+    .map((name) => readReport(join(parent, name, fileName)));
+}
+
+function readReport(path: string): ApiUsage {
+  const stats = statSync(path);
+  const isReadable = stats.isFile() && stats.size <= maxReportBytes;
+  const usage = isReadable ? JSON.parse(readFileSync(path, "utf8")) : undefined;
+  if (Number.isInteger(usage?.calls) && Array.isArray(usage.uses)) return usage;
+  throw new Error(`${path} is not a usage report`);
 }

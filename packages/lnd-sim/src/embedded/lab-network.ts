@@ -1,6 +1,6 @@
 import { workInTurns } from "@leaderlab/clock";
 import type { ChainBlock, Channel, Ledger } from "@leaderlab/ledger";
-import { networkParams, scriptOfAddress } from "@leaderlab/lnd-lightning";
+import { networkParams, scriptOfAddress, setupCallKey } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
@@ -152,7 +152,8 @@ export class LabNetwork {
         }
         const client = clients.get(name) ?? node.connect();
         clients.set(name, client);
-        return request(client, { macaroon: node.adminMacaroon });
+        const metadata = { macaroon: node.adminMacaroon, [setupCallKey]: "true" };
+        return request(client, metadata);
       });
     } finally {
       for (const client of clients.values()) client.close();

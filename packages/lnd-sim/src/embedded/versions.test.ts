@@ -189,9 +189,18 @@ test("a node reports each call to the folder of `leaderlab upgrade`, for as long
   const folder = mkdtempSync(join(tmpdir(), "usage-test-"));
   process.env[usageVariable] = folder;
   context.after(() => delete process.env[usageVariable]);
-  const [counter] = [...reportingCounters(), ...reportingCounters()];
+  const [counter] = reportingCounters("0.20");
   counter?.onUnknown("method", methods.GetInfo.path);
-  assert.deepEqual(readUsage(folder), [{ calls: 1, uses: [] }]);
+  const getInfo = {
+    name: "lnrpc.Lightning.GetInfo",
+    calls: 1,
+    succeeded: 0,
+    failed: 0,
+    notSimulated: 1,
+  };
+  assert.deepEqual(readUsage(folder), [
+    { calls: 1, uses: [], methods: [getInfo], version: "0.20" },
+  ]);
   rmSync(folder, { recursive: true });
   counter?.onUnknown("method", methods.GetInfo.path);
   assert.deepEqual(reportingCounters(), []);

@@ -36,7 +36,7 @@ export async function startLndNode(config: LndConfig, given: LndNodeParts): Prom
     lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, parts.clock));
   return startHostedNode(config, {
     ...parts,
-    counters: [...(parts.counters ?? []), ...reportingCounters()],
+    counters: [...(parts.counters ?? []), ...reportingCounters(config.release?.api)],
     machine: { openLocalStore, ...machine },
     ...(network && { lightning: network }),
   });

@@ -1,0 +1,134 @@
+import type { MethodUsage } from "@leaderlab/lnd-sim";
+
+/** The outcome of one run, and the calls it made to nodes of that run's version. */
+export interface RunSummary {
+  readonly version: string;
+  readonly passed: boolean;
+  /** How the program failed, such as `exit code 1`. */
+  readonly failure: string | undefined;
+  readonly calls: number;
+  readonly succeeded: number;
+  readonly methods: readonly MethodUsage[];
+  /** Calls to nodes that the program pinned to another version. They prove nothing about this one. */
+  readonly otherVersionCalls: number;
+  /** Why the calls to nodes that the program started could not be read. */
+  readonly usageError?: string;
+}
+
+/** The verdict of `leaderlab upgrade`. `works` is a pass and `breaks` is a failure. */
+export interface Verdict {
+  readonly verdict: "works" | "breaks" | "inconclusive";
+  /** For an inconclusive verdict: the evidence that is missing. */
+  readonly reason?: keyof typeof evidenceChecks | "failsOnBoth";
+  readonly summary: string;
+}
+
+interface Runs {
+  readonly from: RunSummary;
+  readonly to: RunSummary;
+}
+
+const disableCache =
+  "If your test runner caches results, disable that (go test -count=1, turbo --force).";
+
+/** Each check explains what evidence is missing, or returns undefined. The first problem is reported. */
+const evidenceChecks = {
+  unreadableUsage({ from, to }: Runs) {
+    const error = to.usageError ?? from.usageError;
+    if (error === undefined) return undefined;
+    return `The calls to a node that the program started were not recorded (${error}). Check that the temporary folder has free space and that the program does not clear it.`;
+  },
+  noCalls({ from, to }: Runs) {
+    const idle = [to, from].find(({ calls }) => calls === 0);
+    if (idle === undefined) return undefined;
+    if (idle.otherVersionCalls > 0) {
+      return `The run on lnd ${idle.version} only called nodes of other versions. Remove the version option from startLnd, startNetwork or leaderlab lnd.`;
+    }
+    return from.calls + to.calls === 0
+      ? "The program never called a node. Point it at LND_ADDRESS, or set its own variables with --env."
+      : `The program made no calls to lnd ${idle.version}. ${idle.passed ? disableCache : "Check its output to see why it stopped early."}`;
+  },
+  notSimulated({ to }: Runs) {
+    const names = listMethods(to.methods.filter(({ notSimulated }) => notSimulated > 0));
+    if (names === "") return undefined;
+    return `leaderlab does not simulate some of the program's calls to ${names} (see docs/fidelity.md). Skip the tests that make them, and run those against a real lnd.`;
+  },
+  noSuccessfulCalls({ to }: Runs) {
+    // The State service needs no macaroon, so a readiness check succeeds even if all real calls are rejected.
+    const others = to.methods.filter(({ name }) => !name.startsWith("lnrpc.State."));
+    const relevant = others.length > 0 ? others : to.methods;
+    if (!to.passed || relevant.some(({ succeeded }) => succeeded > 0)) return undefined;
+    return `The program passed, but none of its calls to ${listMethods(relevant) || "a node"} succeeded on lnd ${to.version}. Check that it sends LND_MACAROON_HEX, and that it does not ignore errors.`;
+  },
+  ignoredErrors({ from, to }: Runs) {
+    const regressed = to.methods.filter(
+      ({ name, succeeded, failed }) => succeeded === 0 && failed > 0 && hasSucceeded(from, name),
+    );
+    if (!to.passed || regressed.length === 0) return undefined;
+    return `The program passed, but its calls to ${listMethods(regressed)} succeeded only on lnd ${from.version}. Make the tests check those results.`;
+  },
+  partialRun({ from, to }: Runs) {
+    const skipped = from.methods.filter(
+      ({ name, succeeded }) => succeeded > 0 && !to.methods.some((other) => other.name === name),
+    );
+    // A program that switches to a newer method skips the old one on purpose.
+    const hasSwitched = to.methods.some(
+      ({ name, succeeded }) => succeeded > 0 && !hasSucceeded(from, name),
+    );
+    if (!to.passed || skipped.length === 0 || hasSwitched) return undefined;
+    return `The program called ${listMethods(skipped)} on lnd ${from.version} but not on ${to.version}. ${disableCache}`;
+  },
+};
+
+/** Decides whether the upgrade is safe. `usesRemovedApi` is true if the second run used something that was removed. */
+export function decideVerdict(runs: Runs, usesRemovedApi: boolean): Verdict {
+  const { from, to } = runs;
+  const breaks = {
+    verdict: "breaks",
+    summary: `The upgrade to lnd ${to.version} breaks the program.`,
+  } as const;
+  if (usesRemovedApi) {
+    if (from.passed && !to.passed) return breaks;
+    return {
+      verdict: "breaks",
+      summary: `The program uses something that lnd ${to.version} no longer has.`,
+    };
+  }
+  for (const reason of Object.keys(evidenceChecks) as (keyof typeof evidenceChecks)[]) {
+    const problem = evidenceChecks[reason](runs);
+    if (problem !== undefined) return inconclusive(reason, problem);
+  }
+  if (to.passed) return { verdict: "works", summary: describePass(runs) };
+  if (from.passed) return breaks;
+  return inconclusive(
+    "failsOnBoth",
+    `The program fails on both versions. Make it pass on ${from.version} first.`,
+  );
+}
+
+function inconclusive(reason: NonNullable<Verdict["reason"]>, problem: string): Verdict {
+  return { verdict: "inconclusive", reason, summary: `Inconclusive. ${problem}` };
+}
+
+function describePass({ from, to }: Runs): string {
+  const exercised = to.methods.filter(({ succeeded }) => succeeded > 0);
+  const unproven = to.methods.filter(({ succeeded }) => succeeded === 0);
+  return [
+    `The program works on lnd ${to.version}: ${to.succeeded} of ${to.calls} calls succeeded, to ${listMethods(exercised)}.`,
+    ...(unproven.length > 0 ? [`No call to ${listMethods(unproven)} succeeded.`] : []),
+    ...(from.passed ? [] : [`It fails on ${from.version}, so upgrade lnd before you deploy it.`]),
+  ].join(" ");
+}
+
+function hasSucceeded({ methods }: RunSummary, name: string): boolean {
+  return methods.some((method) => method.name === name && method.succeeded > 0);
+}
+
+const maxListedMethods = 8;
+
+/** Lists methods without their package, such as `Lightning.GetInfo`. The JSON report has all of them in full. */
+function listMethods(methods: readonly MethodUsage[]): string {
+  const names = methods.slice(0, maxListedMethods).map(({ name }) => name.replace(/^\w+\./, ""));
+  const omitted = methods.length - names.length;
+  return `${names.join(", ")}${omitted > 0 ? ` and ${omitted} more` : ""}`;
+}
