@@ -48,7 +48,7 @@ describe("a playground that is broken from the command line", { timeout }, () =>
     await lab.line(/"kind":"leaseExpired","node":"lnd-1"/);
     await lab.line(/"kind":"failover","from":"lnd-1","to":"lnd-2"/);
     assert.deepEqual(await lab.ask("faults"), {
-      said: `${fault.id}  lnd-1:etcd carries nothing`,
+      said: `${fault.id}  lnd-1:etcd is partitioned`,
       code: 0,
     });
     assert.deepEqual(await lab.ask("heal", fault.id), { said: "no active faults", code: 0 });
@@ -109,13 +109,13 @@ describe("a playground that is broken from the command line", { timeout }, () =>
         /loss is for a cluster in memory/,
       ],
       [["fault", "blackhole"], 2, /link is missing.*--link, --direction/],
-      [["fault", "fire"], 2, /kind is "fire"; it is one of blackhole/],
+      [["fault", "fire"], 2, /kind is "fire"; expected one of blackhole/],
       [["kill", "lnd-9"], 1, /unknown node lnd-9/],
       [["heal", "fault-9"], 1, /no active fault has the id fault-9/],
       [["heal"], 2, /expected fault ids/],
       [["time", "step"], 1, /time is running: pause it first/],
       [["time", "backwards"], 2, /pause, resume, step, advance DURATION, speed X/],
-      [["time", "speed", "2000"], 1, /speed is 2000; it is from 0 to 1000/],
+      [["time", "speed", "2000"], 1, /speed is 2000; expected 0 to 1000/],
     ];
     for (const [argv, code, words] of refusals) {
       const reply = await lab.ask(...argv);
@@ -125,7 +125,7 @@ describe("a playground that is broken from the command line", { timeout }, () =>
     const api = `http://127.0.0.1:${await freePort()}`;
     await using absent = leaderlab(["faults", "--api", api]);
     assert.equal((await absent.ended).code, 1);
-    assert.ok(absent.output.includes(`no playground answers at ${api} (ECONNREFUSED)`));
+    assert.ok(absent.output.includes(`cannot reach a playground at ${api} (ECONNREFUSED)`));
   });
 
   test(`on an etcd that the lab did not start (${targetName}) links can be cut, while time and etcd are left alone`, async () => {

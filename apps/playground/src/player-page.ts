@@ -2,15 +2,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import express, { type RequestHandler } from "express";
-import { protectPage } from "./http/protect-page.ts";
+import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
 
-/** The player with its lessons, which runs in the browser. */
+/** The folder of the built web page. */
 export const playerFolder = fileURLToPath(new URL("../../../dist/site", import.meta.url));
 
 /**
- * Serves the player beside a cluster's API: the page knows the API's address, relative to its own, and whether it opens
- * with the running cluster.
+ * Serves the web page alongside a cluster's API. `api` is the API's URL relative to the page, and
+ * `opens` selects the initial view.
  */
 export function servePlayer(api: string, opens: "live" | "simulation"): RequestHandler[] {
   const html = readFileSync(join(playerFolder, "index.html"), "utf8").replace(
@@ -27,17 +27,20 @@ export function servePlayer(api: string, opens: "live" | "simulation"): RequestH
   ];
 }
 
-/** A recording on a page of its own. */
+/** A web server that shows one recording. */
 export interface RecordingPage extends AsyncDisposable {
-  /** `http://127.0.0.1:5171/#file=recording.jsonl` */
+  /** The page's URL, such as `http://127.0.0.1:5171/#file=recording.jsonl`. */
   readonly url: string;
 }
 
-/** Serves the player with a timeline's file. Rejects with Node's error (EADDRINUSE …) when the port cannot be had. */
+/**
+ * Serves the web page with a recorded timeline. Rejects with Node's error (such as EADDRINUSE) if
+ * it cannot listen.
+ */
 export async function startRecordingPage(text: string, port: number): Promise<RecordingPage> {
   const app = express();
   app.disable("x-powered-by");
-  app.use(protectPage);
+  app.use(securityHeaders);
   app.get("/recording.jsonl", (_request, response) => {
     response.type("application/jsonl").send(text);
   });

@@ -1,40 +1,46 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, LabNetwork } from "@leaderlab/cluster";
 import express from "express";
-import { protectPage } from "./http/protect-page.ts";
-import { refuseForeignSites } from "./http/refuse-foreign-sites.ts";
+import { rejectCrossSite } from "./http/reject-cross-site.ts";
+import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
 import { servePlayer } from "./player-page.ts";
 import { createApi } from "./routes/api.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
 
-/** Options of a playground. */
+/** Options for `startPlayground`. */
 export interface PlaygroundOptions {
   readonly cluster: Cluster;
   readonly clock: Clock;
-  /** Its chain and channels, if it has any. */
+  /** The cluster's chain and channels, if it has any. */
   readonly network?: LabNetwork | undefined;
-  /** Default 127.0.0.1. */
+  /** The address to listen on. Default: 127.0.0.1. */
   readonly host?: string;
-  /** 0 for a free port. */
+  /** The port to listen on, or 0 for a free one. */
   readonly port: number;
-  /** Whether there is a page, besides the API. Default true. */
+  /** Whether to serve the web page as well as the API. Default: true. */
   readonly hasPage?: boolean;
 }
 
-/** The API of a cluster that is being served, with its page. */
+/** A running server for a cluster's API and web page. */
 export interface Playground extends AsyncDisposable {
-  /** `http://127.0.0.1:5170/` */
+  /** The server's URL, such as `http://127.0.0.1:5170/`. */
   readonly url: string;
   stop(): Promise<void>;
 }
 
-/** Serves the API and the page of a cluster. Rejects with Node's error (EADDRINUSE …) when the port cannot be had. */
+/**
+ * Serves a cluster's API and web page. Rejects with Node's error (such as EADDRINUSE) if it cannot
+ * listen.
+ *
+ * @example
+ * await using playground = await startPlayground({ cluster, clock, port: 0 });
+ */
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
   const { cluster, clock, host = "127.0.0.1", port, hasPage = true } = options;
   const app = express();
   app.disable("x-powered-by");
-  app.use(protectPage, refuseForeignSites(host));
+  app.use(securityHeaders, rejectCrossSite(host));
   const api = createApi(cluster, clock, options.network);
   app.use("/api", api.router);
   app.use(serviceRoutes(cluster));

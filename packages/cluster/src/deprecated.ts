@@ -1,4 +1,4 @@
-/** Names of earlier releases; they keep working. */
+/** Names from earlier releases, kept for compatibility. */
 export {
   /** @deprecated Use `OverrideError`. */
   OverrideError as KnobError,

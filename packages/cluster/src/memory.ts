@@ -1,4 +1,11 @@
-/** Simulated clusters alone: nothing here loads sockets, disks or threads. */
+/**
+ * The entry point for simulated clusters. It loads no sockets, disks or threads, so it also runs in
+ * a browser.
+ *
+ * @example
+ * await using cluster = await startMemoryCluster({ seed: 7, nodes: 3 });
+ * await cluster.time.advance(60_000);
+ */
 
 export { readLeaderSettings } from "@leaderlab/lnd-sim";
 export { CrashLoop } from "./clients/crash-loop.ts";

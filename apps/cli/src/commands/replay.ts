@@ -50,8 +50,8 @@ export const runReplay = defineCommand(
       return showRecording(path, port, terminal);
     }
     if (atMs !== undefined) {
-      const { showMoment } = await import("../replay/show-moment.ts");
-      return showMoment(path, atMs, terminal);
+      const { showState } = await import("../replay/show-state.ts");
+      return showState(path, atMs, terminal);
     }
     const { compareReplay } = await import("../replay/compare-replay.ts");
     return compareReplay(path, terminal);

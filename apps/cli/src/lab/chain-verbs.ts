@@ -6,7 +6,7 @@ interface ChainReply {
   readonly hash: string;
 }
 
-/** `leaderlab mine`: finds blocks on the lab's chain. */
+/** Implements `leaderlab mine`, which mines blocks on the lab's chain. */
 export const mineVerb: LabVerb = {
   form: "[BLOCKS]",
   about: "Mines blocks on the chain of a running playground, one by default.",
@@ -24,7 +24,7 @@ export const mineVerb: LabVerb = {
 
 const satoshisPer: { readonly [unit: string]: number } = { "": 1, sat: 1, btc: 100_000_000 };
 
-/** `leaderlab fund`: pays coins to a node. */
+/** Implements `leaderlab fund`, which sends coins to a node or an address. */
 export const fundVerb: LabVerb = {
   form: "NODE|ADDRESS AMOUNT",
   about: `Pays coins from the playground's faucet to a node (lnd is the cluster) or to an address, and mines a block.
@@ -37,20 +37,23 @@ AMOUNT is in satoshis, or ends with btc: 100000, 0.5btc.`,
     if (to === undefined || amount === undefined || more.length > 0) {
       throw new UsageError("expected a node and an amount, such as alice 1btc");
     }
-    const satoshis = readAmount(amount);
+    const satoshis = parseAmount(amount);
     const reply = await api.post<{ readonly txid: string }>("chain/fund", { to, satoshis });
     return { json: reply, text: `${to} got ${satoshis} satoshis: ${reply.txid}` };
   },
 };
 
-/** Decimal places are counted in digits, so that no satoshi is lost. */
-function readAmount(text: string): number {
+/**
+ * Parses an amount into satoshis. It works on the digits, because floating point would lose
+ * precision.
+ */
+function parseAmount(text: string): number {
   const [, whole = "", fraction = "", unit = ""] =
     /^(\d{1,16})(?:\.(\d{1,8}))?(btc|sat)?$/i.exec(text) ?? [];
   const scale = satoshisPer[unit.toLowerCase()] ?? 1;
-  const places = String(scale).length - 1;
-  if (whole !== "" && fraction.length <= places) {
-    return Number(whole) * scale + Number(fraction.padEnd(places, "0") || "0");
+  const decimals = String(scale).length - 1;
+  if (whole !== "" && fraction.length <= decimals) {
+    return Number(whole) * scale + Number(fraction.padEnd(decimals, "0") || "0");
   }
   throw new UsageError(`expected an amount such as 100000 or 0.5btc, not "${text}"`);
 }

@@ -2,10 +2,10 @@ import type { ClusterSnapshot } from "@leaderlab/cluster";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabVerb } from "./lab-verb.ts";
 
-/** `leaderlab etcd-stop` and `leaderlab etcd-start`: the lab's etcd as a process. */
-export function etcdVerb(action: "stop" | "start", meaning: string): LabVerb {
+/** Creates the `leaderlab etcd-stop` or `leaderlab etcd-start` command. */
+export function etcdVerb(action: "stop" | "start", description: string): LabVerb {
   return {
-    about: meaning,
+    about: description,
     flags: {},
     examples: [""],
     async run({ api, words }) {

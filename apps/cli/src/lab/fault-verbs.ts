@@ -12,10 +12,11 @@ import { anyText, duration, type Flag, flag, toggle } from "../command-line/flag
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabVerb } from "./lab-verb.ts";
 
-/** `latencyMs` is `--latency-ms` on a command line. */
-const flagOf = (field: string) => field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+/** Converts a field name to its flag name: `latencyMs` becomes `latency-ms`. */
+const toFlagName = (field: string) =>
+  field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
-function everyField(): ReadonlyMap<string, FaultField> {
+function allFields(): ReadonlyMap<string, FaultField> {
   return new Map(faultNames.flatMap(fieldsOfFault).map((field) => [field.name, field]));
 }
 
@@ -32,23 +33,23 @@ const fieldHelp: { readonly [field: string]: string } = {
 
 type FieldFlags = { readonly [name: string]: Flag<string | undefined> };
 
-/** A flag for each field of the kinds of faults; the kind decides which ones it takes. */
+/** Returns one flag per fault field. The fault's kind determines which of them are accepted. */
 function fieldFlags(): FieldFlags {
   return Object.fromEntries(
-    [...everyField().values()].map(({ name, type }) => {
+    [...allFields().values()].map(({ name, type }) => {
       const placeholder = type === "number" ? "N" : name === "link" ? "FROM:TO" : "TEXT";
-      return [flagOf(name), flag({ placeholder, help: fieldHelp[name] ?? "", read: anyText })];
+      return [toFlagName(name), flag({ placeholder, help: fieldHelp[name] ?? "", read: anyText })];
     }),
   );
 }
 
-function kindLines(): string {
+function formatKinds(): string {
   return faultNames
     .map((name) => {
       const { summary, fabrics } = faultKind(name);
       const flags = fieldsOfFault(name)
         .map(({ name: field, isRequired }) => {
-          const flag = `--${flagOf(field)} …`;
+          const flag = `--${toFlagName(field)} …`;
           return isRequired ? flag : `[${flag}]`;
         })
         .join(" ");
@@ -58,12 +59,12 @@ function kindLines(): string {
     .join("");
 }
 
-/** `leaderlab fault`: injects a fault. */
+/** Implements `leaderlab fault`, which injects a fault. */
 export const faultVerb: LabVerb<FieldFlags & { readonly for: Flag<number | undefined> }> = {
   form: "KIND",
   about: `Injects a fault into a running playground, until \`leaderlab heal\` or for some time.
 
-${kindLines().trimEnd()}`,
+${formatKinds().trimEnd()}`,
   flags: { ...fieldFlags(), for: forFlag } as FieldFlags & {
     readonly for: Flag<number | undefined>;
   },
@@ -73,21 +74,21 @@ ${kindLines().trimEnd()}`,
     if (kind === undefined || more.length > 0) {
       throw new UsageError(`expected one kind of fault: ${faultNames.join(", ")}`);
     }
-    const spec = specOf(kind, flags);
+    const spec = buildSpec(kind, flags);
     const { for: forMs } = flags;
     const body = { ...spec, ...(forMs !== undefined && { forMs }) };
     const fault = await api.post<FaultSnapshot>("faults", body);
-    return { json: fault, text: faultLine(fault) };
+    return { json: fault, text: formatFault(fault) };
   },
 };
 
-function specOf(kind: string, flags: Readonly<Record<string, unknown>>): object {
+function buildSpec(kind: string, flags: Readonly<Record<string, unknown>>): object {
   const spec: Record<string, unknown> = { kind };
-  const fields = everyField();
+  const fields = allFields();
   for (const [name, { type }] of fields) {
-    const given = flags[flagOf(name)];
+    const given = flags[toFlagName(name)];
     if (typeof given !== "string") continue;
-    spec[name] = type === "number" ? numberOf(name, given) : given;
+    spec[name] = type === "number" ? parseNumber(name, given) : given;
   }
   try {
     return parseFaultSpec(spec);
@@ -100,27 +101,27 @@ function specOf(kind: string, flags: Readonly<Record<string, unknown>>): object 
 }
 
 function flagHint(kind: FaultName): string {
-  const flags = fieldsOfFault(kind).map(({ name }) => `--${flagOf(name)}`);
+  const flags = fieldsOfFault(kind).map(({ name }) => `--${toFlagName(name)}`);
   return flags.length === 0 ? "" : `. Its flags: ${flags.join(", ")}`;
 }
 
-/** A plain number; for times also a duration. */
-function numberOf(name: string, text: string): number {
+/** Parses a numeric flag. Fields measured in milliseconds also accept a duration such as `1.5s`. */
+function parseNumber(name: string, text: string): number {
   if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text);
-  if (name.endsWith("Ms")) return parseMs(`--${flagOf(name)}`, text);
-  throw new UsageError(`--${flagOf(name)} takes a number, not "${text}"`);
+  if (name.endsWith("Ms")) return parseMs(`--${toFlagName(name)}`, text);
+  throw new UsageError(`--${toFlagName(name)} takes a number, not "${text}"`);
 }
 
-function faultLine({ id, words, remainingMs }: FaultSnapshot): string {
+function formatFault({ id, words, remainingMs }: FaultSnapshot): string {
   const left = remainingMs === null ? "" : ` (for ${(remainingMs / 1000).toFixed(1)} s more)`;
   return `${id}  ${words}${left}`;
 }
 
-function faultLines(faults: readonly FaultSnapshot[]): string {
-  return faults.length === 0 ? "no active faults" : faults.map(faultLine).join("\n");
+function formatFaults(faults: readonly FaultSnapshot[]): string {
+  return faults.length === 0 ? "no active faults" : faults.map(formatFault).join("\n");
 }
 
-/** `leaderlab faults`: lists the active faults. */
+/** Implements `leaderlab faults`, which lists the active faults. */
 export const faultsVerb: LabVerb = {
   about: "Lists the active faults of a running playground.",
   flags: {},
@@ -128,13 +129,13 @@ export const faultsVerb: LabVerb = {
   async run({ api, words }) {
     if (words.length > 0) throw new UsageError(`unexpected argument "${words[0]}"`);
     const faults = await api.get<readonly FaultSnapshot[]>("faults");
-    return { json: faults, text: faultLines(faults) };
+    return { json: faults, text: formatFaults(faults) };
   },
 };
 
 const healFlags = { all: toggle("All of them.") };
 
-/** `leaderlab heal`: undoes faults. */
+/** Implements `leaderlab heal`, which undoes faults. */
 export const healVerb: LabVerb<typeof healFlags> = {
   form: "ID ...",
   about: "Undoes faults of a running playground.",
@@ -148,6 +149,6 @@ export const healVerb: LabVerb<typeof healFlags> = {
     let left: readonly FaultSnapshot[] = [];
     if (isAll) left = await api.delete("faults");
     for (const id of words) left = await api.delete(`faults/${encodeURIComponent(id)}`);
-    return { json: left, text: faultLines(left) };
+    return { json: left, text: formatFaults(left) };
   },
 };

@@ -31,5 +31,5 @@ function invariantLines({ name, says, holds, violations }: InvariantStatus): rea
 function windowLine({ window, count, totalMs, longestMs, open }: WindowSummary): string {
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
   const now = open.length > 0 ? `; open now for ${seconds(open[0]?.durationMs ?? 0)}` : "";
-  return `${window}: ${count}, the longest ${seconds(longestMs)}, together ${seconds(totalMs)}${now}`;
+  return `${window}: ${count}, longest ${seconds(longestMs)}, together ${seconds(totalMs)}${now}`;
 }

@@ -1,37 +1,38 @@
 import { visibleValue } from "../terminal/visible-terminal.ts";
 
-/** The playground refused, or did not answer; the message says why. */
+/** The playground rejected a request or could not be reached. */
 export class LabError extends Error {
   override readonly name = "LabError";
 }
 
-/** A running playground, by its API. Every method rejects with a LabError. */
+/** A client for the HTTP API of a running playground. Every method rejects with a LabError. */
 export class LabApi {
   readonly #base: string;
-  readonly #isForPeople: boolean;
+  readonly #escapesText: boolean;
 
   /**
-   * The page's address, such as `http://127.0.0.1:5170`, and whether replies are for people: then each text is on one
-   * line.
+   * @param base The playground's URL, such as `http://127.0.0.1:5170`.
+   * @param escapesText Whether to escape control characters in responses, for printing to a
+   * terminal.
    */
-  constructor(base: string, isForPeople = false) {
+  constructor(base: string, escapesText = false) {
     this.#base = base.replace(/\/+$/, "");
-    this.#isForPeople = isForPeople;
+    this.#escapesText = escapesText;
   }
 
   get<Reply>(path: string): Promise<Reply> {
-    return this.#ask("GET", path);
+    return this.#request("GET", path);
   }
 
   post<Reply>(path: string, body?: unknown): Promise<Reply> {
-    return this.#ask("POST", path, body);
+    return this.#request("POST", path, body);
   }
 
   delete<Reply>(path: string): Promise<Reply> {
-    return this.#ask("DELETE", path);
+    return this.#request("DELETE", path);
   }
 
-  async #ask<Reply>(method: string, path: string, body?: unknown): Promise<Reply> {
+  async #request<Reply>(method: string, path: string, body?: unknown): Promise<Reply> {
     const response = await this.#fetch(method, path, body);
     const text = await response.text();
     let reply: unknown;
@@ -39,13 +40,13 @@ export class LabApi {
       reply = JSON.parse(text);
     } catch {
       throw new LabError(
-        `${this.#base} is not a leaderlab playground: it answered ${response.status}`,
+        `${this.#base} is not a leaderlab playground: it returned HTTP ${response.status}`,
       );
     }
-    if (this.#isForPeople) reply = visibleValue(reply);
+    if (this.#escapesText) reply = visibleValue(reply);
     if (response.ok) return reply as Reply;
     const { error } = reply as { readonly error?: unknown };
-    throw new LabError(typeof error === "string" ? error : `it answered ${response.status}`);
+    throw new LabError(typeof error === "string" ? error : `it returned HTTP ${response.status}`);
   }
 
   async #fetch(method: string, path: string, body: unknown): Promise<Response> {
@@ -62,7 +63,7 @@ export class LabApi {
       const { code } = cause as { readonly code?: string };
       const reason = code ?? (cause instanceof Error ? cause.message : String(cause));
       throw new LabError(
-        `no playground answers at ${this.#base} (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`,
+        `cannot reach a playground at ${this.#base} (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`,
       );
     }
   }

@@ -4,25 +4,25 @@ import type { LabApi } from "./lab-api.ts";
 /** The input of a command. */
 export interface VerbCall<Known extends Flags> {
   readonly api: LabApi;
-  /** The arguments besides flags. */
+  /** The positional arguments. */
   readonly words: readonly string[];
   readonly flags: FlagValues<Known>;
 }
 
-/** A command's result: as JSON for programs, as lines for people. */
+/** A command's result, both as JSON (for `--json`) and as text. */
 export interface VerbReply {
   readonly json: unknown;
   readonly text: string;
 }
 
-/** A command for a running playground. */
+/** A command that controls a running playground. */
 export interface LabVerb<Known extends Flags = Record<never, never>> {
-  /** Its arguments besides flags: `NODE`. */
+  /** The positional arguments as shown in the usage line, such as `NODE`. */
   readonly form?: string;
   readonly about: string;
   readonly flags: Known;
-  /** What people type after the name. */
+  /** Example arguments for the help text. */
   readonly examples: readonly string[];
-  /** Rejects with UsageError or LabError. */
+  /** Runs the command. Rejects with a UsageError or a LabError. */
   run(call: VerbCall<Known>): Promise<VerbReply>;
 }

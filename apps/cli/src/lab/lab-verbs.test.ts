@@ -34,7 +34,7 @@ test("a refusal, another server and no server are each reported, with exit code 
     throw error;
   };
   const none = (reason: string) =>
-    `no playground answers at http://lab (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`;
+    `cannot reach a playground at http://lab (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`;
   const cases = [
     [() => Response.json({ error: "no such\nnode" }, { status: 404 }), "no such\\nnode"],
     [() => Response.json({}, { status: 500 }), "it answered 500"],

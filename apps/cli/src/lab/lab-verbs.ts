@@ -5,20 +5,20 @@ import { invariantsVerb } from "./invariants-verb.ts";
 import { nodeVerb } from "./node-verb.ts";
 import { timeVerb } from "./time-verb.ts";
 
-/** The commands for a running playground, by name. */
+/** The commands that control a running playground, by name. */
 export const labVerbs = {
   kill: nodeVerb(
     "kill",
-    "Ends a node's process as kill -9 does: it cannot resign, so its lease must run out.",
+    "Kills a node, like kill -9. It cannot resign, so its lease has to expire.",
   ),
   stop: nodeVerb(
     "stop",
-    "Stops a node as SIGTERM does: a leader resigns, a waiting node's key stays.",
+    "Stops a node gracefully, like SIGTERM. A leader resigns; a standby's key stays until its lease expires.",
   ),
-  start: nodeVerb("start", "Starts a stopped node: it joins the queue at the end."),
-  restart: nodeVerb("restart", "Stops a node if it runs, then starts it again."),
-  pause: nodeVerb("pause", "Freezes a node's process as SIGSTOP does."),
-  resume: nodeVerb("resume", "Lets a frozen node continue, as SIGCONT does."),
+  start: nodeVerb("start", "Starts a stopped node. It joins the back of the election queue."),
+  restart: nodeVerb("restart", "Stops a node if it is running, then starts it again."),
+  pause: nodeVerb("pause", "Pauses a node's process, like SIGSTOP."),
+  resume: nodeVerb("resume", "Resumes a paused node, like SIGCONT."),
   fault: faultVerb,
   faults: faultsVerb,
   heal: healVerb,
@@ -26,12 +26,11 @@ export const labVerbs = {
   time: timeVerb,
   mine: mineVerb,
   fund: fundVerb,
-  "etcd-stop": etcdVerb("stop", "Ends the lab's etcd as a crash does. It keeps its state."),
+  "etcd-stop": etcdVerb("stop", "Stops the lab's etcd abruptly, like a crash. Its data is kept."),
   "etcd-start": etcdVerb(
     "start",
-    "Starts the lab's etcd again: every lease has its whole TTL, as with the real one.",
+    "Restarts the lab's etcd. As in real etcd, every lease is reset to its full TTL.",
   ),
 } as const;
 
-/** The name of a verb. */
 export type LabVerbName = keyof typeof labVerbs;

@@ -3,11 +3,11 @@ import { leadingMember } from "@leaderlab/cluster/state";
 import { UsageError } from "../command-line/usage-error.ts";
 import type { LabVerb } from "./lab-verb.ts";
 
-/** A command that applies one action to one node, or to a member of etcd. */
-export function nodeVerb(action: string, meaning: string): LabVerb {
+/** Creates a command that applies `action` to one node or etcd member. */
+export function nodeVerb(action: string, description: string): LabVerb {
   return {
     form: "NODE",
-    about: meaning,
+    about: description,
     flags: {},
     examples: ["lnd-1"],
     async run({ api, words }) {
@@ -17,21 +17,21 @@ export function nodeVerb(action: string, meaning: string): LabVerb {
       const path = `nodes/${encodeURIComponent(name)}/${action}`;
       const { nodes, members, leader } = await api.post<ClusterSnapshot>(path);
       const member = members.find((candidate) => candidate.name === name);
-      if (member !== undefined) return { json: member, text: memberLine(member, members) };
+      if (member !== undefined) return { json: member, text: formatMember(member, members) };
       const node = nodes.find((candidate) => candidate.name === name);
-      const how = node?.isPaused === true ? "paused" : node?.status;
+      const status = node?.isPaused === true ? "paused" : node?.status;
       const state = node?.state === null || node?.state === undefined ? "" : `, ${node.state}`;
       const leads = leader === null ? "no node leads" : `${leader} leads`;
-      return { json: node, text: `${name} is ${how}${state}; ${leads}` };
+      return { json: node, text: `${name} is ${status}${state}; ${leads}` };
     },
   };
 }
 
 type MemberSnapshot = ClusterSnapshot["members"][number];
 
-function memberLine(member: MemberSnapshot, members: readonly MemberSnapshot[]): string {
+function formatMember(member: MemberSnapshot, members: readonly MemberSnapshot[]): string {
   const { name, isRunning, isPaused } = member;
-  const how = isPaused ? "paused" : isRunning ? "running" : "down";
+  const status = isPaused ? "paused" : isRunning ? "running" : "down";
   const leading = leadingMember(members)?.name;
-  return `${name} is ${how}; ${leading === undefined ? "no member leads etcd" : `${leading} leads etcd`}`;
+  return `${name} is ${status}; ${leading === undefined ? "no member leads etcd" : `${leading} leads etcd`}`;
 }

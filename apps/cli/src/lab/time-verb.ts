@@ -7,20 +7,20 @@ interface TimeReply {
   readonly speed: number;
 }
 
-/** `leaderlab time`: shows and controls the cluster's time. */
+/** Implements `leaderlab time`, which shows and controls the cluster's clock. */
 export const timeVerb: LabVerb = {
   form: "[pause|resume|step|advance DURATION|speed X]",
-  about: `Shows how time runs in a running playground, or controls it.
+  about: `Shows or controls the clock of a running playground.
 
-  pause               Stops time: leases do not expire, requests are answered.
-  resume              It continues, as fast as before.
-  step                While it is stopped: advances to the next event, or by two minutes.
-  advance DURATION    While it is stopped: advances it, with everything that happens on the way.
-  speed X             X times as fast as this machine's, from 0 to 1000.`,
+  pause               Pauses the clock. Leases do not expire, but requests are still served.
+  resume              Resumes the clock at its previous speed.
+  step                Advances a paused clock to the next event, by at most two minutes.
+  advance DURATION    Advances a paused clock, firing every timer that comes due.
+  speed X             Runs the clock at X times real time (0 to 1000).`,
   flags: {},
   examples: ["pause", "advance 60s", "speed 10"],
   async run({ api, words }) {
-    const body = bodyOf(words);
+    const body = buildRequest(words);
     const reply =
       body === undefined
         ? await api.get<TimeReply>("time")
@@ -32,19 +32,19 @@ export const timeVerb: LabVerb = {
   },
 };
 
-function bodyOf(words: readonly string[]): object | undefined {
+function buildRequest(words: readonly string[]): object | undefined {
   const [action, value, ...more] = words;
   if (action === undefined) return undefined;
   const takesValue = action === "advance" || action === "speed";
   if (more.length === 0 && takesValue === (value !== undefined)) {
     if (action === "advance") return { action, ms: parseMs("advance", value ?? "") };
-    if (action === "speed") return { action, speed: speedOf(value ?? "") };
+    if (action === "speed") return { action, speed: parseSpeed(value ?? "") };
     if (["pause", "resume", "step"].includes(action)) return { action };
   }
   throw new UsageError("expected pause, resume, step, advance DURATION, speed X, or no argument");
 }
 
-function speedOf(text: string): number {
+function parseSpeed(text: string): number {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
   throw new UsageError(`speed takes a number from 0 to 1000, not "${text}"`);
 }

@@ -4,10 +4,10 @@ import { decodeText, readFile } from "../files/read-file.ts";
 import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
 import { isFileProblem } from "./is-file-problem.ts";
 
-/** A browser has to hold it. */
+/** Size limit for the recording, which the browser has to hold in memory. */
 const maxBytes = 64 * 1024 * 1024;
 
-/** Shows the timeline in a file on a page, until it is asked to stop. */
+/** Serves a recording on a web page until the process receives a signal. */
 export async function showRecording(
   path: string,
   port: number,
@@ -18,14 +18,14 @@ export async function showRecording(
     const text = decodeText(readFile(path, maxBytes));
     const { events } = parseTimeline(text, path);
     await using page = await startRecordingPage(text, port);
-    terminal.out(`${events.length} events at ${page.url}\nCtrl-C ends it.\n`);
+    terminal.out(`${events.length} events at ${page.url}\nPress Ctrl-C to stop.\n`);
     await stopped;
     return { code: 0 };
   } catch (error) {
     if (!isFileProblem(error)) throw error;
-    const isTaken = error.syscall === "listen";
-    const advice = isTaken ? "; choose another port with --port" : "";
+    const isPortInUse = error.syscall === "listen";
+    const advice = isPortInUse ? "; choose another port with --port" : "";
     terminal.err(`leaderlab replay: ${error.message}${advice}\n`);
-    return { code: isTaken ? 1 : 2 };
+    return { code: isPortInUse ? 1 : 2 };
   }
 }

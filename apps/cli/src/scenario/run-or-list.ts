@@ -9,14 +9,14 @@ import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
 
-/** On real sockets, a busy machine may be this much later than expected. */
+/** Tolerance added to time limits on real sockets, where a busy machine can delay events. */
 const socketsSlackMs = 5000;
 
-/** Runs a scenario, lists the named ones, or prints the schema of their files. */
+/** Runs a scenario, lists the built-in ones, or prints the JSON schema of scenario files. */
 export async function runOrList(options: ScenarioOptions, terminal: Terminal): Promise<Ending> {
   switch (options.verb) {
     case "list":
-      terminal.out(listing());
+      terminal.out(formatList());
       return { code: 0 };
     case "schema":
       terminal.out(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
@@ -27,7 +27,7 @@ export async function runOrList(options: ScenarioOptions, terminal: Terminal): P
   }
 }
 
-function listing(): string {
+function formatList(): string {
   const names = scenarioNames();
   const width = Math.max(...names.map(({ length }) => length));
   const lines = names.map((name) => `${name.padEnd(width)}  ${namedScenario(name)?.title ?? ""}`);
@@ -36,9 +36,9 @@ function listing(): string {
 
 async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
   const { scenario, runtime, isJson } = options;
-  const folder = runtime === "memory" ? undefined : ownFolder(terminal);
+  const folder = runtime === "memory" ? undefined : createTempFolder(terminal);
   const style = createStyle(terminal.hasColor);
-  // Listing scenarios must not load everything that a cluster needs.
+  // Imported lazily so that `scenario list` does not load the cluster.
   const { runScenario } = await import("@leaderlab/cluster");
   const { renderEvent } = await import("../terminal/event-line.ts");
   let cluster: Cluster | undefined;
@@ -55,7 +55,7 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
     terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : render(outcome));
     return { code: outcome.holds ? 0 : 1 };
   } catch (error) {
-    // lnd's own message for flags and times that it refuses.
+    // lnd reports invalid flags and timings with this prefix.
     const { message } = error as Error;
     if (cluster !== undefined || !message.startsWith("failed to load config")) throw error;
     terminal.err(`leaderlab scenario: ${scenario.scenario}: ${message}\n`);
@@ -80,9 +80,10 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
 }
 
 /**
- * A folder for nodes on sockets, removed with the process: a signal ends it at once, since nothing needs to be saved.
+ * Creates a temporary folder for the nodes and removes it on exit. A signal exits immediately,
+ * since there is nothing to save.
  */
-function ownFolder(terminal: Terminal): string {
+function createTempFolder(terminal: Terminal): string {
   const folder = createRunFolder("scenario");
   terminal.onExit(() => remove(folder));
   terminal.onSignal((signal) => terminal.end({ signal }));
@@ -98,12 +99,12 @@ async function start(
 ): Promise<Cluster> {
   const { scenarioCluster, startCluster } = await import("@leaderlab/cluster");
   const { scenario, runtime, etcd, seed } = options;
-  const shape = scenarioCluster(scenario);
+  const clusterOptions = scenarioCluster(scenario);
   if (folder === undefined || runtime === "memory")
-    return startCluster({ runtime: "memory", seed, ...shape });
+    return startCluster({ runtime: "memory", seed, ...clusterOptions });
   const { clock, random } = terminal;
-  // Its own namespace keeps two runs on one real etcd apart.
+  // A random namespace isolates concurrent runs that share an external etcd.
   const namespace = etcd.length > 0 ? `scenario-${random.nextUint32().toString(16)}-` : "";
-  const place = { folder, namespace, ...(etcd.length > 0 && { etcd }) };
-  return startCluster({ clock, random, ...shape, ...place });
+  const location = { folder, namespace, ...(etcd.length > 0 && { etcd }) };
+  return startCluster({ clock, random, ...clusterOptions, ...location });
 }

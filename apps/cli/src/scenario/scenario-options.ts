@@ -30,7 +30,7 @@ export type ScenarioOptions =
       readonly runtime: "memory" | "sockets";
       readonly etcd: readonly EtcdEndpoint[];
       readonly seed: number;
-      /** Undefined: one run, as written. */
+      /** The number of phases to run. When undefined, the scenario runs once, as written. */
       readonly phases: number | undefined;
       readonly isJson: boolean;
     };

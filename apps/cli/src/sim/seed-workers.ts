@@ -4,13 +4,13 @@ import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import type { FaultProfile, SimulationOptions, SimulationResult } from "@leaderlab/cluster";
 
-/** Seeds to try, one after the other. */
+/** A range of consecutive seeds to simulate. */
 export interface SeedSearch {
   readonly firstSeed: number;
   readonly runs: number;
-  readonly shape: Omit<SimulationOptions, "seed">;
+  readonly shared: Omit<SimulationOptions, "seed">;
   readonly profile: FaultProfile;
-  /** Aborts when the time is over: runs that still continue are cut short. */
+  /** Aborts at the time limit, which cuts short the runs still in progress. */
   readonly signal: AbortSignal;
   /** Called after each run. */
   onRun(done: number): void;
@@ -22,46 +22,48 @@ export interface TriedSeed {
   readonly result: SimulationResult;
 }
 
-/** The built package, which a worker can load however this file was loaded. */
+/** The bundled cluster module. Workers import it because they cannot load TypeScript sources. */
 const built = new URL("../../../../dist/cluster.js", import.meta.url);
 
-/** Simulates each seed that it is sent. `over` is set when it is to stop. */
+/**
+ * The worker's code. It simulates each seed it receives, and stops early once `stopFlag` is set.
+ */
 const workerCode = `
 const { parentPort, workerData } = require("node:worker_threads");
 const loaded = import(workerData.built);
 parentPort.on("message", async ({ simulation, profile }) => {
   const { drawSchedule, simulate } = await loaded;
   const schedule = drawSchedule({ ...simulation, profile });
-  const onProgress = () => Atomics.load(workerData.over, 0) === 0;
+  const onProgress = () => Atomics.load(workerData.stopFlag, 0) === 0;
   parentPort.postMessage(await simulate(simulation, schedule, { onProgress }));
 });
 `;
 
-/** Whether several seeds can be tried at once here. */
-export function canShareSeeds(): boolean {
+/** Returns true if seeds can be simulated in parallel on this machine. */
+export function canRunInParallel(): boolean {
   return availableParallelism() > 1 && existsSync(built);
 }
 
 /**
- * Tries seeds on all cores until one fails, the time is over or all have been tried. The outcome is that of trying them
- * in order: those before a failing one are always finished.
+ * Simulates seeds on all cores until one fails, time runs out, or none are left. Every seed below a
+ * failing one is run to completion, so the outcome matches a sequential search.
  */
 export async function trySeeds(search: SeedSearch): Promise<TriedSeed> {
-  const { firstSeed, runs, shape, profile, signal, onRun } = search;
-  const over = new Int32Array(new SharedArrayBuffer(4));
-  const stop = () => void Atomics.store(over, 0, 1);
+  const { firstSeed, runs, shared, profile, signal, onRun } = search;
+  const stopFlag = new Int32Array(new SharedArrayBuffer(4));
+  const stop = () => void Atomics.store(stopFlag, 0, 1);
   if (signal.aborted) stop();
   signal.addEventListener("abort", stop, { once: true });
   const results = new Map<number, SimulationResult>();
   let next = firstSeed;
   let hasFailed = false;
   const work = async () => {
-    const workerData = { built: built.href, over };
+    const workerData = { built: built.href, stopFlag };
     const worker = new Worker(workerCode, { eval: true, workerData });
     try {
       do {
         const seed = next++;
-        const result = await resultOf(worker, { simulation: { ...shape, seed }, profile });
+        const result = await runOnWorker(worker, { simulation: { ...shared, seed }, profile });
         results.set(seed, result);
         if (result.violations.length > 0) hasFailed = true;
         onRun(results.size);
@@ -82,8 +84,8 @@ export async function trySeeds(search: SeedSearch): Promise<TriedSeed> {
   return { seed: counted[0], result: counted[1] };
 }
 
-/** Rejects with the worker's error. */
-function resultOf(worker: Worker, request: object): Promise<SimulationResult> {
+/** Runs one simulation on a worker. Rejects if the worker fails. */
+function runOnWorker(worker: Worker, request: object): Promise<SimulationResult> {
   return new Promise((resolve, reject) => {
     worker.once("error", reject);
     worker.once("message", (result: SimulationResult) => {

@@ -13,21 +13,21 @@ import { UsageError } from "../command-line/usage-error.ts";
 /** The options of `leaderlab sim`. */
 export interface SimOptions {
   readonly firstSeed: number;
-  /** How many seeds are tried. */
+  /** The number of seeds to simulate. */
   readonly runs: number;
   readonly nodes: number;
   readonly ttlSeconds: number;
   readonly durationMs: number;
   readonly profile: FaultProfile;
-  /** The most seconds of real time that a search takes; a run that still continues then is cut short. */
+  /** Wall-clock time limit in seconds. A run still in progress at the limit is cut short. */
   readonly limitSeconds: number;
-  /** The file for the timeline of a single run. */
+  /** Where to write the timeline of a single run. */
   readonly timelinePath: string | undefined;
-  /** The folder for failing runs. */
+  /** Where to write the timelines of failing runs. */
   readonly folder: string;
   /** Whether there is a proxy in front of the nodes. */
   readonly hasProxy: boolean;
-  /** How many members etcd has. */
+  /** The number of etcd members. */
   readonly etcdMembers: number;
   readonly isJson: boolean;
 }

@@ -13,12 +13,12 @@ import {
 } from "@leaderlab/cluster";
 import { FileReplacement, isSameFile } from "@leaderlab/files";
 import type { Terminal } from "../terminal/terminal.ts";
-import { canShareSeeds, type TriedSeed, trySeeds } from "./seed-workers.ts";
+import { canRunInParallel, type TriedSeed, trySeeds } from "./seed-workers.ts";
 import type { SimOptions } from "./sim-options.ts";
 
-/** The result of a search through seeds. */
+/** The result of simulating a range of seeds. */
 export interface SimOutcome {
-  /** Of the last run. */
+  /** The result of the last run. */
   readonly result: SimulationResult;
   readonly runs: number;
   readonly seed: number;
@@ -29,44 +29,44 @@ export interface SimOutcome {
 const progressEveryMs = 1000;
 const shrinkRuns = 200;
 
-/** Tries seeds until one fails, the time is over or all have been tried. */
+/** Simulates seeds until one fails, time runs out, or none are left. */
 export async function runSimulations(
   options: SimOptions,
   terminal: Terminal,
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<SimOutcome> {
   const startMs = terminal.clock.now();
-  const isOver = () => terminal.clock.now() - startMs > options.limitSeconds * 1000;
-  const isShared = options.runs > 1 && canShareSeeds();
-  const { seed, result } = isShared
-    ? await tryOnAllCores(options, terminal, say)
-    : await tryInOrder(options, { terminal, say, isOver });
+  const isPastDeadline = () => terminal.clock.now() - startMs > options.limitSeconds * 1000;
+  const isParallel = options.runs > 1 && canRunInParallel();
+  const { seed, result } = isParallel
+    ? await tryOnAllCores(options, terminal, log)
+    : await tryInOrder(options, { terminal, log, isPastDeadline });
   const runs = seed - options.firstSeed + 1;
   const tookMs = terminal.clock.now() - startMs;
   const [violation] = result.violations;
   if (violation === undefined) return { result, runs, seed, tookMs };
-  say(`seed ${seed} breaks ${violation.invariant}: ${violation.message}; shrinking …`);
-  const simulation = { seed, ...shapeOf(options) };
+  log(`seed ${seed} breaks ${violation.invariant}: ${violation.message}; shrinking …`);
+  const simulation = { seed, ...sharedOptions(options) };
   const schedule = drawSchedule({ ...simulation, profile: options.profile });
   const found = { options: simulation, schedule, violation };
-  const run = await shrink(found, { maxRuns: shrinkRuns, onRun: () => !isOver() });
+  const run = await shrink(found, { maxRuns: shrinkRuns, onRun: () => !isPastDeadline() });
   const path = await record(run, options, terminal);
   return { result, runs, seed, tookMs, failure: { run, path } };
 }
 
-async function tryInOrder(options: SimOptions, watching: Watching): Promise<TriedSeed> {
+async function tryInOrder(options: SimOptions, context: ProgressContext): Promise<TriedSeed> {
   for (let seed = options.firstSeed; ; seed++) {
-    const schedule = drawSchedule({ seed, ...shapeOf(options), profile: options.profile });
-    const result = await simulateOnce(options, schedule, seed, watching);
+    const schedule = drawSchedule({ seed, ...sharedOptions(options), profile: options.profile });
+    const result = await simulateOnce(options, schedule, seed, context);
     const isLast = seed + 1 >= options.firstSeed + options.runs;
-    if (result.violations.length > 0 || isLast || watching.isOver()) return { seed, result };
+    if (result.violations.length > 0 || isLast || context.isPastDeadline()) return { seed, result };
   }
 }
 
 async function tryOnAllCores(
   options: SimOptions,
   { clock }: Terminal,
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<TriedSeed> {
   const { firstSeed, runs, profile } = options;
   const limit = new AbortController();
@@ -75,59 +75,61 @@ async function tryOnAllCores(
   const onRun = (done: number) => {
     if (clock.now() - reportedMs < progressEveryMs) return;
     reportedMs = clock.now();
-    say(`${done} of ${runs} seeds`);
+    log(`${done} of ${runs} seeds`);
   };
-  const shape = shapeOf(options);
+  const shared = sharedOptions(options);
   try {
-    return await trySeeds({ firstSeed, runs, shape, profile, signal: limit.signal, onRun });
+    return await trySeeds({ firstSeed, runs, shared, profile, signal: limit.signal, onRun });
   } finally {
     timer.cancel();
   }
 }
 
-interface Watching {
+interface ProgressContext {
   readonly terminal: Terminal;
-  say(line: string): void;
-  isOver(): boolean;
+  log(line: string): void;
+  isPastDeadline(): boolean;
 }
 
 async function simulateOnce(
   options: SimOptions,
   schedule: readonly ScheduledFault[],
   seed: number,
-  { terminal, say, isOver }: Watching,
+  { terminal, log, isPastDeadline }: ProgressContext,
 ): Promise<SimulationResult> {
   const { durationMs, timelinePath } = options;
-  const shape = shapeOf(options);
+  const shared = sharedOptions(options);
   let reportedMs = terminal.clock.now();
   const onProgress = (atMs: number, events: number) => {
     if (terminal.clock.now() - reportedMs >= progressEveryMs) {
       reportedMs = terminal.clock.now();
-      say(`seed ${seed}: ${hours(atMs)} of ${hours(durationMs)} virtual hours, ${events} events`);
+      log(`seed ${seed}: ${hours(atMs)} of ${hours(durationMs)} virtual hours, ${events} events`);
     }
-    return !isOver() && lines?.problem === undefined;
+    return !isPastDeadline() && lines?.problem === undefined;
   };
   const lines = timelinePath === undefined ? undefined : new LineFile(timelinePath, terminal);
-  lines?.add(timelineHeaderLine({ seed, options: shape, schedule }));
+  lines?.add(timelineHeaderLine({ seed, options: shared, schedule }));
   const onEvent = (event: TimelineEvent) => lines?.add(timelineEventLine(event));
   const hooks = { onProgress, onEvent };
   try {
-    return await simulate({ seed, ...shape }, schedule, hooks);
+    return await simulate({ seed, ...shared }, schedule, hooks);
   } finally {
     lines?.close();
   }
 }
 
-/** Everything that determines a run, except for its seed and schedule. */
-function shapeOf({ nodes, ttlSeconds, durationMs, hasProxy, etcdMembers }: SimOptions) {
+/** Returns the simulation options that all seeds share. */
+function sharedOptions({ nodes, ttlSeconds, durationMs, hasProxy, etcdMembers }: SimOptions) {
   return {
-    ...{ nodes, ttlSeconds, durationMs },
+    nodes,
+    ttlSeconds,
+    durationMs,
     ...(hasProxy && { hasProxy }),
     ...(etcdMembers > 1 && { etcdMembers }),
   };
 }
 
-/** Virtual hours, with two decimals. */
+/** Formats milliseconds as hours with two decimals. */
 export function hours(ms: number): string {
   return (ms / 3_600_000).toFixed(2);
 }
@@ -140,9 +142,9 @@ async function record(
 ): Promise<string> {
   const { seed, ...rest } = options;
   mkdirSync(folder, { recursive: true });
-  const usual = join(folder, `leaderlab-sim-${seed}.jsonl`);
-  const isTaken = timelinePath !== undefined && isSameFile(usual, timelinePath);
-  const path = isTaken ? join(folder, `leaderlab-sim-${seed}-shrunk.jsonl`) : usual;
+  const defaultPath = join(folder, `leaderlab-sim-${seed}.jsonl`);
+  const isInUse = timelinePath !== undefined && isSameFile(defaultPath, timelinePath);
+  const path = isInUse ? join(folder, `leaderlab-sim-${seed}-shrunk.jsonl`) : defaultPath;
   const lines = new LineFile(path, terminal);
   lines.add(timelineHeaderLine({ seed, options: rest, schedule }));
   await simulate(options, schedule, {
@@ -156,9 +158,9 @@ async function record(
 const linesPerWrite = 1000;
 
 /**
- * A file that is written in parts, so that a long timeline need not be in memory; an old file stays until the new one
- * is complete. Throws when it cannot be created. Later errors are thrown by `close`: a simulation would take them for a
- * violation.
+ * Writes lines in batches, so that a long timeline need not fit in memory. An existing file is
+ * replaced only once the new one is complete. The constructor throws if the file cannot be created;
+ * write errors are deferred to `close`, because they must not be thrown into a running simulation.
  */
 class LineFile {
   readonly #file: FileReplacement;

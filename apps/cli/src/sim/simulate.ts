@@ -43,7 +43,7 @@ function summary({ events, hash, ranMs, failoversMs, windows }: SimulationResult
     );
   const spans = Object.entries(windows).map(
     ([name, { count, longestMs, totalMs }]) =>
-      `  ${name}: ${count}, the longest ${(longestMs / 1000).toFixed(1)} s, together ${(totalMs / 1000).toFixed(1)} s`,
+      `  ${name}: ${count}, longest ${(longestMs / 1000).toFixed(1)} s, together ${(totalMs / 1000).toFixed(1)} s`,
   );
   return [
     `  ${hours(ranMs)} virtual hours, ${events} events, timeline ${hash.slice(0, 16)}`,

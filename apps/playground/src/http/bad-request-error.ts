@@ -1,4 +1,4 @@
-/** A request body that is not valid: 400. The message says what is valid. */
+/** An invalid request, answered with 400. The message says what would be valid. */
 export class BadRequestError extends Error {
   override readonly name = "BadRequestError";
 }

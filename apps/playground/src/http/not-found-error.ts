@@ -1,4 +1,4 @@
-/** Nothing has the requested name: 404. */
+/** A request for something that does not exist, answered with 404. */
 export class NotFoundError extends Error {
   override readonly name = "NotFoundError";
 }

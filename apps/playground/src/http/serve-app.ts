@@ -2,14 +2,17 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Express } from "express";
 
-/** Pages that are being served. */
+/** A listening HTTP server. */
 export interface ServedApp {
   readonly port: number;
-  /** Ends every connection, too. */
+  /** Stops listening and closes all connections. */
   stop(): Promise<void>;
 }
 
-/** Serves pages at an address. Rejects with Node's error (EADDRINUSE …) when the port cannot be had; 0 is a free one. */
+/**
+ * Starts an HTTP server for `app`. Port 0 picks a free port. Rejects with Node's error (such as
+ * EADDRINUSE) if it cannot listen.
+ */
 export async function serveApp(app: Express, host: string, port: number): Promise<ServedApp> {
   const server = createServer(app);
   await new Promise<void>((resolve, reject) => {

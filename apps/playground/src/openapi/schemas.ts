@@ -1,23 +1,26 @@
 import { type InvariantReport, invariantNames } from "@leaderlab/cluster";
 import { faultJsonSchema } from "@leaderlab/cluster/faults";
 
-/** A JSON schema, as far as this API needs it. */
+/** The subset of JSON Schema that this API needs. */
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
 const text: JsonSchema = { type: "string" };
 const number: JsonSchema = { type: "number" };
-const truth: JsonSchema = { type: "boolean" };
+const boolean: JsonSchema = { type: "boolean" };
 
 const orNull = (schema: JsonSchema): JsonSchema => ({ anyOf: [schema, { type: "null" }] });
-/** An array of these. */
+/** Returns the schema of an array of `items`. */
 export const listOf = (items: JsonSchema): JsonSchema => ({ type: "array", items });
 const oneOf = (...names: readonly string[]): JsonSchema => ({ enum: names });
-/** A reference to one of the schemas below. */
+/** Returns a reference to one of the schemas below. */
 export const ref = (name: keyof typeof schemas): JsonSchema => ({
   $ref: `#/components/schemas/${name}`,
 });
 
-/** An object whose fields are all there; replies may get further ones in later releases. */
+/**
+ * Returns the schema of an object whose fields are all required. Later releases may add more
+ * fields.
+ */
 const object = (properties: Readonly<Record<string, JsonSchema>>): JsonSchema => ({
   type: "object",
   properties,
@@ -35,7 +38,7 @@ const windowSummary = object({
   closed: listOf(closedWindow),
 } satisfies Record<keyof InvariantReport["windows"][number], JsonSchema>);
 
-/** What the API takes and replies, by name. */
+/** The API's request and response schemas, by name. */
 export const schemas = {
   Snapshot: object({
     unixMs: number,
@@ -46,15 +49,15 @@ export const schemas = {
     electionPrefix: text,
     sessionTtlSeconds: number,
     etcdEndpoints: listOf(text),
-    isEtcdRunning: truth,
-    isOwnEtcd: truth,
+    isEtcdRunning: boolean,
+    isOwnEtcd: boolean,
     postgres: orNull(text),
     members: listOf(
       object({
         name: text,
         endpoint: text,
-        isRunning: truth,
-        isPaused: truth,
+        isRunning: boolean,
+        isPaused: boolean,
         leader: orNull(text),
         term: number,
       }),
@@ -68,8 +71,8 @@ export const schemas = {
     name: text,
     status: oneOf("running", "stopping", "stopped", "killed", "exited"),
     state: orNull(text),
-    isLeader: truth,
-    isPaused: truth,
+    isLeader: boolean,
+    isPaused: boolean,
     lease: orNull(text),
     leaseRemainingMs: orNull(number),
     rpcAddress: text,
@@ -103,7 +106,7 @@ export const schemas = {
       object({
         name: oneOf(...invariantNames),
         says: text,
-        holds: orNull(truth),
+        holds: orNull(boolean),
         violations: listOf(violation),
       }),
     ),
@@ -116,7 +119,7 @@ export const schemas = {
     on: text,
     summary: text,
     fabrics: listOf(text),
-    fields: listOf(object({ name: text, type: text, isRequired: truth, meaning: text })),
+    fields: listOf(object({ name: text, type: text, isRequired: boolean, meaning: text })),
   }),
   Time: object({ mode: text, speed: number }),
   TimeAction: {
@@ -144,7 +147,7 @@ export const schemas = {
     to: text,
     satoshis: number,
   }),
-  PaymentResult: object({ payment: { ...text, description: "Its hash." }, isSettled: truth }),
+  PaymentResult: object({ payment: { ...text, description: "Its hash." }, isSettled: boolean }),
   ChannelOrder: {
     type: "object",
     properties: {

@@ -28,12 +28,12 @@ const refreshMs = 500;
 const maxWaitingBytes = 1024 * 1024;
 /** A page that connects gets this many past events. */
 const maxReplayed = 2000;
-/** The largest request body, in express' format. */
+/** The request body limit, in Express's notation. */
 const maxBody = "16kb";
 /** How many pages may be connected at the same time; further ones are refused. */
 const maxWatchers = 100;
 
-/** What can be done to a node, by the last part of its path. */
+/** The node actions, keyed by the last path segment. */
 const actions: { readonly [action: string]: (process: ClusterProcess) => Promise<unknown> } = {
   kill: (node) => node.kill(),
   stop: (node) => node.stop(),
@@ -43,10 +43,10 @@ const actions: { readonly [action: string]: (process: ClusterProcess) => Promise
   resume: (node) => node.resume(),
 };
 
-/** The page's connection to the cluster. */
+/** The playground's HTTP API. */
 export interface Api {
   readonly router: Router;
-  /** Ends the event streams of all pages. */
+  /** Closes all event streams. */
   close(): void;
 }
 
@@ -83,7 +83,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     response.json(cluster.invariants());
   });
   router.get("/events", (request, response) => {
-    if (watchers.size >= maxWatchers) response.status(503).json({ error: "too many pages watch" });
+    if (watchers.size >= maxWatchers) response.status(503).json({ error: "too many clients are connected to the event stream; close one and retry" });
     else {
       watch(cluster, clock, response, watchers);
       if (request.query["measure"] === "service") measureFor(response);
@@ -93,14 +93,14 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     const { name, action } = request.params;
     const act = Object.hasOwn(actions, action) ? actions[action] : undefined;
     const member = cluster.etcd.members.find((one) => one.name === name);
-    const process = member === undefined ? nodeNamed(cluster, name) : cluster.process(name);
-    if (member !== undefined && action === "lead") await lead(member);
+    const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
+    if (member !== undefined && action === "lead") await transferLeadership(member);
     else if (act === undefined) throw new NotFoundError(`unknown action ${action}`);
     else await act(process);
     response.json(cluster.snapshot());
   });
   router.patch("/nodes/:name/knobs", express.json({ limit: maxBody }), (request, response) => {
-    const node = nodeNamed(cluster, request.params["name"] ?? "");
+    const node = findNode(cluster, request.params["name"] ?? "");
     node.update(parseOverrides(request.body));
     response.json(cluster.snapshot());
   });
@@ -110,7 +110,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   router.use((request) => {
     throw new NotFoundError(`there is no ${request.method} ${request.path} here`);
   });
-  router.use(refuse);
+  router.use(handleError);
   return {
     router,
     close: () => {
@@ -119,7 +119,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   };
 }
 
-/** Service is measured once for all responses that ask for it, until the last one ends. */
+/** Runs one dry-run workload for all streams that ask for it, until the last of them closes. */
 function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => void {
   let users = 0;
   let stop = () => {};
@@ -131,13 +131,13 @@ function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => v
   };
 }
 
-async function lead(member: Cluster["etcd"]["members"][number]): Promise<void> {
+async function transferLeadership(member: Cluster["etcd"]["members"][number]): Promise<void> {
   await member.moveLeader().catch((error: Error) => {
     throw new ConflictError(error.message);
   });
 }
 
-function nodeNamed(cluster: Cluster, name: string): ClusterNode {
+function findNode(cluster: Cluster, name: string): ClusterNode {
   const node = cluster.nodes.find((candidate) => candidate.name === name);
   if (node === undefined) {
     const names = [...cluster.nodes, ...cluster.etcd.members].map((one) => one.name).join(", ");
@@ -146,20 +146,20 @@ function nodeNamed(cluster: Cluster, name: string): ClusterNode {
   return node;
 }
 
-/** Express finds an error handler by its four parameters. */
-const refuse: ErrorRequestHandler = (error, _request, response, _next) => {
+/** Sends an error as JSON. Express recognizes error handlers by their four parameters. */
+const handleError: ErrorRequestHandler = (error, _request, response, _next) => {
   response
-    .status(statusOf(error))
+    .status(toHttpStatus(error))
     .json({ error: error instanceof Error ? error.message : "failed" });
 };
 
-function statusOf(error: unknown): number {
+function toHttpStatus(error: unknown): number {
   if (error instanceof NotFoundError) return 404;
   if (error instanceof NodeStateError) return 409;
   if (error instanceof TimeError || error instanceof ConflictError) return 409;
   if (error instanceof OverrideError || error instanceof FaultError) return 400;
   if (error instanceof BadRequestError || error instanceof RangeError) return 400;
-  // From express.json: the body is too large or is not JSON.
+  // Body parser errors (too large, invalid JSON) carry their own status.
   const { status } = (error ?? {}) as { readonly status?: unknown };
   return typeof status === "number" && status >= 400 && status < 500 ? status : 500;
 }

@@ -5,16 +5,16 @@ import express, { type Router } from "express";
 import { BadRequestError } from "../http/bad-request-error.ts";
 import { ConflictError } from "../http/conflict-error.ts";
 
-/** How long a request waits for a payment, in real time. */
+/** How long a request waits for a payment's result, in real time. */
 const paymentLimitMs = 20_000;
 
 /**
- * The lab's chain and channels; 409 when it has none:
+ * Routes for the lab's chain and channels. They return 409 if the lab has no chain.
  *
  *     GET  /chain            { height, hash }
- *     POST /chain/mine       { blocks }: finds blocks; the reply is the last one
+ *     POST /chain/mine       { blocks }: mines blocks and returns the last one
  *     POST /chain/fund       { to, satoshis }: pays a node or an address
- *     POST /channels         { from, to, capacity, pushed }: opens a channel, with the blocks that it needs
+ *     POST /channels         { from, to, capacity, pushed }: opens a channel and mines its confirmations
  *     GET  /channels         the channels with their balances
  *     POST /payments         { from, to, satoshis }: one node pays a new invoice of another
  */
@@ -34,20 +34,20 @@ export function chainRoutes(
   });
   router.post("/chain/mine", json, async (request, response) => {
     const { blocks = 1 } = (request.body ?? {}) as { readonly blocks?: unknown };
-    response.json(await asBadRequest(() => lab().mineInTurns(numberOf("blocks", blocks))));
+    response.json(await asBadRequest(() => lab().mineInTurns(requireInteger("blocks", blocks))));
   });
   router.post("/chain/fund", json, async (request, response) => {
     const { to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
-    const amount = numberOf("satoshis", satoshis);
-    response.json({ txid: await asBadRequest(() => lab().fund(textOf("to", to), amount)) });
+    const amount = requireInteger("satoshis", satoshis);
+    response.json({ txid: await asBadRequest(() => lab().fund(requireName("to", to), amount)) });
   });
   router.post("/channels", json, async (request, response) => {
     const body = (request.body ?? {}) as Record<string, unknown>;
     const order = {
-      from: textOf("from", body["from"]),
-      to: textOf("to", body["to"]),
-      capacity: numberOf("capacity", body["capacity"]),
-      pushed: numberOf("pushed", body["pushed"] ?? 0),
+      from: requireName("from", body["from"]),
+      to: requireName("to", body["to"]),
+      capacity: requireInteger("capacity", body["capacity"]),
+      pushed: requireInteger("pushed", body["pushed"] ?? 0),
     };
     const channel = await asBadRequest(() => lab().openChannel(order));
     const { txid, index } = channel.terms.point;
@@ -60,22 +60,22 @@ export function chainRoutes(
   router.post("/payments", json, async (request, response) => {
     const { from, to, satoshis } = (request.body ?? {}) as Record<string, unknown>;
     const order = {
-      from: textOf("from", from),
-      to: textOf("to", to),
-      satoshis: numberOf("satoshis", satoshis),
+      from: requireName("from", from),
+      to: requireName("to", to),
+      satoshis: requireInteger("satoshis", satoshis),
     };
     if (order.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
     const paying = asBadRequest(() => new ScenarioNetwork(cluster, lab()).pay(order));
     const answered = new AbortController();
-    const late = clock.sleep(paymentLimitMs, answered.signal).then(() => {
+    const timeout = clock.sleep(paymentLimitMs, answered.signal).then(() => {
       throw new ConflictError("the payment has no result yet; the timeline will show it");
     });
-    response.json(await Promise.race([paying, late]).finally(() => answered.abort()));
+    response.json(await Promise.race([paying, timeout]).finally(() => answered.abort()));
   });
   return router;
 }
 
-/** What the ledger or a node refuses is the request's fault. */
+/** Runs `work`, and turns a rejection by the ledger or a node into a 400. */
 async function asBadRequest<T>(work: () => T | Promise<T>): Promise<T> {
   try {
     return await work();
@@ -84,12 +84,12 @@ async function asBadRequest<T>(work: () => T | Promise<T>): Promise<T> {
   }
 }
 
-function numberOf(name: string, value: unknown): number {
+function requireInteger(name: string, value: unknown): number {
   if (typeof value === "number" && Number.isSafeInteger(value) && value >= 0) return value;
-  throw new BadRequestError(`${name} is ${JSON.stringify(value)}; it is a whole number`);
+  throw new BadRequestError(`${name} is ${JSON.stringify(value)}; expected a whole number`);
 }
 
-function textOf(name: string, value: unknown): string {
+function requireName(name: string, value: unknown): string {
   if (typeof value === "string" && value !== "") return value;
-  throw new BadRequestError(`${name} is ${JSON.stringify(value)}; it is a name or an address`);
+  throw new BadRequestError(`${name} is ${JSON.stringify(value)}; expected a name or an address`);
 }

@@ -1,8 +1,11 @@
 import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
 import { type MetricFamily, renderMetrics, type Sample, singleMetric } from "@leaderlab/golang";
 
-/** Counts what happens in a cluster from now on; the returned function gives its metrics as Prometheus reads them. */
-export function followMetrics(cluster: Cluster): () => string {
+/**
+ * Starts counting a cluster's events. Returns a function that renders the metrics in Prometheus
+ * text format.
+ */
+export function collectMetrics(cluster: Cluster): () => string {
   const counts = { elected: 0, failover: 0, violation: 0 };
   let failoverMs = 0;
   const count = (event: TimelineEvent) => {
@@ -22,7 +25,7 @@ export function followMetrics(cluster: Cluster): () => string {
       singleMetric("gauge", "has_leader", "Whether a node leads.", leader === null ? 0 : 1),
       gauge(
         "node_up",
-        "Whether a node's process runs.",
+        "Whether a node's process is running.",
         byNode((node) => Number(node.state !== null)),
       ),
       gauge(
@@ -44,26 +47,31 @@ export function followMetrics(cluster: Cluster): () => string {
           leaseRemainingMs === null ? null : leaseRemainingMs / 1000,
         ),
       ),
-      singleMetric("gauge", "etcd_up", "Whether etcd runs.", Number(isEtcdRunning)),
+      singleMetric("gauge", "etcd_up", "Whether etcd is running.", Number(isEtcdRunning)),
       singleMetric("gauge", "faults", "The number of active faults.", faults.length),
-      singleMetric("gauge", "time_speed", "How fast the cluster's time runs; 0: not.", time.speed),
+      singleMetric(
+        "gauge",
+        "time_speed",
+        "The speed of the cluster's clock; 0 when paused.",
+        time.speed,
+      ),
       singleMetric("counter", "elections_total", "How often a node was elected.", counts.elected),
       singleMetric(
         "counter",
         "failovers_total",
-        "How often another node took over, and was ready.",
+        "Completed failovers.",
         counts.failover,
       ),
       singleMetric(
         "counter",
         "failover_seconds_total",
-        "How long all failovers took together.",
+        "Total failover time.",
         failoverMs / 1000,
       ),
       singleMetric(
         "counter",
         "violations_total",
-        "How often an invariant was violated.",
+        "Invariant violations.",
         counts.violation,
       ),
     ];

@@ -10,18 +10,18 @@ import {
 import express, { type Router } from "express";
 import { NotFoundError } from "../http/not-found-error.ts";
 
-/** The largest request body, in express' format. */
+/** The request body limit, in Express's notation. */
 const maxBody = "16kb";
 
 /**
- * What can go wrong:
+ * Routes for fault injection:
  *
- *     GET    /faults              those at work
- *     POST   /faults              a fault as in the typed API, and perhaps `forMs`: 201 and what it became
- *     DELETE /faults/ID           undoes it
- *     DELETE /faults              undoes all, the newest first
- *     GET    /faults/kinds        every kind, with its fields
- *     POST   /etcd/stop, /start   the lab's own etcd as a process
+ *     GET    /faults              lists the active faults
+ *     POST   /faults              injects a fault (a FaultSpec, optionally with `forMs`); returns 201
+ *     DELETE /faults/ID           undoes one fault
+ *     DELETE /faults              undoes all faults, newest first
+ *     GET    /faults/kinds        lists the fault kinds and their fields
+ *     POST   /etcd/stop, /start   stops or starts the lab's etcd
  */
 export function faultRoutes(cluster: Cluster): Router {
   const router = express.Router();
@@ -38,7 +38,7 @@ export function faultRoutes(cluster: Cluster): Router {
   });
   router.post("/faults", express.json({ limit: maxBody }), async (request, response) => {
     const { forMs, ...spec } = (request.body ?? {}) as { readonly forMs?: unknown };
-    const fault = await cluster.inject(parseFaultSpec(spec), timeOf(forMs));
+    const fault = await cluster.inject(parseFaultSpec(spec), parseInjectOptions(forMs));
     response.status(201).json(describeActive(fault));
   });
   router.delete("/faults/:id", async (request, response) => {
@@ -63,8 +63,8 @@ export function faultRoutes(cluster: Cluster): Router {
   return router;
 }
 
-function timeOf(forMs: unknown): { readonly forMs?: number } {
+function parseInjectOptions(forMs: unknown): { readonly forMs?: number } {
   if (forMs === undefined) return {};
   if (typeof forMs === "number") return { forMs };
-  throw new FaultError(`forMs is ${JSON.stringify(forMs)}; it is a number of milliseconds`);
+  throw new FaultError(`forMs is ${JSON.stringify(forMs)}; expected a number of milliseconds`);
 }

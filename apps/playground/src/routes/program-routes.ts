@@ -4,11 +4,11 @@ import { BadRequestError } from "../http/bad-request-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
 
 /**
- * Addresses of etcd for other programs, each over a link of its own:
+ * Routes that give an external program its own etcd endpoints, so that faults can target it alone:
  *
- *     GET    /programs            the open ones: { name, endpoints }
- *     POST   /programs            { name }: 201, and its endpoints; the link is `NAME:etcd`
- *     DELETE /programs/NAME       closes them
+ *     GET    /programs            lists the registered programs: { name, endpoints }
+ *     POST   /programs            { name }: returns 201 with the endpoints; the link is named `NAME:etcd`
+ *     DELETE /programs/NAME       closes the program's endpoints
  */
 export function programRoutes(cluster: Cluster): Router {
   const open = new Map<string, ProgramLink>();
@@ -19,14 +19,14 @@ export function programRoutes(cluster: Cluster): Router {
   });
   router.post("/programs", express.json({ limit: "1kb" }), async (request, response) => {
     const { name } = (request.body ?? {}) as { readonly name?: unknown };
-    if (typeof name !== "string") throw new BadRequestError("name is missing; it is a text");
+    if (typeof name !== "string") throw new BadRequestError("name is missing; expected a string");
     const link = await cluster.openProgramLink(name);
     open.set(name, link);
     response.status(201).json({ name, endpoints: link.endpoints });
   });
   router.delete("/programs/:name", async (request, response) => {
     const link = open.get(request.params.name);
-    if (link === undefined) throw new NotFoundError(`no program is called ${request.params.name}`);
+    if (link === undefined) throw new NotFoundError(`there is no program named ${request.params.name}`);
     open.delete(link.name);
     await link.close();
     response.json(all());

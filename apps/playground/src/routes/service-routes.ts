@@ -2,18 +2,18 @@ import type { Cluster } from "@leaderlab/cluster";
 import { metricsContentType } from "@leaderlab/golang";
 import express, { type Router } from "express";
 import { describeApi } from "../openapi/describe-api.ts";
-import { followMetrics } from "./cluster-metrics.ts";
+import { collectMetrics } from "./cluster-metrics.ts";
 
 /**
- * What other programs ask a server for:
+ * Standard service endpoints:
  *
- *     GET /health          200 while it runs
+ *     GET /health          200 while the server is running
  *     GET /metrics         the cluster in the text format of Prometheus
- *     GET /openapi.json    every route, with what it takes and replies
+ *     GET /openapi.json    the OpenAPI document
  */
 export function serviceRoutes(cluster: Cluster): Router {
   const router = express.Router();
-  const renderMetrics = followMetrics(cluster);
+  const renderMetrics = collectMetrics(cluster);
   router.get("/health", (_request, response) => {
     response.json({ status: "ok" });
   });

@@ -55,10 +55,10 @@ test("a state that was dumped comes back although the lab watches etcd", async (
 test("what cannot be done is refused with the reason, and changes nothing", async () => {
   await put("kept", "3");
   const refusals: readonly (readonly [string, string, string | undefined, number, RegExp])[] = [
-    ["PUT", "keys", "{}", 400, /key is missing; it is a text/],
+    ["PUT", "keys", "{}", 400, /key is missing; expected a string/],
     ["PUT", "keys", '{"key":"","value":""}', 400, /key is empty/],
-    ["PUT", "keys", '{"key":"a","value":1}', 400, /value is 1; it is a text/],
-    ["GET", "keys?limit=2000", undefined, 400, /limit is .*2000.*; it is from 0 to 1000/],
+    ["PUT", "keys", '{"key":"a","value":1}', 400, /value is 1; expected a string/],
+    ["GET", "keys?limit=2000", undefined, 400, /limit is .*2000.*; expected 0 to 1000/],
     ["DELETE", "leases/12", undefined, 404, /etcd has no lease 12/],
     ["PUT", "dump", "no dump", 400, /load: line 1 is not JSON/],
     ["PUT", "dump", "{}", 400, /load: line 1 is not the head/],

@@ -1,16 +1,17 @@
-/** Kubernetes' own figures, in milliseconds. */
+/** The initial and maximum backoff of Kubernetes, in milliseconds. */
 const firstMs = 10_000;
 const maxMs = 300_000;
 
 /**
- * How long a container that ended waits until it is started again: at first not at all, then 10 s, doubled each time up
- * to 5 min; reset when a container ran for 10 min. Mirrors: kubelet's back-off of crashing containers.
+ * Computes CrashLoopBackOff delays. The first restart is immediate; the delay then starts at 10 s
+ * and doubles up to 5 min. It resets after a container has run for 10 min. Mirrors: kubelet's
+ * back-off of crashing containers.
  */
 export class CrashLoop {
   #nextMs = 0;
   #lastMs = Number.NEGATIVE_INFINITY;
 
-  /** The wait of a container that ends now. */
+  /** Returns the restart delay, in milliseconds, for a container that exits at `nowMs`. */
   waitAfterEnd(nowMs: number): number {
     if (nowMs - this.#lastMs > 2 * maxMs) this.#nextMs = 0;
     const waitMs = this.#nextMs;

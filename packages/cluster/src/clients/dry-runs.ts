@@ -5,13 +5,14 @@ import { type InvoiceWorkload, invoiceEvent, startInvoiceWorkload } from "./invo
 const timeoutMs = 3000;
 
 /**
- * Measures the service of a cluster whose wallet belongs to the user, and so must not fill up with the lab's invoices:
- * one dry run in each second of `realClock`, while the cluster's time runs. The returned function stops them.
+ * Measures availability without filling the user's wallet with invoices. It looks up an invoice
+ * once per second of `realClock`, except while the cluster's clock is paused. Returns a function
+ * that stops it.
  */
 export function startDryRuns(cluster: Cluster, realClock: Clock): () => void {
   const { timeline, time, nodes, proxy } = cluster;
   let workload: InvoiceWorkload | undefined;
-  /** Of two leaders, the one that was elected last. */
+  /** Returns the serving node. If there are two, it picks the one elected last. */
   const leader = () =>
     nodes
       .filter(({ state }) => state === "SERVER_ACTIVE")

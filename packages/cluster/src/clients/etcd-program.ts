@@ -15,78 +15,86 @@ import type { Timeline } from "../timeline/timeline.ts";
 import type { EtcdRequest } from "./etcd-request.ts";
 import { getValue, type KeyAnswer, putValue } from "./etcd-values.ts";
 
-/** What a program needs. */
-export interface EtcdProgramParts {
+export interface EtcdProgramDeps {
   readonly name: string;
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly connect: ConnectEtcd;
-  /** The members of etcd; the first one is asked by default. */
+  /** The names of the etcd members. Requests go to the first by default. */
   readonly members: readonly string[];
-  /** Numbers the requests of all programs. */
+  /** Returns the next request ID, which is unique across all programs. */
   readonly nextCall: () => number;
 }
 
-/** As with Go's client, only the deadline of a request limits how long it waits for a connection. */
+/**
+ * Effectively unlimited. As in Go's client, only the request deadline limits the wait for a
+ * connection.
+ */
 const dialTimeoutMs = 3_600_000;
 
-const usualDeadline = "30s";
-/** For a lock, which may be held by somebody else. */
-const longestWait = "24h";
+const defaultDeadline = "30s";
+/** The default deadline for a lock, which another client may hold for a long time. */
+const defaultLockDeadline = "24h";
 
-/** Between two attempts, so that a port that refuses connections is not asked all the time. */
+/** The delay between attempts, which avoids a busy loop against a closed port. */
 const retryMs = 100;
 
 /**
- * A program that uses etcd, with its own connection to each member that it asks. What it asks and what it gets is on
- * the timeline. Unlike Go's client it never repeats a request unless it was told to.
+ * A scripted etcd client with one connection per member. Its requests and responses are recorded on
+ * the timeline. Unlike Go's client, it retries only when told to.
  */
 export class EtcdProgram {
   readonly name: string;
-  readonly #parts: EtcdProgramParts & { readonly clock: HostClock };
-  /** The fencing token of each lock that it took, as a compare. */
+  readonly #deps: EtcdProgramDeps & { readonly clock: HostClock };
+  /** The fencing condition for each lock that the client has acquired. */
   readonly #fences = new Map<string, Compare>();
   readonly #connections = new Map<string, ObserverClient>();
   readonly #sessions = new Set<Session>();
   readonly #killed = new AbortController();
 
-  constructor(parts: EtcdProgramParts) {
-    this.name = parts.name;
-    this.#parts = { ...parts, clock: createHostClock(parts.clock) };
+  constructor(deps: EtcdProgramDeps) {
+    this.name = deps.name;
+    this.#deps = { ...deps, clock: createHostClock(deps.clock) };
   }
 
-  /** Freezes its timers, so that it renews no lease, or lets them run again. */
+  /** Pauses or resumes the client's timers. A paused client does not renew its leases. */
   setPaused(isPaused: boolean): void {
-    const { clock, timeline } = this.#parts;
+    const { clock, timeline } = this.#deps;
     timeline.append({ kind: isPaused ? "clientPaused" : "clientResumed", client: this.name });
     if (isPaused) clock.pause();
     else clock.resume();
   }
 
-  /** Ends it like `kill -9`: nothing is answered or renewed any more, and its leases run out. */
+  /**
+   * Kills the client, like `kill -9`. Pending requests are abandoned and its leases are left to
+   * expire.
+   */
   kill(): void {
     if (this.#killed.signal.aborted) return;
-    this.#parts.timeline.append({ kind: "clientKilled", client: this.name });
+    this.#deps.timeline.append({ kind: "clientKilled", client: this.name });
     this.close();
   }
 
-  /** Ends it without a word. */
+  /** Shuts the client down without recording an event. */
   close(): void {
     this.#killed.abort(new Error(`${this.name} has ended`));
     for (const session of this.#sessions) void session.orphan();
     for (const connection of this.#connections.values()) connection.close();
   }
 
-  /** Asks until an attempt succeeds or all have failed. Never rejects. Throws for a member that does not exist. */
+  /**
+   * Sends a request until it succeeds or runs out of attempts. The promise never rejects, but an
+   * unknown member throws synchronously.
+   */
   ask(request: EtcdRequest): Promise<void> {
-    const { members, clock } = this.#parts;
+    const { members, clock } = this.#deps;
     if (clock.isPaused) throw new Error(`${this.name} is paused: resume it first`);
-    const asked = [request.at ?? members[0] ?? ""].flat();
-    const unknown = asked.find((member) => !members.includes(member));
+    const targets = [request.at ?? members[0] ?? ""].flat();
+    const unknown = targets.find((member) => !members.includes(member));
     if (unknown !== undefined) {
       throw new Error(`there is no ${unknown}; etcd has ${members.join(", ")}`);
     }
-    return this.#tryAll(request, asked);
+    return this.#tryAll(request, targets);
   }
 
   async #tryAll(request: EtcdRequest, members: readonly string[]): Promise<void> {
@@ -95,29 +103,29 @@ export class EtcdProgram {
     for (let attempt = 0; attempt < attempts && !signal.aborted; attempt++) {
       const member = members[attempt % members.length] as string;
       if (await this.#tryOnce(request, member)) return;
-      await this.#parts.clock.sleep(retryMs, signal).catch(() => {});
+      await this.#deps.clock.sleep(retryMs, signal).catch(() => {});
     }
   }
 
-  /** Whether there is nothing left to try. */
+  /** Makes one attempt. Returns true if no retry is needed. */
   async #tryOnce(request: EtcdRequest, member: string): Promise<boolean> {
-    const { clock, timeline, nextCall } = this.#parts;
+    const { clock, timeline, nextCall } = this.#deps;
     const { signal } = this.#killed;
     const startMs = clock.now();
     const call = { client: this.name, member, call: nextCall(), ...describe(request) };
     timeline.append({ kind: "etcdAsked", ...call });
-    const answered = (
+    const recordResponse = (
       answer: KeyAnswer & { readonly code: StatusCode; readonly message?: string },
     ) => {
       const tookMs = Math.round(clock.now() - startMs);
       if (!signal.aborted) timeline.append({ kind: "etcdAnswered", ...call, ...answer, tookMs });
     };
     try {
-      answered({ code: "OK", ...(await this.#run(request, member)) });
+      recordResponse({ code: "OK", ...(await this.#run(request, member)) });
       return true;
     } catch (error) {
       const code = error instanceof EtcdClientError ? error.code : "UNKNOWN";
-      answered({ code, message: (error as Error).message });
+      recordResponse({ code, message: (error as Error).message });
       return signal.aborted;
     }
   }
@@ -125,13 +133,13 @@ export class EtcdProgram {
   #run(request: EtcdRequest, member: string): Promise<KeyAnswer> {
     if ("watch" in request) return this.#watch(request, member);
     const client = this.#connection(member);
-    const { deadline = "lock" in request ? longestWait : usualDeadline } = request;
+    const { deadline = "lock" in request ? defaultLockDeadline : defaultDeadline } = request;
     const run = (signal: AbortSignal): Promise<KeyAnswer> => {
       if ("put" in request) return putValue(client, request, signal, this.#fence(request.fencedBy));
       if ("get" in request) return getValue(client, request, signal);
       return this.#lock(request, client, signal);
     };
-    return withDeadline(this.#parts.clock, parseSpan(deadline) ?? 0, run, this.#killed.signal);
+    return withDeadline(this.#deps.clock, parseSpan(deadline) ?? 0, run, this.#killed.signal);
   }
 
   #fence(lock: string | undefined): readonly Compare[] {
@@ -146,7 +154,7 @@ export class EtcdProgram {
     { watch: key, requireLeader = false }: Extract<EtcdRequest, { watch: string }>,
     member: string,
   ): Promise<KeyAnswer> {
-    const { timeline } = this.#parts;
+    const { timeline } = this.#deps;
     const client = this.#connection(member, requireLeader);
     for await (const { events } of client.watch({ key: toBytes(key) }, 0, this.#killed.signal)) {
       for (const { type, kv } of events) {
@@ -163,7 +171,7 @@ export class EtcdProgram {
     client: ObserverClient,
     signal: AbortSignal,
   ): Promise<KeyAnswer> {
-    const { clock, timeline } = this.#parts;
+    const { clock, timeline } = this.#deps;
     const ttlSeconds = Math.round((parseSpan(ttl) ?? 0) / 1000);
     const session = await openSession(client, { clock, ttlSeconds, signal });
     this.#sessions.add(session);
@@ -185,13 +193,13 @@ export class EtcdProgram {
     const name = `${member}${requireLeader ? " with a leader" : ""}`;
     const known = this.#connections.get(name);
     if (known !== undefined) return known;
-    const connection = this.#parts.connect(this.name, { member, requireLeader, dialTimeoutMs });
+    const connection = this.#deps.connect(this.name, { member, requireLeader, dialTimeoutMs });
     this.#connections.set(name, connection);
     return connection;
   }
 }
 
-/** A request as the timeline has it. */
+/** Returns the request's fields for its timeline events. */
 function describe(request: EtcdRequest) {
   if ("put" in request) return { request: "put", key: request.put, value: request.value } as const;
   if ("watch" in request) return { request: "watch", key: request.watch } as const;

@@ -4,7 +4,7 @@ import type { EtcdRequest } from "./etcd-request.ts";
 
 const defaultName = "app";
 
-/** The programs of a scenario that use etcd, by their names. Each starts with its first request. */
+/** A scenario's etcd clients, by name. Each is created on its first request. */
 export class EtcdPrograms {
   readonly #cluster: Cluster;
   readonly #running = new Map<string, EtcdProgram>();
@@ -14,24 +14,24 @@ export class EtcdPrograms {
     this.#cluster = cluster;
   }
 
-  /** Sends a request, and does not wait for the answer. Throws for a member that does not exist. */
+  /** Sends a request without waiting for the response. Throws if the member does not exist. */
   ask(request: EtcdRequest): void {
     void this.#program(request.by ?? defaultName).ask(request);
   }
 
-  /** Kills a program; false if none has this name. */
+  /** Kills a client. Returns false if there is none with this name. */
   kill(name: string): boolean {
     this.#running.get(name)?.kill();
     return this.#running.delete(name);
   }
 
-  /** Freezes a program or wakes it up; false if none has this name. */
+  /** Pauses or resumes a client. Returns false if there is none with this name. */
   setPaused(name: string, isPaused: boolean): boolean {
     this.#running.get(name)?.setPaused(isPaused);
     return this.#running.has(name);
   }
 
-  /** Ends all of them. */
+  /** Shuts down all clients. */
   close(): void {
     for (const program of this.#running.values()) program.close();
     this.#running.clear();

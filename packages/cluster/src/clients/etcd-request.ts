@@ -4,25 +4,30 @@ import { spanSchema } from "../time/span-schema.ts";
 const key = z.string().min(1).max(1000);
 const member = z.string().min(1);
 
-/** What all requests have. */
+/** The fields common to all requests. */
 const shared = {
   by: z
     .string()
-    .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "is made of a to z, 0 to 9 and -" })
+    .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "may only contain a-z, 0-9 and -" })
     .exactOptional()
     .describe("the client's name; default: app"),
   at: z
     .union([member, z.array(member).min(1).max(7)])
     .exactOptional()
-    .describe("the member that is asked, or several, one for each attempt; default: the first"),
-  attempts: z.int().min(1).max(100).exactOptional().describe("until one succeeds; default 1"),
+    .describe("the member to send to, or a list with one per attempt; default: the first"),
+  attempts: z
+    .int()
+    .min(1)
+    .max(100)
+    .exactOptional()
+    .describe("the maximum number of attempts; default 1"),
 };
 
 const deadline = spanSchema
   .exactOptional()
-  .describe("how long an attempt may take; default 30s, and for ever for a lock");
+  .describe("the timeout per attempt; default 30s, or 24h for a lock");
 
-/** What a client asks of etcd. */
+/** The schema of a scenario's `etcd` step. */
 export const etcdRequestSchema = z.union([
   z.strictObject({
     put: key,
@@ -44,7 +49,7 @@ export const etcdRequestSchema = z.union([
     serializable: z
       .boolean()
       .exactOptional()
-      .describe("true: the member answers from its own copy, without asking the others"),
+      .describe("true: the member serves the read from its local data, without a quorum"),
     deadline,
     ...shared,
   }),
@@ -58,11 +63,11 @@ export const etcdRequestSchema = z.union([
   }),
   z.strictObject({
     lock: key,
-    ttl: spanSchema.describe("of the lease that holds the lock, in whole seconds"),
+    ttl: spanSchema.describe("the TTL of the lock's lease, in whole seconds"),
     deadline,
     ...shared,
   }),
 ]);
 
-/** What a client asks of etcd: one of four forms. */
+/** A scenario's request to etcd: a put, get, watch or lock. */
 export type EtcdRequest = z.infer<typeof etcdRequestSchema>;

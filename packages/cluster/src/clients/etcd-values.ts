@@ -1,10 +1,10 @@
 import { type Compare, type EtcdClient, toBytes } from "@leaderlab/election";
 
-/** What an answer says beyond its code. */
+/** The details of a response, apart from its status code. */
 export interface KeyAnswer {
   /** A key's value; null when there is no such key. */
   readonly value?: string | null;
-  /** The value that kept a write from being done. */
+  /** The key's actual value, if it did not match the expected one. */
   readonly found?: string | null;
   /** Nothing was written, because the client had lost its lock. */
   readonly isFencedOff?: true;

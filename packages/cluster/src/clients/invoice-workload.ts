@@ -4,16 +4,22 @@ import { RpcError } from "@leaderlab/rpc";
 import type { RpcClient } from "@leaderlab/rpc/client";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
 
-/** The target and timing of a client. */
+/** Options for `startInvoiceWorkload`. */
 export interface InvoiceWorkloadParts {
   readonly clock: Clock;
-  /** The current target; undefined: none, and the client tries again a period later. */
+  /**
+   * Returns the node or proxy to call. If it returns undefined, the attempt fails and the client
+   * retries in the next period.
+   */
   readonly target: () => InvoiceTarget | undefined;
-  /** The interval between two invoices. Default 1000. */
+  /** The interval between invoices, in milliseconds. Default: 1000. */
   readonly periodMs?: number;
-  /** How long the client waits for an answer. Default 5000. */
+  /** The request timeout, in milliseconds. Default: 5000. */
   readonly timeoutMs?: number;
-  /** Looks an invoice up instead of adding one: the same way to the database, but nothing is stored or remembered. */
+  /**
+   * Whether to look up an invoice instead of adding one. This still reaches the database, but
+   * stores nothing. Default: false.
+   */
   readonly isDryRun?: boolean;
   /** Called with the result of each attempt, and with its duration if it timed out or took longer than a period. */
   readonly onResult?: (result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) => void;
@@ -42,18 +48,21 @@ export interface FailedInvoice {
 export interface InvoiceWorkload {
   readonly acknowledged: readonly AcknowledgedInvoice[];
   readonly failed: readonly FailedInvoice[];
-  /** The acknowledged invoices that a node does not have. Rejects with an RpcError when it cannot be asked. */
+  /**
+   * Returns the acknowledged invoices that `node` does not have. Rejects with an RpcError if the
+   * node cannot be queried.
+   */
   missingOn(node: ClusterNode): Promise<readonly AcknowledgedInvoice[]>;
-  /** Sends no more; one call may still be pending. */
+  /** Stops sending invoices. One call may still be in flight. */
   stop(): void;
 }
 
-/** The maximum number of recorded invoices; then the client stops. */
+/** The client stops after recording this many invoices. */
 const maxInvoices = 100_000;
 
 /** Adds an invoice every period, one at a time, over the link `client:NAME`, or `client:proxy`. */
-export function startInvoiceWorkload(parts: InvoiceWorkloadParts): InvoiceWorkload {
-  const workload = new PeriodicInvoices(parts);
+export function startInvoiceWorkload(options: InvoiceWorkloadParts): InvoiceWorkload {
+  const workload = new PeriodicInvoices(options);
   void workload.run();
   return workload;
 }
@@ -61,16 +70,16 @@ export function startInvoiceWorkload(parts: InvoiceWorkloadParts): InvoiceWorklo
 class PeriodicInvoices implements InvoiceWorkload {
   readonly acknowledged: AcknowledgedInvoice[] = [];
   readonly failed: FailedInvoice[] = [];
-  readonly #parts: InvoiceWorkloadParts;
+  readonly #options: InvoiceWorkloadParts;
   readonly #stopping = new AbortController();
 
-  constructor(parts: InvoiceWorkloadParts) {
-    this.#parts = parts;
+  constructor(options: InvoiceWorkloadParts) {
+    this.#options = options;
   }
 
   /** Runs until it is stopped; never rejects. */
   async run(): Promise<void> {
-    const { clock, periodMs = 1000, timeoutMs = 5000, isDryRun, onResult } = this.#parts;
+    const { clock, periodMs = 1000, timeoutMs = 5000, isDryRun, onResult } = this.#options;
     const { signal } = this.#stopping;
     let dueMs = clock.now();
     while (!signal.aborted && this.acknowledged.length + this.failed.length < maxInvoices) {
@@ -104,15 +113,15 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 
   async #attempt(timeoutMs: number): Promise<AcknowledgedInvoice | FailedInvoice> {
-    const { clock, target, isDryRun } = this.#parts;
+    const { clock, target, isDryRun } = this.#options;
     const node = target();
     if (node === undefined) return { node: null, reason: "no node to call", atMs: clock.now() };
-    const late = new AbortController();
-    const timer = clock.setTimer(timeoutMs, () => late.abort());
+    const timeout = new AbortController();
+    const timer = clock.setTimer(timeoutMs, () => timeout.abort());
     let client: RpcClient | undefined;
     try {
       client = node.connect();
-      const settings = { metadata: { macaroon: node.adminMacaroon }, signal: late.signal };
+      const settings = { metadata: { macaroon: node.adminMacaroon }, signal: timeout.signal };
       if (isDryRun) {
         await hasInvoice(client, Buffer.alloc(32, 1), settings);
         return { node: node.name, hash: "", atMs: clock.now() };
@@ -135,7 +144,7 @@ class PeriodicInvoices implements InvoiceWorkload {
   }
 }
 
-/** Rejects when the node cannot say. */
+/** Returns true if the node has the invoice. Rejects on any error other than NOT_FOUND. */
 async function hasInvoice(
   client: RpcClient,
   r_hash: Buffer,
@@ -150,7 +159,7 @@ async function hasInvoice(
   }
 }
 
-/** The result of an attempt, for the timeline. */
+/** Converts the result of an attempt to a timeline event. */
 export function invoiceEvent(result: AcknowledgedInvoice | FailedInvoice, hungMs?: number) {
   const hung = hungMs !== undefined && { hungMs: Math.round(hungMs) };
   return "reason" in result

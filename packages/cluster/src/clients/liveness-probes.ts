@@ -2,30 +2,30 @@ import type { Clock, Timer } from "@leaderlab/clock";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
 import { type ClusterNode, NodeStateError } from "../cluster/cluster-node.ts";
 import type { Timeline } from "../timeline/timeline.ts";
-import { askState, type JudgeState } from "./ask-state.ts";
 import { CrashLoop } from "./crash-loop.ts";
+import { probeState, type StatePredicate } from "./probe-state.ts";
 import { ProbeWorker } from "./probe-worker.ts";
 
 /** The nodes to probe, and what the probe accepts. */
-export interface LivenessProbesParts {
+export interface LivenessProbesOptions {
   readonly nodes: readonly ClusterNode[];
   readonly clock: Clock;
   readonly timeline: Timeline;
-  readonly accepts: JudgeState;
-  /** Default: Kubernetes' own. */
+  readonly accepts: StatePredicate;
+  /** The probe's timings. Default: those of Kubernetes. */
   readonly settings?: Partial<ProbeSettings>;
 }
 
-/** The time until the end of a container is noticed and a new one runs. */
+/** The minimum time from a container's exit until its replacement starts. */
 const startMs = 1000;
 
 /**
- * A liveness probe for each node, as in Kubernetes: after some failures in a row the node is stopped, and started again
- * with a back-off. The returned function ends that.
+ * Runs a Kubernetes-style liveness probe for each node. After enough consecutive failures, the node
+ * is stopped and restarted with backoff. Returns a function that stops the probes.
  */
-export function startLivenessProbes(parts: LivenessProbesParts): () => void {
-  const { nodes, clock, timeline, accepts } = parts;
-  const timings = { initialDelayMs: 0, ...defaultProbe, ...parts.settings };
+export function startLivenessProbes(options: LivenessProbesOptions): () => void {
+  const { nodes, clock, timeline, accepts } = options;
+  const timings = { initialDelayMs: 0, ...defaultProbe, ...options.settings };
   const stopping = new AbortController();
   const started = new Map(nodes.map(({ name }) => [name, clock.now()] as const));
   const restarts = new Set<Timer>();
@@ -36,12 +36,12 @@ export function startLivenessProbes(parts: LivenessProbesParts): () => void {
         role: "liveness",
         timings,
         answer: async () => ({
-          isSuccess: await askState(node, { clock, accepts, stopping, ...timings }),
+          isSuccess: await probeState(node, { clock, accepts, stopping, ...timings }),
         }),
         startedMs: () => started.get(node.name),
         hasTurn: () => true,
         turn(isSuccess) {
-          if (!isSuccess) void node.stop().catch(ignoreRefusal);
+          if (!isSuccess) void node.stop().catch(ignoreStateError);
         },
       });
       worker.start((index * timings.periodMs) / nodes.length);
@@ -58,7 +58,7 @@ export function startLivenessProbes(parts: LivenessProbesParts): () => void {
     const restart = clock.setTimer(Math.max(startMs, waitMs), () => {
       restarts.delete(restart);
       const node = nodes.find(({ name }) => name === event.node);
-      void node?.start().catch(ignoreRefusal);
+      void node?.start().catch(ignoreStateError);
     });
     restarts.add(restart);
   });
@@ -71,6 +71,6 @@ export function startLivenessProbes(parts: LivenessProbesParts): () => void {
 }
 
 /** Another caller stopped or started the node meanwhile. */
-function ignoreRefusal(error: unknown): void {
+function ignoreStateError(error: unknown): void {
   if (!(error instanceof NodeStateError)) throw error;
 }

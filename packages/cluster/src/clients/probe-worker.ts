@@ -4,28 +4,31 @@ import type { ProbeSettings } from "@leaderlab/lnd-timing";
 /** The result of one call of a probe. */
 export interface ProbeAnswer {
   readonly isSuccess: boolean;
-  /** Infinity: it never answers; the probe's timeout ends it. */
+  /** How long the call takes. With Infinity, it hangs until the probe's timeout. */
   readonly durationMs: number;
 }
 
-/** What a worker needs from its kubelet. */
+/** Options for a `ProbeWorker`. */
 export interface ProbeWorkerParts {
   readonly clock: Clock;
   readonly role: "readiness" | "liveness" | "startup";
   readonly timings: ProbeSettings & {
     readonly initialDelayMs: number;
-    /** After the start of a container: failures in this time do not count. */
+    /** Failures within this time of the container's start are ignored. */
     readonly graceMs?: number;
   };
   /**
-   * Calls the probe. A promise resolves when the result is there, in time or as a failure, and must not reject.
+   * Runs the probe once. A returned promise must enforce the timeout itself and must not reject.
    */
   answer(): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
-  /** When the current container started; undefined while none runs. */
+  /** Returns when the current container started, or undefined if none is running. */
   startedMs(): number | undefined;
-  /** Whether this probe runs now: startup before the others, and no longer once started. */
+  /**
+   * Returns true if this probe is enabled. A startup probe runs only until it passes, and the
+   * others only afterwards.
+   */
   hasTurn(): boolean;
-  /** Called when enough results in a row have reached the threshold. */
+  /** Called when consecutive results reach the success or failure threshold. */
   turn(isSuccess: boolean): void;
 }
 
@@ -34,64 +37,64 @@ export interface ProbeWorkerParts {
  * liveness and startup probes pause after a failure until there is a new container. Mirrors: kubelet's prober worker.
  */
 export class ProbeWorker {
-  readonly #parts: ProbeWorkerParts;
+  readonly #options: ProbeWorkerParts;
   readonly #successThreshold: number;
   #timer: Timer | undefined;
   #isOnHold = false;
   #last: boolean | undefined;
-  #inRow = 0;
-  #life = 0;
+  #consecutive = 0;
+  #generation = 0;
   #isStopped = false;
 
-  constructor(parts: ProbeWorkerParts) {
-    this.#parts = parts;
-    // Kubernetes refuses anything else for these two.
-    this.#successThreshold = parts.role === "readiness" ? parts.timings.successThreshold : 1;
+  constructor(options: ProbeWorkerParts) {
+    this.#options = options;
+    // Kubernetes requires a success threshold of 1 for liveness and startup probes.
+    this.#successThreshold = options.role === "readiness" ? options.timings.successThreshold : 1;
   }
 
-  /** The first tick comes after this delay. */
+  /** Starts probing after `delayMs`. */
   start(delayMs: number): void {
-    this.#wait(this.#parts.clock.now() + delayMs);
+    this.#wait(this.#options.clock.now() + delayMs);
   }
 
   stop(): void {
     this.#timer?.cancel();
     this.#isStopped = true;
-    this.#life += 1;
+    this.#generation += 1;
   }
 
-  /** There is a new container: results about the old one do not count. */
+  /** Resets the worker for a new container, discarding results from the old one. */
   renew(): void {
-    this.#life += 1;
+    this.#generation += 1;
     this.#isOnHold = false;
     this.#last = undefined;
-    this.#inRow = 0;
+    this.#consecutive = 0;
   }
 
   #wait(dueMs: number): void {
-    const { clock } = this.#parts;
+    const { clock } = this.#options;
     this.#timer = clock.setTimer(dueMs - clock.now(), () => this.#tick(dueMs));
   }
 
   /** Runs the probe if it is due. The next tick is the first one after the call has ended. */
   #tick(dueMs: number): void {
-    const { clock, timings } = this.#parts;
+    const { clock, timings } = this.#options;
     const { initialDelayMs, timeoutMs, periodMs } = timings;
     const next = (tookMs: number): void => {
       this.#wait(dueMs + Math.max(1, Math.ceil(tookMs / periodMs)) * periodMs);
     };
-    const startedMs = this.#parts.startedMs();
+    const startedMs = this.#options.startedMs();
     const isEarly = startedMs === undefined || clock.now() - startedMs < initialDelayMs;
-    if (isEarly || this.#isOnHold || !this.#parts.hasTurn()) {
+    if (isEarly || this.#isOnHold || !this.#options.hasTurn()) {
       next(0);
       return;
     }
-    const life = this.#life;
-    const answered = this.#parts.answer();
+    const generation = this.#generation;
+    const answered = this.#options.answer();
     if (answered instanceof Promise) {
       void answered.then(({ isSuccess }) => {
         if (this.#isStopped) return;
-        if (life === this.#life) this.#take(isSuccess);
+        if (generation === this.#generation) this.#recordResult(isSuccess);
         next(clock.now() - dueMs);
       });
       return;
@@ -99,23 +102,23 @@ export class ProbeWorker {
     const { isSuccess, durationMs } = answered;
     const tookMs = Math.min(durationMs, timeoutMs);
     clock.setTimer(tookMs, () => {
-      if (life === this.#life) this.#take(isSuccess && durationMs < timeoutMs);
+      if (generation === this.#generation) this.#recordResult(isSuccess && durationMs < timeoutMs);
     });
     next(tookMs);
   }
 
-  #take(isSuccess: boolean): void {
-    const { role, timings, clock } = this.#parts;
-    const aliveMs = clock.now() - (this.#parts.startedMs() ?? 0);
+  #recordResult(isSuccess: boolean): void {
+    const { role, timings, clock } = this.#options;
+    const aliveMs = clock.now() - (this.#options.startedMs() ?? 0);
     if (!isSuccess && this.#last === undefined && aliveMs < (timings.graceMs ?? 0)) return;
-    this.#inRow = isSuccess === this.#last ? this.#inRow + 1 : 1;
+    this.#consecutive = isSuccess === this.#last ? this.#consecutive + 1 : 1;
     this.#last = isSuccess;
     const threshold = isSuccess ? this.#successThreshold : timings.failureThreshold;
-    if (this.#inRow < threshold) return;
+    if (this.#consecutive < threshold) return;
     if (!isSuccess && role !== "readiness") {
       this.#isOnHold = true;
-      this.#inRow = 0;
+      this.#consecutive = 0;
     }
-    this.#parts.turn(isSuccess);
+    this.#options.turn(isSuccess);
   }
 }

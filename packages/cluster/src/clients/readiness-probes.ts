@@ -1,33 +1,33 @@
 import type { Clock } from "@leaderlab/clock";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
-import { askState, type JudgeState } from "./ask-state.ts";
+import { probeState, type StatePredicate } from "./probe-state.ts";
 import { ProbeWorker } from "./probe-worker.ts";
 
-/** The nodes to probe, and the clock. */
+/** Options for `startReadinessProbes`. */
 export interface ReadinessProbesParts {
   readonly nodes: readonly ClusterNode[];
   readonly clock: Clock;
-  /** Default: Kubernetes' own. */
+  /** The probe's timings. Default: those of Kubernetes. */
   readonly settings?: Partial<ProbeSettings>;
   /** The states that make a node ready. Default: SERVER_ACTIVE. */
-  readonly accepts?: JudgeState;
+  readonly accepts?: StatePredicate;
 }
 
 /** A change of a node's readiness. */
 export interface ReadinessChange {
   readonly node: string;
   readonly isReady: boolean;
-  /** On the clock of the probes. */
+  /** The time of the change, on the probes' clock. */
   readonly atMs: number;
 }
 
 /** The results of the probes. */
 export interface ReadinessProbes {
   isReady(node: string): boolean;
-  /** The ready nodes, in their order. */
+  /** The names of the ready nodes, in node order. */
   readonly ready: readonly string[];
-  /** Calls back when a node's readiness changes; the returned function ends that. */
+  /** Calls `listener` when a node's readiness changes. Returns a function that unsubscribes. */
   onChange(listener: (change: ReadinessChange) => void): () => void;
   /** @deprecated Use `onChange`. */
   onTurn(listener: (change: ReadinessChange) => void): () => void;
@@ -36,14 +36,14 @@ export interface ReadinessProbes {
 }
 
 /**
- * A readiness probe for each node, as in Kubernetes: every period a new connection asks for the state, over the link
- * `client:NAME`; an accepted state within the timeout is a success. A node becomes ready after a number of successes in
- * a row and unready after a number of failures in a row. Nodes start as not ready; the first probes are spread over one
- * period.
+ * Runs a Kubernetes-style readiness probe for each node. Each period, it calls GetState on a new
+ * connection over the link `client:NAME`, and passes if an accepted state arrives within the
+ * timeout. Readiness changes after enough consecutive successes or failures. Nodes start out not
+ * ready, and their first probes are staggered over one period.
  */
-export function startReadinessProbes(parts: ReadinessProbesParts): ReadinessProbes {
-  const { nodes, clock, accepts = (state) => state === "SERVER_ACTIVE" } = parts;
-  const timings = { initialDelayMs: 0, ...defaultProbe, ...parts.settings };
+export function startReadinessProbes(options: ReadinessProbesParts): ReadinessProbes {
+  const { nodes, clock, accepts = (state) => state === "SERVER_ACTIVE" } = options;
+  const timings = { initialDelayMs: 0, ...defaultProbe, ...options.settings };
   const stopping = new AbortController();
   const listeners = new Set<(change: ReadinessChange) => void>();
   const ready = new Set<string>();
@@ -53,7 +53,7 @@ export function startReadinessProbes(parts: ReadinessProbesParts): ReadinessProb
       role: "readiness",
       timings,
       answer: async () => ({
-        isSuccess: await askState(node, { clock, accepts, stopping, ...timings }),
+        isSuccess: await probeState(node, { clock, accepts, stopping, ...timings }),
       }),
       startedMs: () => Number.NEGATIVE_INFINITY,
       hasTurn: () => true,

@@ -4,36 +4,37 @@ import { awaitEvent } from "../timeline/await-event.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 
-/** An etcd that needs longer than this to store a key does not delay the start of the other nodes. */
-const patienceMs = 1000;
+/** How long to wait for a node's election key before starting the next node anyway. */
+const campaignTimeoutMs = 1000;
 
 /** The node to wait for, and its timeline. */
-export interface AwaitCampaignParts {
+export interface AwaitCampaignOptions {
   readonly name: string;
   readonly database: DatabaseChoice;
   readonly timeline: Timeline;
-  /** The last event before the node was started. */
+  /** The sequence number of the last event before the node was started. */
   readonly afterSeq: number;
   readonly clock: Clock;
 }
 
 /**
- * Waits until a started node has its key in the election, so that nodes queue in the order in which they were started;
- * or, without an election, its wallet, so that the next node finds it. Also ends when the node ends, and after a while:
- * a node without its etcd waits forever.
+ * Waits until a newly started node has created its election key, so that nodes queue in start
+ * order. Without an election, waits until the wallet is unlocked, so that the next node finds it.
+ * Also resolves if the node exits or the wait times out, because a node that cannot reach etcd
+ * blocks forever.
  */
-export function awaitCampaign(parts: AwaitCampaignParts): Promise<void> {
-  const { name, database, timeline, afterSeq, clock } = parts;
-  const isIt = (event: TimelineEvent) => {
+export function awaitCampaign(options: AwaitCampaignOptions): Promise<void> {
+  const { name, database, timeline, afterSeq, clock } = options;
+  const predicate = (event: TimelineEvent) => {
     if (!("node" in event) || event.node !== name) return false;
     if (event.kind === "exited") return true;
     if (hasElection(database)) return event.kind === "campaigning";
     return event.kind === "state" && event.state === "UNLOCKED";
   };
-  const patience = new AbortController();
-  const limitMs = hasElection(database) ? patienceMs : 10 * patienceMs;
-  const timer = clock.setTimer(limitMs, () => patience.abort());
-  const arrived = awaitEvent(timeline, isIt, { afterSeq, signal: patience.signal });
+  const timeout = new AbortController();
+  const limitMs = hasElection(database) ? campaignTimeoutMs : 10 * campaignTimeoutMs;
+  const timer = clock.setTimer(limitMs, () => timeout.abort());
+  const arrived = awaitEvent(timeline, predicate, { afterSeq, signal: timeout.signal });
   return arrived.then(
     () => timer.cancel(),
     () => {},

@@ -15,26 +15,25 @@ import { type NodeFlagsOptions, nodeFlags } from "../runtimes/node-flags.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 
-/** What a cluster gives each of its nodes. */
-export interface ClusterNodeParts {
-  /** What the node runs on. */
+export interface ClusterNodeDeps {
+  /** The (simulated) machine that the node runs on. */
   readonly host: Host;
   readonly timeline: Timeline;
   readonly lightning: LightningNetwork;
   readonly password: string;
-  /** The member of etcd that it talks to; undefined when there is one etcd. */
+  /** The etcd member that the node connects to. Undefined with a single-member etcd. */
   readonly member?: string;
 }
 
-/** A request that the node's present status does not allow, such as killing it twice. */
+/** Thrown when an action is not possible in the node's current status, such as killing it twice. */
 export class NodeStateError extends Error {
   override readonly name = "NodeStateError";
 }
 
-/** One node of a cluster: a name and ports, with or without a running lnd. */
+/** One node of a cluster. It keeps its name and ports across restarts of its lnd process. */
 export class ClusterNode {
   readonly name: string;
-  readonly #parts: ClusterNodeParts;
+  readonly #deps: ClusterNodeDeps;
   #flags: NodeFlagsOptions;
   #config: LndConfig;
   #lnd: LndNode | undefined;
@@ -42,18 +41,20 @@ export class ClusterNode {
   #isElected = false;
   #overrides: OverrideSettings;
   #isResigning = false;
-  /** The lease that ran out under a leader that has not written since. */
+  /** The lease that this leader lost, until its next write is recorded as a `deposedWrite`. */
   #lostLease: string | undefined;
 
-  constructor(flags: NodeFlagsOptions, parts: ClusterNodeParts) {
+  constructor(flags: NodeFlagsOptions, deps: ClusterNodeDeps) {
     this.name = flags.name;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#flags = flags;
-    this.#config = parts.host.readConfig(nodeFlags(flags));
+    this.#config = deps.host.readConfig(nodeFlags(flags));
     this.#overrides = this.#config.knobs;
   }
 
-  /** A lease of this node has run out, perhaps that of an earlier process. */
+  /**
+   * Records that one of this node's leases has expired. Leases of earlier processes are ignored.
+   */
   noteExpired(lease: string): void {
     if (lease === this.leaseId?.toString(16)) this.#lostLease = lease;
   }
@@ -62,24 +63,26 @@ export class ClusterNode {
     return this.#status;
   }
 
-  /** The wallet state; undefined when no process runs. */
+  /** The wallet state, or undefined if the process is not running. */
   get state(): WalletState | undefined {
     return this.isUp ? this.#lnd?.state : undefined;
   }
 
-  /** Whether it has won the election and its process runs; etcd's view may already be different. */
+  /**
+   * Whether the node is running and has won the election. Its key may already have expired in etcd.
+   */
   get isElected(): boolean {
     return this.isUp && this.#isElected;
   }
 
-  /** Whether it has a process. */
+  /** Whether the process is running or shutting down. */
   get isUp(): boolean {
     return this.#status === "running" || this.#status === "stopping";
   }
 
-  /** The member of etcd that it talks to; undefined when there is one etcd. */
+  /** The etcd member that the node connects to. Undefined with a single-member etcd. */
   get member(): string | undefined {
-    return this.#parts.member;
+    return this.#deps.member;
   }
 
   get rpcAddress(): string {
@@ -98,16 +101,16 @@ export class ClusterNode {
     return this.#config.macaroons.paths.admin;
   }
 
-  /** The settings that lnd does not have; they survive restarts. */
+  /** The simulation-only settings (`--sim.*`). They survive restarts. */
   get overrides(): OverrideSettings {
     return this.#overrides;
   }
 
-  /** Changes some of them; a running node uses them at once. */
+  /** Changes some overrides. A running node applies them immediately. */
   update(changes: Partial<OverrideSettings>): void {
     if (this.isUp) this.#lnd?.overrides.update(changes);
     this.#overrides = { ...this.#overrides, ...changes };
-    this.#parts.timeline.append({ kind: "knobsTurned", node: this.name, changes });
+    this.#deps.timeline.append({ kind: "knobsTurned", node: this.name, changes });
   }
 
   /** @deprecated Use `overrides`. */
@@ -120,37 +123,46 @@ export class ClusterNode {
     this.update(changes);
   }
 
-  /** The flags with which this node runs as a process of its own. */
+  /** The lnd flags that would run this node as a standalone process. */
   get flags(): readonly string[] {
     return nodeFlags(this.#flags);
   }
 
-  /** Whether it has given up its leadership on its own in its present or last life, or is about to. */
+  /** Whether the current or most recent process has resigned, or is about to. */
   get isResigning(): boolean {
     return this.#isResigning;
   }
 
-  /** The lease of its last campaign. */
+  /** The lease of the node's most recent campaign. */
   get leaseId(): bigint | undefined {
     return this.#lnd?.candidacy?.leaseId;
   }
 
-  /** The create revision of the key of its last campaign: its place in the queue; 0 before there is one. */
+  /**
+   * The create revision of the node's election key, which determines its position in the queue. It
+   * is 0 before the first campaign.
+   */
   get keyRevision(): number {
     return this.#lnd?.candidacy?.revision ?? 0;
   }
 
-  /** The remaining time of the lease as the node knows it; after a kill it runs out. */
+  /**
+   * The lease's remaining TTL in milliseconds, as the node sees it. It keeps counting down after a
+   * kill.
+   */
   get leaseRemainingMs(): number | undefined {
     const candidacy = this.#lnd?.candidacy;
     if (candidacy === undefined) return undefined;
-    return Math.max(0, candidacy.deadlineMs - this.#parts.host.clock.now());
+    return Math.max(0, candidacy.deadlineMs - this.#deps.host.clock.now());
   }
 
-  /** Starts the process. Rejects with ListenError when a port is in use, with NodeStateError when it already runs. */
+  /**
+   * Starts the process. Rejects with a ListenError if a port is in use, or a NodeStateError if it
+   * is already running.
+   */
   async start(): Promise<void> {
-    if (this.isUp) throw new NodeStateError(`${this.name} is running already`);
-    const { host, timeline } = this.#parts;
+    if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
+    const { host, timeline } = this.#deps;
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;
@@ -160,7 +172,7 @@ export class ClusterNode {
         { ...this.#config, knobs: this.#overrides },
         {
           ...host.boot(),
-          lightning: this.#parts.lightning,
+          lightning: this.#deps.lightning,
           log: silentLog,
           onEvent: (event) => this.#report(event),
         },
@@ -169,112 +181,118 @@ export class ClusterNode {
       this.#status = "stopped";
       throw error;
     }
-    this.#keepPorts(this.#lnd);
-    const { member } = this.#parts;
+    this.#pinPorts(this.#lnd);
+    const { member } = this.#deps;
     timeline.append({ kind: "nodeStarted", node: this.name, ...(member && { member }) });
   }
 
-  /** Ports that the system chose are kept, so that a restarted node is found where it was. */
-  #keepPorts(lnd: LndNode): void {
+  /** Pins the ports that the OS assigned, so that the node restarts on the same ones. */
+  #pinPorts(lnd: LndNode): void {
     const [rpcAddress = this.rpcAddress] = lnd.rpcAddresses;
     const [restAddress = this.restAddress] = lnd.restAddresses;
     if (rpcAddress === this.rpcAddress && restAddress === this.restAddress) return;
     this.#flags = { ...this.#flags, rpcAddress, restAddress };
-    this.#config = this.#parts.host.readConfig(this.flags);
+    this.#config = this.#deps.host.readConfig(this.flags);
   }
 
-  /** Ends the process at once, as SIGKILL does, also one that hangs in its shutdown; the lease must run out. */
+  /** Kills the process, like SIGKILL, even during a hung shutdown. Its lease is left to expire. */
   async kill(): Promise<void> {
-    const lnd = this.#process("kill", "running", "stopping");
+    const lnd = this.#requireProcess("kill", "running", "stopping");
     this.#status = "killed";
-    this.#parts.timeline.append({ kind: "killed", node: this.name });
+    this.#deps.timeline.append({ kind: "killed", node: this.name });
     await lnd.kill();
-    this.#parts.host.clock.end();
+    this.#deps.host.clock.end();
   }
 
-  /** Stops the process as SIGTERM does: a leader resigns. */
+  /** Stops the process gracefully, like SIGTERM. A leader resigns. */
   async stop(): Promise<NodeExit> {
-    const lnd = this.#process("stop", "running");
+    const lnd = this.#requireProcess("stop", "running");
     this.#status = "stopping";
-    this.#parts.timeline.append({ kind: "stopping", node: this.name });
+    this.#deps.timeline.append({ kind: "stopping", node: this.name });
     return lnd.stop();
   }
 
   /**
-   * Ends the process in any case: gracefully if that works in time, with a kill when `isOver` resolves first. Has no
-   * effect when none runs.
+   * Stops the process gracefully, and kills it if `deadline` resolves first. Does nothing if it is
+   * not running.
    */
-  async end(isOver: Promise<unknown>): Promise<void> {
+  async end(deadline: Promise<unknown>): Promise<void> {
     if (!this.isUp) return;
     const exited = this.#status === "running" ? this.stop() : this.#lnd?.exited;
-    const isGone = exited?.then(() => true);
-    const isLate = isOver.then(() => false);
-    if (!(await Promise.race([isGone, isLate])) && this.isUp) await this.kill();
-  }
-
-  /** Freezes the process as SIGSTOP does. Rejects with NodeStateError when none runs, or it is already frozen. */
-  async pause(): Promise<void> {
-    this.#process("pause", "running");
-    if (this.isPaused) throw new NodeStateError(`${this.name} is paused already`);
-    await this.#parts.host.pause();
-    this.#parts.timeline.append({ kind: "paused", node: this.name });
-  }
-
-  /** Lets a frozen process continue, as SIGCONT does. Rejects with NodeStateError when it is not frozen. */
-  async resume(): Promise<void> {
-    if (!this.isPaused) throw new NodeStateError(`${this.name} is not paused`);
-    this.#parts.timeline.append({ kind: "resumed", node: this.name });
-    await this.#parts.host.resume();
-  }
-
-  /** Whether its process is frozen. */
-  get isPaused(): boolean {
-    return this.isUp && this.#parts.host.clock.isPaused;
-  }
-
-  /** Makes the clocks of this node's processes, current and later ones, run faster (above 0) or slower. */
-  drift(partsPerMillion: number): void {
-    this.#parts.host.clock.setDrift(partsPerMillion);
-  }
-
-  /** Sets its time of day ahead by this much, or back if negative. Timers are not affected. */
-  shiftClock(byMs: number): void {
-    const { clock } = this.#parts.host;
-    clock.skewMs = (clock.skewMs ?? 0) + byMs;
-  }
-
-  /** How much faster its clock runs than the cluster's, in parts per million. */
-  get driftPartsPerMillion(): number {
-    return this.#parts.host.clock.driftPartsPerMillion;
-  }
-
-  /** A client of its gRPC, over the link `client:NAME`. It connects at the first call; the caller closes it. */
-  connect(): RpcClient {
-    return this.#parts.host.connect(this);
+    const exitedInTime = exited?.then(() => true);
+    const timedOut = deadline.then(() => false);
+    if (!(await Promise.race([exitedInTime, timedOut])) && this.isUp) await this.kill();
   }
 
   /**
-   * The admin macaroon in hexadecimal, as it goes with a call. Throws what node:fs throws when it does not exist yet.
+   * Pauses the process, like SIGSTOP. Rejects with a NodeStateError if it is not running or is
+   * already paused.
    */
-  get adminMacaroon(): string {
-    return this.#parts.host.readFile(this.macaroonPath).toString("hex");
+  async pause(): Promise<void> {
+    this.#requireProcess("pause", "running");
+    if (this.isPaused) throw new NodeStateError(`${this.name} is already paused`);
+    await this.#deps.host.pause();
+    this.#deps.timeline.append({ kind: "paused", node: this.name });
   }
 
-  /** Stops the process if there is one, then starts it again. */
+  /** Resumes a paused process, like SIGCONT. Rejects with a NodeStateError if it is not paused. */
+  async resume(): Promise<void> {
+    if (!this.isPaused) throw new NodeStateError(`${this.name} is not paused`);
+    this.#deps.timeline.append({ kind: "resumed", node: this.name });
+    await this.#deps.host.resume();
+  }
+
+  /** Whether the process is paused. */
+  get isPaused(): boolean {
+    return this.isUp && this.#deps.host.clock.isPaused;
+  }
+
+  /** Makes the node's clock run fast (positive) or slow (negative). The drift survives restarts. */
+  drift(partsPerMillion: number): void {
+    this.#deps.host.clock.setDrift(partsPerMillion);
+  }
+
+  /**
+   * Shifts the node's wall clock forward, or back if `byMs` is negative. Timers are not affected.
+   */
+  shiftClock(byMs: number): void {
+    const { clock } = this.#deps.host;
+ clock.skewMs = (clock.skewMs ?? 0) + byMs;
+  }
+
+  /** How much faster the node's clock runs than the cluster's, in parts per million. */
+  get driftPartsPerMillion(): number {
+    return this.#deps.host.clock.driftPartsPerMillion;
+  }
+
+  /**
+   * Creates a gRPC client for the node, over the link `client:NAME`. It connects lazily, and the
+   * caller must close it.
+   */
+  connect(): RpcClient {
+    return this.#deps.host.connect(this);
+  }
+
+  /** The hex-encoded admin macaroon. Throws ENOENT if the node has not created it yet. */
+  get adminMacaroon(): string {
+    return this.#deps.host.readFile(this.macaroonPath).toString("hex");
+  }
+
+  /** Stops the process if it is running, then starts it again. */
   async restart(): Promise<void> {
     if (this.#status === "running") await this.stop();
     else await this.#lnd?.exited;
     await this.start();
   }
 
-  /** The process, while its status is one of these. Throws a NodeStateError at another time. */
-  #process(verb: string, ...statuses: readonly NodeStatus[]): LndNode {
+  /** Returns the process if its status is one of `statuses`. Otherwise throws a NodeStateError. */
+  #requireProcess(verb: string, ...statuses: readonly NodeStatus[]): LndNode {
     if (statuses.includes(this.#status) && this.#lnd !== undefined) return this.#lnd;
     throw new NodeStateError(`cannot ${verb} ${this.name}: it is ${this.#status}`);
   }
 
   #report(event: NodeEvent): void {
-    const { timeline } = this.#parts;
+    const { timeline } = this.#deps;
     const node = this.name;
     switch (event.kind) {
       case "campaigning":
@@ -297,8 +315,8 @@ export class ClusterNode {
       case "exited":
         if (this.#status !== "killed") {
           this.#status = this.#status === "stopping" ? "stopped" : "exited";
-          // Timers that the process did not cancel end with it.
-          this.#parts.host.clock.end();
+          // Cancel any timers that the process left behind.
+          this.#deps.host.clock.end();
           timeline.append({ kind: "exited", node, ...event.exit });
         }
         return;
@@ -307,15 +325,15 @@ export class ClusterNode {
     }
   }
 
-  /** The lab's wallet creates itself, so that a cluster comes up unattended. */
+  /** Creates the wallet automatically, so that a cluster comes up unattended. */
   async #createWallet(): Promise<void> {
-    const { host, password, timeline } = this.#parts;
+    const { host, password, timeline } = this.#deps;
     const { rpcAddress, tlsCertPath } = this;
     try {
       await host.createWallet({ rpcAddress, tlsCertPath, password });
       timeline.append({ kind: "walletCreated", node: this.name });
     } catch {
-      // The node went down meanwhile, and its exit is in the timeline with its reason.
+      // The node exited in the meantime. The timeline records why.
     }
   }
 }

@@ -5,43 +5,60 @@ import type { NetworkSpeed } from "../runtimes/memory/memory-network.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { AnyClusterOptions } from "./start-cluster.ts";
 
-/** A cluster on real sockets of 127.0.0.1. */
+/** Options for a cluster that runs on real sockets on 127.0.0.1. */
 export interface SocketsClusterOptions extends AnyClusterOptions {
   readonly runtime?: "sockets";
   /** @deprecated Use `runtime`. */
   readonly fabric?: "sockets";
-  /** Default: real time, which `cluster.time` can stop and move. */
+  /**
+   * The cluster's clock. Default: real time, which `cluster.time` can pause, advance and speed up.
+   */
   readonly clock?: Clock;
-  /** Default: the system's. */
+  /** The source of randomness. Default: the system's. */
   readonly random?: Random;
-  /** An empty folder for the nodes' files; the caller removes it. Default: one that the cluster removes when it stops. */
+  /**
+   * An empty folder for the nodes' files, which the caller must remove. Default: a temporary folder
+   * that is removed on stop.
+   */
   readonly folder?: string;
-  /** A real etcd, or several of its members, instead of one in memory. The nodes are distributed over them. */
+  /**
+   * Endpoints of an external etcd to use instead of the built-in one. Nodes are assigned to them
+   * round-robin.
+   */
   readonly etcd?: readonly EtcdEndpoint[];
-  /** The port of the etcd in memory; 0 for a free one. */
+  /** The built-in etcd's port. Default: 0, which picks a free port. */
   readonly etcdPort?: number;
-  /** The first node's ports, the others follow; 0 for free ones. */
+  /**
+   * The first node's gRPC port; the other nodes use the following ones, and likewise for
+   * `restPort`. Default: 0, which picks free ports.
+   */
   readonly rpcPort?: number;
   readonly restPort?: number;
-  /** Keep the nodes' state in a Postgres, and use etcd only for the election. Default: etcd for both. */
+  /**
+   * Stores the nodes' state in Postgres and uses etcd only for the election. Default: etcd does
+   * both.
+   */
   readonly postgres?: PostgresOptions;
 }
 
-/** A simulation: the same seed, options and calls give the same timeline byte for byte. */
+/**
+ * Options for a simulated cluster. The same seed, options and calls produce a byte-identical
+ * timeline.
+ */
 export interface MemoryClusterOptions extends AnyClusterOptions {
-  /** Without it, `startCluster` uses sockets. */
+  /** Must be "memory" when passed to `startCluster`, which otherwise uses sockets. */
   readonly runtime?: "memory";
   /** @deprecated Use `runtime`. */
   readonly fabric?: "memory";
-  /** A whole number from 0 on. */
+  /** The random seed, a non-negative integer. */
   readonly seed: number;
-  /** The speed of the network without faults. */
+  /** The network's baseline latency and jitter. */
   readonly network?: NetworkSpeed;
 }
 
 type EveryClusterOption = Omit<SocketsClusterOptions, "runtime" | "fabric"> & MemoryClusterOptions;
 
-/** The options of `startCluster`, on sockets and in memory. */
+/** The option names that `startCluster` accepts, for both runtimes. */
 export const clusterOptionTable: OptionTable<EveryClusterOption> = {
   runtime: true,
   fabric: true,

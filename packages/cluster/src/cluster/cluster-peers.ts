@@ -3,29 +3,30 @@ import { awaitEvent } from "../timeline/await-event.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 
-/** What peers need of their cluster. */
-export interface ClusterPeersParts {
+export interface ClusterPeersDeps {
   readonly clock: Clock;
-  /** Creates a node outside of the cluster; what happens to it is on a timeline of its own. */
+  /** Creates a node outside the cluster, which records its events on a separate timeline. */
   readonly create: (name: string, timeline: Timeline) => ClusterNode;
 }
 
-/** Nodes outside of a cluster: they take part in its network for payments, and end with it. */
+/** Lightning nodes outside the cluster. They share its payment network and stop with it. */
 export class ClusterPeers {
-  readonly #parts: ClusterPeersParts;
+  readonly #deps: ClusterPeersDeps;
   readonly #nodes: ClusterNode[] = [];
 
-  constructor(parts: ClusterPeersParts) {
-    this.#parts = parts;
+  constructor(deps: ClusterPeersDeps) {
+    this.#deps = deps;
   }
 
   get nodes(): readonly ClusterNode[] {
     return this.#nodes;
   }
 
-  /** Starts a node, and waits until it serves. Rejects with its last words when it ends before. */
+  /**
+   * Starts a peer and waits until it is serving. Rejects with its exit message if it exits first.
+   */
   async start(name: string): Promise<ClusterNode> {
-    const { clock, create } = this.#parts;
+    const { clock, create } = this.#deps;
     const timeline = createTimeline(clock);
     const node = create(name, timeline);
     this.#nodes.push(node);

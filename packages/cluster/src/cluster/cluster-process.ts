@@ -1,6 +1,6 @@
 import type { OwnMember } from "../runtimes/cluster-runtime.ts";
 
-/** A process of the lab that can be ended, frozen and started again: a node, or a member of etcd. */
+/** A process that can be killed, stopped, paused and restarted: an lnd node or an etcd member. */
 export interface ClusterProcess {
   readonly name: string;
   /** Like `kill -9`. */
@@ -15,8 +15,8 @@ export interface ClusterProcess {
   resume(): Promise<unknown>;
 }
 
-/** A member of etcd as such a process. */
-export function processOfMember(member: OwnMember): ClusterProcess {
+/** Adapts an etcd member to the `ClusterProcess` interface. */
+export function toClusterProcess(member: OwnMember): ClusterProcess {
   return {
     name: member.name,
     kill: () => member.kill(),

@@ -6,24 +6,23 @@ import type { ProxySettings, RuntimeProxy } from "../runtimes/runtime-proxy.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 
-/** What a cluster's proxy needs. */
-export interface ClusterProxyParts {
+export interface ClusterProxyDeps {
   readonly runtime: ClusterRuntime;
   readonly timeline: Timeline;
-  /** The nodes behind it; read when they exist. */
+  /** The nodes behind the proxy. */
   readonly nodes: readonly ClusterNode[];
   readonly etcd: EtcdEndpoint | undefined;
-  /** Namespace and prefix of the election's keys, concatenated. */
+  /** The election's key prefix, including the namespace. */
   readonly prefix: string;
   readonly settings: ProxySettings;
 }
 
 /** The proxy in front of a cluster, as plain JSON. */
 export interface ProxySnapshot {
-  /** The node that gets the traffic; null: clients are refused. */
+  /** The node that receives traffic, or null if clients are being refused. */
   readonly leader: string | null;
   readonly why: string;
-  /** Whether it watches the election in etcd, besides asking the nodes. */
+  /** Whether the proxy watches the election in etcd, in addition to polling the nodes. */
   readonly looksIntoEtcd: boolean;
   readonly grpcAddress: string | null;
   readonly restAddress: string | null;
@@ -34,19 +33,19 @@ export interface ProxySnapshot {
 const maxViolations = 100;
 
 /**
- * A leader-aware proxy in front of a cluster's nodes: the timeline shows the node that gets the traffic, and every
- * request that reaches a follower through the proxy, which should never happen.
+ * A leader-aware proxy in front of a cluster's nodes. It records routing changes on the timeline,
+ * and reports a violation if a request reaches a standby.
  */
 export class ClusterProxy {
   readonly name = "proxy";
   readonly #proxy: RuntimeProxy;
   readonly #nodes: readonly ClusterNode[];
-  readonly #forget: () => void;
+  readonly #unsubscribe: () => void;
 
-  private constructor(proxy: RuntimeProxy, { nodes, timeline }: ClusterProxyParts) {
+  private constructor(proxy: RuntimeProxy, { nodes, timeline }: ClusterProxyDeps) {
     this.#proxy = proxy;
     this.#nodes = nodes;
-    this.#forget = proxy.tracker.onChange(({ from, to, why }) => {
+    this.#unsubscribe = proxy.tracker.onChange(({ from, to, why }) => {
       timeline.append({
         kind: "proxyTurned",
         from: from?.name ?? null,
@@ -57,21 +56,21 @@ export class ClusterProxy {
   }
 
   /** Rejects with Node's error (EADDRINUSE …) when a port is not available. */
-  static async start(parts: ClusterProxyParts): Promise<ClusterProxy> {
-    const { runtime, nodes, etcd, prefix, settings } = parts;
+  static async start(deps: ClusterProxyDeps): Promise<ClusterProxy> {
+    const { runtime, nodes, etcd, prefix, settings } = deps;
     const proxy = await runtime.startProxy({
       backends: nodes.map(({ name }) => name),
       etcd: settings.looksIntoEtcd === false ? undefined : etcd,
       prefix,
       settings,
-      onProxied: refuseFollowers(parts),
+      onProxied: checkRouting(deps),
     });
     const { grpcAddress: endpoint } = proxy;
-    if (endpoint !== null) parts.timeline.append({ kind: "proxyStarted", endpoint });
-    return new ClusterProxy(proxy, parts);
+    if (endpoint !== null) deps.timeline.append({ kind: "proxyStarted", endpoint });
+    return new ClusterProxy(proxy, deps);
   }
 
-  /** The node that gets the traffic. */
+  /** The node that receives traffic, or null if there is none. */
   get leader(): string | null {
     return this.#proxy.tracker.leader?.name ?? null;
   }
@@ -95,33 +94,37 @@ export class ClusterProxy {
     return { leader: this.leader, why, looksIntoEtcd, grpcAddress, restAddress, adminAddress };
   }
 
-  /** The admin macaroon of the cluster, in hexadecimal. Throws an Error while no node has one. */
+  /** The cluster's hex-encoded admin macaroon. Throws if no node has created one yet. */
   get adminMacaroon(): string {
     for (const node of this.#nodes) {
       try {
         return node.adminMacaroon;
       } catch {
-        // It has not led yet.
+        // This node has not been the leader yet.
       }
     }
     throw new Error("no node has an admin macaroon yet");
   }
 
   /**
-   * A client of the current leader, over the link `client:proxy`. It connects at the first call; the caller closes it.
+   * Creates a gRPC client that reaches the leader through the proxy, over the link `client:proxy`.
+   * It connects lazily, and the caller must close it.
    */
   connect(): RpcClient {
     return this.#proxy.connect();
   }
 
   async stop(): Promise<void> {
-    this.#forget();
+    this.#unsubscribe();
     await this.#proxy.stop();
   }
 }
 
-/** Checks the node that a request has reached. If its process is gone it has not received it. */
-function refuseFollowers({ nodes, timeline, settings }: ClusterProxyParts) {
+/**
+ * Returns a callback that reports a violation when a request is routed to a running node that
+ * should not get traffic.
+ */
+function checkRouting({ nodes, timeline, settings }: ClusterProxyDeps) {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const { contract = "serving" } = settings;
   let reported = 0;

@@ -30,7 +30,8 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const happened = (isIt: (event: TimelineEvent) => boolean) => awaitEvent(cluster.timeline, isIt);
+const happened = (predicate: (event: TimelineEvent) => boolean) =>
+  awaitEvent(cluster.timeline, predicate);
 
 /** The kinds of a node's events, in order. */
 const kindsOf = (name: string) =>
@@ -48,16 +49,16 @@ function connectEtcd(t: TestContext) {
 
 /** Waits until these nodes have the election's keys, oldest first. */
 async function queueIs(...holders: readonly string[]): Promise<void> {
-  const isIt = () =>
+  const predicate = () =>
     holders.join() ===
     cluster
       .snapshot()
       .queue.map(({ node }) => node)
       .join();
-  if (isIt()) return;
+  if (predicate()) return;
   await new Promise<void>((resolve) => {
     const stop = cluster.onChange(() => {
-      if (!isIt()) return;
+      if (!predicate()) return;
       stop();
       resolve();
     });
@@ -113,7 +114,7 @@ test("impossible actions are refused: a second kill, a second start, an unknown 
 }, async () => {
   await cluster.node("lnd-2").kill();
   await assert.rejects(cluster.node("lnd-2").kill(), /cannot kill lnd-2: it is killed/);
-  await assert.rejects(cluster.node("lnd-1").start(), /lnd-1 is running already/);
+  await assert.rejects(cluster.node("lnd-1").start(), /lnd-1 is already running/);
   assert.throws(
     () => cluster.node("lnd-9"),
     /unknown node lnd-9; the nodes are lnd-1, lnd-2, lnd-3/,

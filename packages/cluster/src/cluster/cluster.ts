@@ -20,8 +20,13 @@ const isInMemory = (options: ClusterOptions): options is MemoryClusterOptions =>
   (options.runtime ?? options.fabric) === "memory";
 
 /**
- * Starts etcd and the nodes, one after the other, so that the first one leads. Rejects with Node's error (EADDRINUSE …)
- * or a ListenError when a port is in use; then nothing keeps running.
+ * Starts etcd and then the nodes, in order, so that `lnd-1` becomes the leader. If a port is in
+ * use, rejects with Node's error (such as EADDRINUSE) or a ListenError, and leaves nothing running.
+ *
+ * @example
+ * await using cluster = await startCluster({ runtime: "memory", seed: 7, nodes: 3 });
+ * await cluster.link("lnd-1", "etcd").blackhole();
+ * await cluster.time.advance(60_000);
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions("startCluster", options, clusterOptionTable);
@@ -34,7 +39,10 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     postgres,
   } = options;
   const runtime = new SocketsRuntime({
-    ...{ ...options, clock, random, folder },
+    ...options,
+    clock,
+    random,
+    folder,
     onClose: () => {
       if (options.folder === undefined) rmSync(folder, { recursive: true, force: true });
     },

@@ -8,8 +8,9 @@ import type { Cluster } from "./running-cluster.ts";
 import { startClusterOn } from "./start-cluster.ts";
 
 /**
- * Starts an etcd that a command line describes as the etcd of a cluster without nodes, so that its time, links, faults
- * and members are controlled like those of any cluster. Rejects with what the start of that etcd rejects with.
+ * Starts an etcd that was configured on the command line inside a cluster with no nodes, so that
+ * its clock, links, faults and members can be controlled through the `Cluster` interface. Rejects
+ * if that etcd fails to start.
  */
 export async function controlEtcd(givenEtcd: ControllableEtcd, random: Random): Promise<Cluster> {
   const folder = createRunFolder("etcd");

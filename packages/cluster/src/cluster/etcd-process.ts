@@ -55,14 +55,14 @@ export function createEtcdProcess(etcd: OwnEtcd | undefined, timeline: Timeline)
       if (store !== undefined) return store;
       throw new FaultError(
         isRunning
-          ? "etcd shows no keys: it has no leader now, or is simulated"
+          ? "etcd's keys are not available, because it has no leader or is simulated"
           : "etcd is down: start it first",
       );
     },
     async load(dump) {
       const process = own();
       if (process.startNextWith === undefined) {
-        throw new FaultError("only an etcd of one member on real sockets loads a dump");
+        throw new FaultError("loading a dump requires a single-member etcd on real sockets");
       }
       process.startNextWith(dump);
       await stop();

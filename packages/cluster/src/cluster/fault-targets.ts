@@ -3,21 +3,20 @@ import type { ClusterRuntime, OwnEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
 
-/** What the faults of one cluster can affect. */
-export interface FaultTargetsParts {
+export interface FaultTargetsDeps {
   readonly runtime: ClusterRuntime;
-  /** Throws for a name that no node has. */
+  /** Looks up a node by name. Throws if there is none. */
   node(name: string): ClusterNode;
   readonly process: EtcdProcess;
   /** Undefined when etcd is external. */
   readonly etcd: OwnEtcd | undefined;
-  /** Aborts when the cluster is about to stop. */
+  /** Aborts when the cluster begins to stop. */
   readonly ending: AbortSignal;
 }
 
-/** The targets of a cluster's faults. */
-export function createFaultTargets(parts: FaultTargetsParts): FaultTargets {
-  const { runtime, etcd, process } = parts;
+/** Connects the fault kinds to a cluster's nodes, links and etcd. */
+export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
+  const { runtime, etcd, process } = deps;
   return {
     fabric: runtime.kind,
     addToxic: (applied) => runtime.addToxic(applied),
@@ -27,12 +26,12 @@ export function createFaultTargets(parts: FaultTargetsParts): FaultTargets {
         member.pause();
         return () => member.resume();
       }
-      const node = parts.node(name);
+      const node = deps.node(name);
       await node.pause();
       return () => (node.isPaused ? node.resume() : undefined);
     },
     driftClock(name, partsPerMillion, skewMs = 0) {
-      const node = parts.node(name);
+      const node = deps.node(name);
       const before = node.driftPartsPerMillion;
       node.drift(partsPerMillion);
       node.shiftClock(skewMs);
@@ -48,8 +47,8 @@ export function createFaultTargets(parts: FaultTargetsParts): FaultTargets {
       await ("kill" in stopped ? stopped.kill() : stopped.stop());
       return async () => {
         const leftMs = endedMs - clock.now();
-        // A cluster that stops does not wait for it.
-        if (leftMs > 0) await clock.sleep(leftMs, parts.ending).catch(() => {});
+        // Skip the rest of the shutdown delay if the cluster is stopping.
+        if (leftMs > 0) await clock.sleep(leftMs, deps.ending).catch(() => {});
         await stopped.start();
       };
     },

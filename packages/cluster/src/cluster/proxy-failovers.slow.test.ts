@@ -98,7 +98,7 @@ const others: Promise<void>[] = [];
 let victim = "";
 const returning = new Set<string>();
 
-/** Ends the leader's time in one of four ways, and waits until the proxy leads to the next one. */
+/** Ends the leader's time in one of four ways, and waits until the proxy routes to the next one. */
 async function failOver(index: number): Promise<void> {
   if (cluster.proxy?.leader == null)
     await awaitEvent(cluster.timeline, switchedTo(), { afterSeq: seqNow() });

@@ -2,14 +2,14 @@ import type { Clock } from "@leaderlab/clock";
 import type { TimeControl } from "../time/time-control.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 
-/** A time that can advance from timer to timer until something is true. */
+/** A time control that can step from timer to timer until a condition holds. */
 interface SteppedTime extends TimeControl {
-  step(isOver?: () => boolean): Promise<void>;
+  step(isDone?: () => boolean): Promise<void>;
 }
 
 /**
- * A time whose changes are in the timeline. Virtual time is moved all the while, by the caller that runs the
- * simulation: that is not recorded.
+ * Wraps a time control so that its changes are recorded on the timeline. Virtual time is not
+ * recorded, because a simulation advances it constantly.
  */
 export function recordedTimeControl(
   time: SteppedTime,
@@ -17,13 +17,13 @@ export function recordedTimeControl(
   timeline: Timeline,
 ): TimeControl {
   if (time.mode === "virtual") return time;
-  const changed = (change: () => void) => {
+  const recordSpeed = (change: () => void) => {
     const before = time.speed;
     change();
     const { speed } = time;
     if (speed !== before) timeline.append({ kind: "timeChanged", speed });
   };
-  const moved = async (move: () => Promise<void>) => {
+  const recordAdvance = async (move: () => Promise<void>) => {
     const fromMs = clock.now();
     await move();
     timeline.append({ kind: "timeAdvanced", ms: Math.round(clock.now() - fromMs) });
@@ -35,17 +35,17 @@ export function recordedTimeControl(
     get speed() {
       return time.speed;
     },
-    setSpeed: (speed) => changed(() => time.setSpeed(speed)),
-    pause: () => changed(() => time.pause()),
-    resume: () => changed(() => time.resume()),
+    setSpeed: (speed) => recordSpeed(() => time.setSpeed(speed)),
+    pause: () => recordSpeed(() => time.pause()),
+    resume: () => recordSpeed(() => time.resume()),
     step: () =>
-      moved(async () => {
+      recordAdvance(async () => {
         let hasHappened = false;
         const stop = timeline.onEvent(() => {
           hasHappened = true;
         });
         await time.step(() => hasHappened).finally(stop);
       }),
-    advance: (ms) => moved(() => time.advance(ms)),
+    advance: (ms) => recordAdvance(() => time.advance(ms)),
   };
 }

@@ -5,7 +5,7 @@ import { toBytes } from "@leaderlab/election";
 import { startDatabase } from "../database/start-database.ts";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { RuntimeProxyOptions } from "../runtimes/runtime-proxy.ts";
-import { leaderOf, readNetworkPlan } from "../scenarios/lab-network.ts";
+import { findLeader, readNetworkPlan } from "../scenarios/lab-network.ts";
 import { createTimeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { MemoryClusterOptions } from "./cluster-options.ts";
@@ -63,10 +63,10 @@ test("a node refuses what its status does not allow, and a restart begins withou
   const node = cluster.node("lnd-1");
   const refused = (action: Promise<unknown>, message: string) =>
     assert.rejects(action, { name: "NodeStateError", message });
-  await refused(node.start(), "lnd-1 is running already");
+  await refused(node.start(), "lnd-1 is already running");
   await refused(node.resume(), "lnd-1 is not paused");
   await node.pause();
-  await refused(node.pause(), "lnd-1 is paused already");
+  await refused(node.pause(), "lnd-1 is already paused");
   await node.resume();
   assert.equal(node.isResigning, false);
   await cluster.finish(node.restart());
@@ -143,7 +143,7 @@ test("etcd stops and starts once however often it is asked, and not before its o
   assert.throws(() => etcd.store, /etcd shows no keys/);
   assert.throws(() => etcd.member("etcd-1"), /there is no etcd-1: this etcd has one member/);
   await assert.rejects(etcd.load(""), /only an etcd of one member on real sockets/);
-  await assert.rejects(cluster.openProgramLink("app"), /a cluster in memory has no addresses/);
+  await assert.rejects(cluster.openProgramLink("app"), /a simulated cluster has no network addresses; use the sockets runtime/);
   await etcd.start();
   const fault = await cluster.inject({ kind: "etcdDown", stopMs: 7000 });
   await etcd.stop();
@@ -243,7 +243,7 @@ test("only links that are used take a fault, and a refusal names the first three
 
 test("the cluster is one node of its network while a node serves; a peer serves outside of the election", async () => {
   await using cluster = await serving({ nodes: 1, startsNodes: false });
-  assert.deepEqual(leaderOf(cluster), []);
+  assert.deepEqual(findLeader(cluster), []);
   await cluster.node("lnd-1").start();
   const peer = await cluster.finish(cluster.peers.start("bob"));
   await cluster.time.advance(1000);
@@ -252,7 +252,7 @@ test("the cluster is one node of its network while a node serves; a peer serves 
     ["SERVER_ACTIVE", false, "10.1.0.2:10009"],
   );
   assert.deepEqual(
-    leaderOf(cluster).map(({ name, adminMacaroon }) => [name, adminMacaroon]),
+    findLeader(cluster).map(({ name, adminMacaroon }) => [name, adminMacaroon]),
     [["lnd", cluster.node("lnd-1").adminMacaroon]],
   );
 });

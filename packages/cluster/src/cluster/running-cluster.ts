@@ -17,7 +17,7 @@ import { measureFailovers } from "../timeline/failovers.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
 import type { ClusterPeers } from "./cluster-peers.ts";
-import { type ClusterProcess, processOfMember } from "./cluster-process.ts";
+import { type ClusterProcess, toClusterProcess } from "./cluster-process.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
@@ -25,40 +25,43 @@ import { type ElectionKeyChange, observeKeys } from "./observe-keys.ts";
 import { recordedTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
 
-/** How long nodes on real sockets may take to stop, in real time, before they are killed. */
+/** The grace period for nodes on real sockets to stop before they are killed, in real time. */
 const stopLimitMs = 1000;
 
 /** A running cluster. */
 export interface Cluster extends AsyncDisposable {
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
-  /** Nodes outside of the cluster that it has started. */
+  /** Lightning nodes outside the cluster that it has started. */
   readonly peers: ClusterPeers;
-  /** The network that nodes and peers pay over. */
+  /** The payment network shared by the nodes and peers. */
   readonly lightning: LightningNetwork;
   readonly etcdEndpoints: readonly string[];
   readonly sessionTtlSeconds: number;
-  /** Throws a NodeStateError for a name that no node has. */
+  /** Returns the node with this name. Throws a NodeStateError if there is none. */
   node(name: string): ClusterNode;
-  /** A node or a member of etcd. Throws a NodeStateError for a name that neither has. */
+  /** Returns the node or etcd member with this name. Throws a NodeStateError if there is none. */
   process(name: string): ClusterProcess;
-  /** The current state of everything. */
+  /** Returns the cluster's current state. */
   snapshot(): ClusterSnapshot;
-  /** Which invariants hold, and the windows so far. */
+  /** Returns the status of each invariant, and the windows so far. */
   invariants(): InvariantReport;
-  /** Calls back when a snapshot would differ in more than its time; the returned function ends that. */
+  /**
+   * Calls `listener` whenever the snapshot changes, other than by time passing. Returns a function
+   * that unsubscribes.
+   */
   onChange(listener: () => void): () => void;
-  /** The time of the whole cluster; each node's own clock is based on it. */
+  /** The cluster's clock, from which each node's clock is derived. */
   readonly clock: Clock;
-  /** The status and the control of the cluster's time. */
+  /** Pauses, advances and speeds up the cluster's clock. */
   readonly time: TimeControl;
-  /** The cluster's own etcd, as a process. */
+  /** Controls the cluster's built-in etcd. */
   readonly etcd: EtcdProcess;
   /** The proxy in front of the nodes; undefined without one. */
   readonly proxy: ClusterProxy | undefined;
   /**
-   * A client of etcd for a program of yours, named `client`, at one member: `etcd-2`, or `etcd` when there is one etcd.
-   * Throws a FaultError for a member that does not exist.
+   * Creates an etcd client for your own program, connected to one member (`etcd-2`, or `etcd` if
+   * there is only one). Throws a FaultError if that member does not exist.
    */
   readonly connectEtcd: ConnectEtcd;
   /** The active faults, in the order in which they were injected. */
@@ -66,29 +69,32 @@ export interface Cluster extends AsyncDisposable {
   /** Injects a fault until it is undone. Rejects with a FaultError that says what is wrong with the spec. */
   inject(spec: FaultSpec, options?: InjectOptions): Promise<ActiveFault>;
   /**
-   * The link between two ends, with a method for each kind of fault on it: `link("lnd-1", "etcd").latency({ latencyMs
-   * })`.
+   * Returns a link with a method for each kind of link fault.
+   *
+   * @example
+   * await cluster.link("lnd-1", "etcd").latency({ latencyMs: 200 });
    */
   link(from: string, to: string): ClusterLink;
   /**
-   * Addresses of etcd for a program that is no node, over a link of its own: `NAME:etcd`. Only on real sockets. Rejects
-   * with a FaultError for a name that is taken or unusable.
+   * Opens dedicated etcd endpoints for an external program, over the link `NAME:etcd`. Only
+   * available on real sockets. Rejects with a FaultError if the name is invalid or already in use.
    */
   openProgramLink(name: string): Promise<ProgramLink>;
-  /** Waits for something that takes the cluster's time; virtual time is advanced until it has settled. */
+  /** Awaits `work`, advancing virtual time until it settles. */
   finish<T>(work: Promise<T>): Promise<T>;
   /**
-   * Undoes every fault, then stops every node and the etcd in memory. On sockets, stopped or slow time runs normally
-   * for that, and a node that has not ended after a second is killed.
+   * Undoes all faults, then stops the nodes and the built-in etcd. On sockets, a paused or slowed
+   * clock returns to real time, and nodes still running after one second are killed. If one part
+   * fails to stop, the rest are still stopped before the promise rejects. Further calls return the
+   * same promise.
    */
   stop(): Promise<void>;
 }
 
-/** The parts of a running cluster. */
-export interface RunningParts {
+export interface RunningClusterDeps {
   readonly runtime: ClusterRuntime;
   readonly timeline: Timeline;
-  /** The cluster's own etcd; undefined when the cluster uses an etcd that it did not start. */
+  /** The built-in etcd. Undefined when the cluster uses an external one. */
   readonly etcd: OwnEtcd | undefined;
   readonly postgres: EmbeddedPostgres | undefined;
   readonly database: DatabaseChoice;
@@ -96,14 +102,17 @@ export interface RunningParts {
   readonly nodes: readonly ClusterNode[];
   readonly peers: ClusterPeers;
   readonly lightning: LightningNetwork;
-  /** Namespace and prefix of the election's keys, concatenated. */
+  /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
   readonly sessionTtlSeconds: number;
-  /** Whether the election's keys are watched, as a client of etcd. */
+  /** Whether to watch the election keys with an etcd client. */
   readonly followsElection: boolean;
 }
 
-/** A cluster whose nodes can be started, on any runtime; it watches the election's keys from the beginning. */
+/**
+ * The implementation of `Cluster` for both runtimes. It starts watching the election keys before
+ * any node starts.
+ */
 export class RunningCluster implements Cluster {
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
@@ -122,11 +131,14 @@ export class RunningCluster implements Cluster {
   readonly #electionPrefix: string;
   readonly #endpoints: readonly EtcdEndpoint[];
   #proxy: ClusterProxy | undefined;
-  /** The links of programs that are no nodes. */
+  /** The link names of external programs. */
   #programs: string[] = [];
   /** The election's keys by lease, oldest first. */
   readonly #keys = new Map<string, ElectionKeyChange>();
-  /** Which node campaigned with a lease, until its key is gone: two nodes can have the same id. */
+  /**
+   * The node that campaigned with each lease. Keys alone are ambiguous, because two nodes can share
+   * a `cluster.id`.
+   */
   readonly #holders = new Map<string, string>();
   readonly #listeners = new Set<() => void>();
   /** Aborts when `stop` begins. */
@@ -134,27 +146,27 @@ export class RunningCluster implements Cluster {
   readonly #stopped = new AbortController();
   readonly #observing: Promise<void>;
 
-  constructor(parts: RunningParts) {
-    const { timeline, database, endpoints, nodes, runtime } = parts;
+  constructor(deps: RunningClusterDeps) {
+    const { timeline, database, endpoints, nodes, runtime } = deps;
     this.timeline = timeline;
     this.nodes = nodes;
-    this.peers = parts.peers;
-    this.lightning = parts.lightning;
+    this.peers = deps.peers;
+    this.lightning = deps.lightning;
     this.#runtime = runtime;
-    this.#etcd = parts.etcd;
-    this.#postgres = parts.postgres;
+    this.#etcd = deps.etcd;
+    this.#postgres = deps.postgres;
     this.#postgresDsn = database.backend === "postgres" ? withoutPassword(database.dsn) : null;
     this.etcdEndpoints = endpoints.map(
       ({ address, isTls }) => `http${isTls ? "s" : ""}://${address}`,
     );
-    this.sessionTtlSeconds = parts.sessionTtlSeconds;
-    this.#electionPrefix = parts.electionPrefix;
+    this.sessionTtlSeconds = deps.sessionTtlSeconds;
+    this.#electionPrefix = deps.electionPrefix;
     this.#endpoints = endpoints;
     this.time = recordedTimeControl(runtime.time, runtime.clock, timeline);
-    this.etcd = createEtcdProcess(parts.etcd, timeline);
+    this.etcd = createEtcdProcess(deps.etcd, timeline);
     const targets = createFaultTargets({
       runtime,
-      etcd: parts.etcd,
+      etcd: deps.etcd,
       process: this.etcd,
       node: (name) => this.node(name),
       ending: this.#ending.signal,
@@ -165,14 +177,14 @@ export class RunningCluster implements Cluster {
       onChange: ({ kind, fault: { id: fault, spec } }) =>
         timeline.append(kind === "faultInjected" ? { kind, fault, spec } : { kind, fault }),
     });
-    this.#observing = this.#observeQueue(parts.followsElection ? endpoints[0] : undefined);
+    this.#observing = this.#observeQueue(deps.followsElection ? endpoints[0] : undefined);
     runtime.onStandstill?.((durationMs) =>
       timeline.append({ kind: "stoodStill", durationMs: Math.round(durationMs) }),
     );
     measureFailovers(timeline, runtime.clock);
     const windows = observeWindows(timeline, runtime.clock);
     this.invariants = followInvariants(timeline, windows, () => ({
-      isObserved: parts.etcd !== undefined,
+      isObserved: deps.etcd !== undefined,
       hasProxy: this.#proxy !== undefined,
     }));
     timeline.onEvent((event) => {
@@ -219,7 +231,7 @@ export class RunningCluster implements Cluster {
 
   async openProgramLink(name: string): Promise<ProgramLink> {
     const opened = await this.#runtime.openProgramLink?.(name, this.#endpoints);
-    if (opened === undefined) throw new FaultError("a cluster in memory has no addresses");
+    if (opened === undefined) throw new FaultError("a simulated cluster has no network addresses; use the sockets runtime");
     this.#programs.push(`${name}:etcd`);
     return {
       ...opened,
@@ -243,13 +255,13 @@ export class RunningCluster implements Cluster {
 
   process(name: string): ClusterProcess {
     const member = this.etcd.members.find((one) => one.name === name);
-    return member === undefined ? this.node(name) : processOfMember(member);
+    return member === undefined ? this.node(name) : toClusterProcess(member);
   }
 
   snapshot(): ClusterSnapshot {
     const etcd = this.#etcd;
     const { timeline, nodes, etcdEndpoints, sessionTtlSeconds } = this;
-    const parts = {
+    const deps = {
       timeline,
       nodes,
       etcdEndpoints,
@@ -266,7 +278,7 @@ export class RunningCluster implements Cluster {
       electionPrefix: this.#electionPrefix,
       proxy: this.#proxy?.snapshot ?? null,
     };
-    return describeCluster(parts, etcd && ((lease) => etcd.leaseRemainingMs(lease)));
+    return describeCluster(deps, etcd && ((lease) => etcd.leaseRemainingMs(lease)));
   }
 
   onChange(listener: () => void): () => void {
@@ -282,7 +294,7 @@ export class RunningCluster implements Cluster {
     this.#ending.abort();
     this.#runtime.finishEarly?.();
     await this.#registry.undoAll();
-    this.#stopped.abort(new Error("the cluster stops"));
+    this.#stopped.abort(new Error("the cluster is stopping"));
     if (this.#proxy !== undefined) await this.#runtime.finish(this.#proxy.stop());
     const running = this.#all.filter((node) => node.status === "running");
     // Nodes that cannot reach etcd would wait for it until they give up.
@@ -316,7 +328,10 @@ export class RunningCluster implements Cluster {
     await this.stop();
   }
 
-  /** Watches the election's keys. One that disappears although its holder did not resign has expired with its lease. */
+  /**
+   * Watches the election keys. A key that disappears without its holder resigning is recorded as an
+   * expired lease.
+   */
   async #observeQueue(etcd: EtcdEndpoint | undefined): Promise<void> {
     if (etcd === undefined) return;
     const { clock } = this.#runtime;
@@ -326,7 +341,8 @@ export class RunningCluster implements Cluster {
     try {
       for await (const change of observeKeys(observed)) this.#receive(change);
     } catch {
-      // Stopped, or refused by etcd: the nodes, which need the same from it, report the reason.
+      // The cluster is stopping, or etcd denied access. In the latter case the nodes report the
+      // same error.
     } finally {
       client.close();
     }
@@ -346,8 +362,8 @@ export class RunningCluster implements Cluster {
   }
 
   /**
-   * A leader that ends on its own deletes its key, while its lease lives on; one that hangs during its shutdown may be
-   * too late.
+   * Returns true if the key was deleted by a resignation, which leaves the lease alive. A leader
+   * whose shutdown hangs may lose its lease before it can resign.
    */
   #hasResigned(name: string, lease: string): boolean {
     const node = this.nodes.find((candidate) => candidate.name === name);

@@ -18,33 +18,33 @@ export interface NodeSnapshot {
   readonly isLeader: boolean;
   /** The lease of its election key, in hexadecimal; null before the first campaign. */
   readonly lease: string | null;
-  /** null when the lease is gone. */
+  /** The lease's remaining TTL in milliseconds, or null if the lease is gone. */
   readonly leaseRemainingMs: number | null;
   readonly rpcAddress: string;
   readonly restAddress: string;
   readonly tlsCertPath: string;
   readonly macaroonPath: string;
-  /** Whether its process is frozen. */
+  /** Whether the process is paused. */
   readonly isPaused: boolean;
-  /** The member of etcd that it talks to; null when there is one etcd. */
+  /** The etcd member that the node connects to, or null with a single-member etcd. */
   readonly member: string | null;
-  /** Its settings that lnd does not have. */
+  /** The node's simulation-only settings (`--sim.*`). */
   readonly knobs: OverrideSettings;
 }
 
 /** A key in the election, as plain JSON. */
 export interface QueuedKey {
-  /** The end of the key, `<prefix>/<lease in hexadecimal>`. */
+  /** The last segment of the key. For a contender, this is its lease ID in hexadecimal. */
   readonly lease: string;
-  /** The `--cluster.id` in its value: a node's name, or that of an external contender. */
+  /** The key's value, which is the `--cluster.id` of a node or of an external contender. */
   readonly node: string;
-  /** null when it is unknown. */
+  /** The lease's remaining TTL in milliseconds, or null if unknown. */
   readonly leaseRemainingMs: number | null;
 }
 
 /** A member of etcd, as plain JSON. */
 export interface MemberSnapshot extends MemberState {
-  /** `127.0.0.1:2379` */
+  /** The client address, such as `127.0.0.1:2379`. */
   readonly endpoint: string;
 }
 
@@ -52,28 +52,33 @@ export interface MemberSnapshot extends MemberState {
 export interface FaultSnapshot {
   readonly id: string;
   readonly spec: FaultSpec;
-  /** Its effect, in words. */
+  /** A description of the fault's effect. */
   readonly words: string;
-  /** On the cluster's clock, until it is undone automatically; null if it is not. */
+  /**
+   * Milliseconds of cluster time until the fault is undone automatically, or null if it never is.
+   */
   readonly remainingMs: number | null;
 }
 
-/** The state of the cluster, as plain JSON: everything that a page needs. */
+/** The state of the cluster, as plain JSON. */
 export interface ClusterSnapshot {
   /** The time of the snapshot, in Unix milliseconds. */
   readonly unixMs: number;
-  /** The election's keys in etcd, oldest first: the first one leads, each other waits for the one before. */
+  /**
+   * The election keys, oldest first. The first one is the leader's, and each of the others waits
+   * for its predecessor.
+   */
   readonly queue: readonly QueuedKey[];
-  /** Namespace and prefix of the election's keys, concatenated. */
+  /** The election's key prefix, including the namespace. */
   readonly electionPrefix: string;
   readonly etcdEndpoints: readonly string[];
   /** The address of the nodes' Postgres, without the password; null when their state is in etcd. */
   readonly postgres: string | null;
   readonly sessionTtlSeconds: number;
   readonly leader: string | null;
-  /** The active ones, oldest first. */
+  /** The active faults, oldest first. */
   readonly faults: readonly FaultSnapshot[];
-  /** The links that faults can affect, except for `*:etcd`, which is every link to etcd. */
+  /** The links that faults can target. The wildcard `*:etcd` is not listed. */
   readonly links: readonly string[];
   readonly time: { readonly mode: TimeMode; readonly speed: number };
   /** The proxy in front of the nodes; null if there is no proxy. */
@@ -82,18 +87,21 @@ export interface ClusterSnapshot {
   readonly isEtcdRunning: boolean;
   /** The members of the lab's etcd; empty when there is only one. */
   readonly members: readonly MemberSnapshot[];
-  /** Whether etcd, and with it time, can be controlled here. */
+  /** Whether etcd is the built-in one. Only then can etcd and the clock be controlled. */
   readonly isOwnEtcd: boolean;
   readonly nodes: readonly NodeSnapshot[];
   /** The last event that this snapshot includes. */
   readonly seq: number;
 }
 
-/** etcd's own remaining time of a lease, if available; undefined for an expired one. */
-type LeaseClock = ((lease: bigint) => number | undefined) | undefined;
+/**
+ * Returns a lease's remaining TTL according to etcd, or undefined if it has expired. Not available
+ * for an external etcd.
+ */
+type LeaseLookup = ((lease: bigint) => number | undefined) | undefined;
 
-/** What a snapshot is made of. */
-export interface ClusterParts {
+/** The inputs of a snapshot. */
+export interface SnapshotSources {
   readonly unixMs: number;
   /** Lease and holder of each election key, oldest first. */
   readonly keys: readonly { readonly lease: string; readonly id: string }[];
@@ -107,14 +115,17 @@ export interface ClusterParts {
   readonly time: Pick<TimeControl, "mode" | "speed">;
   readonly isEtcdRunning: boolean;
   readonly members: readonly OwnMember[];
-  /** The links of programs that are no nodes. */
+  /** The link names of external programs. */
   readonly programs: readonly string[];
   readonly isOwnEtcd: boolean;
   readonly proxy: ProxySnapshot | null;
 }
 
-/** The current state of the cluster. */
-export function describeCluster(cluster: ClusterParts, remainingMs: LeaseClock): ClusterSnapshot {
+/** Builds a snapshot of the cluster. */
+export function describeCluster(
+  cluster: SnapshotSources,
+  remainingMs: LeaseLookup,
+): ClusterSnapshot {
   const nodes = cluster.nodes.map((node) => describeNode(node, remainingMs));
   const remaining = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
   return {
@@ -122,7 +133,7 @@ export function describeCluster(cluster: ClusterParts, remainingMs: LeaseClock):
     queue: cluster.keys.map(({ lease, id }) => ({
       lease,
       node: id,
-      leaseRemainingMs: whole(remainingMs?.(BigInt(`0x${lease}`)) ?? remaining.get(lease)),
+      leaseRemainingMs: roundOrNull(remainingMs?.(BigInt(`0x${lease}`)) ?? remaining.get(lease)),
     })),
     electionPrefix: cluster.electionPrefix,
     etcdEndpoints: cluster.etcdEndpoints,
@@ -133,14 +144,18 @@ export function describeCluster(cluster: ClusterParts, remainingMs: LeaseClock):
     links: [
       ...nodes.flatMap(({ name }) => [`${name}:etcd`, `client:${name}`]),
       ...cluster.programs,
-      ...linksOfMembers(cluster.members),
-      ...(cluster.proxy === null ? [] : linksOfProxy(nodes, cluster.proxy)),
+      ...listPeerLinks(cluster.members),
+      ...(cluster.proxy === null ? [] : listProxyLinks(nodes, cluster.proxy)),
     ],
     proxy: cluster.proxy,
     time: { mode: cluster.time.mode, speed: cluster.time.speed },
     isEtcdRunning: cluster.isEtcdRunning,
     members: cluster.members.map(({ name, endpoint, isRunning, isPaused, leader, term }) => ({
-      ...{ name, isRunning, isPaused, leader, term },
+      name,
+      isRunning,
+      isPaused,
+      leader,
+      term,
       endpoint: endpoint.address,
     })),
     isOwnEtcd: cluster.isOwnEtcd,
@@ -149,26 +164,26 @@ export function describeCluster(cluster: ClusterParts, remainingMs: LeaseClock):
   };
 }
 
-function linksOfMembers(members: readonly OwnMember[]): readonly string[] {
+function listPeerLinks(members: readonly OwnMember[]): readonly string[] {
   return members.flatMap(({ name }, index) =>
     members.slice(index + 1).map((other) => `${name}:${other.name}`),
   );
 }
 
-function linksOfProxy(
+function listProxyLinks(
   nodes: readonly NodeSnapshot[],
   { looksIntoEtcd }: ProxySnapshot,
 ): readonly string[] {
-  const ways = nodes.map(({ name }) => `proxy:${name}`);
-  return [...ways, ...(looksIntoEtcd ? ["proxy:etcd"] : []), "client:proxy"];
+  const nodeLinks = nodes.map(({ name }) => `proxy:${name}`);
+  return [...nodeLinks, ...(looksIntoEtcd ? ["proxy:etcd"] : []), "client:proxy"];
 }
 
-/** A fault as plain JSON. */
+/** Converts an active fault to plain JSON. */
 export function describeActive({ id, spec, remainingMs }: ActiveFault): FaultSnapshot {
-  return { id, spec, words: describeFault(spec), remainingMs: whole(remainingMs) };
+  return { id, spec, words: describeFault(spec), remainingMs: roundOrNull(remainingMs) };
 }
 
-function describeNode(node: ClusterNode, remainingMs: LeaseClock): NodeSnapshot {
+function describeNode(node: ClusterNode, remainingMs: LeaseLookup): NodeSnapshot {
   const { leaseId } = node;
   const leftMs =
     leaseId !== undefined && remainingMs !== undefined
@@ -180,7 +195,7 @@ function describeNode(node: ClusterNode, remainingMs: LeaseClock): NodeSnapshot 
     state: node.state ?? null,
     isLeader: node.isElected,
     lease: leaseId?.toString(16) ?? null,
-    leaseRemainingMs: whole(leftMs),
+    leaseRemainingMs: roundOrNull(leftMs),
     rpcAddress: node.rpcAddress,
     restAddress: node.restAddress,
     tlsCertPath: node.tlsCertPath,
@@ -191,6 +206,6 @@ function describeNode(node: ClusterNode, remainingMs: LeaseClock): NodeSnapshot 
   };
 }
 
-function whole(ms: number | null | undefined): number | null {
+function roundOrNull(ms: number | null | undefined): number | null {
   return ms === undefined || ms === null ? null : Math.round(ms);
 }

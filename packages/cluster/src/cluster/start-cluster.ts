@@ -2,8 +2,8 @@ import type { Clock } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
 import { createLightningNetwork, type LightningNetwork } from "@leaderlab/lnd-sim";
 import type { StartedDatabase } from "../database/start-database.ts";
+import { checkInvariants } from "../invariants/check-invariants.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
-import { watchInvariants } from "../invariants/watch-invariants.ts";
 import type {
   ClusterRuntime,
   HistoryUse,
@@ -17,83 +17,88 @@ import { awaitCampaign } from "./await-campaign.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers } from "./cluster-peers.ts";
 import { type Cluster, RunningCluster } from "./running-cluster.ts";
-import { endpointsOf, recordEndpoints, startOwnEtcd } from "./start-own-etcd.ts";
+import { listEndpoints, recordEndpoints, startOwnEtcd } from "./start-own-etcd.ts";
 
-/** Options of every cluster. */
+/** Options that apply to both runtimes. */
 export interface AnyClusterOptions {
-  /** Default 3. */
+  /** The number of lnd nodes. Default: 3. */
   readonly nodes?: number;
   /**
-   * How many members the lab's etcd has, 1 to 7; each node talks to one of them, as lnd does. Default 1: a single etcd
-   * without elections of its own.
+   * The number of etcd members, from 1 to 7. Each node connects to one of them, as lnd does.
+   * Default: 1.
    */
   readonly etcdMembers?: number;
-  /** Default 3 seconds: short, so that failovers are quick. lnd's own default is 90. */
+  /**
+   * The election's lease TTL in seconds. Default: 3, so that failovers are quick (lnd's default is
+   * 90).
+   */
   readonly sessionTtlSeconds?: number;
-  /** Default `cluster-leader`, as in lnd's guide. */
+  /** The election's key prefix. Default: `cluster-leader`, as in lnd's guide. */
   readonly electionPrefix?: string;
-  /** `--db.etcd.namespace` of the nodes; default none. */
+  /** The nodes' `--db.etcd.namespace`. Default: none. */
   readonly namespace?: string;
-  /** A network for payments with nodes outside of the cluster; default none. */
+  /** A payment network to share with nodes outside the cluster. Default: a private one. */
   readonly lightning?: LightningNetwork;
-  /** Creates that network once the cluster has a clock. */
+  /** Creates the payment network from the cluster's clock, as an alternative to `lightning`. */
   readonly createLightning?: (clock: Clock) => Promise<LightningNetwork>;
-  /** Further flags of lnd for each node, by its index; they override the lab's own. */
+  /** Returns extra lnd flags for the node at `index`. They override the lab's flags. */
   readonly lndFlags?: (index: number) => readonly string[];
-  /** A leader-aware proxy in front of the nodes; default none. */
+  /** Starts a leader-aware proxy in front of the nodes. Default: no proxy. */
   readonly proxy?: ProxySettings | undefined;
-  /** How the host of a node, by its index, differs from the others. */
+  /** Returns host settings for the node at `index`. */
   readonly hosts?: (index: number) => HostOptions;
-  /** Whether the nodes start immediately. Default true; otherwise they wait for `start`. */
+  /** Whether to start the nodes immediately. If false, call `start()` on each. Default: true. */
   readonly startsNodes?: boolean;
   /** Receives the state machine of the lab's etcd whenever one is created, for read-only inspection. */
   readonly onEtcdCore?: (core: Etcd) => void;
 }
 
-/** The password of the lab's wallet. It protects nothing. */
+/** The password of the lab's wallet. It is not a secret. */
 export const walletPassword = "leaderlab";
 
 const defaultElectionPrefix = "cluster-leader";
 const defaultSessionTtlSeconds = 3;
 
-/** What differs between runtimes. */
-export interface StartClusterParts {
-  /** An etcd that already runs; default: the runtime starts one. */
+/** Runtime-specific settings. */
+export interface RuntimeSettings {
+  /** The endpoints of an external etcd. Default: the runtime starts its own. */
   readonly etcd?: readonly EtcdEndpoint[] | undefined;
-  /** Opens another database than etcd for the nodes' state. */
+  /** Opens a database other than etcd for the nodes' state. */
   readonly openDatabase?: ((timeline: Timeline) => Promise<StartedDatabase>) | undefined;
-  /** Whether the keys of the election are followed in etcd; default true. */
+  /** Whether to watch the election keys. Default: true. */
   readonly followsElection?: boolean;
   /** For tests only: an intentional bug. */
-  readonly spoilEtcd?: PlantedBug["spoilEtcd"];
+  readonly wrapEtcd?: PlantedBug["wrapEtcd"];
 }
 
-/** Starts etcd and the nodes on a runtime, one after the other, so that the first one leads. */
+/**
+ * Starts etcd and then the nodes on `runtime`, in order, so that the first node becomes the leader.
+ */
 export async function startClusterOn(
   runtime: ClusterRuntime,
   options: AnyClusterOptions,
-  parts: StartClusterParts = {},
+  settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const { etcd: given, openDatabase = etcdAlone, spoilEtcd = (core: Etcd) => core } = parts;
+  const {
+    etcd: given,
+    openDatabase = useEtcdAsDatabase,
+    wrapEtcd = (core: Etcd) => core,
+  } = settings;
   const { clock } = runtime;
   const timeline = createTimeline(clock);
   const { namespace = "", electionPrefix = defaultElectionPrefix } = options;
   const prefix = `${namespace}${electionPrefix}`;
   let nodes: readonly ClusterNode[] = [];
-  const watched = watchInvariants({ timeline, prefix, nodes: () => nodes });
-  const wrapCore = (core: Etcd) => {
+  const checker = checkInvariants({ timeline, prefix, nodes: () => nodes });
+const wrapCore = (core: Etcd) => {
     options.onEtcdCore?.(core);
-    return watched(spoilEtcd(core));
+    return checker(wrapEtcd(core));
   };
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
-  const use: HistoryUse = {
-    keyRevisions: () =>
-      nodes.filter(({ isUp }) => isUp).flatMap(({ keyRevision }) => keyRevision || []),
-    cutOffMs: 120_000 + 10_000 * sessionTtlSeconds,
-  };
+  const use = describeHistoryUse(() => nodes, sessionTtlSeconds);
   const start = { runtime, timeline, use, wrapCore, members: options.etcdMembers ?? 1 };
   const etcd = given === undefined ? await startOwnEtcd(start) : undefined;
-  const endpoints = given ?? endpointsOf(etcd);
+  const endpoints = given ?? listEndpoints(etcd);
   recordEndpoints(timeline, etcd === undefined ? endpoints : endpoints.slice(0, 1));
   const { database, postgres } = await openDatabase(timeline).catch(async (error) => {
     await etcd?.close();
@@ -105,12 +110,15 @@ export async function startClusterOn(
   nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
     createNode(runtime, options, { ...shared, name: `lnd-${index + 1}`, index, database }),
   );
-  noteExpiries(timeline, nodes);
+  forwardLeaseExpiries(timeline, nodes);
   const peers = new ClusterPeers({
     clock,
     create: (name, ownTimeline) =>
       createNode(runtime, peerOptions(options, name), {
-        ...{ ...shared, timeline: ownTimeline, name, index: nodes.length + peers.nodes.length },
+        ...shared,
+        timeline: ownTimeline,
+        name,
+        index: nodes.length + peers.nodes.length,
         database: { backend: "etcd", hasElection: false },
       }),
   });
@@ -126,15 +134,11 @@ export async function startClusterOn(
     lightning,
     electionPrefix: prefix,
     sessionTtlSeconds,
-    followsElection: parts.followsElection ?? true,
+    followsElection: settings.followsElection ?? true,
   });
   try {
     if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
-    for (const node of options.startsNodes === false ? [] : nodes) {
-      const afterSeq = timeline.events.at(-1)?.seq ?? 0;
-      await node.start();
-      await runtime.finish(awaitCampaign({ name: node.name, database, timeline, afterSeq, clock }));
-    }
+    if (options.startsNodes !== false) await startInOrder(cluster, database);
   } catch (error) {
     await cluster.stop();
     throw error;
@@ -142,30 +146,47 @@ export async function startClusterOn(
   return cluster;
 }
 
+/** Starts each node only after the previous one has joined the election. */
+async function startInOrder(cluster: Cluster, database: DatabaseChoice): Promise<void> {
+  const { nodes, timeline, clock } = cluster;
+  for (const node of nodes) {
+    const afterSeq = timeline.events.at(-1)?.seq ?? 0;
+    await node.start();
+    await cluster.finish(awaitCampaign({ name: node.name, database, timeline, afterSeq, clock }));
+  }
+}
+
+function describeHistoryUse(nodes: () => readonly ClusterNode[], ttlSeconds: number): HistoryUse {
+  return {
+    keyRevisions: () => nodes().filter(({ isUp }) => isUp).flatMap(({ keyRevision }) => keyRevision || []),
+    cutOffMs: 120_000 + 10_000 * ttlSeconds,
+  };
+}
+
 /** Tells each node when its lease has expired. */
-function noteExpiries(timeline: Timeline, nodes: readonly ClusterNode[]): void {
+function forwardLeaseExpiries(timeline: Timeline, nodes: readonly ClusterNode[]): void {
   timeline.onEvent((event) => {
     if (event.kind !== "leaseExpired") return;
     nodes.find(({ name }) => name === event.node)?.noteExpired(event.lease);
   });
 }
 
-const etcdAlone = async (): Promise<StartedDatabase> => ({
+const useEtcdAsDatabase = async (): Promise<StartedDatabase> => ({
   database: { backend: "etcd" },
   postgres: undefined,
 });
 
-/** A peer has a part of the cluster's etcd for itself, and no flags of the cluster's nodes. */
+/** Gives a peer its own etcd namespace, and none of the cluster's flags. */
 function peerOptions({ namespace = "" }: AnyClusterOptions, name: string): AnyClusterOptions {
   return { namespace: `${namespace}${name}` };
 }
 
-interface NodeParts {
+interface NodeContext {
   readonly name: string;
-  /** Its number among all that this cluster has started, from 0 on. */
+  /** The node's zero-based index among all nodes and peers. */
   readonly index: number;
   readonly endpoints: readonly EtcdEndpoint[];
-  /** etcd's members, in the same order; empty for a single etcd. */
+  /** The etcd members, in the same order as `endpoints`. Empty for a single-member etcd. */
   readonly members: readonly OwnMember[];
   readonly database: DatabaseChoice;
   readonly timeline: Timeline;
@@ -175,7 +196,7 @@ interface NodeParts {
 function createNode(
   runtime: ClusterRuntime,
   options: AnyClusterOptions,
-  { name, index, endpoints, members, database, timeline, lightning }: NodeParts,
+  { name, index, endpoints, members, database, timeline, lightning }: NodeContext,
 ): ClusterNode {
   const etcd = endpoints[index % endpoints.length];
   if (etcd === undefined) throw new Error("a cluster needs an etcd");
@@ -192,11 +213,14 @@ function createNode(
     sessionTtlSeconds: options.sessionTtlSeconds ?? defaultSessionTtlSeconds,
     rpcAddress: host.rpcAddress,
     restAddress: host.restAddress,
-    furtherFlags: options.lndFlags?.(index) ?? [],
+    extraFlags: options.lndFlags?.(index) ?? [],
   };
   const member = members[index % endpoints.length]?.name;
   return new ClusterNode(flags, {
-    ...{ host, timeline, lightning, password: walletPassword },
+    host,
+    timeline,
+    lightning,
+    password: walletPassword,
     ...(member !== undefined && { member }),
   });
 }

@@ -5,7 +5,10 @@ import { clusterOptionTable, type MemoryClusterOptions } from "./cluster-options
 import type { Cluster } from "./running-cluster.ts";
 import { startClusterOn } from "./start-cluster.ts";
 
-/** Starts a simulated cluster. Unlike `startCluster`, this loads nothing that needs sockets or a disk. */
+/**
+ * Starts a simulated cluster. Unlike `startCluster`, it loads no module that needs sockets or a
+ * disk, so it also runs in a browser.
+ */
 export async function startMemoryCluster(options: MemoryClusterOptions): Promise<Cluster> {
   checkOptions("startMemoryCluster", options, clusterOptionTable);
   return startMemoryClusterWith(options);
@@ -18,10 +21,10 @@ export async function startMemoryClusterWith(
 ): Promise<Cluster> {
   const { seed } = options;
   if (!Number.isSafeInteger(seed) || seed < 0) {
-    throw new RangeError(`startCluster: the seed is a whole number from 0 on, not ${seed}`);
+    throw new RangeError(`startCluster: the seed must be a non-negative integer, not ${seed}`);
   }
-  const spoilConnection = planted?.spoilConnection;
-  const spoiled = { ...options, ...(spoilConnection && { spoilConnection }) };
-  const runtime = new MemoryRuntime(spoiled);
-  return startClusterOn(runtime, options, { spoilEtcd: planted?.spoilEtcd });
+  const wrapConnection = planted?.wrapConnection;
+  const runtimeOptions = { ...options, ...(wrapConnection && { wrapConnection }) };
+  const runtime = new MemoryRuntime(runtimeOptions);
+  return startClusterOn(runtime, options, { wrapEtcd: planted?.wrapEtcd });
 }

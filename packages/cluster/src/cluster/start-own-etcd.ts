@@ -4,8 +4,7 @@ import { recordMembers } from "../runtimes/members/record-members.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 
-/** What the cluster's own etcd needs. */
-export interface OwnEtcdStart {
+export interface StartEtcdOptions {
   readonly runtime: ClusterRuntime;
   readonly timeline: Timeline;
   readonly use: HistoryUse;
@@ -13,14 +12,14 @@ export interface OwnEtcdStart {
   readonly members: number;
 }
 
-/** As etcd recommends. */
-const mostMembers = 7;
+/** The largest cluster size that etcd recommends. */
+const maxMembers = 7;
 
-/** Starts an etcd, of one member or several. Throws a RangeError for another number of members than 1 to 7. */
-export async function startOwnEtcd(start: OwnEtcdStart): Promise<OwnEtcd> {
-  const { runtime, timeline, use, wrapCore, members: count } = start;
-  if (!Number.isInteger(count) || count < 1 || count > mostMembers) {
-    throw new RangeError(`etcdMembers: a whole number from 1 to ${mostMembers}, not ${count}`);
+/** Starts the cluster's built-in etcd. Throws a RangeError unless it has 1 to 7 members. */
+export async function startOwnEtcd(options: StartEtcdOptions): Promise<OwnEtcd> {
+  const { runtime, timeline, use, wrapCore, members: count } = options;
+  if (!Number.isInteger(count) || count < 1 || count > maxMembers) {
+    throw new RangeError(`etcdMembers must be an integer from 1 to ${maxMembers}, not ${count}`);
   }
   if (count === 1) return runtime.startEtcd(wrapCore, use);
   const onChange = recordMembers(timeline);
@@ -29,13 +28,13 @@ export async function startOwnEtcd(start: OwnEtcdStart): Promise<OwnEtcd> {
   return etcd;
 }
 
-/** Where clients reach it: one address for each member. */
-export function endpointsOf(etcd: OwnEtcd | undefined): readonly EtcdEndpoint[] {
+/** Returns the client endpoint of each member. */
+export function listEndpoints(etcd: OwnEtcd | undefined): readonly EtcdEndpoint[] {
   if (etcd === undefined) return [];
   return etcd.members?.map(({ endpoint }) => endpoint) ?? [etcd.endpoint];
 }
 
-/** Records that etcd serves there. */
+/** Appends an `etcdStarted` event for each endpoint. */
 export function recordEndpoints(timeline: Timeline, endpoints: readonly EtcdEndpoint[]): void {
   for (const { address } of endpoints) timeline.append({ kind: "etcdStarted", endpoint: address });
 }

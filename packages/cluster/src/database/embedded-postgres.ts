@@ -1,6 +1,6 @@
 import type { AddressInfo } from "node:net";
 
-/** A Postgres of this process, in memory. */
+/** An in-process, in-memory Postgres. */
 export interface EmbeddedPostgres {
   /** For `--db.postgres.dsn`. */
   readonly dsn: string;
@@ -8,24 +8,23 @@ export interface EmbeddedPostgres {
   stop(): Promise<void>;
 }
 
-/** The npm packages that it is made of. Whoever installs leaderlab adds them when they are needed. */
+/** The optional npm packages that provide it. Users install them only if they need Postgres. */
 export const pglitePackages = [
   "@electric-sql/pglite@0.5.14",
   "@electric-sql/pglite-socket@0.2.17",
 ] as const;
 
-/** A package that leaderlab needs for a part of its work only is not installed. */
+/** Thrown when an optional dependency is not installed. */
 export class MissingPackageError extends Error {
   override readonly name = "MissingPackageError";
 }
 
-/** The maximum number of connections. */
 const maxConnections = 200;
 
 /**
- * Starts PostgreSQL as PGlite, in memory and in this process, for nodes that connect over a socket on 127.0.0.1. It has
- * one session, which runs one transaction after the other: what would conflict on a real server waits here. Rejects
- * with Node's error when the port is in use (0 picks a free one), and with a {@link MissingPackageError}.
+ * Starts an in-memory PGlite server on 127.0.0.1. It has a single session, so transactions that
+ * would conflict on a real server are serialized instead. Port 0 picks a free port. Rejects with
+ * Node's error if the port is in use, or with a {@link MissingPackageError}.
  */
 export async function startEmbeddedPostgres(port = 0): Promise<EmbeddedPostgres> {
   const [{ PGlite }, { PGLiteSocketServer }] = await loadPglite();
@@ -52,7 +51,7 @@ export async function startEmbeddedPostgres(port = 0): Promise<EmbeddedPostgres>
   };
 }
 
-/** Its megabytes are loaded only when they are needed. */
+/** Loads PGlite lazily, since it is large and optional. */
 async function loadPglite() {
   try {
     return await Promise.all([

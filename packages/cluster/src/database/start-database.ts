@@ -2,24 +2,30 @@ import { type DatabaseChoice, withoutPassword } from "../runtimes/node-flags.ts"
 import type { Timeline } from "../timeline/timeline.ts";
 import { type EmbeddedPostgres, startEmbeddedPostgres } from "./embedded-postgres.ts";
 
-/** The Postgres to use. */
+/** Selects the Postgres that stores the nodes' state. */
 export interface PostgresOptions {
-  /** A real one; default: one in memory. */
+  /** The DSN of an external server. Default: an embedded, in-memory server. */
   readonly dsn?: string;
-  /** The port of the one in memory; 0 for a free one. */
+  /** The embedded server's port. Default: 0, which picks a free port. */
   readonly port?: number;
-  /** Default true. Without an election every node runs at once, which lnd does not prevent either. */
+  /**
+   * Whether the nodes elect a leader. Without an election all nodes run at once, which lnd does not
+   * prevent either. Default: true.
+   */
   readonly hasElection?: boolean;
 }
 
-/** The database of the nodes. */
+/** The database that the nodes use. */
 export interface StartedDatabase {
   readonly database: DatabaseChoice;
-  /** The one in memory, if there is one. */
+  /** The embedded server, if one was started. */
   readonly postgres: EmbeddedPostgres | undefined;
 }
 
-/** Starts the Postgres in memory, unless there is a real one. Rejects with Node's error when its port is in use. */
+/**
+ * Starts the embedded Postgres, unless a DSN is given. Rejects with Node's error if its port is in
+ * use.
+ */
 export async function startDatabase(
   options: PostgresOptions,
   timeline: Timeline,

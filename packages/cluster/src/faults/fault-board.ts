@@ -10,53 +10,52 @@ const maxFaults = 1000;
 /** The longest duration of a fault: 30 days. */
 const maxForMs = 2_592_000_000;
 
-/** A fault that began or was undone. */
+/** Reports that a fault was injected or undone. */
 export interface FaultChange {
   readonly kind: "faultInjected" | "faultUndone";
   readonly fault: ActiveFault;
 }
 
-/** The faults of one cluster, on any runtime. */
+/** The registry of a cluster's active faults. */
 export interface FaultBoard {
-  /** The active ones, in the order in which they were injected. */
+  /** The active faults, in the order in which they were injected. */
   readonly faults: readonly ActiveFault[];
   /**
-   * Injects a fault. Rejects with a FaultError for an invalid one, for one that is impossible in this cluster, and at
-   * 1,000 faults.
+   * Injects a fault. Rejects with a FaultError if it is invalid, if this cluster does not support
+   * it, or if 1,000 faults are already active.
    */
   inject(spec: FaultSpec, options?: InjectOptions): Promise<ActiveFault>;
   /** Undoes every fault, the newest first. */
   undoAll(): Promise<void>;
 }
 
-/** What managing faults needs. */
-export interface FaultBoardParts {
+export interface FaultBoardOptions {
   readonly targets: FaultTargets;
-  /** The cluster's time. */
+  /** The cluster's clock. */
   readonly clock: Clock;
   /** Called when a fault has begun, and when it has been undone. */
   readonly onChange: (change: FaultChange) => void;
 }
 
-/** Former names of what `createFaultBoard` takes. */
-interface FormerFaultBoardParts {
-  readonly targets: FaultTargets | FormerFaultTargets;
+/** The option names that `createFaultBoard` accepted in earlier releases. */
+interface LegacyFaultBoardOptions {
+  readonly targets: FaultTargets | LegacyFaultTargets;
   /** @deprecated Use `onChange`. */
   readonly tell: (change: FaultChange) => void;
 }
 
 /** @deprecated Use `FaultTargets`. */
-interface FormerFaultTargets extends Omit<FaultTargets, "addToxic"> {
+interface LegacyFaultTargets extends Omit<FaultTargets, "addToxic"> {
   poison(applied: AppliedToxic): Undo | Promise<Undo>;
 }
 
-/** Starts without faults. */
+/** Creates an empty fault registry. */
 export function createFaultBoard(
-  parts: FaultBoardParts | (FormerFaultBoardParts & Pick<FaultBoardParts, "clock">),
+  options: FaultBoardOptions | (LegacyFaultBoardOptions & Pick<FaultBoardOptions, "clock">),
 ): FaultBoard {
-  const { clock } = parts;
-  const onChange = "tell" in parts ? parts.tell : parts.onChange;
-  const targets = currentTargets(parts.targets);
+  const { clock } = options;
+  const onChange = "tell" in options ? options.tell : options.onChange;
+  const targets = upgradeTargets(options.targets);
   const active = new Map<string, ActiveFault>();
   let injected = 0;
   const begin = (spec: FaultSpec, undo: Undo, forMs: number | undefined): ActiveFault => {
@@ -98,17 +97,17 @@ export function createFaultBoard(
     async inject(given, { forMs } = {}) {
       const spec = parseFaultSpec(given);
       if (forMs !== undefined && !(forMs > 0 && forMs <= maxForMs)) {
-        throw new FaultError(`forMs is ${forMs}; it is more than 0 and at most ${maxForMs}`);
+        throw new FaultError(`forMs is ${forMs}; expected more than 0 and at most ${maxForMs}`);
       }
       const kind = faultKind(spec.kind);
       const runtime = targets.fabric;
       if (!kind.fabrics.includes(runtime)) {
         throw new FaultError(
-          `${spec.kind} is for a cluster in memory: on ${runtime} TCP repairs it before anybody sees it`,
+          `${spec.kind} only works in a simulation: on ${runtime} TCP hides it from applications`,
         );
       }
       if (active.size >= maxFaults) {
-        throw new FaultError(`${maxFaults} faults are at work already; undo some first`);
+        throw new FaultError(`${maxFaults} faults are already active; undo some first`);
       }
       return begin(spec, await kind.start(spec, targets), forMs);
     },
@@ -118,8 +117,8 @@ export function createFaultBoard(
   };
 }
 
-/** Targets whose `addToxic` may have its former name. */
-function currentTargets(given: FaultTargets | FormerFaultTargets): FaultTargets {
+/** Adapts targets that still use `poison`, the old name of `addToxic`. */
+function upgradeTargets(given: FaultTargets | LegacyFaultTargets): FaultTargets {
   if (!("poison" in given)) return given;
   const addToxic: FaultTargets["addToxic"] = (applied) => given.poison(applied);
   return Object.assign(Object.create(given), { addToxic });

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { type FaultName, faultKind } from "./fault-table.ts";
 
-/** One field of a fault besides its kind, for help texts, command lines and menus. */
+/** Describes one field of a fault, for help texts, flags and forms. */
 export interface FaultField {
   readonly name: string;
   readonly type: "string" | "number";
@@ -11,7 +11,7 @@ export interface FaultField {
   readonly choices?: readonly string[];
 }
 
-/** The fields of a kind of fault, in a suitable order for forms. */
+/** Returns the fields of a fault kind, in display order. */
 export function fieldsOfFault(name: FaultName): readonly FaultField[] {
   const { properties = {}, required = [] } = z.toJSONSchema(faultKind(name).schema);
   return Object.entries(properties).flatMap(([field, property]) => {

@@ -26,41 +26,43 @@ export interface AppliedToxic {
 }
 
 /**
- * What faults can affect; each runtime has its own. Every method throws (or rejects with) a FaultError, which says what
- * this cluster does not have or support.
+ * The operations through which faults act on a cluster. Each method throws (or rejects with) a
+ * FaultError if the cluster lacks the target or does not support the operation.
  */
 export interface FaultTargets {
   readonly fabric: RuntimeKind;
   /** Adds a toxic to every matching link, including open connections. */
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;
-  /** Freezes a node like SIGSTOP. */
+  /** Pauses a node, like SIGSTOP. */
   pauseNode(node: string): Undo | Promise<Undo>;
   /** Makes a node's clock run faster (above 0) or slower than the cluster's. */
   driftClock(node: string, partsPerMillion: number, skewMs?: number): Undo | Promise<Undo>;
-  /** Ends etcd's process, or that of one member; undoing it starts a new one with the old state. */
+  /** Stops etcd, or one member. Undoing this restarts it with its data. */
   stopEtcd(stopMs: number, member?: string): Undo | Promise<Undo>;
   strikeRpc(fault: RpcFault): Undo | Promise<Undo>;
 }
 
-/** An invalid or impossible fault. The message says what is possible. */
+/** Thrown for a fault that is invalid or not supported by the cluster. */
 export class FaultError extends Error {
   override readonly name = "FaultError";
 }
 
-/** Everything about one kind of fault, in one file. */
+/** The definition of one kind of fault. */
 export interface FaultKind<Schema extends z.ZodType = z.ZodType> {
-  /** The fields, `kind` included: types, JSON schema and validation come from it. */
+  /**
+   * The fault's fields, including `kind`. Types, validation and the JSON schema are derived from
+   * it.
+   */
   readonly schema: Schema;
-  /** What it affects. */
+  /** The type of target. */
   readonly on: "link" | "node" | "etcd";
-  /** Where it is supported. */
+  /** The runtimes that support it. */
   readonly fabrics: readonly RuntimeKind[];
-  /** What it does, as one sentence without a full stop, for help texts and menus. */
+  /** A one-sentence summary without a trailing period, for help texts and menus. */
   readonly summary: string;
-  /** A description of one such fault: `lnd-1:etcd carries nothing`. */
+  /** Describes one instance of the fault in a line. */
   describe(spec: z.infer<Schema>): string;
   start(spec: z.infer<Schema>, targets: FaultTargets): Undo | Promise<Undo>;
 }
 
-/** All of them. */
-export const everyRuntime: readonly RuntimeKind[] = ["sockets", "memory"];
+export const allRuntimes: readonly RuntimeKind[] = ["sockets", "memory"];

@@ -17,7 +17,10 @@ import { rpcDelay } from "./kinds/rpc-delay.ts";
 import { rpcError } from "./kinds/rpc-error.ts";
 import { slowClose } from "./kinds/slow-close.ts";
 
-/** Every kind of fault. To add one, write its file and add it here: the API, the command line and scenarios then have it. */
+/**
+ * Every kind of fault. A kind added here becomes available in the API, on the command line and in
+ * scenarios.
+ */
 export const faultKinds = {
   blackhole,
   reset,
@@ -48,13 +51,13 @@ export type FaultSpec = {
 /** Every kind's name, in the order of the table. */
 export const faultNames = Object.keys(faultKinds) as readonly FaultName[];
 
-/** The schema of any fault, for scenarios; `parseFaultSpec` has better errors. */
+/** The schema of any fault, for scenarios. `parseFaultSpec` gives better error messages. */
 export const faultSchema = z.discriminatedUnion(
   "kind",
   Object.values(faultKinds).map(({ schema }) => schema) as unknown as FaultSchemas,
 );
 
-/** The same as a JSON schema. */
+/** Returns `faultSchema` as a JSON schema. */
 export function faultJsonSchema(): Readonly<Record<string, unknown>> {
   const { $schema: _, ...schema } = z.toJSONSchema(faultSchema, { io: "input" });
   return schema;
@@ -62,16 +65,16 @@ export function faultJsonSchema(): Readonly<Record<string, unknown>> {
 
 type FaultSchemas = [z.ZodObject<{ kind: z.ZodLiteral<string> }, z.core.$strict>];
 
-/** The kind with this name; its methods only accept specs of that kind. Throws a FaultError that lists all kinds. */
+/** Looks up a fault kind by name. Throws a FaultError that lists the kinds if there is none. */
 export function faultKind(name: unknown): FaultKind {
   if (typeof name === "string" && Object.hasOwn(faultKinds, name)) {
     return faultKinds[name as FaultName] as unknown as FaultKind;
   }
-  const said = name === undefined ? "kind is missing" : `kind is ${JSON.stringify(name)}`;
-  throw new FaultError(`${said}; it is one of ${faultNames.join(", ")}`);
+  const problem = name === undefined ? "kind is missing" : `kind is ${JSON.stringify(name)}`;
+  throw new FaultError(`${problem}; expected one of ${faultNames.join(", ")}`);
 }
 
-/** A description in one line: `lnd-1:etcd carries nothing`. */
+/** Describes a fault in one line. */
 export function describeFault(spec: FaultSpec): string {
   return faultKind(spec.kind).describe(spec);
 }

@@ -30,8 +30,8 @@ test("a valid fault is parsed unchanged", () => {
 
 test("an invalid fault is refused with the field and its allowed values", () => {
   refused(17, /a fault is an object, such as \{"kind"/);
-  refused({}, /kind is missing; it is one of blackhole, reset, latency/);
-  refused({ kind: "toString" }, /kind is "toString"; it is one of blackhole/);
+  refused({}, /kind is missing; expected one of blackhole, reset, latency/);
+  refused({ kind: "toString" }, /kind is "toString"; expected one of blackhole/);
   refused({ kind: "blackhole" }, /^blackhole: link is missing; it is a string \(FROM:TO/);
   refused({ kind: "blackhole", link: "etcd" }, /link is "etcd"; it is FROM:TO/);
   refused(
@@ -40,15 +40,15 @@ test("an invalid fault is refused with the field and its allowed values", () => 
   );
   refused(
     { kind: "blackhole", link: "a:b", direction: "up" },
-    /direction is "up"; it is one of both, toServer, toClient/,
+    /direction is "up"; expected one of both, toServer, toClient/,
   );
   refused({ kind: "latency", link: "a:b", latencyMs: -1 }, /latencyMs is -1; it is at least 0/);
   refused(
     { kind: "latency", link: "a:b", latencyMs: 1e9 },
     /latencyMs is .*; it is at most 86400000/,
   );
-  refused({ kind: "reset", link: "a:b", direction: null }, /direction is null; it is one of both/);
-  refused({ kind: "rpcError", method: "Put", code: "OK" }, /code is "OK"; it is one of CANCELLED/);
+  refused({ kind: "reset", link: "a:b", direction: null }, /direction is null; expected one of both/);
+  refused({ kind: "rpcError", method: "Put", code: "OK" }, /code is "OK"; expected one of CANCELLED/);
   refused({ kind: "rpcDelay", method: "Put", delayMs: 1, rate: 0 }, /rate is 0; it is more than 0/);
   refused(
     { kind: "rpcDelay", method: "Put", delayMs: 1, count: 1.5 },
@@ -84,7 +84,7 @@ test("every kind is in the union, has a description and fields with a JSON schem
   assert.equal(new Set(faultNames.map((name) => faultKind(name).summary)).size, faultNames.length);
   assert.equal(
     describeFault({ kind: "blackhole", link: "lnd-1:etcd" }),
-    "lnd-1:etcd carries nothing",
+    "lnd-1:etcd is partitioned",
   );
   assert.equal(
     describeFault({
@@ -176,7 +176,7 @@ test("undoing all faults starts with the newest", async () => {
 test("what TCP repairs is refused on sockets, and causes a delay in memory", async () => {
   const spec = { kind: "loss", link: "lnd-1:etcd", rate: 0.5 } as const;
   const onSockets = quietBoard(recordingTargets().targets);
-  await assert.rejects(onSockets.inject(spec), /loss is for a cluster in memory: on sockets TCP/);
+  await assert.rejects(onSockets.inject(spec), /loss only works in a simulation: on sockets TCP/);
   const { targets } = recordingTargets("memory");
   await quietBoard(targets).inject(spec);
   const judge = faultKinds.loss.toxic(spec).openJudge?.(createSeededRandom(1));
@@ -280,7 +280,7 @@ test("a fault's description has its rates in percent and its long times in secon
   const cases: readonly (readonly [FaultSpec, string])[] = [
     [{ kind: "loss", link, rate: 0.123456 }, "a:b loses 12.35 % of its packets"],
     [{ kind: "duplicate", link, rate: 0.123456 }, "a:b doubles 12.35 % of its packets"],
-    [{ kind: "corrupt", link, rate: 0.123456 }, "a:b changes a byte in 12.35 % of its pieces"],
+    [{ kind: "corrupt", link, rate: 0.123456 }, "a:b corrupts a byte in 12.35 % of its chunks"],
     [
       { kind: "reorder", link, rate: 0.123456, delayMs: 5 },
       "a:b lets 12.35 % of its packets be overtaken, 5 ms late",

@@ -1,18 +1,18 @@
 import * as z from "zod";
-import { everyRuntime, FaultError, type FaultKind, type RuntimeKind } from "./fault-kind.ts";
+import { allRuntimes, FaultError, type FaultKind, type RuntimeKind } from "./fault-kind.ts";
 import { directionField, linkField } from "./fields.ts";
 import { parseLinkName } from "./link-name.ts";
 import type { Toxic } from "./toxic.ts";
 
 /** The definition of a fault on a link. */
-interface LinkFaultParts<Kind extends string, Fields extends z.ZodRawShape, Spec> {
+interface LinkFaultDefinition<Kind extends string, Fields extends z.ZodRawShape, Spec> {
   readonly kind: Kind;
   /** The fields besides `kind`, `link` and `direction`. */
   readonly fields: Fields;
   readonly summary: string;
-  /** Default: both. */
+  /** The runtimes that support it. Default: both. */
   readonly runtimes?: readonly RuntimeKind[];
-  /** The effect, in words that follow the link's name: `carries nothing`. */
+  /** Describes the effect, as a phrase that follows the link's name. */
   describeEffect(spec: Spec): string;
   toxic(spec: Spec): Toxic;
 }
@@ -23,44 +23,48 @@ export interface LinkFields {
   readonly direction?: "both" | "toServer" | "toClient";
 }
 
-/** A kind of fault that is a toxic on a link. */
+/** A fault kind that is implemented as a toxic on a link. */
 export interface LinkFaultKind<Schema extends z.ZodType, Spec> extends FaultKind<Schema> {
-  /** The toxic, for any link. */
+  /** Creates the toxic, which can be applied to any link. */
   toxic(spec: Spec): Toxic;
 }
 
-/** Turns a toxic into a kind of fault. */
+/** Defines a fault kind from a toxic. */
 export function defineLinkFault<const Kind extends string, Fields extends z.ZodRawShape>(
-  parts: LinkFaultParts<Kind, Fields, z.infer<z.ZodObject<Fields>>>,
+  definition: LinkFaultDefinition<Kind, Fields, z.infer<z.ZodObject<Fields>>>,
 ) {
   const schema = z.strictObject({
-    kind: z.literal(parts.kind),
+    kind: z.literal(definition.kind),
     link: linkField,
     direction: directionField,
-    ...parts.fields,
+    ...definition.fields,
   });
-  type Own = z.infer<z.ZodObject<Fields>>;
+  type OwnFields = z.infer<z.ZodObject<Fields>>;
   // TypeScript loses the type of spread shapes, so it is restored here.
-  const ownOf = (spec: unknown) => spec as LinkFields & Own;
-  const fault: LinkFaultKind<typeof schema, Own> = {
+  const asLinkSpec = (spec: unknown) => spec as LinkFields & OwnFields;
+  const fault: LinkFaultKind<typeof schema, OwnFields> = {
     schema,
     on: "link",
-    fabrics: parts.runtimes ?? everyRuntime,
-    summary: parts.summary,
-    toxic: (spec) => parts.toxic(spec),
+    fabrics: definition.runtimes ?? allRuntimes,
+    summary: definition.summary,
+    toxic: (spec) => definition.toxic(spec),
     describe(given) {
-      const spec = ownOf(given);
-      return `${spec.link}${ways[spec.direction ?? "both"]} ${parts.describeEffect(spec)}`;
+      const spec = asLinkSpec(given);
+      return `${spec.link}${directionLabels[spec.direction ?? "both"]} ${definition.describeEffect(spec)}`;
     },
     start(given, targets) {
-      const spec = ownOf(given);
+      const spec = asLinkSpec(given);
       const link = parseLinkName(spec.link);
       if (link === undefined) throw new FaultError(`link "${spec.link}" is not FROM:TO`);
       const { direction = "both" } = spec;
-      return targets.addToxic({ link, direction, toxic: parts.toxic(spec) });
+      return targets.addToxic({ link, direction, toxic: definition.toxic(spec) });
     },
   };
   return fault;
 }
 
-const ways = { both: "", toServer: " to the server", toClient: " to the client" } as const;
+const directionLabels = {
+  both: "",
+  toServer: " to the server",
+  toClient: " to the client",
+} as const;

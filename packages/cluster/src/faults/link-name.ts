@@ -8,23 +8,29 @@ export interface LinkName {
 
 const pattern = /^(\*|[A-Za-z0-9][A-Za-z0-9._-]*):([A-Za-z0-9][A-Za-z0-9._-]*)$/;
 
-/** Parses `FROM:TO`; undefined if it is invalid. Whether the link exists is up to the cluster. */
+/**
+ * Parses `FROM:TO`, or returns undefined if it is malformed. It does not check that the link
+ * exists.
+ */
 export function parseLinkName(text: string): LinkName | undefined {
   const [, from, to] = pattern.exec(text) ?? [];
   return from === undefined || to === undefined ? undefined : { from, to };
 }
 
-/** The reverse of `parseLinkName`. */
+/** Formats a link name as `FROM:TO`. */
 export function formatLinkName({ from, to }: LinkName): string {
   return `${from}:${to}`;
 }
 
-/** Whether a name matches a link; it may leave the client end open. */
-export function isLinkMeant(link: LinkName, meant: LinkName): boolean {
-  return link.to === meant.to && (meant.from === "*" || meant.from === link.from);
+/** Returns true if `link` matches `selector`, whose `from` may be the wildcard `*`. */
+export function isLinkMeant(link: LinkName, selector: LinkName): boolean {
+  return link.to === selector.to && (selector.from === "*" || selector.from === link.from);
 }
 
-/** Whether a link is between two members of an etcd. Both connect to each other, so it has no direction. */
+/**
+ * Returns true for a link between two etcd members. Such a link has no direction, since both sides
+ * dial.
+ */
 export function isPeerLink({ from, to }: LinkName): boolean {
   return (from === "*" || isMember(from)) && isMember(to);
 }

@@ -10,36 +10,45 @@ export type LinkFaultName = {
   [Name in FaultName]: SpecOf<Name> extends { link: string } ? Name : never;
 }[FaultName];
 
-/** The fields of such a fault without its kind and link. */
+/** The fields of a link fault, without `kind` and `link`. */
 export type LinkFaultFields<Name extends LinkFaultName> = Omit<SpecOf<Name>, "kind" | "link">;
 
-/** Injects a kind of fault on the link; without fields of its own it needs no argument. Rejects like `inject`. */
+/**
+ * Injects one kind of fault on the link. The argument is optional if the kind has no required
+ * fields. Rejects like `inject`.
+ */
 export type InjectLinkFault<Name extends LinkFaultName> =
   Record<never, never> extends LinkFaultFields<Name>
     ? (fields?: LinkFaultFields<Name>, options?: InjectOptions) => Promise<ActiveFault>
     : (fields: LinkFaultFields<Name>, options?: InjectOptions) => Promise<ActiveFault>;
 
 /**
- * A link of a cluster, with a method for each kind of fault on links: `await using cut = await cluster.link("lnd-1",
- * "etcd").blackhole()` is `await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" })`.
+ * A link of a cluster, with a method for each kind of link fault.
+ *
+ * @example
+ * // Short for cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" })
+ * await using partition = await cluster.link("lnd-1", "etcd").blackhole();
  */
 export type ClusterLink = { readonly [Name in LinkFaultName]: InjectLinkFault<Name> } & {
-  /** `lnd-1:etcd` */
+  /** The link's name, such as `lnd-1:etcd`. */
   readonly name: string;
-  /** The same as `blackhole`: both sides are there, and nothing passes between them. */
+  /** An alias of `blackhole`. */
   readonly partition: InjectLinkFault<"blackhole">;
 };
 
-/** The link between two ends; whether it exists is checked when a fault is injected. */
+/**
+ * Creates the shorthand for a link. The link's existence is not checked until a fault is injected.
+ */
 export function linkShorthand(
   from: string,
   to: string,
   inject: (spec: FaultSpec, options?: InjectOptions) => Promise<ActiveFault>,
 ): ClusterLink {
   const name = formatLinkName({ from, to });
-  const breaks = (kind: FaultName) => (fields: object | undefined, options?: InjectOptions) =>
-    inject({ ...fields, kind, link: name } as FaultSpec, options);
+  const createInjector =
+    (kind: FaultName) => (fields: object | undefined, options?: InjectOptions) =>
+      inject({ ...fields, kind, link: name } as FaultSpec, options);
   const kinds = faultNames.filter((kind) => faultKinds[kind].on === "link");
-  const methods = Object.fromEntries(kinds.map((kind) => [kind, breaks(kind)]));
-  return { ...methods, name, partition: breaks("blackhole") } as ClusterLink;
+  const methods = Object.fromEntries(kinds.map((kind) => [kind, createInjector(kind)]));
+  return { ...methods, name, partition: createInjector("blackhole") } as ClusterLink;
 }

@@ -3,8 +3,8 @@ import { FaultError } from "./fault-kind.ts";
 import { type FaultSpec, faultKind } from "./fault-table.ts";
 
 /**
- * Parses a fault from JSON. Throws a FaultError that names each invalid field and its allowed values: `latency:
- * latencyMs is missing; it is a number`.
+ * Parses a fault from JSON. Throws a FaultError that names each invalid field and its allowed
+ * values.
  */
 export function parseFaultSpec(given: unknown): FaultSpec {
   if (typeof given !== "object" || given === null || Array.isArray(given)) {
@@ -31,27 +31,27 @@ function explain(issue: Issue, given: object, shape: Shape): string {
   }
   const field = issue.path.map(String).join(".");
   const value = (given as Readonly<Record<string, unknown>>)[field];
-  const meaning = shape[field]?.description;
-  const said = value === undefined ? "is missing" : `is ${JSON.stringify(value)}`;
-  return `${field} ${said}; it ${allowed(issue)}${meaning === undefined ? "" : ` (${meaning})`}`;
+  const description = shape[field]?.description;
+  const actual = value === undefined ? "is missing" : `is ${JSON.stringify(value)}`;
+  return `${field} ${actual}; ${allowed(issue)}${description === undefined ? "" : ` (${description})`}`;
 }
 
-/** The allowed values, in words that follow "it". */
+/** Describes the allowed values of a field. */
 function allowed(issue: Issue): string {
   switch (issue.code) {
     case "invalid_type":
-      return `is a ${issue.expected === "int" ? "whole number" : issue.expected}`;
+      return `expected a ${issue.expected === "int" ? "whole number" : issue.expected}`;
     case "invalid_value":
-      return `is one of ${issue.values.map(String).join(", ")}`;
+      return `expected one of ${issue.values.map(String).join(", ")}`;
     case "too_small":
-      return `is ${issue.inclusive ? "at least" : "more than"} ${issue.minimum}${unitOf(issue)}`;
+      return `expected ${issue.inclusive ? "at least" : "more than"} ${issue.minimum}${unitSuffix(issue)}`;
     case "too_big":
-      return `is ${issue.inclusive ? "at most" : "less than"} ${issue.maximum}${unitOf(issue)}`;
+      return `expected ${issue.inclusive ? "at most" : "less than"} ${issue.maximum}${unitSuffix(issue)}`;
     default:
       return issue.message;
   }
 }
 
-function unitOf({ origin }: { readonly origin: string }): string {
-  return origin === "string" ? " characters long" : "";
+function unitSuffix({ origin }: { readonly origin: string }): string {
+  return origin === "string" ? " characters" : "";
 }

@@ -3,54 +3,57 @@ import type { Random } from "@leaderlab/clock";
 /** The direction on a link: the client is the side that opened the connection. */
 export type Direction = "toServer" | "toClient";
 
-/** The content of a piece, if a link can read it: a message of etcd's gRPC. */
+/** The decoded content of a chunk, if it is an etcd gRPC message that the link can read. */
 export type ChunkContent =
   | { readonly kind: "keepAlive"; readonly lease: bigint }
   | { readonly kind: "watchEvents" };
 
-/** Something in transit on a connection: some bytes, or one message. */
+/** A unit of data in transit on a connection: a run of bytes, or one message. */
 export interface LinkChunk {
   readonly direction: Direction;
   /** Its size on the wire. */
   readonly byteLength: number;
   /** The current time on the link's clock, in milliseconds. */
   readonly nowMs: number;
-  /** Absent if it is unknown, or irrelevant for faults. */
+  /** Absent if the content is unknown or irrelevant to faults. */
   readonly content?: ChunkContent;
 }
 
 /**
- * What happens to a piece: it passes; it passes later (with everything behind it in its direction); it waits until the
- * toxic is gone; it is lost (whole messages only); or the connection is reset.
+ * What to do with a chunk: pass it on, delay it (and everything behind it), hold it until the toxic
+ * is removed, drop it (whole messages only), or reset the connection.
  */
 export type Verdict = "pass" | { readonly delayMs: number } | "hold" | "lose" | "reset";
 
-/** Decides about each piece of one connection, in both directions, in order. */
-export type Judge = (piece: LinkChunk) => Verdict;
+/** Decides the fate of each chunk of one connection, in order and in both directions. */
+export type Judge = (chunk: LinkChunk) => Verdict;
 
 /**
- * A disturbance on a link, whether between sockets or in memory. A link asks the same toxic for a judge for each of its
- * connections, including open ones.
+ * A fault applied to a link, as in Toxiproxy. It works on sockets and in memory. The link calls
+ * `openJudge` once per connection, including connections that are already open.
  */
 export interface Toxic {
-  /** If absent, every piece passes. Randomness comes from the link, so that a seed repeats a run. */
-  readonly openJudge?: (random: Random) => Judge;
-  /** Open connections are reset when the toxic is added, new ones as they are opened. */
-  readonly resetsConnections?: boolean;
   /**
-   * New connections are accepted and then held: the client believes that it is connected, and waits. Default: they
-   * work.
+   * Creates the judge for one connection. If absent, every chunk passes. The link supplies the
+   * randomness, so that runs are reproducible.
    */
+  readonly openJudge?: (random: Random) => Judge;
+  /** Whether to reset open connections when the toxic is added, and new ones as they are opened. */
+  readonly resetsConnections?: boolean;
+  /** Whether new connections are accepted and then left hanging. Default: false. */
   readonly holdsNewConnections?: boolean;
-  /** The end of one side (its FIN) reaches the other this much later. */
+  /** How long to delay a FIN, in milliseconds. */
   readonly closeDelayMs?: number;
-  /** Changes the bytes of a piece, as it enters the link; only between sockets. */
+  /** Modifies a chunk's bytes as it enters the link. Only supported on sockets. */
   readonly changeBytes?: (bytes: Buffer, random: Random) => Buffer;
-  /** It needs the content of pieces, so the link must be able to read it: not with TLS. */
+  /** Whether the toxic needs `LinkChunk.content`, which is not available over TLS. */
   readonly readsContent?: boolean;
 }
 
-/** The strictest of several verdicts on one piece: a reset, then a loss, then a hold, then the sum of all delays. */
+/**
+ * Combines several verdicts on one chunk. A reset wins over a drop, and a drop over a hold;
+ * otherwise the delays are summed.
+ */
 export function strictest(verdicts: readonly Verdict[]): Verdict {
   for (const verdict of ["reset", "lose", "hold"] as const) {
     if (verdicts.includes(verdict)) return verdict;

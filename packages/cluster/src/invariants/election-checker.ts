@@ -4,34 +4,33 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { DetectedViolation } from "./etcd-checker.ts";
 import type { KeyRecord } from "./key-log.ts";
 
-/** A node's part in the election. */
+/** The state of a node that is relevant to the election. */
 export interface Contender {
   readonly name: string;
   readonly status: string;
   readonly isElected: boolean;
   readonly isPaused: boolean;
   readonly leaseId: bigint | undefined;
-  /** The create revision of its key; 0 before there is one. */
+  /** The create revision of the node's election key, or 0 if it has none yet. */
   readonly keyRevision: number;
 }
 
-/** What checking elections needs. */
 export interface ElectionCheckerOptions {
   readonly timeline: Timeline;
   readonly nodes: () => readonly Contender[];
-  /** The first key in the queue, as etcd has it. */
+  /** Returns the oldest election key, according to etcd. */
   readonly oldest: () => KeyRecord | undefined;
   readonly report: (violation: DetectedViolation) => void;
 }
 
 /**
- * How long a node may take to notice that it is first, once there are no faults: lnd's own timeout for a call to etcd
- * is 30 s, and for connecting 10 s.
+ * How long the first node in the queue may take to be elected when no fault is active. This covers
+ * lnd's timeouts for an etcd request (30 s) and for connecting (10 s).
  */
-const patienceMs = 60_000;
-const lookEveryMs = 1000;
+const electionTimeoutMs = 60_000;
+const checkIntervalMs = 1000;
 
-/** Events that begin or end a fault: during one, no election is expected. */
+/** Events that start or end a fault. Each one restarts the election timeout. */
 const disruptions: ReadonlySet<TimelineEvent["kind"]> = new Set([
   "faultInjected",
   "faultUndone",
@@ -42,17 +41,20 @@ const disruptions: ReadonlySet<TimelineEvent["kind"]> = new Set([
   "knobsTurned",
 ]);
 
-/** Checks each election against the queue, and that the first in the queue is elected. */
+/**
+ * Checks that nodes are elected in queue order, and that the first node in the queue is elected in
+ * time.
+ */
 export class ElectionChecker {
   readonly #options: ElectionCheckerOptions;
-  #lookedMs = Number.NEGATIVE_INFINITY;
-  /** The first in the queue if it is not elected, and since when there are no faults. */
+  #lastCheckMs = Number.NEGATIVE_INFINITY;
+  /** The first key in the queue while its holder is not yet elected, and when the wait began. */
   #waiting: { readonly key: string; readonly sinceMs: number; isReported: boolean } | undefined;
-  /** The first key, whose holder is elected. */
-  #settled: string | undefined;
+  /** The first key in the queue, once its holder has been elected. */
+  #leaderKey: string | undefined;
   #faults = 0;
-  #hasEtcdReturned = false;
-  /** Until then a node may still be waiting to dial etcd again. */
+  #hasEtcdRestarted = false;
+  /** Until this time, a node may still be in its reconnect backoff after an etcd restart. */
   #reconnectedByMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ElectionCheckerOptions) {
@@ -60,15 +62,15 @@ export class ElectionChecker {
     options.timeline.onEvent((event) => this.#receive(event));
   }
 
-  /** Must be called as etcd's time advances. */
-  look(nowMs: number): void {
-    if (nowMs - this.#lookedMs < lookEveryMs) return;
-    this.#lookedMs = nowMs;
-    if (this.#hasEtcdReturned) this.#reconnectedByMs = nowMs + longestReconnectMs;
-    this.#hasEtcdReturned = false;
+  /** Checks for an overdue election. Must be called whenever etcd's clock advances. */
+  check(nowMs: number): void {
+    if (nowMs - this.#lastCheckMs < checkIntervalMs) return;
+    this.#lastCheckMs = nowMs;
+    if (this.#hasEtcdRestarted) this.#reconnectedByMs = nowMs + longestReconnectMs;
+    this.#hasEtcdRestarted = false;
     const { oldest, nodes, report } = this.#options;
     const first = oldest();
-    if (first !== undefined && first.key === this.#settled) return;
+    if (first !== undefined && first.key === this.#leaderKey) return;
     const holder = nodes().find(({ leaseId }) => leaseId !== undefined && leaseId === first?.lease);
     const isDue =
       first !== undefined &&
@@ -76,7 +78,7 @@ export class ElectionChecker {
       !holder.isElected &&
       !holder.isPaused &&
       this.#faults === 0;
-    if (holder?.isElected === true) this.#settled = first?.key;
+    if (holder?.isElected === true) this.#leaderKey = first?.key;
     if (!isDue) {
       this.#waiting = undefined;
       return;
@@ -85,7 +87,8 @@ export class ElectionChecker {
       this.#waiting = { key: first.key, sinceMs: nowMs, isReported: false };
     }
     const waitedMs = nowMs - this.#waiting.sinceMs;
-    if (waitedMs < patienceMs || nowMs <= this.#reconnectedByMs || this.#waiting.isReported) return;
+    if (waitedMs < electionTimeoutMs || nowMs <= this.#reconnectedByMs || this.#waiting.isReported)
+      return;
     this.#waiting.isReported = true;
     report({
       invariant: "firstInLineLeads",
@@ -97,12 +100,12 @@ export class ElectionChecker {
     if (event.kind === "faultInjected") this.#faults += 1;
     if (event.kind === "faultUndone") this.#faults -= 1;
     if (event.kind === "etcdStarted" || event.kind === "memberStarted")
-      this.#hasEtcdReturned = true;
+      this.#hasEtcdRestarted = true;
     if (disruptions.has(event.kind)) this.#waiting = undefined;
-    if (event.kind === "elected") this.#judge(event.node);
+    if (event.kind === "elected") this.#checkOrder(event.node);
   }
 
-  #judge(name: string): void {
+  #checkOrder(name: string): void {
     const { nodes, oldest, report } = this.#options;
     const first = oldest();
     const revision = nodes().find((node) => node.name === name)?.keyRevision ?? 0;

@@ -5,11 +5,11 @@ import { longestReconnectMs } from "@leaderlab/election";
 import { createEtcd, type Etcd, type Outbox, type WatchResponse } from "@leaderlab/etcd-core";
 import { createTimeline } from "../timeline/timeline.ts";
 import type { EventBody } from "../timeline/timeline-event.ts";
+import { checkInvariants } from "./check-invariants.ts";
 import { type Contender, ElectionChecker } from "./election-checker.ts";
 import { EtcdChecker } from "./etcd-checker.ts";
 import { EtcdDecorator } from "./etcd-decorator.ts";
 import type { KeyRecord } from "./key-log.ts";
-import { watchInvariants } from "./watch-invariants.ts";
 
 /** A core of which some methods are wrong. */
 const faulty = (core: Etcd, wrong: Partial<Etcd>): Etcd =>
@@ -17,12 +17,12 @@ const faulty = (core: Etcd, wrong: Partial<Etcd>): Etcd =>
 const key = { key: "p/1", rangeEnd: "" };
 
 /** A checked etcd in which node `a` has the key p/1, with a lease of 10 s. */
-function checked(wrong: (core: Etcd) => Partial<Etcd> = () => ({}), isHeldFirmly = false) {
+function checked(wrong: (core: Etcd) => Partial<Etcd> = () => ({}), isHeldByLiveNode = false) {
   const reports: string[] = [];
   const checker = new EtcdChecker({
     prefix: "p",
     report: ({ invariant, message }) => reports.push(`${invariant}: ${message}`),
-    isHeldFirmly: () => isHeldFirmly,
+    isHeldByLiveNode: () => isHeldByLiveNode,
   });
   const core = createEtcd();
   const etcd = checker.wrapCore(faulty(core, wrong(core)));
@@ -32,7 +32,7 @@ function checked(wrong: (core: Etcd) => Partial<Etcd> = () => ({}), isHeldFirmly
 }
 const hasty = (core: Etcd) => ({ advance: (nowMs: number) => core.advance(nowMs + 60_000) });
 const early = (ms: number) => [
-  `leaseKept: the key p/1 of a went ${ms} ms before its lease's time was over`,
+  `leaseKept: the key p/1 of a went ${ms} ms before its lease expired`,
 ];
 
 test("a lease may seem to end 2 ms early, and no more", () => {
@@ -240,7 +240,7 @@ function election(node: Partial<Contender> = {}) {
   });
   /** What is newly reported when etcd's time reaches these moments. */
   const look = (...moments: readonly number[]) => {
-    for (const nowMs of moments) checker.look(nowMs);
+    for (const nowMs of moments) checker.check(nowMs);
     return reports.splice(0);
   };
   return { timeline, now, look };
@@ -302,7 +302,7 @@ test("only the key of a running node that is not resigning is protected, and 100
   const violationsOf = (node: Partial<Contender> & { isResigning?: boolean }, times = 1) => {
     const timeline = createTimeline(createVirtualClock());
     const nodes = () => [{ ...waiting, isResigning: false, ...node }];
-    const etcd = watchInvariants({ timeline, prefix: "p", nodes })(createEtcd());
+    const etcd = checkInvariants({ timeline, prefix: "p", nodes })(createEtcd());
     etcd.leaseGrant(1n, 10);
     for (let count = 0; count < times; count++) {
       etcd.put({ key: "p/1", value: "a", lease: 1n });

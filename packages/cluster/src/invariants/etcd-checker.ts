@@ -12,45 +12,48 @@ import { KeyLog, type KeyRecord } from "./key-log.ts";
 import { type ChangeCause, ObservedEtcd } from "./observed-etcd.ts";
 import { WatchChecker } from "./watch-checker.ts";
 
-/** A broken invariant, and how it was detected. */
+/** An invariant violation found by a checker. */
 export interface DetectedViolation {
   readonly invariant: InvariantName;
   readonly message: string;
 }
 
-/** What checking etcd needs. */
 export interface EtcdCheckerOptions {
-  /** Namespace and prefix of the election, concatenated; other keys are ignored. */
+  /** The election's key prefix, including the namespace. Other keys are ignored. */
   readonly prefix: string;
   /** Called for each violation. */
   readonly report: (violation: DetectedViolation) => void;
-  /** Whether a running node of the cluster holds this lease and is not about to resign. */
-  readonly isHeldFirmly: (lease: LeaseId) => boolean;
+  /** Returns true if a running node holds this lease and is not resigning. */
+  readonly isHeldByLiveNode: (lease: LeaseId) => boolean;
   /** Called after each request and whenever etcd's time has advanced, with its time in milliseconds. */
   readonly onChecked?: (nowMs: number) => void;
 }
 
-/** How much too early a lease may seem to end: the rounding of timers. */
+/** How early a lease may expire without being reported, to allow for timer rounding. */
 const toleranceMs = 2;
-/** A lease that is overdue by more was forgotten: etcd checks every 500 ms, and ends 500 at a time. */
+/**
+ * A lease that is overdue by more than this was missed. etcd checks for expired leases every 500
+ * ms.
+ */
 const overdueMs = 5000;
 
 /**
- * Wraps etcd's core: sees every request with its response, and the changes of the election's keys as the core reports
- * them. It costs little: what concerns neither the election's keys nor leases is forwarded.
+ * Wraps etcd's state machine and checks the invariants on election keys, leases and watches.
+ * Requests that touch neither election keys nor leases pass straight through, so the overhead is
+ * low.
  */
 export class EtcdChecker {
   readonly keys = new KeyLog();
   readonly #options: EtcdCheckerOptions;
   readonly #watches: WatchChecker;
   readonly #leases = new Map<LeaseId, { dueMs: number }>();
-  /** The lease of each key when it was created. */
-  readonly #origins = new Map<string, LeaseId>();
+  /** The lease that each key was originally attached to. */
+  readonly #originalLeases = new Map<string, LeaseId>();
   #nowMs = 0;
   #cause: ChangeCause | undefined;
-  /** The history when the last process ended. */
-  #left: { readonly revision: number; readonly hash: number } | undefined;
-  #breached = new Set<string>();
+  /** The revision and hash of the store when etcd last shut down. */
+  #lastShutdown: { readonly revision: number; readonly hash: number } | undefined;
+  #reported = new Set<string>();
 
   constructor(options: EtcdCheckerOptions) {
     this.#options = options;
@@ -59,10 +62,10 @@ export class EtcdChecker {
     );
   }
 
-  /** Wraps the core of a new process of etcd. */
+  /** Wraps the state machine of a newly started etcd process. */
   wrapCore(core: Etcd): Etcd {
-    const truth = this.#follow(core);
-    const isFirst = this.#left === undefined;
+    const truth = this.#watchKeys(core);
+    const isFirst = this.#lastShutdown === undefined;
     let isFresh = true;
     return new ObservedEtcd(core, {
       advance: (nowMs) => {
@@ -71,7 +74,7 @@ export class EtcdChecker {
         try {
           core.advance(nowMs);
         } finally {
-          this.#endTurn(core, truth.isOpen);
+          this.#afterRequest(core, truth.isOpen);
         }
       },
       during: (cause, work) => {
@@ -80,13 +83,13 @@ export class EtcdChecker {
         try {
           return work();
         } finally {
-          this.#endTurn(core, true);
+          this.#afterRequest(core, true);
         }
       },
-      promised: (lease, ttlSeconds) => this.#promise(lease, ttlSeconds * 1000),
-      revoked: (lease) => this.#leases.delete(lease),
-      left: () => {
-        this.#left = { revision: core.revision, hash: core.hashKv(0).hash };
+      onLeaseRenewed: (lease, ttlSeconds) => this.#expectExpiry(lease, ttlSeconds * 1000),
+      onLeaseRevoked: (lease) => this.#leases.delete(lease),
+      onExport: () => {
+        this.#lastShutdown = { revision: core.revision, hash: core.hashKv(0).hash };
       },
       restore: (state) => {
         truth.close();
@@ -104,21 +107,24 @@ export class EtcdChecker {
     });
   }
 
-  /** The first key in the election; undefined when no key has a lease. */
+  /** The oldest election key that has a lease, if any. */
   get oldest(): KeyRecord | undefined {
     return this.keys.oldest;
   }
 
-  /** A new process that has not restored its state yet is not compared with the keys of the last one. */
-  #endTurn(core: Etcd, isRestored: boolean): void {
+  /**
+   * Runs the checks that follow each request. Keys are not checked until a restarted etcd has
+   * restored its state.
+   */
+  #afterRequest(core: Etcd, isRestored: boolean): void {
     this.#cause = undefined;
     this.#watches.settle(this.#nowMs);
     if (isRestored) this.#checkOldest(core);
     this.#options.onChecked?.(this.#nowMs);
   }
 
-  /** The changes of the election's keys, from the core itself. */
-  #follow(core: Etcd) {
+  /** Watches the election keys directly on the state machine, as ground truth. */
+  #watchKeys(core: Etcd) {
     const prefix = `${this.#options.prefix}/`;
     const rangeEnd = prefix.slice(0, -1) + String.fromCharCode("/".charCodeAt(0) + 1);
     let stream: WatchStream | undefined;
@@ -126,7 +132,9 @@ export class EtcdChecker {
       get isOpen() {
         return stream !== undefined;
       },
-      /** Has no effect if it is already open. The same process keeps the history of the election. */
+      /**
+       * Opens the watch unless it is already open. With "same", the recorded key history is kept.
+       */
       open: (process: "same" | "new") => {
         if (stream !== undefined) return;
         const { kvs } = core.range({ key: prefix, rangeEnd });
@@ -136,8 +144,8 @@ export class EtcdChecker {
         stream = core.openWatchStream({
           push: (response) => {
             for (const { type, kv } of response.events) {
-              if (type === "delete") this.#judgeDeletion(kv.key);
-              this.keys.append({ type, kv: this.#asMade(kv), atMs: this.#nowMs });
+              if (type === "delete") this.#checkDeletion(kv.key);
+              this.keys.append({ type, kv: this.#withOriginalLease(kv), atMs: this.#nowMs });
             }
             return true;
           },
@@ -151,37 +159,40 @@ export class EtcdChecker {
     };
   }
 
-  /** A contender's key contains its lease's id: a key that was written again without the lease still belongs to it. */
-  #asMade(kv: KeyValue): KeyValue {
+  /**
+   * Restores a key's original lease. An election key is named after its lease, so it still belongs
+   * to that lease when rewritten without one.
+   */
+  #withOriginalLease(kv: KeyValue): KeyValue {
     if (kv.lease !== 0n) {
-      if (this.#origins.size > 100_000) this.#origins.clear();
-      this.#origins.set(kv.key, kv.lease);
+      if (this.#originalLeases.size > 100_000) this.#originalLeases.clear();
+      this.#originalLeases.set(kv.key, kv.lease);
       return kv;
     }
-    return { ...kv, lease: this.#origins.get(kv.key) ?? 0n };
+    return { ...kv, lease: this.#originalLeases.get(kv.key) ?? 0n };
   }
 
-  #promise(lease: LeaseId, ttlMs: number): void {
+  #expectExpiry(lease: LeaseId, ttlMs: number): void {
     const dueMs = this.#nowMs + ttlMs;
     const known = this.#leases.get(lease);
     if (known === undefined) this.#leases.set(lease, { dueMs });
     else known.dueMs = dueMs;
   }
 
-  #judgeDeletion(key: string): void {
+  #checkDeletion(key: string): void {
     const record = this.keys.get(key);
     if (record === undefined || record.lease === 0n) return;
     const { lease } = record;
-    if (this.#cause === "client" && this.#options.isHeldFirmly(lease)) {
+    if (this.#cause === "client" && this.#options.isHeldByLiveNode(lease)) {
       this.#report("ownKeyOnly", `${describe(record)} was deleted, and its holder did not resign`);
     }
-    const promised = this.#leases.get(lease);
-    if (this.#cause !== "expiry" || promised === undefined) return;
-    const earlyMs = Math.round(promised.dueMs - this.#nowMs);
+    const expected = this.#leases.get(lease);
+    if (this.#cause !== "expiry" || expected === undefined) return;
+    const earlyMs = Math.round(expected.dueMs - this.#nowMs);
     if (earlyMs > toleranceMs) {
       this.#report(
         "leaseKept",
-        `${describe(record)} went ${earlyMs} ms before its lease's time was over`,
+        `${describe(record)} went ${earlyMs} ms before its lease expired`,
       );
     }
     this.#leases.delete(lease);
@@ -200,49 +211,52 @@ export class EtcdChecker {
     );
   }
 
-  /** Whether a new process has everything that the last one had acknowledged. */
+  /** Returns true if the restarted etcd has every write that it acknowledged before it stopped. */
   #compare(core: Etcd): boolean {
-    const left = this.#left;
-    if (left === undefined) return false;
+    const previous = this.#lastShutdown;
+    if (previous === undefined) return false;
     const { hash } = core.hashKv(0);
-    if (core.revision >= left.revision && hash === left.hash) return true;
+    if (core.revision >= previous.revision && hash === previous.hash) return true;
     this.#report(
       "acknowledgedWriteKept",
-      `etcd stopped at revision ${left.revision} and started with revision ${core.revision}` +
-        (core.revision >= left.revision ? " and another history" : ""),
+      `etcd stopped at revision ${previous.revision} and started with revision ${core.revision}` +
+        (core.revision >= previous.revision ? " and another history" : ""),
     );
     return false;
   }
 
-  /** After a restart every lease has its whole TTL; in a state that was loaded, what it had left. */
+  /**
+   * Resets the expected expiry times: to the full TTL after a restart, or to the remaining TTL
+   * after loading a dump.
+   */
   #restore(core: Etcd, state: EtcdState, isRestart: boolean): void {
     this.#leases.clear();
     for (const { id, grantedTtlSeconds, remainingMs } of state.leases) {
       if (core.leaseRemainingMs(id) === undefined) continue;
-      this.#promise(id, isRestart ? grantedTtlSeconds * 1000 : remainingMs);
+      this.#expectExpiry(id, isRestart ? grantedTtlSeconds * 1000 : remainingMs);
     }
   }
 
   #openStream(core: Etcd, outbox: Outbox): WatchStream {
     const watched = this.#watches.open(`${this.#options.prefix}/`);
     const push = (response: WatchResponse) => {
-      const takesMore = outbox.push(response);
-      watched.reported(response, takesMore);
-      return takesMore;
+      const acceptsMore = outbox.push(response);
+      watched.onResponse(response, acceptsMore);
+      return acceptsMore;
     };
     const stream = core.openWatchStream({ push });
     return {
       create: (request) => {
-        watched.asked(request, core.revision);
+        watched.onCreate(request, core.revision);
         stream.create(request);
       },
       cancel: (id) => {
-        watched.canceled(id);
+        watched.onCancel(id);
         stream.cancel(id);
       },
       requestProgress: () => stream.requestProgress(),
       resume: () => {
-        watched.resumed();
+        watched.onResume();
         stream.resume();
       },
       close: () => {
@@ -256,10 +270,10 @@ export class EtcdChecker {
     this.#options.report({ invariant, message });
   }
 
-  #reportOnce(about: string, invariant: InvariantName, message: string): void {
-    if (this.#breached.size > 10_000) this.#breached = new Set();
-    if (this.#breached.has(about)) return;
-    this.#breached.add(about);
+  #reportOnce(dedupeKey: string, invariant: InvariantName, message: string): void {
+    if (this.#reported.size > 10_000) this.#reported = new Set();
+    if (this.#reported.has(dedupeKey)) return;
+    this.#reported.add(dedupeKey);
     this.#report(invariant, message);
   }
 }

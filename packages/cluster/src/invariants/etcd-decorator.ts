@@ -11,8 +11,8 @@ import type {
 } from "@leaderlab/etcd-core";
 
 /**
- * Wraps etcd's core and forwards everything to it. Subclasses observe or replace some calls; a Proxy would do the same
- * at several times the cost.
+ * Forwards every call to an etcd state machine, so that subclasses can override a few. A `Proxy`
+ * would be several times slower.
  */
 export class EtcdDecorator implements Etcd {
   protected readonly core: Etcd;

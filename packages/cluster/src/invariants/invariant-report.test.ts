@@ -24,7 +24,7 @@ test("a report lists what holds, and all windows", async () => {
     invariants.find(({ name }) => name === "leaseKept"),
     {
       name: "leaseKept",
-      says: "a lease lasts for its TTL from its last acknowledged renewal, and again from a restart of etcd",
+      says: "a lease lasts for its full TTL after an acknowledged renewal or an etcd restart",
       holds: true,
       violations: [],
     },

@@ -15,23 +15,25 @@ export interface ReportedViolation {
 /** The status of one invariant, as plain JSON. */
 export interface InvariantStatus {
   readonly name: InvariantName;
-  /** The invariant in words. */
+  /** A description of the invariant. */
   readonly says: string;
   /** null: not checked here. */
   readonly holds: boolean | null;
   readonly violations: readonly ReportedViolation[];
 }
 
-/** All windows of one kind so far, as plain JSON; durations are in milliseconds of the cluster's time. */
+/**
+ * Statistics for one kind of window, as plain JSON. Durations are in milliseconds of cluster time.
+ */
 export interface WindowSummary {
   readonly window: WindowName;
-  /** The number, total duration and longest duration of finished ones. */
+  /** The number of closed windows. `totalMs` and `longestMs` also cover only closed ones. */
   readonly count: number;
   readonly totalMs: number;
   readonly longestMs: number;
-  /** Those that are open now, with their duration so far. */
+  /** The windows that are still open, with their duration so far. */
   readonly open: readonly ClosedWindow[];
-  /** The latest finished ones, oldest first, at most 100. */
+  /** The 100 most recently closed windows, oldest first. */
   readonly closed: readonly ClosedWindow[];
 }
 
@@ -41,7 +43,7 @@ export interface InvariantReport {
   readonly windows: readonly WindowSummary[];
 }
 
-/** How many violations of one invariant, and finished windows of one kind, are kept. */
+/** How many violations to keep per invariant, and how many closed windows per kind. */
 const maxKept = 100;
 
 /** Which checks run in a cluster. */
@@ -64,7 +66,7 @@ export function followInvariants(
   checks: () => EnabledChecks,
 ): () => InvariantReport {
   const violations = new Map<InvariantName, ReportedViolation[]>();
-  const over = new Map<WindowName, Omit<WindowSummary, "open">>();
+  const closedWindows = new Map<WindowName, Omit<WindowSummary, "open">>();
   timeline.onEvent((event) => {
     if (event.kind === "violation") {
       const { invariant, seq, atMs, message } = event;
@@ -72,8 +74,9 @@ export function followInvariants(
       if (known.length < maxKept) violations.set(invariant, [...known, { seq, atMs, message }]);
     } else if (event.kind === "windowClosed") {
       const { window, nodes, durationMs } = event;
-      const { count, totalMs, longestMs, closed } = over.get(window) ?? none(window);
-      over.set(window, {
+      const { count, totalMs, longestMs, closed } =
+        closedWindows.get(window) ?? emptySummary(window);
+      closedWindows.set(window, {
         window,
         count: count + 1,
         totalMs: totalMs + durationMs,
@@ -82,7 +85,7 @@ export function followInvariants(
       });
     }
   });
-  const statusOf = (name: InvariantName): InvariantStatus => {
+  const getStatus = (name: InvariantName): InvariantStatus => {
     const known = violations.get(name) ?? [];
     const holds = known.length > 0 ? false : isChecked(name, checks()) ? true : null;
     return { name, says: invariantTable[name], holds, violations: known };
@@ -90,15 +93,15 @@ export function followInvariants(
   return () => {
     const open = windows.open();
     return {
-      invariants: invariantNames.map(statusOf),
+      invariants: invariantNames.map(getStatus),
       windows: windowNames.map((name) => ({
-        ...(over.get(name) ?? none(name)),
+        ...(closedWindows.get(name) ?? emptySummary(name)),
         open: open.filter(({ window }) => window === name),
       })),
     };
   };
 }
 
-function none(window: WindowName): Omit<WindowSummary, "open"> {
+function emptySummary(window: WindowName): Omit<WindowSummary, "open"> {
   return { window, count: 0, totalMs: 0, longestMs: 0, closed: [] };
 }

@@ -1,6 +1,6 @@
 import type { KeyValue, LeaseId } from "@leaderlab/etcd-core";
 
-/** A current key of the election. */
+/** An election key that currently exists. */
 export interface KeyRecord {
   readonly key: string;
   /** The `--cluster.id` of its holder. */
@@ -9,7 +9,7 @@ export interface KeyRecord {
   readonly createRevision: number;
 }
 
-/** A change of such a key. */
+/** A put or delete of an election key. */
 export interface KeyChange {
   readonly type: "put" | "delete";
   readonly key: string;
@@ -17,36 +17,38 @@ export interface KeyChange {
   readonly atMs: number;
 }
 
-/** How many changes are kept: enough for any watcher that reconnects; one that needs older ones is not checked. */
+/**
+ * The number of changes to retain. A watcher that resumes from an older revision is not checked.
+ */
 const maxChanges = 4000;
 
-/** The election's keys, oldest first, and their latest changes. */
+/** Tracks the election keys, oldest first, and their recent changes. */
 export class KeyLog {
   readonly #keys = new Map<string, KeyRecord>();
   #oldest: KeyRecord | undefined;
-  /** Whether `#oldest` was looked up since the last change. */
-  #knowsOldest = false;
+  /** Whether the cached `#oldest` is still valid. */
+  #isOldestCached = false;
   readonly #listeners: ((change: KeyChange) => void)[] = [];
   #changes: KeyChange[] = [];
-  /** All changes since this revision are kept. */
+  /** The oldest revision for which the change history is complete. */
   #fromRevision = 0;
 
-  /** Starts again with these keys at a revision. */
+  /** Replaces the keys and discards the change history. */
   reset(kvs: readonly KeyValue[], revision: number): void {
     this.resume(kvs);
     this.#changes = [];
     this.#fromRevision = revision + 1;
   }
 
-  /** Continues with these keys, which are the result of the changes so far. */
+  /** Replaces the keys but keeps the change history, which must be consistent with them. */
   resume(kvs: readonly KeyValue[]): void {
-    this.#knowsOldest = false;
+    this.#isOldestCached = false;
     this.#keys.clear();
     for (const kv of kvs.toSorted((a, b) => a.createRevision - b.createRevision)) this.#set(kv);
   }
 
   append({ type, kv, atMs }: Pick<KeyChange, "type" | "atMs"> & { readonly kv: KeyValue }): void {
-    this.#knowsOldest = false;
+    this.#isOldestCached = false;
     if (type === "delete") this.#keys.delete(kv.key);
     else this.#set(kv);
     const change = { type, key: kv.key, revision: kv.modRevision, atMs };
@@ -58,7 +60,7 @@ export class KeyLog {
     for (const listener of this.#listeners) listener(change);
   }
 
-  /** Calls back for each later change. */
+  /** Registers a listener for future changes. */
   onChange(listener: (change: KeyChange) => void): void {
     this.#listeners.push(listener);
   }
@@ -67,10 +69,10 @@ export class KeyLog {
     return this.#keys.get(key);
   }
 
-  /** The first in the queue; a key without a lease does not belong to the election. */
+  /** The first key in the queue. Keys without a lease are not part of the election. */
   get oldest(): KeyRecord | undefined {
-    if (!this.#knowsOldest) this.#oldest = this.#findOldest();
-    this.#knowsOldest = true;
+    if (!this.#isOldestCached) this.#oldest = this.#findOldest();
+    this.#isOldestCached = true;
     return this.#oldest;
   }
 
@@ -79,7 +81,7 @@ export class KeyLog {
     return undefined;
   }
 
-  /** The changes since a revision; undefined when some are no longer kept. */
+  /** Returns the changes since `revision`, or undefined if some of them have been discarded. */
   since(revision: number): readonly KeyChange[] | undefined {
     if (revision < this.#fromRevision) return undefined;
     let [from, to] = [0, this.#changes.length];

@@ -10,27 +10,27 @@ import type {
 } from "@leaderlab/etcd-core";
 import { EtcdDecorator } from "./etcd-decorator.ts";
 
-/** Why etcd is changing keys. */
+/** The reason for a change to etcd's keys. */
 export type ChangeCause = "expiry" | "client" | "revocation";
 
-/** Observes a core, or replaces some of its work. */
+/** Hooks that observe or replace calls to etcd's state machine. */
 export interface CoreObserver {
   /** Advances the core's time. */
   advance(nowMs: number): void;
-  /** Runs work that changes keys. */
+  /** Runs `work`, which may change keys for the given reason. */
   during<T>(cause: ChangeCause, work: () => T): T;
-  /** A lease has this much time from now on. */
-  promised(lease: LeaseId, ttlSeconds: number): void;
-  revoked(lease: LeaseId): void;
-  /** The state is about to be exported, as at the end of a process. */
-  left(): void;
+  /** Called when a lease is granted or renewed. */
+  onLeaseRenewed(lease: LeaseId, ttlSeconds: number): void;
+  onLeaseRevoked(lease: LeaseId): void;
+  /** Called before the state is exported, as it is on shutdown. */
+  onExport(): void;
   /** Imports a state into the core. */
   restore(state: EtcdState): void;
   /** Opens a watch stream on the core. */
   openStream(outbox: Outbox): WatchStream;
 }
 
-/** A core with an observer. */
+/** An etcd state machine that reports to a `CoreObserver`. */
 export class ObservedEtcd extends EtcdDecorator {
   readonly #observer: CoreObserver;
 
@@ -57,23 +57,23 @@ export class ObservedEtcd extends EtcdDecorator {
 
   override leaseRevoke(id: LeaseId) {
     this.#observer.during("revocation", () => this.core.leaseRevoke(id));
-    this.#observer.revoked(id);
+    this.#observer.onLeaseRevoked(id);
   }
 
   override leaseGrant(id: LeaseId, ttlSeconds: number) {
     const granted = this.core.leaseGrant(id, ttlSeconds);
-    this.#observer.promised(granted.id, granted.ttlSeconds);
+    this.#observer.onLeaseRenewed(granted.id, granted.ttlSeconds);
     return granted;
   }
 
   override leaseKeepAlive(id: LeaseId) {
     const ttlSeconds = this.core.leaseKeepAlive(id);
-    if (ttlSeconds > 0) this.#observer.promised(id, ttlSeconds);
+    if (ttlSeconds > 0) this.#observer.onLeaseRenewed(id, ttlSeconds);
     return ttlSeconds;
   }
 
   override exportState() {
-    this.#observer.left();
+    this.#observer.onExport();
     return this.core.exportState();
   }
 

@@ -2,14 +2,17 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import type { EtcdConnection } from "@leaderlab/lnd-sim";
 import type { InvariantName } from "../timeline/invariant-table.ts";
 
-/** An intentional bug, so that tests can check that it is found. Users cannot enable it. */
+/**
+ * A deliberate bug, used by tests to verify that the invariant checks catch it. Not available to
+ * users.
+ */
 export interface PlantedBug {
-  /** The bug, as a sentence. */
+  /** A description of the bug. */
   readonly name: string;
   /** The invariant that it violates. */
   readonly breaks: InvariantName;
-  /** Wraps the core of each process of etcd. */
-  readonly spoilEtcd?: (core: Etcd) => Etcd;
-  /** Wraps the connection of each node to etcd. */
-  readonly spoilConnection?: (connection: EtcdConnection) => EtcdConnection;
+  /** Wraps the state machine of each etcd process. */
+  readonly wrapEtcd?: (core: Etcd) => Etcd;
+  /** Wraps each node's etcd connection. */
+  readonly wrapConnection?: (connection: EtcdConnection) => EtcdConnection;
 }

@@ -56,11 +56,11 @@ function watched() {
   const stream = checker.open("p/");
   let revision = 5;
   const respond = (response: Partial<WatchResponse>, takesMore = true) =>
-    stream.reported({ revision, watchId: 0n, events: [], ...response }, takesMore);
+    stream.onResponse({ revision, watchId: 0n, events: [], ...response }, takesMore);
   return {
     ...{ checker, stream, respond },
     watch(request: Partial<WatchCreateRequest> = {}, response: Partial<WatchResponse> = {}) {
-      stream.asked({ key: "p/a", rangeEnd: "", ...request }, revision);
+      stream.onCreate({ key: "p/a", rangeEnd: "", ...request }, revision);
       respond({ created: true, ...response });
     },
     change(key = "p/a", atMs = 0) {
@@ -176,7 +176,7 @@ test("watchers with filters, of other keys, from before the check, and refused o
 
 test("a watcher that has ended is owed nothing, however it ended", () => {
   const endings: readonly ((one: Watched) => void)[] = [
-    ({ stream }) => stream.canceled(0n),
+    ({ stream }) => stream.onCancel(0n),
     ({ stream }) => stream.close(),
     ({ respond }) => respond({ canceled: true }),
     ({ checker }) => checker.forget(),
@@ -197,6 +197,6 @@ test("a consumer that accepts no messages is excused until it resumes", () => {
   respond({}, false);
   change();
   assert.deepEqual(reportsAt(60_000), []);
-  stream.resumed();
+  stream.onResume();
   assert.deepEqual(reportsAt(60_000), missed(6));
 });

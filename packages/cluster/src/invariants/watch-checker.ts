@@ -1,45 +1,51 @@
 import type { WatchCreateRequest, WatchResponse } from "@leaderlab/etcd-core";
 import type { KeyChange, KeyLog } from "./key-log.ts";
 
-/** A watcher that does not receive a change for longer than this was forgotten. */
-const patienceMs = 10_000;
+/** A watch event that has not been delivered after this long counts as lost. */
+const deliveryTimeoutMs = 10_000;
 
-/** One watcher and the changes that it must still receive, in order. */
-interface Watched {
+/** A watcher and the changes it has yet to receive, in order. */
+interface TrackedWatcher {
   readonly range: { readonly key: string; readonly rangeEnd: string };
   readonly fromRevision: number;
   readonly expected: KeyChange[];
 }
 
-/** One watch stream, as this check sees it. */
+/** Hooks through which the checker observes one watch stream. */
 export interface WatchedStream {
-  /** A watcher is requested; etcd is at this revision. */
-  asked(request: WatchCreateRequest, revision: number): void;
-  /** A message is sent; whether the consumer accepts more. */
-  reported(response: WatchResponse, takesMore: boolean): void;
-  canceled(watchId: bigint): void;
-  /** The consumer accepts messages again. */
-  resumed(): void;
+  /** Called when a watch is requested, with etcd's current revision. */
+  onCreate(request: WatchCreateRequest, revision: number): void;
+  /**
+   * Called when a response is sent. `acceptsMore` is false if the consumer applies backpressure.
+   */
+  onResponse(response: WatchResponse, acceptsMore: boolean): void;
+  onCancel(watchId: bigint): void;
+  /** Called when the consumer releases its backpressure. */
+  onResume(): void;
   close(): void;
 }
 
 interface Stream {
-  readonly watchers: Map<bigint, Watched>;
+  readonly watchers: Map<bigint, TrackedWatcher>;
   isBehind: boolean;
 }
 
 /**
- * Compares the events that watchers of the election's keys receive with the actual changes. A consumer that does not
- * accept messages is ignored until it does; so are watchers with filters, and those that start before this check.
+ * Compares the events delivered to watchers of election keys with the changes that actually
+ * happened. Watchers that use filters or predate the checker are skipped, as are consumers while
+ * they apply backpressure.
  */
 export class WatchChecker {
   readonly #log: KeyLog;
   readonly #report: (message: string) => void;
   readonly #streams = new Set<Stream>();
-  /** Events sent in this turn: the changes themselves may be reported only after it. */
-  #reported: { readonly watched: Watched; readonly response: WatchResponse }[] = [];
-  /** Watchers that are still to receive something. */
-  readonly #waiting = new Set<{ readonly stream: Stream; readonly watched: Watched }>();
+  /**
+   * Responses sent during the current request. They are compared afterwards, because the key log
+   * may learn of the same changes later.
+   */
+  #sent: { readonly watched: TrackedWatcher; readonly response: WatchResponse }[] = [];
+  /** Watchers with undelivered events. */
+  readonly #waiting = new Set<{ readonly stream: Stream; readonly watched: TrackedWatcher }>();
 
   constructor(log: KeyLog, report: (message: string) => void) {
     this.#log = log;
@@ -47,38 +53,38 @@ export class WatchChecker {
     log.onChange((change) => this.#expect(change));
   }
 
-  /** A new process has other streams. */
+  /** Discards all streams, as when etcd restarts. */
   forget(): void {
     this.#streams.clear();
     this.#waiting.clear();
-    this.#reported = [];
+    this.#sent = [];
   }
 
-  /** A stream opens. `prefix` is that of the election's keys. */
+  /** Starts tracking a new stream. `prefix` is the election's key prefix. */
   open(prefix: string): WatchedStream {
     const stream: Stream = { watchers: new Map(), isBehind: false };
     this.#streams.add(stream);
-    let asked: Watched | undefined;
+    let requested: TrackedWatcher | undefined;
     return {
-      asked: (request, revision) => {
-        asked = this.#watchedBy(request, revision, prefix);
+      onCreate: (request, revision) => {
+        requested = this.#createWatcher(request, revision, prefix);
       },
-      reported: (response, takesMore) => {
+      onResponse: (response, acceptsMore) => {
         const { watchId, created, canceled } = response;
-        stream.isBehind = !takesMore;
-        if (created && !canceled && asked !== undefined) {
-          stream.watchers.set(watchId, asked);
-          if (asked.expected.length > 0) this.#waiting.add({ stream, watched: asked });
+        stream.isBehind = !acceptsMore;
+        if (created && !canceled && requested !== undefined) {
+          stream.watchers.set(watchId, requested);
+          if (requested.expected.length > 0) this.#waiting.add({ stream, watched: requested });
         }
-        if (created) asked = undefined;
+        if (created) requested = undefined;
         const watched = stream.watchers.get(watchId);
         if (watched !== undefined && response.events.length > 0) {
-          this.#reported.push({ watched, response });
+          this.#sent.push({ watched, response });
         }
         if (canceled) stream.watchers.delete(watchId);
       },
-      canceled: (watchId) => stream.watchers.delete(watchId),
-      resumed: () => {
+      onCancel: (watchId) => stream.watchers.delete(watchId),
+      onResume: () => {
         stream.isBehind = false;
       },
       close: () => {
@@ -88,11 +94,11 @@ export class WatchChecker {
     };
   }
 
-  /** At the end of a turn of etcd: compares the sent events with the expected ones. */
+  /** Compares the delivered events with the expected ones. Called after each request. */
   settle(nowMs: number): void {
-    if (this.#reported.length > 0) {
-      for (const { watched, response } of this.#reported) this.#compare(watched, response);
-      this.#reported = [];
+    if (this.#sent.length > 0) {
+      for (const { watched, response } of this.#sent) this.#compare(watched, response);
+      this.#sent = [];
     }
     if (this.#waiting.size === 0) return;
     for (const waiting of this.#waiting) {
@@ -100,7 +106,7 @@ export class WatchChecker {
       const [first] = watched.expected;
       if (first === undefined || ![...stream.watchers.values()].includes(watched)) {
         this.#waiting.delete(waiting);
-      } else if (!stream.isBehind && nowMs - first.atMs > patienceMs) {
+      } else if (!stream.isBehind && nowMs - first.atMs > deliveryTimeoutMs) {
         this.#waiting.delete(waiting);
         this.#report(
           `a watcher of ${watched.range.key} did not receive revision ${first.revision}`,
@@ -109,7 +115,11 @@ export class WatchChecker {
     }
   }
 
-  #watchedBy(request: WatchCreateRequest, revision: number, prefix: string): Watched | undefined {
+  #createWatcher(
+    request: WatchCreateRequest,
+    revision: number,
+    prefix: string,
+  ): TrackedWatcher | undefined {
     const { key, rangeEnd = "", startRevision = 0, withoutPuts, withoutDeletes } = request;
     if (!key.startsWith(prefix) || withoutPuts || withoutDeletes) return undefined;
     const fromRevision = startRevision === 0 ? revision + 1 : startRevision;
@@ -129,7 +139,7 @@ export class WatchChecker {
     }
   }
 
-  #compare({ range, expected }: Watched, { events }: WatchResponse): void {
+  #compare({ range, expected }: TrackedWatcher, { events }: WatchResponse): void {
     for (const { type, kv } of events) {
       const next = expected.shift();
       if (next !== undefined && next.revision === kv.modRevision && next.type === type) continue;
@@ -143,7 +153,7 @@ export class WatchChecker {
   }
 }
 
-function covers({ key, rangeEnd }: Watched["range"], found: string): boolean {
+function covers({ key, rangeEnd }: TrackedWatcher["range"], found: string): boolean {
   if (rangeEnd === "") return found === key;
   return found >= key && (rangeEnd === "\0" || found < rangeEnd);
 }

@@ -3,23 +3,23 @@ import type { Timeline } from "../timeline/timeline.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { ClosedWindow, WindowName } from "../timeline/window-table.ts";
 
-interface KeptWindow {
+interface OpenWindow {
   readonly window: WindowName;
   readonly nodes: Set<string>;
   readonly sinceMs: number;
 }
 
-/** The current windows of a cluster. */
+/** Tracks the windows (see `WindowName`) of a cluster. */
 export interface WindowObserver {
-  /** The open ones, with their duration so far. */
+  /** Returns the open windows, with their duration so far. */
   open(): readonly ClosedWindow[];
-  /** Stops observing; open windows then stay open. */
+  /** Stops observing. Windows that are open stay open. */
   stop(): void;
 }
 
-interface Life {
-  /** Its node's place among all, in the order in which they first appeared. */
-  readonly place: number;
+interface ProcessState {
+  /** The order in which the node first appeared on the timeline. */
+  readonly order: number;
   isServing: boolean;
   isElected: boolean;
   isPaused: boolean;
@@ -27,108 +27,113 @@ interface Life {
   lease: string;
 }
 
-/** Reports on the timeline when a window opens and closes, with its duration. */
+/** Appends `windowOpened` and `windowClosed` events to the timeline as the nodes' states change. */
 export function observeWindows(timeline: Timeline, clock: Clock): WindowObserver {
-  const lives = new Map<string, Life>();
-  const open = new Map<string, KeptWindow>();
-  const serving = new ServingNodes(lives);
+  const processes = new Map<string, ProcessState>();
+  const open = new Map<string, OpenWindow>();
+  const serving = new ServingNodes(processes);
   let hasServed = false;
-  /** The node of the last event. */
+  /** The node that the current event is about. */
   let changed = "";
-  const be = (key: string, window: WindowName, nodes: readonly string[], isOpen: boolean) => {
+  const setWindow = (
+    key: string,
+    window: WindowName,
+    nodes: readonly string[],
+    isOpen: boolean,
+  ) => {
     const known = open.get(key);
     if (isOpen && known === undefined) {
       open.set(key, { window, nodes: new Set(nodes), sinceMs: clock.now() });
       timeline.append({ kind: "windowOpened", window, nodes: [...nodes] });
     } else if (isOpen) {
-      // Only the last event's node can be new.
+      // Only the node that just changed can have joined the window.
       if (nodes.includes(changed)) known?.nodes.add(changed);
     } else if (known !== undefined) {
       open.delete(key);
-      timeline.append({ kind: "windowClosed", ...untilNow(known) });
+      timeline.append({ kind: "windowClosed", ...closeNow(known) });
     }
   };
-  const untilNow = ({ window, nodes, sinceMs }: KeptWindow): ClosedWindow => {
+  const closeNow = ({ window, nodes, sinceMs }: OpenWindow): ClosedWindow => {
     return { window, nodes: [...nodes], durationMs: Math.round(clock.now() - sinceMs) };
   };
   const stop = timeline.onEvent((event) => {
-    if (!follow(event, lives)) return;
+    if (!applyEvent(event, processes)) return;
     const { node } = event;
     changed = node;
-    const life = lives.get(node);
-    serving.note(node, life?.isServing === true && !life.isPaused);
+    const process = processes.get(node);
+    serving.update(node, process?.isServing === true && !process.isPaused);
     const { names } = serving;
     hasServed ||= names.length > 0;
-    be("overlap", "overlap", names, names.length > 1);
-    be("noLeader", "noLeader", [], hasServed && names.length === 0);
-    const hasNoKey = life?.isElected === true && !life.hasKey;
-    be(`leader ${node}`, "leaderWithoutKey", [node], hasNoKey);
+    setWindow("overlap", "overlap", names, names.length > 1);
+    setWindow("noLeader", "noLeader", [], hasServed && names.length === 0);
+    const hasNoKey = process?.isElected === true && !process.hasKey;
+    setWindow(`leader ${node}`, "leaderWithoutKey", [node], hasNoKey);
   });
-  return { open: () => [...open.values()].map(untilNow), stop };
+  return { open: () => [...open.values()].map(closeNow), stop };
 }
 
-/** The nodes that serve, in the order in which nodes first appeared. */
+/** The nodes that are currently serving, in order of first appearance. */
 class ServingNodes {
   readonly names: string[] = [];
-  readonly #lives: ReadonlyMap<string, Life>;
+  readonly #processes: ReadonlyMap<string, ProcessState>;
 
-  constructor(lives: ReadonlyMap<string, Life>) {
-    this.#lives = lives;
+  constructor(processes: ReadonlyMap<string, ProcessState>) {
+    this.#processes = processes;
   }
 
-  note(name: string, isServing: boolean): void {
+  update(name: string, isServing: boolean): void {
     const at = this.names.indexOf(name);
     if (at >= 0 === isServing) return;
     if (isServing) {
-      const next = this.names.findIndex((other) => this.#place(other) > this.#place(name));
+      const next = this.names.findIndex((other) => this.#order(other) > this.#order(name));
       this.names.splice(next < 0 ? this.names.length : next, 0, name);
     } else this.names.splice(at, 1);
   }
 
-  #place(name: string): number {
-    return this.#lives.get(name)?.place ?? 0;
+  #order(name: string): number {
+    return this.#processes.get(name)?.order ?? 0;
   }
 }
 
-/** Whether the event changed a node's state. */
-function follow(
+/** Applies an event to `processes`. Returns true if it may have opened or closed a window. */
+function applyEvent(
   event: TimelineEvent,
-  lives: Map<string, Life>,
+  processes: Map<string, ProcessState>,
 ): event is TimelineEvent & { readonly node: string } {
   if (!("node" in event)) return false;
-  const life = lives.get(event.node) ?? newLife(lives.size);
-  lives.set(event.node, life);
+  const process = processes.get(event.node) ?? newProcessState(processes.size);
+  processes.set(event.node, process);
   switch (event.kind) {
     case "nodeStarted":
     case "killed":
     case "exited":
-      lives.set(event.node, newLife(life.place));
+      processes.set(event.node, newProcessState(process.order));
       return true;
     case "campaigning":
-      life.lease = event.lease;
-      life.hasKey = true;
+      process.lease = event.lease;
+      process.hasKey = true;
       return false;
     case "elected":
-      life.isElected = true;
+      process.isElected = true;
       return true;
     case "state":
-      life.isServing = event.state === "SERVER_ACTIVE";
+      process.isServing = event.state === "SERVER_ACTIVE";
       return true;
     case "leaseExpired":
-      if (event.lease !== life.lease) return false;
-      life.hasKey = false;
+      if (event.lease !== process.lease) return false;
+      process.hasKey = false;
       return true;
     default:
-      return pauseOrResume(event.kind, life);
+      return pauseOrResume(event.kind, process);
   }
 }
 
-function pauseOrResume(kind: string, life: Life): boolean {
+function pauseOrResume(kind: string, process: ProcessState): boolean {
   if (kind !== "paused" && kind !== "resumed") return false;
-  life.isPaused = kind === "paused";
+  process.isPaused = kind === "paused";
   return true;
 }
 
-function newLife(place: number): Life {
-  return { place, isServing: false, isElected: false, isPaused: false, hasKey: false, lease: "" };
+function newProcessState(order: number): ProcessState {
+  return { order, isServing: false, isElected: false, isPaused: false, hasKey: false, lease: "" };
 }

@@ -13,43 +13,43 @@ import type { OptionTable } from "@leaderlab/options";
 import { checkOptions } from "@leaderlab/options";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
 
-/** How a peer is started. */
+/** Options for `startPeer`. */
 export interface PeerOptions {
-  /** Default: alice. */
+  /** The peer's name. Default: alice. */
   readonly name?: string;
   readonly clock: Clock;
   readonly random: Random;
-  /** Where its files go; the caller removes it. */
+  /** The folder for the peer's files, which the caller must remove. */
   readonly folder: string;
-  /** The network that the cluster is given, too. */
+  /** The payment network, which must be the same one that the cluster uses. */
   readonly lightning: LightningNetwork;
-  /** Default: free ones. */
+  /** The gRPC port. Like `restPort`, it defaults to a free port. */
   readonly rpcPort?: number;
   readonly restPort?: number;
-  /** More flags of lnd, such as `--accept-keysend`. */
+  /** Extra lnd flags, such as `--accept-keysend`. */
   readonly flags?: readonly string[];
 }
 
-/** A node outside of the cluster: it pays the cluster's nodes and is paid by them. */
+/** A Lightning node outside the cluster, which can pay and be paid by the cluster. */
 export interface Peer extends AsyncDisposable {
   readonly name: string;
   readonly rpcAddress: string;
   readonly restAddress: string;
   readonly tlsCertPath: string;
   readonly macaroonPath: string;
-  /** In hexadecimal. */
+  /** The hex-encoded admin macaroon. */
   readonly adminMacaroon: string;
-  /** A client of its gRPC. It connects at the first call; the caller closes it. */
+  /** Creates a gRPC client for the peer. It connects lazily, and the caller must close it. */
   connect(): RpcClient;
   stop(): Promise<void>;
 }
 
-/** How long its process may take to stop before it is killed. */
+/** The grace period before a stopping peer is killed. */
 const stopLimitMs = 1000;
 
 /**
- * Starts a node with a wallet and a file of its own, which takes part in no election, and waits until it serves.
- * Rejects with ListenError when a port is taken, with the node's last words when it ends before it serves.
+ * Starts a standalone node with its own wallet and database, and waits until it is serving. Rejects
+ * with a ListenError if a port is in use, or with the node's exit message if it exits first.
  */
 export async function startPeer(options: PeerOptions): Promise<Peer> {
   checkOptions("startPeer", options, peerOptionTable);
@@ -75,7 +75,7 @@ export async function startPeer(options: PeerOptions): Promise<Peer> {
   });
   const stop = async () => {
     const timer = clock.setTimer(stopLimitMs, () => void node.kill());
-    // On a clock that is stopped or slow nothing comes to a graceful end.
+    // A graceful stop would not finish on a paused or slow clock.
     await ("speed" in clock && Number(clock.speed) < 1 ? node.kill() : node.stop());
     timer.cancel();
   };

@@ -3,16 +3,16 @@ import type { AttemptChange, Channel, Ledger, LedgerEvent } from "@leaderlab/led
 import { clusterName, type LabNode } from "@leaderlab/lnd-sim";
 import { lightning } from "@leaderlab/proto/lnd";
 import type { Cluster } from "../cluster/running-cluster.ts";
-import type { ChannelBalances } from "../timeline/state/money-event.ts";
-import { askNode } from "./ask-node.ts";
+import type { ChannelBalances } from "../timeline/state/ledger-events.ts";
+import { callNode } from "./call-node.ts";
 
 type Recorder = Pick<Cluster, "timeline" | "clock">;
-type NameOf = (identity: string) => string;
+type NameResolver = (identity: string) => string;
 
-/** A payment has failed when its payer makes no further attempt for this long. */
+/** A payment counts as failed if the payer does not retry within this time. */
 const retryMs = 500;
 
-/** Puts channels, their balances, payments with their routes, and blocks on the timeline from now on. */
+/** Starts recording channels, balances, payments, routes and blocks on the timeline. */
 export async function watchLedger(
   ledger: Ledger,
   cluster: Recorder,
@@ -20,26 +20,29 @@ export async function watchLedger(
 ): Promise<void> {
   const names = new Map<string, string>();
   for (const peer of peers) {
-    const info = await askNode(peer, (client, settings) =>
+    const info = await callNode(peer, (client, settings) =>
       client.unary(lightning.methods.GetInfo, {}, settings),
     );
     names.set(info.identity_pubkey, peer.name);
   }
   // The nodes of the cluster share one identity. A route may also name a key that is not on the network.
-  const nameOf = (identity: string) =>
+  const resolveName = (identity: string) =>
     names.get(identity) ?? (ledger.nodeOf(identity) ? clusterName : identity.slice(0, 8));
-  ledger.onEvent = recordChanges(cluster, nameOf);
-  ledger.payments.onChange = recordPayments(cluster, nameOf);
+  ledger.onEvent = recordChanges(cluster, resolveName);
+  ledger.payments.onChange = recordPayments(cluster, resolveName);
   ledger.onClosing = (channel) => {
     if (channel.closing === undefined) return;
     const { by, isForced } = channel.closing;
-    cluster.timeline.append({ kind: "channelClosed", by: nameOf(by), isForced });
+    cluster.timeline.append({ kind: "channelClosed", by: resolveName(by), isForced });
     ledger.onEvent({ kind: "channel", change: "CHANNEL_UPDATE", channel });
   };
 }
 
-/** The ledger reports each small step to each node. What happens in one go becomes one event. */
-function recordChanges({ timeline }: Recorder, nameOf: NameOf): (event: LedgerEvent) => void {
+/** Coalesces the ledger's fine-grained changes into one timeline event per microtask. */
+function recordChanges(
+  { timeline }: Recorder,
+  resolveName: NameResolver,
+): (event: LedgerEvent) => void {
   const recorded = new WeakMap<Channel, ChannelBalances>();
   const changed = new Set<Channel>();
   const nothingMined = { blocks: 0, height: 0, transactions: 0 };
@@ -48,7 +51,7 @@ function recordChanges({ timeline }: Recorder, nameOf: NameOf): (event: LedgerEv
     if (mined.blocks > 0) timeline.append({ kind: "blocksMined", ...mined });
     mined = nothingMined;
     for (const channel of changed) {
-      const [before, now] = [recorded.get(channel), balancesOf(channel, nameOf)];
+      const [before, now] = [recorded.get(channel), getBalances(channel, resolveName)];
       if (JSON.stringify(before) === JSON.stringify(now)) continue;
       recorded.set(channel, now);
       const hasOpened = now.status === "open" && before?.status !== "open";
@@ -71,56 +74,59 @@ function recordChanges({ timeline }: Recorder, nameOf: NameOf): (event: LedgerEv
   };
 }
 
-const satoshisOf = (msat: bigint) => Number(msat / 1000n);
+const toSatoshis = (msat: bigint) => Number(msat / 1000n);
 
-function balancesOf(channel: Channel, nameOf: NameOf): ChannelBalances {
+function getBalances(channel: Channel, resolveName: NameResolver): ChannelBalances {
   const { point, funder, fundee, capacity } = channel.terms;
   const { localMsat, remoteMsat, unsettledMsat } = channel.viewOf(funder);
   return {
     channelPoint: `${point.txid}:${point.index}`,
     status: channel.status,
-    from: nameOf(funder),
-    to: nameOf(fundee),
+    from: resolveName(funder),
+    to: resolveName(fundee),
     capacity: Number(capacity),
-    fromBalance: satoshisOf(localMsat),
-    toBalance: satoshisOf(remoteMsat),
-    inFlight: satoshisOf(unsettledMsat),
+    fromBalance: toSatoshis(localMsat),
+    toBalance: toSatoshis(remoteMsat),
+    inFlight: toSatoshis(unsettledMsat),
   };
 }
 
-/** The ledger knows attempts; several can make one payment. */
+/** Groups the ledger's payment attempts into payments, and records those on the timeline. */
 function recordPayments(
   { timeline, clock }: Recorder,
-  nameOf: NameOf,
+  resolveName: NameResolver,
 ): (change: AttemptChange) => void {
-  /** Also those of a scenario's steps, which record their beginning and their end themselves. */
-  const underWay = new Set<string>();
-  const own = new Map<string, { attempts: number; givingUp?: Timer }>();
+  /**
+   * The in-flight payments, including those of scenario steps, which record their own start and
+   * end.
+   */
+  const inFlightPayments = new Set<string>();
+  const tracked = new Map<string, { attempts: number; failureTimer?: Timer }>();
   timeline.onEvent((event) => {
-    if (event.kind === "paymentSent") underWay.add(event.payment);
-    if (event.kind === "paymentEnded") underWay.delete(event.payment);
+    if (event.kind === "paymentSent") inFlightPayments.add(event.payment);
+    if (event.kind === "paymentEnded") inFlightPayments.delete(event.payment);
   });
   const end = (payment: string, isSettled: boolean) => {
-    own.delete(payment);
+    tracked.delete(payment);
     timeline.append({ kind: "paymentEnded", payment, isSettled });
   };
   const begin = (payment: string, { from, whole, route: { hops, totalMsat } }: AttemptChange) => {
     const last = hops.at(-1);
     if (last === undefined) return;
-    if (!underWay.has(payment)) {
-      own.set(payment, { attempts: 0 });
-      const satoshis = satoshisOf(whole?.amountMsat ?? last.forwardMsat);
+    if (!inFlightPayments.has(payment)) {
+      tracked.set(payment, { attempts: 0 });
+      const satoshis = toSatoshis(whole?.amountMsat ?? last.forwardMsat);
       timeline.append({
         kind: "paymentSent",
         payment,
-        from: nameOf(from),
-        to: nameOf(last.to),
+        from: resolveName(from),
+        to: resolveName(last.to),
         satoshis,
       });
     }
-    const route = [from, ...hops.map(({ to }) => to)].map(nameOf);
+    const route = [from, ...hops.map(({ to }) => to)].map(resolveName);
     const amounts = {
-      satoshis: satoshisOf(last.forwardMsat),
+      satoshis: toSatoshis(last.forwardMsat),
       feeMsat: Number(totalMsat - last.forwardMsat),
     };
     timeline.append({ kind: "paymentRouted", payment, route, ...amounts });
@@ -129,12 +135,12 @@ function recordPayments(
     const { status } = change;
     const { hash } = change.whole ?? change;
     if (status === "sent") begin(hash, change);
-    const payment = own.get(hash);
+    const payment = tracked.get(hash);
     if (payment === undefined) return;
-    payment.givingUp?.cancel();
+    payment.failureTimer?.cancel();
     payment.attempts += status === "sent" ? 1 : -1;
     if (payment.attempts > 0) return;
     if (status === "settled") end(hash, true);
-    else payment.givingUp = clock.setTimer(retryMs, () => end(hash, false));
+    else payment.failureTimer = clock.setTimer(retryMs, () => end(hash, false));
   };
 }

@@ -4,8 +4,9 @@ import type { Timeline } from "../timeline/timeline.ts";
 import type { Peer } from "./peer.ts";
 
 /**
- * Puts the payments that peers send while `isWanted` on the timeline, until the peers end. It also sees those in a lab
- * without channels, which do not pass the ledger. Never rejects.
+ * Records the payments that peers send on the timeline, for as long as the peers run and whenever
+ * `isWanted` returns true. This also covers labs without channels, whose payments bypass the
+ * ledger. Never rejects.
  */
 export async function watchPayments(
   timeline: Timeline,
@@ -16,7 +17,7 @@ export async function watchPayments(
   const watched = peers.map(async (peer) => {
     const client = peer.connect();
     const settings = { metadata: { macaroon: peer.adminMacaroon } };
-    const underWay = new Set<string>();
+    const inFlightPayments = new Set<string>();
     try {
       const { identity_pubkey } = await client.unary(lightning.methods.GetInfo, {}, settings);
       names.set(identity_pubkey, peer.name);
@@ -25,10 +26,10 @@ export async function watchPayments(
         const route = htlcs.find((htlc) => htlc.status === "IN_FLIGHT")?.route;
         if (status !== "IN_FLIGHT") {
           const isSettled = status === "SUCCEEDED";
-          const isKnown = underWay.delete(payment);
+          const isKnown = inFlightPayments.delete(payment);
           if (isKnown) timeline.append({ kind: "paymentEnded", payment, isSettled });
-        } else if (route && !underWay.has(payment) && isWanted()) {
-          underWay.add(payment);
+        } else if (route && !inFlightPayments.has(payment) && isWanted()) {
+          inFlightPayments.add(payment);
           // The nodes of the cluster share one identity.
           const to = names.get(route.hops.at(-1)?.pub_key ?? "") ?? clusterName;
           const satoshis = Number(value_sat);
@@ -36,7 +37,7 @@ export async function watchPayments(
         }
       }
     } catch {
-      // The peer has ended, and its payments with it.
+      // The peer has stopped, so there are no more payments to track.
     } finally {
       client.close();
     }

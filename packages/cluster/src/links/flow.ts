@@ -4,8 +4,7 @@ import { resetSocket } from "@leaderlab/leader-proxy/reset-socket";
 import type { Direction } from "../faults/index.ts";
 import type { ConnectionToxics, LinkToxics } from "./link-toxics.ts";
 
-/** What one direction of a connection needs. */
-export interface FlowParts {
+export interface FlowOptions {
   readonly direction: Direction;
   readonly source: Socket;
   readonly sink: Socket;
@@ -15,40 +14,40 @@ export interface FlowParts {
   /** Filters the received bytes; default: all pass. */
   readonly filter?: ((bytes: Buffer) => Buffer[]) | undefined;
   readonly onBytes: (bytes: number) => void;
-  /** A toxic resets the connection. */
+  /** Called when a toxic resets the connection. */
   readonly onReset: () => void;
 }
 
-/** Something in transit: bytes, the end of the source (its FIN), or its reset. */
+/** A queued item: data, the source's FIN, or its RST. */
 interface Entry {
-  readonly what: Buffer | "end" | "reset";
-  /** When it is forwarded; undefined until that is known. */
+  readonly payload: Buffer | "end" | "reset";
+  /** When to forward the item. Undefined until the toxics have decided. */
   dueMs: number | undefined;
-  /** The time before the toxics changed: a change never delays it further. */
+  /** The due time before the toxics last changed. A change never delays an item beyond it. */
   formerDueMs: number;
 }
 
-/** While this much is waiting, the source is not read, as with a receiver that does not read. */
+/** Above this many queued bytes, the source is paused to apply backpressure. */
 const maxWaitingBytes = 256 * 1024;
 
 /**
- * One direction of a connection. Without toxics, bytes are forwarded in the same turn; with toxics, they wait in order,
- * each until it is due. Back-pressure from the sink reaches the source.
+ * One direction of a relayed connection. Without toxics, bytes are forwarded synchronously. With
+ * toxics, they are queued in order until due. Backpressure propagates from the sink to the source.
  */
 export class Flow {
-  readonly #parts: FlowParts;
+  readonly #options: FlowOptions;
   readonly #waiting: Entry[] = [];
   #waitingBytes = 0;
   #lastDueMs = 0;
   #timer: Timer | undefined;
   #isBlocked = false;
-  #isOver = false;
+  #isClosed = false;
 
-  constructor(parts: FlowParts) {
-    this.#parts = parts;
-    const { source, sink, filter } = parts;
+  constructor(options: FlowOptions) {
+    this.#options = options;
+    const { source, sink, filter } = options;
     source.on("data", (bytes: Buffer) => {
-      parts.onBytes(bytes.length);
+      options.onBytes(bytes.length);
       for (const part of filter?.(bytes) ?? [bytes]) this.send(part);
     });
     source.on("end", () => this.#push("end"));
@@ -67,12 +66,12 @@ export class Flow {
   /** Sends bytes as if they came from the source. */
   send(bytes: Buffer): void {
     if (bytes.length === 0) return;
-    const { judges, direction } = this.#parts;
+    const { judges, direction } = this.#options;
     this.#push(judges.change(direction, bytes));
-    if (this.#waitingBytes > maxWaitingBytes) this.#parts.source.pause();
+    if (this.#waitingBytes > maxWaitingBytes) this.#options.source.pause();
   }
 
-  /** The toxics have changed: everything that waits is judged again. */
+  /** Re-evaluates all queued items after the toxics have changed. */
   rejudge(): void {
     this.#lastDueMs = 0;
     for (const entry of this.#waiting) {
@@ -82,34 +81,34 @@ export class Flow {
     this.#run();
   }
 
-  #push(what: Entry["what"]): void {
-    if (this.#isOver) return;
-    if (this.#waiting.length === 0 && !this.#isBlocked && this.#parts.toxics.isEmpty) {
-      this.#pass(what);
+  #push(payload: Entry["payload"]): void {
+    if (this.#isClosed) return;
+    if (this.#waiting.length === 0 && !this.#isBlocked && this.#options.toxics.isEmpty) {
+      this.#pass(payload);
       return;
     }
-    this.#waiting.push({ what, dueMs: undefined, formerDueMs: Number.POSITIVE_INFINITY });
-    if (typeof what !== "string") this.#waitingBytes += what.length;
+    this.#waiting.push({ payload, dueMs: undefined, formerDueMs: Number.POSITIVE_INFINITY });
+    if (typeof payload !== "string") this.#waitingBytes += payload.length;
     this.#run();
   }
 
-  #pass(what: Entry["what"]): void {
-    const { sink } = this.#parts;
-    if (what === "end") sink.end();
-    else if (what === "reset") resetSocket(sink);
-    else if (!sink.write(what)) this.#block();
+  #pass(payload: Entry["payload"]): void {
+    const { sink } = this.#options;
+    if (payload === "end") sink.end();
+    else if (payload === "reset") resetSocket(sink);
+    else if (!sink.write(payload)) this.#block();
   }
 
   #block(): void {
     this.#isBlocked = true;
-    this.#parts.source.pause();
+    this.#options.source.pause();
   }
 
   #run(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
-    if (this.#isOver || !this.#judgeWaiting()) return;
-    const { clock, source } = this.#parts;
+    if (this.#isClosed || !this.#judgeWaiting()) return;
+    const { clock, source } = this.#options;
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
       if (next.dueMs === undefined || this.#isBlocked) break;
       const leftMs = next.dueMs - clock.now();
@@ -118,26 +117,29 @@ export class Flow {
         break;
       }
       this.#waiting.shift();
-      if (typeof next.what !== "string") this.#waitingBytes -= next.what.length;
-      this.#pass(next.what);
+      if (typeof next.payload !== "string") this.#waitingBytes -= next.payload.length;
+      this.#pass(next.payload);
     }
     if (!this.#isBlocked && this.#waitingBytes <= maxWaitingBytes / 2) source.resume();
   }
 
-  /** Decides when each entry is due, up to the first that is held; false when the connection must be reset. */
+  /**
+   * Computes the due time of each entry, up to the first one that is held. Returns false if the
+   * connection was reset.
+   */
   #judgeWaiting(): boolean {
-    const { clock, toxics, judges, direction } = this.#parts;
+    const { clock, toxics, judges, direction } = this.#options;
     const nowMs = clock.now();
     for (const entry of this.#waiting) {
       if (entry.dueMs !== undefined) continue;
-      const byteLength = typeof entry.what === "string" ? 0 : entry.what.length;
+      const byteLength = typeof entry.payload === "string" ? 0 : entry.payload.length;
       const verdict = judges.judge({ direction, byteLength, nowMs });
       if (verdict === "hold") break;
       if (verdict === "reset") {
-        this.#parts.onReset();
+        this.#options.onReset();
         return false;
       }
-      const closeMs = entry.what === "end" ? toxics.closeDelayMs(direction) : 0;
+      const closeMs = entry.payload === "end" ? toxics.closeDelayMs(direction) : 0;
       const delayMs = (typeof verdict === "object" ? verdict.delayMs : 0) + closeMs;
       entry.dueMs = Math.max(this.#lastDueMs, Math.min(nowMs + delayMs, entry.formerDueMs));
       this.#lastDueMs = entry.dueMs;
@@ -152,7 +154,7 @@ export class Flow {
   }
 
   #finish(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#timer?.cancel();
     this.#drop();
   }

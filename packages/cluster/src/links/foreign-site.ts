@@ -3,9 +3,10 @@ import type { IncomingHttpHeaders } from "node:http";
 const loopbackNames = new Set(["localhost", "127.0.0.1", "[::1]"]);
 
 /**
- * Whether an HTTP request comes from a web page of another site, which must not control the lab on its visitor's
- * machine. Such a request has that site's Origin, or as Host a name of that site that resolves to this machine. When
- * the server listens on another address, callers from elsewhere are wanted, and the Host is not checked.
+ * Returns true if an HTTP request comes from another site's web page, which must not be able to
+ * control the lab. This is detected by a foreign Origin (CSRF) or a non-loopback Host (DNS
+ * rebinding). The Host is not checked when the server listens on a non-loopback address, since
+ * remote callers are then expected.
  */
 export function isFromForeignSite(
   { host, origin }: Pick<IncomingHttpHeaders, "host" | "origin">,

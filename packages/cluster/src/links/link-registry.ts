@@ -11,7 +11,7 @@ import type { Link } from "./link.ts";
 export class LinkRegistry {
   readonly #links: Link[] = [];
 
-  /** In the order in which they were added. */
+  /** The link names, in the order in which they were added. */
   get names(): readonly string[] {
     return this.#links.map(({ name }) => formatLinkName(name));
   }
@@ -26,22 +26,22 @@ export class LinkRegistry {
   }
 
   /** Adds a toxic to every matching link. Throws a FaultError that lists the links if none matches. */
-  addToxic({ link: meant, direction, toxic }: AppliedToxic): Undo {
-    const links = this.#links.filter(({ name }) => isLinkMeant(name, meant));
+  addToxic({ link: selector, direction, toxic }: AppliedToxic): Undo {
+    const links = this.#links.filter(({ name }) => isLinkMeant(name, selector));
     if (links.length === 0) {
       const { names } = this;
       const known = names.length === 0 ? "there are no links" : `there are ${names.join(", ")}`;
-      throw new FaultError(`unknown link ${formatLinkName(meant)}; ${known}`);
+      throw new FaultError(`unknown link ${formatLinkName(selector)}; ${known}`);
     }
-    const placed = { toxic, direction };
-    for (const link of links) link.check(placed);
-    const undos = links.map((link) => link.addToxic(placed));
+    const applied = { toxic, direction };
+    for (const link of links) link.check(applied);
+    const undos = links.map((link) => link.addToxic(applied));
     return async () => {
       for (const undo of undos) await undo();
     };
   }
 
-  /** The number of bytes that the links' relays have received. */
+  /** The total number of bytes received on all links. */
   get traffic(): number {
     return this.#links.reduce((sum, { traffic }) => sum + traffic, 0);
   }

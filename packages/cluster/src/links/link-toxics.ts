@@ -18,23 +18,23 @@ export interface DirectedToxic {
 
 /** The toxics of one link, which change while connections are open. */
 export class LinkToxics {
-  readonly #placed = new Set<DirectedToxic>();
+  readonly #applied = new Set<DirectedToxic>();
   readonly #listeners = new Set<() => void>();
 
   get isEmpty(): boolean {
-    return this.#placed.size === 0;
+    return this.#applied.size === 0;
   }
 
-  get placed(): Iterable<DirectedToxic> {
-    return this.#placed;
+  get applied(): Iterable<DirectedToxic> {
+    return this.#applied;
   }
 
-  add(placed: DirectedToxic): Undo {
-    const own = { ...placed };
-    this.#placed.add(own);
+  add(applied: DirectedToxic): Undo {
+    const own = { ...applied };
+    this.#applied.add(own);
     this.#changed();
     return () => {
-      if (this.#placed.delete(own)) this.#changed();
+      if (this.#applied.delete(own)) this.#changed();
     };
   }
 
@@ -46,23 +46,23 @@ export class LinkToxics {
     return this.#some(({ toxic }) => toxic.holdsNewConnections === true);
   }
 
-  /** How much later the end of a side arrives in that direction. */
+  /** Returns the total FIN delay in the given direction. */
   closeDelayMs(direction: Direction): number {
     let sumMs = 0;
-    for (const placed of this.#placed) {
-      if (worksIn(placed, direction)) sumMs += placed.toxic.closeDelayMs ?? 0;
+    for (const applied of this.#applied) {
+      if (appliesTo(applied, direction)) sumMs += applied.toxic.closeDelayMs ?? 0;
     }
     return sumMs;
   }
 
-  /** Calls back after each change; the returned function ends that. */
+  /** Calls `listener` after each change. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  #some(holds: (placed: DirectedToxic) => boolean): boolean {
-    return [...this.#placed].some(holds);
+  #some(predicate: (applied: DirectedToxic) => boolean): boolean {
+    return [...this.#applied].some(predicate);
   }
 
   #changed(): void {
@@ -70,7 +70,7 @@ export class LinkToxics {
   }
 }
 
-/** The toxics of a link for one connection: each has its own judge for it. */
+/** Applies a link's toxics to one connection, keeping a separate judge per toxic. */
 export class ConnectionToxics {
   readonly #toxics: LinkToxics;
   readonly #random: Random;
@@ -81,44 +81,45 @@ export class ConnectionToxics {
     this.#random = random;
   }
 
-  judge(piece: LinkChunk): Verdict {
+  judge(chunk: LinkChunk): Verdict {
     if (this.#toxics.isEmpty) return "pass";
     const verdicts: Verdict[] = [];
-    for (const placed of this.#toxics.placed) {
-      if (worksIn(placed, piece.direction)) verdicts.push(this.#judgeOf(placed)?.(piece) ?? "pass");
+    for (const applied of this.#toxics.applied) {
+      if (appliesTo(applied, chunk.direction))
+        verdicts.push(this.#getJudge(applied)?.(chunk) ?? "pass");
     }
     return strictest(verdicts);
   }
 
-  /** The bytes that enter the link. */
+  /** Applies the toxics that modify bytes. */
   change(direction: Direction, bytes: Buffer): Buffer {
     let changed = bytes;
-    for (const placed of this.#toxics.placed) {
-      const { changeBytes } = placed.toxic;
-      if (changeBytes !== undefined && worksIn(placed, direction)) {
+    for (const applied of this.#toxics.applied) {
+      const { changeBytes } = applied.toxic;
+      if (changeBytes !== undefined && appliesTo(applied, direction)) {
         changed = changeBytes(changed, this.#random);
       }
     }
     return changed;
   }
 
-  /** Whether a message is lost. */
+  /** Returns true if a toxic drops this message. */
   loses(direction: Direction, content: ChunkContent, nowMs: number): boolean {
-    for (const placed of this.#toxics.placed) {
-      if (!placed.toxic.readsContent || !worksIn(placed, direction)) continue;
-      const verdict = this.#judgeOf(placed)?.({ direction, byteLength: 0, nowMs, content });
+    for (const applied of this.#toxics.applied) {
+      if (!applied.toxic.readsContent || !appliesTo(applied, direction)) continue;
+      const verdict = this.#getJudge(applied)?.({ direction, byteLength: 0, nowMs, content });
       if (verdict === "lose") return true;
     }
     return false;
   }
 
-  #judgeOf(placed: DirectedToxic): Judge | undefined {
-    const known = this.#judges.get(placed) ?? placed.toxic.openJudge?.(this.#random);
-    if (known !== undefined) this.#judges.set(placed, known);
+  #getJudge(applied: DirectedToxic): Judge | undefined {
+    const known = this.#judges.get(applied) ?? applied.toxic.openJudge?.(this.#random);
+    if (known !== undefined) this.#judges.set(applied, known);
     return known;
   }
 }
 
-function worksIn({ direction }: DirectedToxic, way: Direction): boolean {
-  return direction === "both" || direction === way;
+function appliesTo({ direction }: DirectedToxic, actual: Direction): boolean {
+  return direction === "both" || direction === actual;
 }

@@ -7,7 +7,7 @@ export interface LinkOptions {
   readonly name: LinkName;
   readonly clock: Clock;
   readonly random: Random;
-  /** Whether its relays read messages, so that single messages of etcd's gRPC can be lost. */
+  /** Whether the relays parse etcd's gRPC traffic, which is needed to drop individual messages. */
   readonly readsGrpc: boolean;
 }
 
@@ -24,9 +24,15 @@ export class Link {
   }
 
   /** Starts another relay on this link. Rejects with Node's error (EADDRINUSE …) when the address is not available. */
-  async startRelay(place: Pick<RelayOptions, "listen" | "to">): Promise<Relay> {
+  async startRelay(addresses: Pick<RelayOptions, "listen" | "to">): Promise<Relay> {
     const { clock, random, readsGrpc } = this.#options;
-    const relay = await startRelay({ ...place, clock, random, readsGrpc, toxics: this.#toxics });
+    const relay = await startRelay({
+      ...addresses,
+      clock,
+      random,
+      readsGrpc,
+      toxics: this.#toxics,
+    });
     this.#relays.add(relay);
     return relay;
   }
@@ -37,16 +43,16 @@ export class Link {
     if (!this.#options.readsGrpc) {
       const name = formatLinkName(this.name);
       throw new FaultError(
-        `single messages of ${name} cannot be lost: it is under TLS, or not etcd's`,
+        `single messages of ${name} cannot be dropped, because the link uses TLS or does not lead to etcd`,
       );
     }
     for (const relay of this.#relays) relay.requireReadable();
   }
 
   /** Adds a toxic to every connection of the link, including open ones. */
-  addToxic(placed: DirectedToxic): Undo {
-    this.check(placed);
-    return this.#toxics.add(placed);
+  addToxic(applied: DirectedToxic): Undo {
+    this.check(applied);
+    return this.#toxics.add(applied);
   }
 
   /** The number of bytes that its relays have received. */

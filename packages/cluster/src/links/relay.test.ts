@@ -47,10 +47,10 @@ test("a free port is one that no outgoing connection takes while the relay is sh
   assert.ok(port >= 10_000 && port < 32_768, `${port}`);
 });
 
-test("a blackhole keeps connections open and carries nothing; when undone, everything arrives", async () => {
+test("a blackhole keeps connections open and is partitioned; when undone, everything arrives", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  const undo = bench.strike({ kind: "blackhole" });
+  const undo = bench.inject({ kind: "blackhole" });
   client.socket.write("from the client");
   server.socket.end("from the server");
   await bench.settled();
@@ -64,7 +64,7 @@ test("a blackhole keeps connections open and carries nothing; when undone, every
 test("corruption changes one byte of a piece, and only while it is active", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  const undo = bench.strike({ kind: "corrupt", rate: 1, direction: "toServer" });
+  const undo = bench.inject({ kind: "corrupt", rate: 1, direction: "toServer" });
   client.socket.write("aaaaaaaa");
   server.socket.write("bbbb");
   await Promise.all([server.bytes(8), client.bytes(4)]);
@@ -78,7 +78,7 @@ test("corruption changes one byte of a piece, and only while it is active", asyn
 
 test("a new connection through a blackhole is accepted and hangs; when undone, it succeeds", async () => {
   await using bench = await startRelayHarness();
-  const undo = bench.strike({ kind: "blackhole" });
+  const undo = bench.inject({ kind: "blackhole" });
   const client = await bench.open();
   client.socket.write("hello");
   await bench.settled();
@@ -92,7 +92,7 @@ test("a new connection through a blackhole is accepted and hangs; when undone, i
 test("a reset behind a blackhole reaches the other side only when the blackhole is gone", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  const undo = bench.strike({ kind: "blackhole" });
+  const undo = bench.inject({ kind: "blackhole" });
   server.socket.resetAndDestroy();
   await bench.settled();
   assert.equal(client.socket.closed, false);
@@ -103,7 +103,7 @@ test("a reset behind a blackhole reaches the other side only when the blackhole 
 test("a blackhole in one direction lets the other direction pass", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  bench.strike({ kind: "blackhole", direction: "toServer" });
+  bench.inject({ kind: "blackhole", direction: "toServer" });
   client.socket.write("lost for now");
   server.socket.write("passes");
   await client.bytes(6);
@@ -114,7 +114,7 @@ test("a blackhole in one direction lets the other direction pass", async () => {
 test("reset cuts open connections on both sides, and each new one, until it is undone", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  const undo = bench.strike({ kind: "reset" });
+  const undo = bench.inject({ kind: "reset" });
   assert.deepEqual(await Promise.all([client.closed, server.closed]), ["ECONNRESET", "ECONNRESET"]);
   assert.equal(await bench.dial().closed, "ECONNRESET");
   await undo();
@@ -124,7 +124,7 @@ test("reset cuts open connections on both sides, and each new one, until it is u
 test("latency delays each piece, and keeps their order", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  bench.strike({ kind: "latency", latencyMs: 100, direction: "toServer" });
+  bench.inject({ kind: "latency", latencyMs: 100, direction: "toServer" });
   client.socket.write("a");
   await bench.settled();
   await bench.clock.advance(60);
@@ -144,11 +144,11 @@ test("latency delays each piece, and keeps their order", async () => {
 test("what waits in a slow link passes at once when that is undone, and never later because of a second fault", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  const undo = bench.strike({ kind: "latency", latencyMs: 1000 });
+  const undo = bench.inject({ kind: "latency", latencyMs: 1000 });
   client.socket.write("a");
   await bench.settled();
   await bench.clock.advance(900);
-  bench.strike({ kind: "latency", latencyMs: 50 });
+  bench.inject({ kind: "latency", latencyMs: 50 });
   await bench.clock.advance(100);
   await server.bytes(1);
   client.socket.write("b");
@@ -161,7 +161,7 @@ test("what waits in a slow link passes at once when that is undone, and never la
 test("limited bandwidth passes this many bytes a second", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  bench.strike({ kind: "bandwidth", bytesPerSecond: 100 });
+  bench.inject({ kind: "bandwidth", bytesPerSecond: 100 });
   for (const part of ["0123456789", "abcdefghij"]) {
     client.socket.write(part);
     await bench.settled();
@@ -178,7 +178,7 @@ test("limited bandwidth passes this many bytes a second", async () => {
 test("a slow close keeps a finished connection open for a while", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  bench.strike({ kind: "slowClose", delayMs: 500 });
+  bench.inject({ kind: "slowClose", delayMs: 500 });
   server.socket.end("bye");
   await client.bytes(3);
   await bench.settled();
@@ -189,10 +189,10 @@ test("a slow close keeps a finished connection open for a while", async () => {
   await client.ended;
 });
 
-test("a link that carries nothing slows the sender down: its buffer is limited, and nothing is lost", async () => {
+test("a link that is partitioned slows the sender down: its buffer is limited, and nothing is lost", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
-  const undo = bench.strike({ kind: "blackhole" });
+  const undo = bench.inject({ kind: "blackhole" });
   const bytes = 64 * 1024 * 1024;
   client.socket.end(Buffer.alloc(bytes));
   await bench.settled();
@@ -215,7 +215,7 @@ test("a receiver that does not read slows the sender down, even without a fault"
 
 test("a toxic that needs message contents is refused on a link that cannot read them", async () => {
   await using bench = await startRelayHarness();
-  assert.throws(() => bench.strike({ kind: "dropWatchEvents" }), {
+  assert.throws(() => bench.inject({ kind: "dropWatchEvents" }), {
     name: "FaultError",
     message: /does not read messages: it is under TLS/,
   });
@@ -223,7 +223,7 @@ test("a toxic that needs message contents is refused on a link that cannot read 
 
 test("a relay counts its connections and bytes, and resets both sides when it stops", async () => {
   await using bench = await startRelayHarness();
-  bench.strike({ kind: "slowClose", delayMs: 0 });
+  bench.inject({ kind: "slowClose", delayMs: 0 });
   const { client, server } = await connected(bench);
   client.socket.write("abc");
   server.socket.write("de");

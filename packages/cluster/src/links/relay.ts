@@ -9,22 +9,25 @@ export interface RelayOptions {
   readonly clock: Clock;
   /** Randomness for toxics. */
   readonly random: Random;
-  /** Default: a free port of 127.0.0.1. */
+  /** The address to listen on. Default: a free port on 127.0.0.1. */
   readonly listen?: Address;
-  /** The target of connections; called for each one. */
+  /** Returns the upstream address. Called for each connection. */
   readonly to: () => Address;
-  /** The toxics, if several relays share a link; default: its own. */
+  /** Toxics shared with other relays of the same link. Default: a private set. */
   readonly toxics?: LinkToxics;
-  /** Whether it reads messages, so that single messages of etcd's gRPC can be lost; default false. Not with TLS. */
+  /**
+   * Whether to parse etcd's gRPC traffic, which is needed to drop individual messages. This does
+   * not work over TLS. Default: false.
+   */
   readonly readsGrpc?: boolean;
 }
 
 /**
- * A link between real sockets: it listens where the server seems to be, and forwards everything immediately, unless
- * there is a toxic. Ends and resets of one side reach the other as such.
+ * A TCP proxy that forwards traffic unchanged unless a toxic is active. FINs and RSTs are
+ * propagated as such.
  */
 export interface Relay extends AsyncDisposable {
-  /** The address for clients. The port stays the same while it is shut. */
+  /** The address that clients connect to. The port stays the same across `shut` and `open`. */
   readonly address: Address;
   /** The number of connections. */
   readonly connections: number;
@@ -34,24 +37,35 @@ export interface Relay extends AsyncDisposable {
   readonly acceptedConnections?: number;
   /** Whether `peer`, a client's `host:port` as the server sees it, is one of this relay's connections. */
   isUpstreamPeer?(peer: string): boolean;
-  /** Adds a toxic, also for open connections. Throws a FaultError if it would need messages that cannot be read. */
-  addToxic(placed: DirectedToxic): Undo;
+  /**
+   * Adds a toxic to new and open connections. Throws a FaultError if it needs to read messages and
+   * the relay cannot.
+   */
+  addToxic(applied: DirectedToxic): Undo;
   /** @deprecated Use `addToxic`. */
-  poison(placed: DirectedToxic): Undo;
-  /** Throws a FaultError that says why messages cannot be read here. */
+  poison(applied: DirectedToxic): Undo;
+  /** Throws a FaultError if the relay cannot parse its traffic. */
   requireReadable(): void;
-  /** Refuses new connections, like a port without a server; open ones stay. */
+  /** Stops listening, so that new connections are refused. Open connections are not affected. */
   shut(): void;
-  /** Listens again. Rejects with Node's error when the port is in use by then. */
+  /**
+   * Starts listening again. Rejects with Node's error if the port has been taken in the meantime.
+   */
   open(): Promise<void>;
-  /** Shuts it and resets the remaining connections. */
+  /** Stops listening and resets the open connections. */
   stop(): Promise<void>;
 }
 
-/** Further connections are reset. */
+/** Connections beyond this limit are reset. */
 const maxConnections = 2000;
 
-/** Starts a relay. Rejects with Node's error (EADDRINUSE …) when the address is not available. */
+/**
+ * Starts a relay. Rejects with Node's error (such as EADDRINUSE) if it cannot listen.
+ *
+ * @example
+ * const to = () => ({ host: "127.0.0.1", port: 2379 });
+ * await using relay = await startRelay({ clock, random, to });
+ */
 export async function startRelay(options: RelayOptions): Promise<Relay> {
   const relay = new SocketRelay(options);
   await relay.open();
@@ -95,29 +109,29 @@ class SocketRelay implements Relay {
     return [...this.#connections].some(({ upstreamAddress }) => upstreamAddress === address);
   }
 
-  addToxic(placed: DirectedToxic): Undo {
-    if (placed.toxic.readsContent === true) this.requireReadable();
-    return this.#toxics.add(placed);
+  addToxic(applied: DirectedToxic): Undo {
+    if (applied.toxic.readsContent === true) this.requireReadable();
+    return this.#toxics.add(applied);
   }
 
-  poison(placed: DirectedToxic): Undo {
-    return this.addToxic(placed);
+  poison(applied: DirectedToxic): Undo {
+    return this.addToxic(applied);
   }
 
   requireReadable(): void {
     if (this.#options.readsGrpc !== true) {
-      throw new FaultError("this link does not read messages: it is under TLS, or not etcd's");
+      throw new FaultError("this link cannot read messages, because it uses TLS or does not lead to etcd");
     }
     if ([...this.#connections].every(({ canRead }) => canRead)) return;
-    throw new FaultError("a connection of this link cannot be read: it speaks TLS, or no HTTP/2");
+    throw new FaultError("a connection of this link cannot be read: it uses TLS or is not HTTP/2");
   }
 
   async open(): Promise<void> {
     if (this.#server !== undefined) return;
     const { host, port } = this.#address;
-    for (const candidate of port === 0 ? keepablePorts() : [port]) {
+    for (const candidate of port === 0 ? candidatePorts() : [port]) {
       const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (client) =>
-        this.#take(client),
+        this.#accept(client),
       );
       this.#server = server;
       try {
@@ -131,7 +145,10 @@ class SocketRelay implements Relay {
     }
   }
 
-  /** Node reports the end of listening only when the last connection is closed; the port is free at once. */
+  /**
+   * Does not wait for the server's close event, which only fires after the last connection ends.
+   * The port is released immediately.
+   */
   shut(): void {
     this.#server?.close();
     this.#server = undefined;
@@ -147,7 +164,7 @@ class SocketRelay implements Relay {
     await this.stop();
   }
 
-  #take(client: Socket): void {
+  #accept(client: Socket): void {
     this.#accepted += 1;
     if (this.#connections.size >= maxConnections) {
       client.on("error", () => {});
@@ -159,18 +176,18 @@ class SocketRelay implements Relay {
     const onBytes = (bytes: number) => {
       this.#traffic += bytes;
     };
-    const parts = { client, to: to(), clock, random, toxics, readsGrpc, onBytes };
-    const connection = new RelayedConnection(parts);
+    const options = { client, to: to(), clock, random, toxics, readsGrpc, onBytes };
+    const connection = new RelayedConnection(options);
     this.#connections.add(connection);
     void connection.closed.then(() => this.#connections.delete(connection));
   }
 }
 
 /**
- * Free ports below those that systems give to outgoing connections: such a connection could take the port while the
- * relay is shut, and the server could not come back. The last one is the system's own choice.
+ * Yields candidate ports below the ephemeral range, where an outgoing connection could take the
+ * port while the relay is not listening. The last candidate is 0, which lets the OS choose.
  */
-function* keepablePorts(): Generator<number> {
+function* candidatePorts(): Generator<number> {
   const random = createSystemRandom();
   for (let attempt = 0; attempt < 20; attempt++) yield 10_000 + (random.nextUint32() % 22_000);
   yield 0;

@@ -12,9 +12,8 @@ export interface Address {
   readonly port: number;
 }
 
-/** What a relayed connection needs. */
-export interface RelayedConnectionParts {
-  /** Paused since it was accepted. */
+export interface RelayedConnectionOptions {
+  /** The accepted socket, which must still be paused. */
   readonly client: Socket;
   readonly to: Address;
   readonly clock: Clock;
@@ -25,9 +24,12 @@ export interface RelayedConnectionParts {
   readonly onBytes: (bytes: number) => void;
 }
 
-/** One connection through a link: both sides, and the toxics between them. */
+/**
+ * One connection through a relay: the client socket, the upstream socket, and the toxics between
+ * them.
+ */
 export class RelayedConnection {
-  readonly #parts: RelayedConnectionParts;
+  readonly #options: RelayedConnectionOptions;
   readonly #judges: ConnectionToxics;
   readonly #filter: GrpcFilter | undefined;
   #server: Socket | undefined;
@@ -35,18 +37,19 @@ export class RelayedConnection {
   /** Resolves when both sides are closed. */
   readonly closed: Promise<void>;
 
-  constructor(parts: RelayedConnectionParts) {
-    this.#parts = parts;
-    const { client, toxics, clock } = parts;
-    this.#judges = new ConnectionToxics(toxics, parts.random);
-    if (parts.readsGrpc) {
+  constructor(options: RelayedConnectionOptions) {
+    this.#options = options;
+    const { client, toxics, clock } = options;
+    this.#judges = new ConnectionToxics(toxics, options.random);
+    if (options.readsGrpc) {
       this.#filter = new GrpcFilter({
         isLost: (direction, content) => this.#judges.loses(direction, content, clock.now()),
         send: (direction, bytes) => this.#flows?.[direction].send(bytes),
       });
     }
     client.setNoDelay(true);
-    // A reset of one side reaches the other through its flow; until there is one, only the client can disconnect.
+    // Once the flows exist, they propagate resets. Before that, a client error just aborts the
+    // upstream dial.
     client.on("error", () => this.#flows === undefined && this.#server?.destroy());
     const clientClosed = new Promise<void>((resolve) => client.once("close", () => resolve()));
     this.closed = clientClosed.then(() => this.#serverClosed());
@@ -67,7 +70,7 @@ export class RelayedConnection {
 
   /** Resets both sides. */
   reset(): void {
-    resetSocket(this.#parts.client);
+    resetSocket(this.#options.client);
     if (this.#server !== undefined) resetSocket(this.#server);
   }
 
@@ -79,7 +82,7 @@ export class RelayedConnection {
   }
 
   #toxicsChanged(): void {
-    const { toxics, client } = this.#parts;
+    const { toxics, client } = this.#options;
     if (toxics.resetsConnections) {
       this.reset();
     } else if (this.#flows !== undefined) {
@@ -91,14 +94,14 @@ export class RelayedConnection {
   }
 
   #dial(): void {
-    const { client, to } = this.#parts;
+    const { client, to } = this.#options;
     const server = connect({ ...to, allowHalfOpen: true, noDelay: true });
     this.#server = server;
     server.on("error", () => {
       if (this.#flows !== undefined) return;
       this.#server = undefined;
-      // A blackhole does not pass a refusal: the connection is retried when it is gone.
-      if (!this.#parts.toxics.holdsNewConnections) resetSocket(client);
+      // A partition also swallows the refusal. The dial is retried when the partition heals.
+      if (!this.#options.toxics.holdsNewConnections) resetSocket(client);
     });
     server.once("connect", () => {
       if (client.destroyed) resetSocket(server);
@@ -107,7 +110,7 @@ export class RelayedConnection {
   }
 
   #begin(client: Socket, server: Socket): void {
-    const { clock, toxics } = this.#parts;
+    const { clock, toxics } = this.#options;
     const flow = (direction: Direction, source: Socket, sink: Socket) =>
       new Flow({
         direction,
@@ -116,7 +119,7 @@ export class RelayedConnection {
         clock,
         toxics,
         judges: this.#judges,
-        onBytes: this.#parts.onBytes,
+        onBytes: this.#options.onBytes,
         filter: this.#filter && ((bytes) => this.#filter?.filter(direction, bytes) ?? [bytes]),
         onReset: () => this.reset(),
       });

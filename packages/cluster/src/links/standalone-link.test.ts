@@ -33,7 +33,7 @@ test("a standalone link is cut and restored over HTTP, with the playground's API
   socket.write("a");
   assert.equal(String((await once(socket, "data"))[0]), "a");
   const spec = { kind: "blackhole", link: "client:server" };
-  const cut = { id: "fault-1", spec, words: "client:server carries nothing", remainingMs: null };
+  const cut = { id: "fault-1", spec, words: "client:server is partitioned", remainingMs: null };
   assert.deepEqual(await ask("POST", "", spec), { status: 201, body: cut });
   assert.deepEqual((await ask("GET")).body, [cut]);
   socket.write("b");

@@ -19,16 +19,16 @@ export interface StandaloneLinkOptions {
   readonly name: LinkName;
   readonly listen: Address;
   readonly to: Address;
-  /** The address of its API; on this machine only. */
+  /** The address of the link's HTTP API, which should be on loopback. */
   readonly control: Address;
   readonly clock: Clock;
   readonly random: Random;
 }
 
-/** A link between programs that do not belong to the lab. */
+/** A link between two external programs. */
 export interface StandaloneLink extends AsyncDisposable {
   readonly address: Address;
-  /** `http://127.0.0.1:5171` */
+  /** The API's URL, such as `http://127.0.0.1:5171`. */
   readonly controlUrl: string;
   /** Injects a fault, as over HTTP. Rejects with a FaultError. */
   inject: FaultBoard["inject"];
@@ -38,8 +38,9 @@ export interface StandaloneLink extends AsyncDisposable {
 const maxBodyBytes = 16_384;
 
 /**
- * Starts a link between any two programs, such as a real lnd and a real etcd, and its API: the same `/api/faults` as
- * the playground's. Rejects with Node's error (EADDRINUSE …) when an address is not available.
+ * Starts a link between any two programs, such as a real lnd and a real etcd, with the same
+ * `/api/faults` API as the playground. Rejects with Node's error (such as EADDRINUSE) if it cannot
+ * listen.
  */
 export async function startStandaloneLink(options: StandaloneLinkOptions): Promise<StandaloneLink> {
   const { name, clock, random, listen, to, control } = options;
@@ -48,7 +49,9 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
   const links = new LinkRegistry();
   links.add(link);
   const registry = createFaultBoard({ targets: onlyLinks(links), clock, onChange: () => {} });
-  const server = createServer((request, response) => void answer(registry, request, response));
+  const server = createServer(
+    (request, response) => void handleRequest(registry, request, response),
+  );
   const stop = async () => {
     server.closeAllConnections();
     await new Promise<void>((resolve) => server.close(() => resolve()));
@@ -71,7 +74,7 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
 }
 
 function onlyLinks(links: LinkRegistry): FaultTargets {
-  const refuse = (): never => {
+  const unsupported = (): never => {
     throw new FaultError(
       "this is a single link without nodes or an etcd: only faults on links are possible",
     );
@@ -79,23 +82,27 @@ function onlyLinks(links: LinkRegistry): FaultTargets {
   return {
     fabric: "sockets",
     addToxic: (applied) => links.addToxic(applied),
-    pauseNode: refuse,
-    driftClock: refuse,
-    stopEtcd: refuse,
-    strikeRpc: refuse,
+    pauseNode: unsupported,
+    driftClock: unsupported,
+    stopEtcd: unsupported,
+    strikeRpc: unsupported,
   };
 }
 
-async function answer(registry: FaultBoard, request: IncomingMessage, response: ServerResponse) {
+async function handleRequest(
+  registry: FaultBoard,
+  request: IncomingMessage,
+  response: ServerResponse,
+) {
   const reply = (status: number, body: unknown) => {
     response.writeHead(status, { "Content-Type": "application/json" });
     response.end(JSON.stringify(body));
   };
   try {
     if (isFromForeignSite(request.headers)) {
-      return reply(403, { error: "this takes no calls from web pages" });
+      return reply(403, { error: "cross-site requests are not allowed" });
     }
-    const { status, body } = await act(registry, request);
+    const { status, body } = await route(registry, request);
     reply(status, body);
   } catch (error) {
     const isBadRequest = error instanceof FaultError || error instanceof SyntaxError;
@@ -104,7 +111,7 @@ async function answer(registry: FaultBoard, request: IncomingMessage, response: 
   }
 }
 
-async function act(registry: FaultBoard, request: IncomingMessage) {
+async function route(registry: FaultBoard, request: IncomingMessage) {
   const { method, url = "" } = request;
   const [path, id] = /^\/api\/faults(?:\/([\w-]+)?)?(?=\?|$)/.exec(url) ?? [];
   const list = () =>
@@ -114,7 +121,7 @@ async function act(registry: FaultBoard, request: IncomingMessage) {
   if (path === undefined) return { status: 404, body: { error: `there is no ${url}` } };
   if (method === "GET" && id === undefined) return { status: 200, body: list() };
   if (method === "POST" && id === undefined) {
-    const fault = await injectJson(registry, JSON.parse(await bodyOf(request)));
+    const fault = await injectJson(registry, JSON.parse(await readBody(request)));
     return { status: 201, body: list().find((entry) => entry.id === fault.id) };
   }
   if (method !== "DELETE") return { status: 405, body: { error: `there is no ${method} here` } };
@@ -137,7 +144,7 @@ function injectJson(registry: FaultBoard, json: unknown) {
   return registry.inject(parseFaultSpec(spec), { forMs: forMs as number });
 }
 
-async function bodyOf(request: IncomingMessage): Promise<string> {
+async function readBody(request: IncomingMessage): Promise<string> {
   let body = "";
   for await (const chunk of request) {
     body += String(chunk);

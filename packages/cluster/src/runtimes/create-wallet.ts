@@ -2,8 +2,8 @@ import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
 /**
- * Creates the wallet like `lncli create`: a new seed, then the wallet from it. Rejects with an RpcError when the node
- * refuses or is gone. The client is closed.
+ * Creates a wallet from a new seed, like `lncli create`, and then closes the client. Rejects with
+ * an RpcError if the node rejects the request or is down.
  */
 export async function createWalletOver(client: RpcClient, password: string): Promise<void> {
   const { GenSeed, InitWallet } = lnd.walletUnlocker.methods;

@@ -1,9 +1,9 @@
 import type { Control, InspectedKey, InspectedLease } from "@leaderlab/etcd-server";
 
-/** What etcd stores, as the lab reads and changes it past etcd's clients and their permissions. */
+/** Direct access to etcd's data, bypassing its client API and permissions. */
 export interface EtcdStore extends Pick<Control, "put" | "delete" | "expireLease" | "dump"> {
-  /** Every key with this prefix, ascending. */
+  /** Returns the keys with this prefix, in ascending order. */
   list(prefix: string): readonly InspectedKey[];
-  /** The one that expires first at the front. */
+  /** Returns the leases, in order of expiry. */
   leases(): readonly InspectedLease[];
 }

@@ -1,6 +1,6 @@
-/** The etcd of a cluster's nodes. */
+/** An etcd endpoint that nodes connect to. */
 export interface EtcdEndpoint {
-  /** `127.0.0.1:2379` */
+  /** The host and port, such as `127.0.0.1:2379`. */
   readonly address: string;
   readonly isTls: boolean;
   /** Accept any certificate. */
@@ -12,17 +12,19 @@ export interface EtcdEndpoint {
 export type DatabaseChoice =
   | {
       readonly backend: "etcd";
-      /** Default true; a node outside of the cluster has none. */
+      /** Default: true. Peers outside the cluster have no election. */
       readonly hasElection?: boolean;
     }
   | {
       readonly backend: "postgres";
       readonly dsn: string;
-      /** Without it every node runs at once on the same database, as real lnds would. */
+      /**
+       * Without an election, all nodes run at once on the same database, as real lnd nodes would.
+       */
       readonly hasElection: boolean;
     };
 
-/** What a node's command line depends on. */
+/** The inputs of a node's command line. */
 export interface NodeFlagsOptions {
   readonly name: string;
   readonly lndDir: string;
@@ -34,11 +36,11 @@ export interface NodeFlagsOptions {
   readonly sessionTtlSeconds: number;
   readonly rpcAddress: string;
   readonly restAddress: string;
-  /** Further flags of lnd; they come last, so they take precedence. */
-  readonly furtherFlags?: readonly string[];
+  /** Extra lnd flags. They come last, so they take precedence. */
+  readonly extraFlags?: readonly string[];
 }
 
-/** lnd's flags for a node of the lab: a user could run this node as its own process with them. */
+/** Returns the lnd flags for a node. They would also run it as a standalone process. */
 export function nodeFlags(options: NodeFlagsOptions): readonly string[] {
   return [
     `--lnddir=${options.lndDir}`,
@@ -53,7 +55,7 @@ export function nodeFlags(options: NodeFlagsOptions): readonly string[] {
     ...(hasElection(options.database) ? electionFlags(options) : []),
     `--wallet-unlock-password-file=${options.passwordFile}`,
     "--wallet-unlock-allow-create",
-    ...(options.furtherFlags ?? []),
+    ...(options.extraFlags ?? []),
   ];
 }
 
@@ -90,12 +92,15 @@ function electionFlags(options: NodeFlagsOptions): readonly string[] {
   ];
 }
 
-/** The folder of a node's files under the lab's. */
+/** Returns the folder for a node's files. */
 export function nodeFolder(folder: string, name: string): string {
   return `${folder}/${name}`;
 }
 
-/** A DSN without its password: a URL, or `name=value` pairs, whose values may be in single quotes. */
+/**
+ * Removes the password from a DSN, given either as a URL or as `name=value` pairs with optional
+ * single quotes.
+ */
 export function withoutPassword(dsn: string): string {
   if (!/^\w+:\/\//.test(dsn)) {
     return dsn.replaceAll(/\w*password\s*=\s*(?:'(?:\\.|[^'\\])*'|\S*)\s*/g, "").trimEnd();

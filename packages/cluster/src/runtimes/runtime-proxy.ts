@@ -4,12 +4,15 @@ import type { EtcdEndpoint } from "./node-flags.ts";
 
 /** Options of a cluster's proxy. */
 export interface ProxySettings {
-  /** Whether it watches the election in etcd, besides asking the nodes. Default true. */
+  /**
+   * Whether the proxy watches the election in etcd, in addition to polling the nodes. Default:
+   * true.
+   */
   readonly looksIntoEtcd?: boolean;
   /** Which states get traffic. Default `serving`. */
   readonly contract?: TrafficContract;
   readonly timings?: Partial<TrackerTimings>;
-  /** On sockets: its ports; 0 or absent for free ones. */
+  /** The proxy's gRPC port on sockets. Like the other ports, it defaults to a free one. */
   readonly grpcPort?: number;
   readonly restPort?: number;
   readonly adminPort?: number;
@@ -17,11 +20,11 @@ export interface ProxySettings {
 
 /** What a runtime needs to start a proxy. */
 export interface RuntimeProxyOptions {
-  /** The nodes' names, which are their `cluster.id`s too. */
+  /** The nodes' names, which are also their `cluster.id` values. */
   readonly backends: readonly string[];
-  /** Undefined: it does not watch the election. */
+  /** The etcd in which to watch the election. Undefined if the proxy only polls the nodes. */
   readonly etcd: EtcdEndpoint | undefined;
-  /** Namespace and prefix of the election's keys, concatenated. */
+  /** The election's key prefix, including the namespace. */
   readonly prefix: string;
   readonly settings: ProxySettings;
   /** Called when a client's bytes reach this node through the proxy. */
@@ -36,7 +39,8 @@ export interface RuntimeProxy {
   readonly restAddress: string | null;
   readonly adminAddress: string | null;
   /**
-   * A client of the current leader, over the link `client:proxy`. It connects at the first call; the caller closes it.
+   * Creates a gRPC client that reaches the leader through the proxy, over the link `client:proxy`.
+   * It connects lazily, and the caller must close it.
    */
   connect(): RpcClient;
   stop(): Promise<void>;

@@ -57,9 +57,9 @@ const eventKinds: Readonly<Record<TimelineEvent["kind"], true>> = {
   windowOpened: true,
 };
 
-/** Why a pattern of this kind can never match; undefined if events of this kind exist. */
+/** Returns an error message if `kind` is not an event kind, or undefined if it is. */
 export function describeUnknownKind(kind: string): string | undefined {
   if (Object.hasOwn(eventKinds, kind)) return undefined;
-  const meant = nearest(kind, Object.keys(eventKinds));
-  return `unknown event kind "${kind}"${meant === undefined ? "" : `; did you mean ${meant}?`}`;
+  const suggestion = nearest(kind, Object.keys(eventKinds));
+  return `unknown event kind "${kind}"${suggestion === undefined ? "" : `; did you mean ${suggestion}?`}`;
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
 import { startCluster } from "../index.ts";
-import { doSteps } from "./run-scenario.ts";
+import { runSteps } from "./run-scenario.ts";
 
 test("a fenced write succeeds while its lock is held, and not after its client slept through the lease", async () => {
   await using cluster = await startCluster({ runtime: "memory", seed: 1, nodes: 1 });
@@ -16,7 +16,7 @@ test("a fenced write succeeds while its lock is held, and not after its client s
     { after: "1s", etcd: { ...write, expects: "a" } },
     { after: "1s" },
   ];
-  await cluster.finish(doSteps(steps, cluster));
+  await cluster.finish(runSteps(steps, cluster));
   const results = cluster.timeline.events
     .filter((event) => event.kind === "etcdAnswered")
     .filter(({ request }) => request === "put")

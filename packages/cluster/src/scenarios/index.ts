@@ -1,5 +1,9 @@
-/*
- * Scenarios without what runs them, which takes a cluster and is in the package itself.
+/**
+ * Parses and evaluates scenarios without loading the cluster. To run one, use `runScenario` from
+ * the package's main entry point.
+ *
+ * @example
+ * const scenario = readScenario(text, "outage.yaml");
  */
 
 export { parseSpan } from "../time/parse-span.ts";

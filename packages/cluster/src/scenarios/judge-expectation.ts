@@ -6,20 +6,23 @@ import type { ClosedWindow } from "../timeline/window-table.ts";
 import { describeUnknownKind } from "./event-kinds.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
 
-/** What is known at the end of a scenario. */
+/** The recorded run that expectations are evaluated against. */
 export interface ScenarioRecord {
   readonly events: readonly TimelineEvent[];
   /** Each node's wallet state; `down` when its process is not running. */
   readonly states: Readonly<Record<string, string>>;
-  /** The end of the record, on the timeline; default: the last event. Windows that are open then end there. */
+  /**
+   * When the run ended, in timeline milliseconds. Open windows are closed at this time. Defaults to
+   * the time of the last event.
+   */
   readonly endMs?: number;
-  /** How much later than expected events may be, in milliseconds: with real sockets a machine may be slow. */
+  /** Tolerance added to upper time bounds, in milliseconds, for slow machines on real sockets. */
   readonly slackMs: number;
 }
 
 type RecordedEvents = Pick<ScenarioRecord, "events" | "endMs">;
 
-/** Whether an event has all fields of a pattern. */
+/** Returns true if `event` has every field of `pattern`, with equal values. */
 export function matches(event: TimelineEvent, pattern: EventPattern): boolean {
   const fields = event as unknown as Readonly<Record<string, unknown>>;
   return Object.entries(pattern).every(
@@ -27,7 +30,7 @@ export function matches(event: TimelineEvent, pattern: EventPattern): boolean {
   );
 }
 
-/** An expectation as one line. */
+/** Formats an expectation as one line. */
 export function describeExpectation(expectation: Expectation): string {
   if ("event" in expectation) {
     const { event, since, within, times } = expectation;
@@ -45,14 +48,14 @@ export function describeExpectation(expectation: Expectation): string {
   return `at the end ${states.join(", ")}`;
 }
 
-/** A pattern as words: `exited lnd-1 0`. */
+/** Formats a pattern, such as `exited lnd-1 0`. */
 export function describePattern({ kind, ...fields }: EventPattern): string {
   return [kind, ...Object.values(fields).map((value) => JSON.stringify(value))]
     .join(" ")
     .replaceAll('"', "");
 }
 
-/** The wallet state of each node; `down` without a process. */
+/** Returns each node's wallet state, or `down` if its process is not running. */
 export function walletStates(
   nodes: readonly { readonly name: string; readonly state: string | null | undefined }[],
 ): ScenarioRecord["states"] {
@@ -126,7 +129,7 @@ function judgeEvent(
   if (since !== undefined && after === undefined) {
     return `there was no ${describePattern(since)} before it`;
   }
-  return outside(first.atMs - (after?.atMs ?? 0), within, slackMs);
+  return checkDuration(first.atMs - (after?.atMs ?? 0), within, slackMs);
 }
 
 function judgeOrder(
@@ -150,26 +153,26 @@ function judgeWindow(
   if (window === "noInvoice") {
     const service = measureService(record.events);
     if (!service.hasServed) return "no invoice ever got through";
-    return outside(service.longestMs(endOf(record)), lasts, slackMs);
+    return checkDuration(service.longestMs(getEndMs(record)), lasts, slackMs);
   }
   const wanted = nodes?.toSorted().join();
-  const fitting = windowsOf(record).filter(
+  const matching = listWindows(record).filter(
     (found) =>
       found.window === window && (wanted === undefined || found.nodes.toSorted().join() === wanted),
   );
-  if (fitting.length === 0) return parseSpan(lasts[0]) === 0 ? undefined : "there was none";
-  const problems = fitting.map(({ durationMs }) => outside(durationMs, lasts, slackMs));
+  if (matching.length === 0) return parseSpan(lasts[0]) === 0 ? undefined : "there was none";
+  const problems = matching.map(({ durationMs }) => checkDuration(durationMs, lasts, slackMs));
   return problems.includes(undefined) ? undefined : problems[0];
 }
 
-function endOf({ events, endMs }: RecordedEvents): number {
+function getEndMs({ events, endMs }: RecordedEvents): number {
   return endMs ?? events.at(-1)?.atMs ?? 0;
 }
 
-/** All windows; one that is still open has lasted until the end of the record. */
-function windowsOf(record: RecordedEvents): readonly ClosedWindow[] {
+/** Returns all windows. Those still open are treated as lasting until the end of the run. */
+function listWindows(record: RecordedEvents): readonly ClosedWindow[] {
   const { events } = record;
-  const lastMs = endOf(record);
+  const lastMs = getEndMs(record);
   const closed = events.flatMap((event) => (event.kind === "windowClosed" ? [event] : []));
   const { windows } = events.reduce(nextState, initialState());
   const open = windows.map(({ sinceMs, ...window }) => ({
@@ -179,12 +182,12 @@ function windowsOf(record: RecordedEvents): readonly ClosedWindow[] {
   return [...closed, ...open];
 }
 
-function outside(
+function checkDuration(
   ms: number,
   within: readonly [string, string] | undefined,
   slackMs: number,
 ): string | undefined {
   if (within === undefined) return undefined;
-  const [least = 0, most = 0] = within.map((text) => parseSpan(text) ?? 0);
-  return ms >= least && ms <= most + slackMs ? undefined : `it took ${(ms / 1000).toFixed(2)} s`;
+  const [minMs = 0, maxMs = 0] = within.map((text) => parseSpan(text) ?? 0);
+  return ms >= minMs && ms <= maxMs + slackMs ? undefined : `it took ${(ms / 1000).toFixed(2)} s`;
 }

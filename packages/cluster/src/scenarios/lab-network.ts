@@ -7,13 +7,13 @@ import { periodSchema } from "../time/span-schema.ts";
 import { readYaml } from "./read-scenario.ts";
 import { channelSchema, peerName } from "./scenario.ts";
 
-/** The chain and the channels of a cluster and its peers. */
+/** Creates the Lightning network (chain and channels) of a cluster and its peers. */
 export function networkOf(ledger: Ledger, cluster: Cluster, peers: readonly LabNode[]): LabNetwork {
-  return new LabNetwork(ledger, () => [...leaderOf(cluster), ...peers]);
+  return new LabNetwork(ledger, () => [...findLeader(cluster), ...peers]);
 }
 
-/** The cluster as one node of its network: whoever leads it; empty when no node serves. */
-export function leaderOf({ nodes }: Pick<Cluster, "nodes">): readonly LabNode[] {
+/** Returns the current leader under the cluster's name, or an empty array if no node is serving. */
+export function findLeader({ nodes }: Pick<Cluster, "nodes">): readonly LabNode[] {
   const leader = nodes.find(({ state, isElected }) => state === "SERVER_ACTIVE" && isElected);
   const serving = leader ?? nodes.find(({ state }) => state === "SERVER_ACTIVE");
   if (serving === undefined) return [];
@@ -21,21 +21,23 @@ export function leaderOf({ nodes }: Pick<Cluster, "nodes">): readonly LabNode[] 
   return [{ name: clusterName, adminMacaroon, connect: () => serving.connect() }];
 }
 
-/** The content of a file for `leaderlab up --network`. */
+/** The schema of the file passed to `leaderlab up --network`. */
 const networkSchema = z.strictObject({
-  peers: z.array(peerName).max(10).default([]).describe("nodes outside of the cluster"),
+  peers: z.array(peerName).max(10).default([]).describe("nodes outside the cluster"),
   channels: z.array(channelSchema).max(50).default([]),
-  mineEvery: periodSchema.exactOptional().describe("finds a block this often, in the lab's time"),
+  mineEvery: periodSchema.exactOptional().describe("mines a block at this interval of lab time"),
 });
 
-/** Peers and channels that a lab has from its start. */
+/** The peers and channels to create when the lab starts. */
 export interface NetworkPlan {
   readonly peers: readonly string[];
   readonly channels: readonly ChannelOrder[];
   readonly mineEveryMs: number | undefined;
 }
 
-/** Reads such a file: YAML or JSON. Throws a ScenarioError that names the place of each mistake. */
+/**
+ * Parses a network file in YAML or JSON. Throws a ScenarioError with the position of each mistake.
+ */
 export function readNetworkPlan(text: string, file: string): NetworkPlan {
   const { mineEvery, ...plan } = readYaml(networkSchema, text, file);
   return { ...plan, mineEveryMs: mineEvery === undefined ? undefined : parseSpan(mineEvery) };

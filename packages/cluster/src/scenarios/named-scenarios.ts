@@ -3,10 +3,10 @@ import { fileURLToPath } from "node:url";
 import { readScenario } from "./read-scenario.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** The lab's own scenarios: one for each failure of the real lnd that was observed. */
+/** The built-in scenarios. Each reproduces a failure observed with real lnd or etcd. */
 const folder = fileURLToPath(new URL("../../scenarios/", import.meta.url));
 
-/** Their names, in alphabetical order. */
+/** Returns the names of the built-in scenarios, in alphabetical order. */
 export function scenarioNames(): readonly string[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith(".yaml"))
@@ -14,7 +14,7 @@ export function scenarioNames(): readonly string[] {
     .sort();
 }
 
-/** The scenario with this name; undefined if it does not exist. */
+/** Returns the built-in scenario with this name, or undefined if there is none. */
 export function namedScenario(name: string): Scenario | undefined {
   if (!scenarioNames().includes(name)) return undefined;
   const file = `${name}.yaml`;

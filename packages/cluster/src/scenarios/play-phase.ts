@@ -7,34 +7,37 @@ import { scenarioCluster } from "./run-scenario.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions } from "./scenario-run.ts";
 
-/** One run of a scenario whose incident begins a little later than in the run before. */
+/** The result of one phase: a run of a scenario with its first fault shifted in time. */
 export interface PlayedPhase {
-  /** How much later than in the first phase. */
+  /** How much later the first fault began than in the first phase, in milliseconds. */
   readonly shiftMs: number;
   readonly harm: Harm;
   readonly verdicts: readonly ExpectationResult[];
   readonly events: readonly TimelineEvent[];
 }
 
-/** Every incident is put off by this long, so that probes have found the leader and invoices get through. */
+/**
+ * Delay before the first fault, so that probes have found the leader and invoices are succeeding.
+ */
 const warmUpMs = 15_000;
-/** The longest time that the steps may take. */
+/** Time limit for the scenario's steps. */
 const stepsLimitMs = 86_400_000;
-/** A little more than a shutdown without a database takes. */
+/** Slightly longer than lnd takes to shut down when its database is unreachable. */
 const shutdownMs = 40_000;
-const strideMs = 5000;
+const stepMs = 5000;
 
 /**
- * Plays phase `index` (from 0) of `count`. What an incident costs depends on when it begins between two renewals of the
- * lease and between two health checks, so the phases are spread over the longer of these cycles. After the last step
- * the run continues until the cluster has recovered. Rejects with a ScenarioError when no step breaks anything.
+ * Runs phase `index` (zero-based) of `count`. The impact of a fault depends on where it falls
+ * between two lease renewals and two health checks, so the phases are spread evenly over the longer
+ * of those cycles. After the last step, the run continues until the cluster has recovered. Rejects
+ * with a ScenarioError if no step causes a fault.
  */
 export async function playPhase(
   { scenario, ...options }: Pick<ScenarioRunOptions, "scenario" | "seed" | "probes">,
   index: number,
   count: number,
 ): Promise<PlayedPhase> {
-  const { ttlMs, intervalMs, checkMs } = timesOf(scenario);
+  const { ttlMs, intervalMs, checkMs } = readTimings(scenario);
   const shiftMs = Math.round((Math.max(ttlMs / 3, intervalMs) * index) / count);
   const steps = delayIncident(scenario.steps, warmUpMs + shiftMs);
   const run = await ScenarioRun.start({
@@ -50,12 +53,15 @@ export async function playPhase(
     judgeInvariants(run.events),
   ];
   const recoveryMs = Math.min(stepsLimitMs, 2 * (ttlMs + checkMs + shutdownMs));
-  const harm = await runUntilRecovered(run, Math.max(ttlMs, shutdownMs) + strideMs, recoveryMs);
+  const harm = await runUntilRecovered(run, Math.max(ttlMs, shutdownMs) + stepMs, recoveryMs);
   return { shiftMs, harm, verdicts, events: run.events };
 }
 
-/** The first node's lease, the interval of its health check, and the longest time until that check fails. */
-function timesOf(scenario: Scenario) {
+/**
+ * Returns the first node's lease TTL, its health check interval, and the longest time that check
+ * takes to fail.
+ */
+function readTimings(scenario: Scenario) {
   const { lndFlags, sessionTtlSeconds: ttl } = scenarioCluster(scenario);
   const flags = [`--cluster.leader-session-ttl=${ttl}`, ...(lndFlags?.(0) ?? [])];
   const named = Object.fromEntries(flags.map((flag) => flag.slice(2).split("=")));
@@ -85,7 +91,10 @@ function delayIncident(steps: readonly ScenarioStep[], delayMs: number): Scenari
   return steps.toSpliced(index, 1, waiting, { after: `${delayMs}ms`, ...action });
 }
 
-/** A cluster that looks healthy may still lose a lease: it has recovered once nothing happened for `quietMs`. */
+/**
+ * Runs until the cluster has been healthy and quiet for `quietMs`. A cluster that looks healthy may
+ * still be about to lose a lease.
+ */
 async function runUntilRecovered(
   run: ScenarioRun,
   quietMs: number,
@@ -96,7 +105,7 @@ async function runUntilRecovered(
   let changedMs = 0;
   let measured = 0;
   do {
-    await run.runTo(run.nowMs + strideMs);
+    await run.runTo(run.nowMs + stepMs);
     for (const event of run.events.slice(measured)) {
       meter.add(event);
       if (event.kind !== "invoiceAdded") changedMs = event.atMs;

@@ -3,33 +3,38 @@ import { type CST, type Document, isNode, LineCounter, Parser, parseDocument } f
 import * as z from "zod";
 import { type Scenario, scenarioSchema } from "./scenario.ts";
 
-/** A text that is not a valid scenario; each line of the message begins with a position: `mine.yaml:3:5: …`. */
+/**
+ * An invalid scenario. Each line of the message starts with a position, such as `mine.yaml:3:5:`.
+ */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
 }
 
-/** The maximum number of reported errors of a text. */
+/** The maximum number of errors reported per file. */
 const maxProblems = 10;
 
-/** The largest scenario file; a thousand steps take a tenth of it. */
+/** The size limit for a scenario file. A file with a thousand steps is about a tenth of this. */
 export const maxScenarioBytes = 1024 * 1024;
 /** The maximum nesting depth; valid scenarios have six levels. */
 const maxDepth = 50;
-/** The maximum number of keys and values; a thousand steps and as many expectations take a third of it. */
+/**
+ * The maximum number of YAML nodes. A thousand steps and a thousand expectations use about a third
+ * of this.
+ */
 const maxNodes = 50_000;
 
 /**
- * Reads a scenario from YAML; `name` is the file's, for errors. Throws a ScenarioError with the position of every
- * error.
+ * Parses a scenario from YAML. `name` is the file name to use in error messages. Throws a
+ * ScenarioError with the position of every error.
  */
 export function readScenario(text: string, name: string): Scenario {
   return readYaml(scenarioSchema, text, name);
 }
 
-/** Reads YAML that has the shape of a schema, as `readScenario` does. */
+/** Parses YAML and validates it against `schema`. Reports errors as `readScenario` does. */
 export function readYaml<Content>(schema: z.ZodType<Content>, text: string, name: string): Content {
-  if (text.length > maxScenarioBytes) fail([`${name}:1:1: it may have 1 MiB at most`]);
-  const excess = excessOf(text);
+  if (text.length > maxScenarioBytes) fail([`${name}:1:1: the file exceeds the limit of 1 MiB`]);
+  const excess = checkLimits(text);
   if (excess !== undefined) fail([`${name}:1:1: ${excess}`]);
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, prettyErrors: false });
@@ -40,9 +45,9 @@ export function readYaml<Content>(schema: z.ZodType<Content>, text: string, name
   if (document.errors.length > 0) {
     fail(document.errors.map(({ pos, message }) => `${at(pos[0])}: ${message}`));
   }
-  const read = schema.safeParse(contentOf(document, name));
+  const read = schema.safeParse(toValue(document, name));
   if (read.success) return read.data;
-  const placeOf = (path: readonly PropertyKey[]): string => {
+  const locate = (path: readonly PropertyKey[]): string => {
     for (let length = path.length; length >= 0; length--) {
       const found = document.getIn(path.slice(0, length) as (string | number)[], true);
       if (isNode(found) && found.range != null) return at(found.range[0]);
@@ -52,16 +57,16 @@ export function readYaml<Content>(schema: z.ZodType<Content>, text: string, name
   return fail(
     read.error.issues
       .slice(0, maxProblems)
-      .flatMap((issue) => deepest(issue))
+      .flatMap((issue) => closestIssues(issue))
       .map((issue) => {
         const path = issue.path.map(String).join(".");
-        return `${placeOf(issue.path)}: ${path === "" ? "" : `${path}: `}${say(issue, schema)}`;
+        return `${locate(issue.path)}: ${path === "" ? "" : `${path}: `}${formatIssue(issue, schema)}`;
       }),
   );
 }
 
-/** The text's value, with its aliases resolved; yaml refuses those that multiply. */
-function contentOf(document: Document.Parsed, name: string): unknown {
+/** Converts the document to a plain value. The yaml library rejects alias bombs here. */
+function toValue(document: Document.Parsed, name: string): unknown {
   try {
     return document.toJS();
   } catch (error) {
@@ -70,9 +75,10 @@ function contentOf(document: Document.Parsed, name: string): unknown {
 }
 
 /**
- * Which limit a text exceeds. This is checked before values are created from it, which takes time and stack for each.
+ * Returns an error message if the text exceeds a size or depth limit. This runs before any values
+ * are built, which takes time and stack space.
  */
-function excessOf(text: string): string | undefined {
+function checkLimits(text: string): string | undefined {
   let nodes = 0;
   const open: { readonly token: CST.Token; readonly depth: number }[] = [];
   for (const token of new Parser().parse(text)) open.push({ token, depth: 0 });
@@ -95,14 +101,17 @@ function fail(problems: readonly string[]): never {
 
 type Issue = z.core.$ZodIssue;
 
-/** Of several alternatives, the errors of the closest one. */
-function deepest(issue: Issue): readonly Issue[] {
+/** For a failed union, returns the errors of the alternative that matched best. */
+function closestIssues(issue: Issue): readonly Issue[] {
   if (issue.code !== "invalid_union" || issue.errors.length === 0) return [issue];
   const nearest = issue.errors.toSorted((a, b) => weight(a) - weight(b))[0] ?? [];
   return nearest.map((inner) => ({ ...inner, path: [...issue.path, ...inner.path] }));
 }
 
-/** A missing or unknown field weighs more than a wrong value: then another alternative was meant. */
+/**
+ * Scores a mismatch. Missing and unknown fields weigh more than wrong values, since they suggest
+ * that another alternative was intended.
+ */
 function weight(issues: readonly Issue[]): number {
   return issues.reduce((sum, issue) => {
     if (issue.code === "unrecognized_keys") return sum + 10 * issue.keys.length;
@@ -110,7 +119,7 @@ function weight(issues: readonly Issue[]): number {
   }, 0);
 }
 
-function say(issue: Issue, schema: z.ZodType): string {
+function formatIssue(issue: Issue, schema: z.ZodType): string {
   if (issue.code !== "unrecognized_keys") {
     return issue.message
       .replace(/^Invalid input: expected \w+, received undefined$/, "is missing")
@@ -118,13 +127,13 @@ function say(issue: Issue, schema: z.ZodType): string {
   }
   const known = fieldsAt(z.toJSONSchema(schema, { io: "input" }), issue.path);
   const fields = issue.keys.map((key) => {
-    const meant = nearest(key, known);
-    return meant === undefined ? key : `${key} (did you mean ${meant}?)`;
+    const suggestion = nearest(key, known);
+    return suggestion === undefined ? key : `${key} (did you mean ${suggestion}?)`;
   });
   return `unknown field ${fields.join(", ")}`;
 }
 
-/** The names of the fields that an object at this place can have. */
+/** Returns the field names that the schema allows at `path`. */
 function fieldsAt(schema: z.core.JSONSchema._JSONSchema, path: Issue["path"]): readonly string[] {
   if (typeof schema === "boolean") return [];
   if (schema.anyOf !== undefined) return schema.anyOf.flatMap((one) => fieldsAt(one, path));

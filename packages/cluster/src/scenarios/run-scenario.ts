@@ -26,24 +26,25 @@ export interface ScenarioOutcome {
   readonly holds: boolean;
 }
 
-const patienceMs = 120_000;
+const defaultAwaitTimeoutMs = 120_000;
 
-/** The cluster options of a scenario, for any runtime. */
+/** Returns the cluster options that a scenario needs, for either runtime. */
 export function scenarioCluster(scenario: Scenario): AnyClusterOptions {
   const { healthCheck = {}, lnd = {}, wrongPassword = [] } = scenario;
   const check = Object.entries(healthCheck).map(
     ([field, value]) => `--healthcheck.leader.${field}=${value}`,
   );
-  const nameOf = (index: number) => `lnd-${index + 1}`;
+  const nodeName = (index: number) => `lnd-${index + 1}`;
   return {
     nodes: scenario.nodes,
     sessionTtlSeconds: Math.round((parseSpan(scenario.ttl) ?? 0) / 1000),
     startsNodes: scenario.startsNodes,
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
-    lndFlags: (index) => [...check, ...(lnd["*"] ?? []), ...(lnd[nameOf(index)] ?? [])],
+    lndFlags: (index) => [...check, ...(lnd["*"] ?? []), ...(lnd[nodeName(index)] ?? [])],
     ...(scenario.peers.length > 0 && { createLightning: createChainNetwork }),
-    hosts: (index) => (wrongPassword.includes(nameOf(index)) ? { unlockPassword: "mistyped" } : {}),
+    hosts: (index) =>
+      wrongPassword.includes(nodeName(index)) ? { unlockPassword: "mistyped" } : {},
   };
 }
 
@@ -61,7 +62,7 @@ export async function runScenario(
   const verdicts: ExpectationResult[] = [];
   try {
     const network = await cluster.finish(ScenarioNetwork.open(scenario, cluster));
-    await cluster.finish(doSteps(scenario.steps, cluster, { network, programs }));
+    await cluster.finish(runSteps(scenario.steps, cluster, { network, programs }));
   } catch (error) {
     verdicts.push({ expectation: "every step can be done", problem: (error as Error).message });
   }
@@ -75,18 +76,18 @@ export async function runScenario(
   return { verdicts, holds: verdicts.every((verdict) => verdict.problem === undefined) };
 }
 
-/** What steps share with others on the same cluster. */
+/** State shared by all steps that run on the same cluster. */
 export interface StepsOptions {
-  /** By the names that the steps gave them. */
+  /** The injected faults, by the name given in `as`. */
   readonly faults?: Map<string, ActiveFault>;
-  /** The clients of etcd. */
+  /** The scenario's etcd clients. */
   readonly programs?: EtcdPrograms;
-  /** Undefined: there are no peers. */
+  /** The Lightning network. Undefined if the scenario has no peers. */
   readonly network?: ScenarioNetwork | undefined;
 }
 
-/** Does the steps, one after the other. Rejects with an Error that names the step that failed. */
-export async function doSteps(
+/** Runs the steps in order. Rejects with an error that names the step that failed. */
+export async function runSteps(
   steps: readonly ScenarioStep[],
   cluster: Cluster,
   options: StepsOptions = {},
@@ -98,8 +99,9 @@ export async function doSteps(
     try {
       if (step.after !== undefined) await cluster.clock.sleep(parseSpan(step.after) ?? 0);
       if (step.await !== undefined) {
-        const patience = step.within === undefined ? patienceMs : (parseSpan(step.within) ?? 0);
-        afterSeq = (await waitFor(step.await, cluster, { afterSeq, patience })).seq;
+        const timeoutMs =
+          step.within === undefined ? defaultAwaitTimeoutMs : (parseSpan(step.within) ?? 0);
+        afterSeq = (await waitFor(step.await, cluster, { afterSeq, timeoutMs })).seq;
       }
       await act(step, cluster, { faults, programs });
       await useNetwork(step, network);
@@ -122,15 +124,17 @@ async function useNetwork(
 async function waitFor(
   pattern: EventPattern,
   { timeline, clock }: Cluster,
-  { afterSeq, patience }: { readonly afterSeq: number; readonly patience: number },
+  { afterSeq, timeoutMs }: { readonly afterSeq: number; readonly timeoutMs: number },
 ): Promise<TimelineEvent> {
-  const over = new AbortController();
-  const timer = clock.setTimer(patience, () =>
-    over.abort(new Error(`${describePattern(pattern)} did not happen within ${patience / 1000} s`)),
+  const timeout = new AbortController();
+  const timer = clock.setTimer(timeoutMs, () =>
+    timeout.abort(
+      new Error(`${describePattern(pattern)} did not happen within ${timeoutMs / 1000} s`),
+    ),
   );
-  const isIt = (event: TimelineEvent) => matches(event, pattern);
+  const predicate = (event: TimelineEvent) => matches(event, pattern);
   try {
-    return await awaitEvent(timeline, isIt, { afterSeq, signal: over.signal });
+    return await awaitEvent(timeline, predicate, { afterSeq, signal: timeout.signal });
   } finally {
     timer.cancel();
   }
@@ -161,7 +165,7 @@ async function act(
   }
   if (step.undo !== undefined) {
     const fault = faults.get(step.undo);
-    if (fault === undefined) throw new Error(`undo: no fault is called ${step.undo}`);
+    if (fault === undefined) throw new Error(`undo: there is no fault named ${step.undo}`);
     await fault.undo();
   }
 }

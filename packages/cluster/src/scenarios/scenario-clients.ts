@@ -1,5 +1,4 @@
 import type { ProbeSettings } from "@leaderlab/lnd-timing";
-import type { JudgeState } from "../clients/ask-state.ts";
 import {
   type InvoiceWorkload,
   type InvoiceWorkloadParts,
@@ -7,23 +6,25 @@ import {
   startInvoiceWorkload,
 } from "../clients/invoice-workload.ts";
 import { startLivenessProbes } from "../clients/liveness-probes.ts";
+import type { StatePredicate } from "../clients/probe-state.ts";
 import { type ReadinessProbes, startReadinessProbes } from "../clients/readiness-probes.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** The states in which the nodes' probes succeed. */
+/** Configures which wallet states pass the nodes' probes. */
 export interface ScenarioProbes {
-  /** Default: SERVER_ACTIVE. */
-  readonly readiness?: JudgeState | undefined;
-  /** Default: there are no liveness probes. */
-  readonly liveness?: JudgeState | undefined;
-  /** The timings of the readiness probe; default: Kubernetes' own. */
+  /** The states that pass the readiness probe. Default: SERVER_ACTIVE. */
+  readonly readiness?: StatePredicate | undefined;
+  /** The states that pass the liveness probe. Default: no liveness probe. */
+  readonly liveness?: StatePredicate | undefined;
+  /** The readiness probe's timings. Default: those of Kubernetes. */
   readonly settings?: Partial<ProbeSettings>;
 }
 
 /**
- * Starts the clients that a scenario asks for; the timeline shows what they see. The returned function stops them.
+ * Starts the probes and the invoice client that a scenario asks for, and records their results on
+ * the timeline. Returns a function that stops them.
  */
 export function startClients(
   {
@@ -54,15 +55,18 @@ export function startClients(
   };
 }
 
-/** A client that adds invoices from the moment at which a node serves: no client uses a cluster that never did. */
+/** Starts adding invoices once a node is serving. Returns a function that stops the client. */
 function addInvoices(
-  manner: Pick<InvoiceWorkloadParts, "periodMs" | "isDryRun">,
+  options: Pick<InvoiceWorkloadParts, "periodMs" | "isDryRun">,
   { nodes, clock, timeline, proxy }: Cluster,
   readiness: ReadinessProbes | undefined,
 ): () => void {
   let workload: InvoiceWorkload | undefined;
   let next = 0;
-  /** Without a proxy, one ready node after the other, as behind a Service of Kubernetes. */
+  /**
+   * Picks the proxy if there is one, and otherwise round-robins over the ready nodes, like a
+   * Kubernetes Service.
+   */
   const target = () => {
     if (proxy !== undefined) return proxy;
     if (readiness === undefined) return nodes.find(({ state }) => state === "SERVER_ACTIVE");
@@ -73,7 +77,7 @@ function addInvoices(
     if (workload !== undefined || event.kind !== "state" || event.state !== "SERVER_ACTIVE") return;
     workload = startInvoiceWorkload({
       clock,
-      ...manner,
+      ...options,
       target,
       onResult: (result, hungMs) => timeline.append(invoiceEvent(result, hungMs)),
     });

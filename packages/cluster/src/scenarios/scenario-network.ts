@@ -2,21 +2,21 @@ import { clusterName, type LabNetwork, type LabNode } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { NodeStateError } from "../cluster/cluster-node.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
-import { askNode } from "../lightning/ask-node.ts";
+import { callNode } from "../lightning/call-node.ts";
 import { watchLedger } from "../lightning/watch-ledger.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { networkOf } from "./lab-network.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 
-/** How long a payment may take until it fails. */
-const paymentSeconds = 10;
-const mostFeeSatoshis = 1000;
+/** The payment timeout, in seconds. */
+const paymentTimeoutSeconds = 10;
+const maxFeeSatoshis = 1000;
 
-/** The peers and channels of a scenario, and what its steps do with them. */
+/** A scenario's peers and channels, which its `pay` and `mine` steps act on. */
 export class ScenarioNetwork {
   readonly #cluster: Cluster;
   readonly #lab: LabNetwork;
-  /** By the names that the steps gave them. */
+  /** Invoices by the name given in `pay.invoice`. */
   readonly #invoices = new Map<string | undefined, lnd.AddInvoiceResponse>();
 
   constructor(cluster: Cluster, lab: LabNetwork) {
@@ -24,7 +24,10 @@ export class ScenarioNetwork {
     this.#lab = lab;
   }
 
-  /** Starts the peers and opens the channels, once the cluster serves. Undefined for a scenario without them. */
+  /**
+   * Starts the peers, and opens the channels once the cluster is serving. Returns undefined if the
+   * scenario has no peers.
+   */
   static async open(
     { peers, channels }: Pick<Scenario, "peers" | "channels">,
     cluster: Cluster,
@@ -47,7 +50,10 @@ export class ScenarioNetwork {
     this.#lab.mine(blocks);
   }
 
-  /** Pays an invoice of one node from another, and puts the payment on the timeline. Rejects when a node refuses. */
+  /**
+   * Has `from` pay an invoice from `to`, and records the payment on the timeline. Rejects if the
+   * invoice cannot be created.
+   */
   async pay({ from, to, satoshis, invoice: name }: NonNullable<ScenarioStep["pay"]>): Promise<{
     readonly payment: string;
     readonly isSettled: boolean;
@@ -55,20 +61,20 @@ export class ScenarioNetwork {
     const { timeline } = this.#cluster;
     const invoice =
       this.#invoices.get(name) ??
-      (await askNode(this.#node(to), (client, settings) =>
+      (await callNode(this.#node(to), (client, settings) =>
         client.unary(lnd.lightning.methods.AddInvoice, { value: satoshis }, settings),
       ));
     if (name !== undefined) this.#invoices.set(name, invoice);
     const payment = invoice.r_hash.toString("hex");
     timeline.append({ kind: "paymentSent", payment, from, to, satoshis });
-    const status = await askNode(this.#node(from), async (client, settings) => {
-      const order = {
+    const status = await callNode(this.#node(from), async (client, settings) => {
+      const request = {
         payment_request: invoice.payment_request,
-        timeout_seconds: paymentSeconds,
-        fee_limit_sat: mostFeeSatoshis,
+        timeout_seconds: paymentTimeoutSeconds,
+        fee_limit_sat: maxFeeSatoshis,
         no_inflight_updates: true,
       };
-      const states = client.serverStream(lnd.router.methods.SendPaymentV2, order, settings);
+      const states = client.serverStream(lnd.router.methods.SendPaymentV2, request, settings);
       for await (const state of states) return state.status;
       return "UNKNOWN";
     }).catch(() => "FAILED");
@@ -77,7 +83,7 @@ export class ScenarioNetwork {
     return result;
   }
 
-  /** A node by its name; `lnd` is whoever leads. */
+  /** Looks up a node by name. The name `lnd` means the current leader. */
   #node(name: string): LabNode {
     const all = [...this.#lab.nodes, ...this.#cluster.nodes];
     const found = all.find((node) => node.name === name);

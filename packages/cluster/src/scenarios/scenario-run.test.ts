@@ -11,13 +11,13 @@ import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import { playPhase } from "./play-phase.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
 import { scenarioSchema } from "./scenario.ts";
-import { eventsOf, runUntil, scenarioOf, withoutLnd } from "./testing/run-until.ts";
+import { buildScenario, eventsOf, runUntil, withoutLnd } from "./testing/run-until.ts";
 
 const serves = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" });
 
 test("a scenario's settings become the cluster's options, with a node's own flags last", () => {
   const { lndFlags, hosts, ...options } = scenarioCluster(
-    scenarioOf({
+    buildScenario({
       ...{ ttl: "20m", etcdMembers: 3, proxy: true, healthCheck: { attempts: 2 } },
       ...{ lnd: { "lnd-2": ["--own"], "*": ["--all"] }, wrongPassword: ["lnd-2"] },
     }),
@@ -35,7 +35,7 @@ test("a step that cannot be done ends the steps, and is reported with its number
   const cases = [
     [{ await: { kind: "elected" } }, "elected did not happen within 120 s"],
     [{ await: { kind: "elected" }, within: "2s" }, "elected did not happen within 2 s"],
-    [{ undo: "cut" }, "undo: no fault is called cut"],
+    [{ undo: "cut" }, "undo: there is no fault named cut"],
     [{ mine: 1 }, "pay and mine need peers in the scenario"],
     [{ kill: "app" }, "unknown node app; the nodes are lnd-1"],
     [{ etcd: { get: "k", by: "frozen" } }, "frozen is paused: resume it first"],
@@ -59,7 +59,7 @@ test("a run advances in seconds until its last step or a limit, and does extra s
   await run.runTo(1);
   assert.deepEqual([run.nowMs, run.isDone, run.problems], [3000, true, []]);
   const exactly = (kind: string, span: string) => ({ event: { kind }, within: [span, span] });
-  const { expect } = scenarioOf({
+  const { expect } = buildScenario({
     expect: [
       exactly("etcdStopped", "700ms"),
       exactly("faultUndone", "2500ms"),
@@ -73,7 +73,7 @@ test("a run advances in seconds until its last step or a limit, and does extra s
 });
 
 test("a scenario fails with its failed step or expectation, and its clients and supervisor end with it", async () => {
-  const scenario = scenarioOf({
+  const scenario = buildScenario({
     ...{ invoices: "1s", probes: true, supervised: true, wrongPassword: ["lnd-2"] },
     steps: [{ await: serves("lnd-1"), etcd: { watch: "k" } }, { restart: "lnd-2" }, { undo: "x" }],
     expect: [
@@ -106,13 +106,13 @@ test("phases put the incident off by 15 s, and by their share of the longer cycl
   ] as const;
   for (const [fields, expectedMs] of cases) {
     const steps = [{ after: "1s", await: serves("lnd-1"), stop: "lnd-1" }, { undo: "x" }];
-    const scenario = scenarioOf({ ...fields, steps });
+    const scenario = buildScenario({ ...fields, steps });
     const { shiftMs, verdicts, ...phase } = await playPhase({ scenario, seed: 1 }, 3, 4);
     const waitedMs =
       Number(eventsOf(phase, "stopping")[0]?.atMs) -
       Number(eventsOf(phase, "campaigning")[1]?.atMs);
     assert.deepEqual([shiftMs, waitedMs], [expectedMs, 16_000 + expectedMs]);
-    assert.equal(verdicts[0]?.problem, "step 3: undo: no fault is called x");
+    assert.equal(verdicts[0]?.problem, "step 3: undo: there is no fault named x");
     const quietMs =
       Number(phase.events.at(-1)?.atMs) - Number(eventsOf(phase, "failover")[0]?.atMs);
     assert.ok(
@@ -121,7 +121,7 @@ test("phases put the incident off by 15 s, and by their share of the longer cycl
     );
   }
   await assert.rejects(
-    playPhase({ scenario: scenarioOf({}), seed: 1 }, 0, 1),
+    playPhase({ scenario: buildScenario({}), seed: 1 }, 0, 1),
     /a step that breaks something/,
   );
 });

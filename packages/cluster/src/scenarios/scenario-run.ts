@@ -5,40 +5,43 @@ import type { ActiveFault } from "../faults/active-fault.ts";
 import { supervise } from "../simulation/play-schedule.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
-import { doSteps, scenarioCluster } from "./run-scenario.ts";
+import { runSteps, scenarioCluster } from "./run-scenario.ts";
 import type { Expectation, Scenario, ScenarioStep } from "./scenario.ts";
 import { type ScenarioProbes, startClients } from "./scenario-clients.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
 
-/** A step at a moment of the timeline. */
+/** A step scheduled for a specific time on the timeline. */
 export interface TimedStep {
   readonly atMs: number;
   readonly step: ScenarioStep;
 }
 
-/** Everything that determines a run: the same one gives the same events. */
+/** The inputs of a run. The same options always produce the same events. */
 export interface ScenarioRunOptions {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** What the user does besides the scenario's steps. */
+  /** Steps to run in addition to the scenario's own, such as a user's actions on the page. */
   readonly extraSteps?: readonly TimedStep[];
   readonly probes?: ScenarioProbes;
-  /** Invoices are only dry runs, which saves signing them: most of the work of a run. */
+  /**
+   * Whether to look invoices up instead of creating them. This skips signing, which is most of the
+   * cost of a run.
+   */
   readonly isDryRun?: boolean;
 }
 
 /**
- * A scenario in memory that runs as far as it is asked to, so that it can be watched, continued, and begun again up to
- * a moment with other steps after it.
+ * An in-memory scenario run that advances only on request. It can be inspected midway, continued,
+ * or rerun with different steps from some point on.
  */
 export class ScenarioRun {
   readonly #cluster: Cluster;
   readonly #events: TimelineEvent[];
   readonly #problems: string[] = [];
-  /** By the names that the steps gave them. */
+  /** The injected faults, by the name given in `as`. */
   readonly #faults = new Map<string, ActiveFault>();
   readonly #programs: EtcdPrograms;
-  /** Undefined without peers. Steps wait until the channels are open. */
+  /** Resolves when the channels are open; steps wait for it. Undefined if there are no peers. */
   readonly #network: Promise<ScenarioNetwork | undefined> | undefined;
   #isDone = false;
 
@@ -51,15 +54,15 @@ export class ScenarioRun {
     if (scenario.supervised) supervise(cluster);
     startClients({ ...scenario, isDryRun }, cluster, probes);
     if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);
-    void this.#do(scenario.steps).then(() => {
+    void this.#runSteps(scenario.steps).then(() => {
       this.#isDone = true;
     });
     for (const { atMs, step } of extraSteps) {
-      cluster.clock.setTimer(atMs - this.nowMs, () => void this.#do([step]));
+      cluster.clock.setTimer(atMs - this.nowMs, () => void this.#runSteps([step]));
     }
   }
 
-  /** Starts the cluster, and returns when every node has started. */
+  /** Starts the cluster and resolves when every node has started. */
   static async start(options: ScenarioRunOptions): Promise<ScenarioRun> {
     const { scenario, seed } = options;
     const cluster = await startMemoryCluster({
@@ -70,7 +73,7 @@ export class ScenarioRun {
     return new ScenarioRun(cluster, options);
   }
 
-  /** The time on the timeline, which begins with the cluster's clock. */
+  /** The current time on the timeline, in milliseconds. */
   get nowMs(): number {
     return this.#cluster.clock.now();
   }
@@ -79,22 +82,22 @@ export class ScenarioRun {
     return this.#events;
   }
 
-  /** Whether every step of the scenario has been done, or one has failed. */
+  /** Whether all steps have finished, or one has failed. */
   get isDone(): boolean {
     return this.#isDone;
   }
 
-  /** The steps that could not be done, and why. */
+  /** An error message for each step that failed. */
   get problems(): readonly string[] {
     return this.#problems;
   }
 
-  /** Runs on up to a time of the timeline. */
+  /** Advances the run to time `atMs`. */
   async runTo(atMs: number): Promise<void> {
     if (atMs > this.nowMs) await this.#cluster.time.advance(atMs - this.nowMs);
   }
 
-  /** Runs until the scenario's last step is done, or up to a time. */
+  /** Advances the run until the last step has finished, or until time `limitMs`. */
   async runToEnd(limitMs: number): Promise<void> {
     while (!this.#isDone && this.nowMs < limitMs) await this.runTo(this.nowMs + 1000);
   }
@@ -106,10 +109,10 @@ export class ScenarioRun {
     return judgeExpectations(expectations, record);
   }
 
-  async #do(steps: readonly ScenarioStep[]): Promise<void> {
+  async #runSteps(steps: readonly ScenarioStep[]): Promise<void> {
     try {
       const network = this.#network && (await this.#network);
-      await doSteps(steps, this.#cluster, {
+      await runSteps(steps, this.#cluster, {
         faults: this.#faults,
         programs: this.#programs,
         network,

@@ -6,7 +6,7 @@ import { windowNames } from "../timeline/window-table.ts";
 
 const node = z.string().min(1).describe("a node's name: lnd-1, lnd-2 …");
 
-/** Some fields of an event; each must be equal. */
+/** Matches events that have all of the given fields, with equal values. */
 export const eventPatternSchema = z
   .looseObject({
     kind: z
@@ -16,18 +16,18 @@ export const eventPatternSchema = z
   })
   .describe("an event of the timeline with these fields");
 
-/** The name of a node outside of the cluster. */
+/** The name of a node outside the cluster. */
 export const peerName = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "is made of a to z, 0 to 9 and -" });
+  .regex(/^[a-z][a-z0-9-]{0,30}$/, { error: "may only contain a-z, 0-9 and -" });
 const satoshis = z.int().min(0).max(16_777_215);
 
-/** A channel that is opened at the start. */
+/** A channel to open when the scenario starts. */
 export const channelSchema = z.strictObject({
   from: peerName.describe("a peer, or lnd for the cluster"),
   to: peerName,
   capacity: satoshis.min(20_000).describe("in satoshis"),
-  pushed: satoshis.exactOptional().describe("what the other side has from the start"),
+  pushed: satoshis.exactOptional().describe("the other side's initial balance"),
 });
 
 const step = z
@@ -40,8 +40,8 @@ const step = z
     start: node.exactOptional(),
     stop: node.exactOptional().describe("like SIGTERM"),
     restart: node.exactOptional().describe("a stop and a start"),
-    kill: node.exactOptional().describe("like kill -9; a client of etcd can be killed, too"),
-    pause: node.exactOptional().describe("like SIGSTOP; a client of etcd can be paused, too"),
+    kill: node.exactOptional().describe("like kill -9; also works on an etcd client"),
+    pause: node.exactOptional().describe("like SIGSTOP; also works on an etcd client"),
     resume: node.exactOptional().describe("like SIGCONT"),
     inject: faultSchema.exactOptional().describe("injects a fault until it is undone"),
     as: z.string().min(1).exactOptional().describe("a name for the injected fault, for undo"),
@@ -55,24 +55,24 @@ const step = z
           .string()
           .min(1)
           .exactOptional()
-          .describe("a name: a later step with the same one pays the same invoice again"),
+          .describe("names the invoice, so that a later step can pay it again"),
       })
       .exactOptional()
-      .describe("waits for its result, which is on the timeline"),
-    mine: z.int().min(1).max(1000).exactOptional().describe("finds blocks"),
+      .describe("makes a payment and waits for the result, which is recorded on the timeline"),
+    mine: z.int().min(1).max(1000).exactOptional().describe("mines this many blocks"),
     etcd: etcdRequestSchema
       .exactOptional()
       .describe(
-        "a client asks etcd; the answer is on the timeline, and the next step may await it",
+        "sends a request to etcd; the response is recorded on the timeline, where a later step can await it",
       ),
     moveLeader: z
       .string()
       .exactOptional()
-      .describe("makes this member lead etcd, as etcdctl move-leader does"),
+      .describe("transfers etcd's leadership to this member, like etcdctl move-leader"),
   })
-  .describe("one action; they run one after the other");
+  .describe("one action; steps run in order");
 
-/** What is expected of a run. */
+/** One assertion about a run. */
 export const expectationSchema = z.union([
   z.strictObject({
     event: eventPatternSchema,
@@ -101,13 +101,13 @@ export const expectationSchema = z.union([
   z.strictObject({ state: z.record(node, z.string()).describe("a wallet state of lnd, or down") }),
 ]);
 
-/** The content of a scenario file. */
+/** The schema of a scenario file. */
 export const scenarioSchema = z.strictObject({
   version: z
-    .literal(1, { error: "is 1; a later version needs a later leaderlab" })
+    .literal(1, { error: "must be 1; upgrade leaderlab to read a later version" })
     .exactOptional()
     .describe("the version of this format; default 1"),
-  scenario: z.string().regex(/^[a-z0-9-]+$/, { error: "is made of a to z, 0 to 9 and -" }),
+  scenario: z.string().regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" }),
   title: z.string().min(1),
   about: z.string().exactOptional(),
   nodes: z.int().min(1).max(1000).default(3),
@@ -116,7 +116,7 @@ export const scenarioSchema = z.strictObject({
     .min(1)
     .max(7)
     .exactOptional()
-    .describe("how many members etcd has; they are etcd-1, etcd-2 …, and steps take their names"),
+    .describe("the number of etcd members; steps refer to them as etcd-1, etcd-2 …"),
   ttl: spanSchema.default("3s").describe("the session's TTL, in whole seconds"),
   healthCheck: z
     .strictObject({
@@ -130,7 +130,7 @@ export const scenarioSchema = z.strictObject({
   lnd: z
     .record(node, z.array(z.string()))
     .exactOptional()
-    .describe("further flags of lnd for a node, or for all under *"),
+    .describe("extra lnd flags per node, or for all nodes under *"),
   wrongPassword: z
     .array(node)
     .exactOptional()
@@ -141,18 +141,18 @@ export const scenarioSchema = z.strictObject({
   probes: z
     .boolean()
     .default(false)
-    .describe("each node has a readiness probe, with Kubernetes' own timings"),
+    .describe("gives each node a readiness probe with the default timings of Kubernetes"),
   invoices: periodSchema
     .exactOptional()
     .describe(
-      "a client adds an invoice this often: through the proxy, else on one ready node after the other",
+      "a client adds an invoice at this interval, through the proxy or else round-robin on the ready nodes",
     ),
   peers: z
     .array(peerName)
     .max(10)
     .default([])
-    .describe("nodes outside of the cluster, which share a chain with it"),
-  channels: z.array(channelSchema).max(50).default([]).describe("channels from the start"),
+    .describe("nodes outside the cluster, on the same chain"),
+  channels: z.array(channelSchema).max(50).default([]).describe("channels to open at the start"),
   fabrics: z.array(z.enum(["memory", "sockets"])).default(["memory", "sockets"]),
   steps: z.array(step).max(1000),
   expect: z.array(expectationSchema).max(1000),
@@ -161,13 +161,13 @@ export const scenarioSchema = z.strictObject({
 /** A scenario: actions on a cluster, and the expected results. */
 export type Scenario = z.infer<typeof scenarioSchema>;
 
-/** One action. */
+/** One step of a scenario. */
 export type ScenarioStep = Scenario["steps"][number];
 
-/** One expected result. */
+/** One assertion about a run. */
 export type Expectation = Scenario["expect"][number];
 
-/** Some fields of an event. */
+/** A partial event, which matches every event that has the same values in these fields. */
 export type EventPattern = z.infer<typeof eventPatternSchema>;
 
 /** The JSON schema of a scenario file, for editors. */

@@ -6,7 +6,7 @@ import { drawMemberChaos } from "./member-chaos.ts";
 import { drawProxyChaos } from "./proxy-chaos.ts";
 import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
 
-/** What a schedule depends on. */
+/** The inputs of a fault schedule. */
 export interface ScheduleOptions {
   readonly profile: FaultProfile;
   readonly seed: number;
@@ -14,39 +14,45 @@ export interface ScheduleOptions {
   readonly nodes: number;
   readonly ttlSeconds: number;
   readonly durationMs: number;
-  /** With chaos: include faults on the links of a proxy. */
+  /** Whether the `chaos` profile also injects faults on the proxy's links. Default: false. */
   readonly hasProxy?: boolean | undefined;
-  /** With chaos and more than one: include faults on the members of etcd. */
+  /**
+   * The number of etcd members. With more than one, the `chaos` profile also injects faults on
+   * them. Default: 1.
+   */
   readonly etcdMembers?: number | undefined;
 }
 
 const failoverEveryMs = 600_000;
 const restartAfterMs = 60_000;
-/** The average time between the beginnings of two faults. */
+/** The mean interval between the starts of two faults. */
 const meanGapMs = 45_000;
-/** The maximum number of scheduled faults, so that a run of years ends. */
-const maxSpans = 100_000;
+/** Caps the number of scheduled faults, so that a run lasting years still terminates. */
+const maxFaults = 100_000;
 
-/** Generates a schedule. The same options give the same one; nothing lasts beyond `durationMs`. */
+/**
+ * Generates a fault schedule. The same options always give the same schedule, and no fault outlasts
+ * `durationMs`.
+ */
 export function drawSchedule(options: ScheduleOptions): readonly ScheduledFault[] {
   const { profile, durationMs } = options;
   if (profile === "none") return [];
   if (profile === "failovers") {
-    const count = Math.min(maxSpans, Math.ceil(durationMs / failoverEveryMs) - 1);
+    const count = Math.min(maxFaults, Math.ceil(durationMs / failoverEveryMs) - 1);
     return Array.from({ length: Math.max(0, count) }, (_, index) => ({
       atMs: (index + 1) * failoverEveryMs,
       lastsMs: restartAfterMs,
       kill: leaderName,
     }));
   }
-  const spans = drawChaos(options);
+  const scheduled = drawChaos(options);
   const { etcdMembers: members = 1 } = options;
   const more = [
     ...(options.hasProxy === true ? drawProxyChaos(options) : []),
     ...(members > 1 ? drawMemberChaos({ ...options, members }) : []),
   ];
-  if (more.length === 0) return spans;
-  return [...spans, ...more].sort((one, other) => one.atMs - other.atMs);
+  if (more.length === 0) return scheduled;
+  return [...scheduled, ...more].sort((one, other) => one.atMs - other.atMs);
 }
 
 function drawChaos({
@@ -56,22 +62,26 @@ function drawChaos({
   durationMs,
 }: ScheduleOptions): readonly ScheduledFault[] {
   const random = forkRandom(seed, "schedule");
-  const draw = new Draw(random, nodes, ttlSeconds * 1000);
-  const spans: ScheduledFault[] = [];
+  const generator = new FaultGenerator(random, nodes, ttlSeconds * 1000);
+  const scheduled: ScheduledFault[] = [];
   let atMs = 5000;
-  while (spans.length < maxSpans) {
+  while (scheduled.length < maxFaults) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
-    const lastsMs = Math.min(draw.duration(), durationMs - atMs);
-    for (const what of draw.happening()) spans.push({ atMs, lastsMs, ...what });
+    const lastsMs = Math.min(generator.duration(), durationMs - atMs);
+    for (const disruption of generator.nextFaults())
+      scheduled.push({ atMs, lastsMs, ...disruption });
   }
-  return spans;
+  return scheduled;
 }
 
-type What = { readonly fault: FaultSpec } | { readonly kill: string } | { readonly stop: string };
+type Disruption =
+  | { readonly fault: FaultSpec }
+  | { readonly kill: string }
+  | { readonly stop: string };
 
-/** Generates one item after the other. */
-class Draw {
+/** Generates random faults. */
+class FaultGenerator {
   readonly #random: Random;
   readonly #nodes: number;
   readonly #ttlMs: number;
@@ -82,16 +92,19 @@ class Draw {
     this.#ttlMs = ttlMs;
   }
 
-  /** Two of five are shorter than the TTL, the others up to four times as long. */
+  /** Returns a duration. 40% are shorter than the TTL; the rest are up to four times as long. */
   duration(): number {
     const isShort = this.#random.nextFloat() < 0.4;
     return Math.round(this.#ttlMs * (isShort ? this.#between(0.05, 1) : this.#between(1, 4)));
   }
 
-  /** One fault, or two that belong together. */
-  happening(): readonly What[] {
-    const makers: readonly (readonly [weight: number, make: () => What | readonly What[]])[] = [
-      [4, () => this.#cut()],
+  /** Returns one fault, or a few that go together. */
+  nextFaults(): readonly Disruption[] {
+    const generators: readonly (readonly [
+      weight: number,
+      make: () => Disruption | readonly Disruption[],
+    ])[] = [
+      [4, () => this.#partition()],
       [4, () => ({ kill: this.#node() })],
       [2, () => ({ stop: this.#node() })],
       [4, () => ({ fault: { kind: "pause", node: this.#node() } })],
@@ -99,19 +112,19 @@ class Draw {
       [4, () => this.#link("blackhole")],
       [2, () => this.#link("reset")],
       [2, () => this.#link("dropKeepAlives")],
-      [3, () => this.#link("latency", { latencyMs: this.#whole(2000), jitterMs: 50 })],
+      [3, () => this.#link("latency", { latencyMs: this.#integerUpTo(2000), jitterMs: 50 })],
       [2, () => this.#link("loss", { rate: this.#between(0.05, 0.5) })],
       [1, () => this.#link("reorder", { rate: this.#between(0.1, 0.9), delayMs: 200 })],
       [1, () => this.#link("duplicate", { rate: this.#between(0.1, 0.9) })],
-      [1, () => this.#link("bandwidth", { bytesPerSecond: this.#whole(50_000) + 4000 })],
-      [1, () => this.#link("slowClose", { delayMs: this.#whole(2 * this.#ttlMs) })],
+      [1, () => this.#link("bandwidth", { bytesPerSecond: this.#integerUpTo(50_000) + 4000 })],
+      [1, () => this.#link("slowClose", { delayMs: this.#integerUpTo(2 * this.#ttlMs) })],
       [2, () => this.#link("dropWatchEvents")],
       [1, () => this.#drift()],
-      [1, () => this.#refusal()],
+      [1, () => this.#rpcFault()],
     ];
-    const total = makers.reduce((sum, [weight]) => sum + weight, 0);
+    const total = generators.reduce((sum, [weight]) => sum + weight, 0);
     let left = this.#random.nextFloat() * total;
-    for (const [weight, make] of makers) {
+    for (const [weight, make] of generators) {
       left -= weight;
       if (left < 0) return [make()].flat();
     }
@@ -119,14 +132,14 @@ class Draw {
   }
 
   /**
-   * A node whose connections break and which gets no new ones, as when a cable is pulled; half of the time the leader
-   * ends meanwhile, so that the node returns to a changed cluster.
+   * Disconnects a node from etcd, as if its cable were pulled. Half of the time the leader is also
+   * killed, so that the node rejoins a changed cluster.
    */
-  #cut(): readonly What[] {
+  #partition(): readonly Disruption[] {
     const withCrash = this.#random.nextFloat() < 0.5;
     const name = withCrash ? this.#anyNode() : this.#node();
     const link = `${name}:etcd`;
-    const cut: readonly What[] = [
+    const cut: readonly Disruption[] = [
       { fault: { kind: "blackhole", link } },
       { fault: { kind: "reset", link } },
     ];
@@ -137,22 +150,22 @@ class Draw {
     return `lnd-${1 + Math.floor(this.#random.nextFloat() * this.#nodes)}`;
   }
 
-  #between(least: number, most: number): number {
-    return Number((least + (most - least) * this.#random.nextFloat()).toFixed(3));
+  #between(min: number, max: number): number {
+    return Number((min + (max - min) * this.#random.nextFloat()).toFixed(3));
   }
 
-  #whole(most: number): number {
-    return Math.round(this.#between(1, most));
+  #integerUpTo(max: number): number {
+    return Math.round(this.#between(1, max));
   }
 
   #node(): string {
     return this.#random.nextFloat() < 0.4 ? leaderName : this.#anyNode();
   }
 
-  #link(kind: string, fields: Readonly<Record<string, number>> = {}): What {
+  #link(kind: string, fields: Readonly<Record<string, number>> = {}): Disruption {
     const from = this.#random.nextFloat() < 0.15 ? "*" : this.#node();
-    const way = this.#random.nextFloat();
-    const direction = way < 0.25 ? "toServer" : way < 0.5 ? "toClient" : "both";
+    const roll = this.#random.nextFloat();
+    const direction = roll < 0.25 ? "toServer" : roll < 0.5 ? "toClient" : "both";
     const isDirected = !["reset", "dropKeepAlives", "dropWatchEvents"].includes(kind);
     return {
       fault: {
@@ -164,15 +177,15 @@ class Draw {
     };
   }
 
-  #drift(): What {
+  #drift(): Disruption {
     const partsPerMillion = Math.round(this.#between(-200_000, 200_000));
     return { fault: { kind: "clockDrift", node: this.#node(), partsPerMillion } };
   }
 
-  #refusal(): What {
+  #rpcFault(): Disruption {
     const rate = this.#between(0.05, 0.5);
     if (this.#random.nextFloat() < 0.5) {
-      return { fault: { kind: "rpcDelay", method: "*", delayMs: this.#whole(1000), rate } };
+      return { fault: { kind: "rpcDelay", method: "*", delayMs: this.#integerUpTo(1000), rate } };
     }
     return { fault: { kind: "rpcError", method: "*", code: "UNAVAILABLE", rate } };
   }

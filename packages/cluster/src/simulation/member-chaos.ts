@@ -3,40 +3,39 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
 
-/** What faults on the members of etcd depend on. */
 export interface MemberChaosOptions {
   readonly seed: number;
-  /** etcd-1, etcd-2 … */
+  /** The number of members, named etcd-1, etcd-2 and so on. */
   readonly members: number;
   readonly durationMs: number;
 }
 
-/** The average time between the beginnings of two faults. */
+/** The mean interval between the starts of two faults. */
 const meanGapMs = 60_000;
-const maxSpans = 100_000;
+const maxFaults = 100_000;
 
 /**
- * Generates faults on the members of an etcd and on the links between them. It has its own randomness, so that the
- * other faults of a simulation are the same with any number of members.
+ * Generates faults on etcd members and their peer links. It uses a separate random stream, so that
+ * the simulation's other faults do not depend on the number of members.
  */
 export function drawMemberChaos(options: MemberChaosOptions): readonly ScheduledFault[] {
   const { seed, members, durationMs } = options;
   const random = forkRandom(seed, "schedule of the members");
-  const spans: ScheduledFault[] = [];
+  const scheduled: ScheduledFault[] = [];
   let atMs = 5000;
-  while (spans.length < maxSpans) {
+  while (scheduled.length < maxFaults) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.min(Math.round(500 + 20_000 * random.nextFloat()), durationMs - atMs);
-    for (const fault of drawFaults(random, members)) spans.push({ atMs, lastsMs, fault });
+    for (const fault of drawFaults(random, members)) scheduled.push({ atMs, lastsMs, fault });
   }
-  return spans;
+  return scheduled;
 }
 
-/** One fault, or the cuts that separate a member from all others. */
+/** Returns one fault, or the set of partitions that isolates one member. */
 function drawFaults(random: Random, members: number): readonly FaultSpec[] {
-  const whole = (below: number) => Math.floor(random.nextFloat() * below);
-  const number = 1 + whole(members);
+  const randomInt = (below: number) => Math.floor(random.nextFloat() * below);
+  const number = 1 + randomInt(members);
   const member = `etcd-${number}`;
   const linkTo = (step: number) => `${member}:etcd-${1 + ((number - 1 + step) % members)}`;
   const kind = random.nextFloat();
@@ -48,7 +47,7 @@ function drawFaults(random: Random, members: number): readonly FaultSpec[] {
       link: linkTo(index + 1),
     }));
   }
-  const link = linkTo(1 + whole(members - 1));
+  const link = linkTo(1 + randomInt(members - 1));
   if (kind < 0.8) return [{ kind: "blackhole", link }];
-  return [{ kind: "latency", link, latencyMs: 1 + whole(400), jitterMs: 20 }];
+  return [{ kind: "latency", link, latencyMs: 1 + randomInt(400), jitterMs: 20 }];
 }

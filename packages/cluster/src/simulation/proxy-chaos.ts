@@ -3,7 +3,6 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import { forkRandom } from "../runtimes/memory/fork-random.ts";
 import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
 
-/** What faults on a proxy's links depend on. */
 export interface ProxyChaosOptions {
   readonly seed: number;
   readonly nodes: number;
@@ -11,33 +10,33 @@ export interface ProxyChaosOptions {
   readonly durationMs: number;
 }
 
-/** The average time between the beginnings of two faults. */
+/** The mean interval between the starts of two faults. */
 const meanGapMs = 60_000;
-const maxSpans = 100_000;
+const maxFaults = 100_000;
 
 /**
- * Generates faults on the links of a proxy: to nodes, to etcd, and from its clients. It has its own randomness, so that
- * the other faults of a simulation are the same with and without a proxy.
+ * Generates faults on the proxy's links to nodes, to etcd and from clients. It uses a separate
+ * random stream, so that the simulation's other faults are the same with and without a proxy.
  */
 export function drawProxyChaos(options: ProxyChaosOptions): readonly ScheduledFault[] {
   const { seed, ttlSeconds, durationMs } = options;
   const random = forkRandom(seed, "schedule of the proxy");
-  const spans: ScheduledFault[] = [];
+  const scheduled: ScheduledFault[] = [];
   let atMs = 5000;
-  while (spans.length < maxSpans) {
+  while (scheduled.length < maxFaults) {
     atMs += Math.round(-Math.log(1 - random.nextFloat()) * meanGapMs);
     if (atMs >= durationMs) break;
     const lastsMs = Math.round(ttlSeconds * 1000 * (0.05 + 2 * random.nextFloat()));
     const fault = drawFault(random, options.nodes);
-    spans.push({ atMs, lastsMs: Math.min(lastsMs, durationMs - atMs), fault });
+    scheduled.push({ atMs, lastsMs: Math.min(lastsMs, durationMs - atMs), fault });
   }
-  return spans;
+  return scheduled;
 }
 
 function drawFault(random: Random, nodes: number): FaultSpec {
   const link = drawLink(random, nodes);
-  const way = random.nextFloat();
-  const direction = way < 0.2 ? "toServer" : way < 0.4 ? "toClient" : "both";
+  const roll = random.nextFloat();
+  const direction = roll < 0.2 ? "toServer" : roll < 0.4 ? "toClient" : "both";
   const kind = random.nextFloat();
   if (kind < 0.4) return { kind: "blackhole", link, direction };
   if (kind < 0.6) return { kind: "reset", link };

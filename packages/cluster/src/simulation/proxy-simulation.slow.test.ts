@@ -10,9 +10,9 @@ test("a proxy does not change the other faults of a simulation", () => {
   const options = { ...shape, seed: 4, profile: "chaos" } as const;
   const without = drawSchedule(options);
   const withProxy = drawSchedule({ ...options, hasProxy: true });
-  const isOfProxy = (span: object) => JSON.stringify(span).includes("proxy");
+  const isOfProxy = (entry: object) => JSON.stringify(entry).includes("proxy");
   assert.deepEqual(
-    withProxy.filter((span) => !isOfProxy(span)),
+    withProxy.filter((entry) => !isOfProxy(entry)),
     without,
   );
   assert.ok(withProxy.some(isOfProxy));

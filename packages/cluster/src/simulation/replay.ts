@@ -16,23 +16,26 @@ const optionsSchema = z.strictObject({
   etcdMembers: z.int().min(1).max(7).optional(),
 });
 
-/** What a recorded simulation was made from. */
+/** The inputs of a recorded simulation. */
 export interface RecordedRun {
   readonly options: SimulationOptions;
   readonly schedule: readonly ScheduledFault[];
 }
 
-/** The comparison of a repeated run with its recording. */
+/** The result of comparing a rerun with its recording. */
 export interface ReplayOutcome {
   readonly result: SimulationResult;
   /** The number of events in the recording. */
   readonly recordedEvents: number;
-  /** Whether this release simulates like the one that made the recording, so that both must be equal. */
+  /**
+   * Whether the recording was made with this release's `simulationRevision`. Only then must the
+   * timelines be identical.
+   */
   readonly isSameRevision: boolean;
-  /** The first place where the two differ; undefined when they are equal. */
+  /** The first event at which the timelines differ. Undefined if they are identical. */
   readonly difference?: {
     readonly seq: number;
-    /** The events as lines of JSON; undefined where one timeline has ended. */
+    /** The event as a JSON line, or undefined if that timeline had already ended. */
     readonly recorded: string | undefined;
     readonly replayed: string | undefined;
   };
@@ -50,28 +53,31 @@ export function recordedRun(
     );
   }
   const options = optionsSchema.safeParse(header.options);
-  if (!options.success) throw wrongHeader(name, "options", options.error);
-  const spans = z.array(scheduledFaultSchema).safeParse(schedule);
-  if (!spans.success) throw wrongHeader(name, "schedule", spans.error);
-  return { options: { seed, ...options.data }, schedule: spans.data as readonly ScheduledFault[] };
+  if (!options.success) throw headerError(name, "options", options.error);
+  const scheduled = z.array(scheduledFaultSchema).safeParse(schedule);
+  if (!scheduled.success) throw headerError(name, "schedule", scheduled.error);
+  return {
+    options: { seed, ...options.data },
+    schedule: scheduled.data as readonly ScheduledFault[],
+  };
 }
 
-function wrongHeader(name: string, field: string, { issues }: z.ZodError): TimelineFileError {
+function headerError(name: string, field: string, { issues }: z.ZodError): TimelineFileError {
   const [issue] = issues;
   const path = [field, ...(issue?.path ?? [])].join(".");
   return new TimelineFileError(`${name}:1:1: ${path}: ${issue?.message ?? "is wrong"}`);
 }
 
 /**
- * Repeats a recorded simulation and compares it event by event; the memory needed does not grow with the file. Throws a
- * TimelineFileError.
+ * Reruns a recorded simulation and compares it with the recording, event by event, in constant
+ * memory. Throws a TimelineFileError if the file is invalid.
  */
 export async function replay(file: TimelineReading, name: string): Promise<ReplayOutcome> {
   const { options, schedule } = recordedRun(file, name);
   const recording = file.events[Symbol.iterator]();
   let difference: ReplayOutcome["difference"];
   let recordedEvents = 0;
-  /** A simulation would treat an exception during an event's callback as its own error. */
+  /** Read errors are deferred, because they must not be thrown into the running simulation. */
   let failure: Error | undefined;
   const next = () => {
     try {

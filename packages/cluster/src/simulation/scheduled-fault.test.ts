@@ -12,7 +12,7 @@ import {
 } from "./scheduled-fault.ts";
 
 const kindsIn = (schedule: readonly ScheduledFault[]) =>
-  schedule.flatMap((span) => ("fault" in span ? [span.fault.kind] : []));
+  schedule.flatMap((entry) => ("fault" in entry ? [entry.fault.kind] : []));
 
 test("every kind of fault that a simulation draws, including those of the leader, is read from a file unchanged", () => {
   const drawn = new Set<string>();
@@ -25,7 +25,7 @@ test("every kind of fault that a simulation draws, including those of the leader
       durationMs: 600_000,
     });
     assert.deepEqual(
-      schedule.map((span) => scheduledFaultSchema.parse(JSON.parse(JSON.stringify(span)))),
+      schedule.map((entry) => scheduledFaultSchema.parse(JSON.parse(JSON.stringify(entry)))),
       schedule,
     );
     for (const kind of kindsIn(schedule)) drawn.add(kind);
@@ -48,7 +48,7 @@ test("an invalid scheduled fault is refused with its position", () => {
 const minute = 60_000;
 const days = { seed: 3, nodes: 3, ttlSeconds: 10, durationMs: 3 * 24 * 60 * minute };
 const faultsOf = (schedule: readonly ScheduledFault[]) =>
-  schedule.flatMap((span) => ("fault" in span ? [span.fault] : []));
+  schedule.flatMap((entry) => ("fault" in entry ? [entry.fault] : []));
 const targetsOf = (faults: readonly FaultSpec[]) =>
   new Set(
     faults.flatMap((fault) =>
@@ -110,8 +110,8 @@ test("chaos among members reaches each member and each link; one that is cut off
     20_500,
   );
   assertSpread(valuesOf(faultsOf(schedule), "latency", "latencyMs"), 1, 400);
-  const cuts = schedule.flatMap((span, index) => {
-    const pair = schedule.slice(index, index + 3).filter(({ atMs }) => atMs === span.atMs);
+  const cuts = schedule.flatMap((entry, index) => {
+    const pair = schedule.slice(index, index + 3).filter(({ atMs }) => atMs === entry.atMs);
     return pair.length > 1 ? [[...targetsOf(faultsOf(pair))].sort().join()] : [];
   });
   const isolated = members.map((member) => links.filter((link) => link.startsWith(member)).join());
@@ -145,17 +145,21 @@ test("chaos is in order, begins after 5 s, ends with the run, and concerns membe
   }
   const hour = { ...options, durationMs: 60 * minute };
   const drawn = (etcdMembers?: number) => drawSchedule({ ...hour, etcdMembers });
-  const ofMembers = (span: ScheduledFault) => JSON.stringify(span).includes("etcd-");
+  const ofMembers = (entry: ScheduledFault) => JSON.stringify(entry).includes("etcd-");
   assert.deepEqual(drawn(2).filter(ofMembers), drawMemberChaos({ ...hour, members: 2 }));
-  const others = drawn(2).filter((span) => !ofMembers(span));
+  const others = drawn(2).filter((entry) => !ofMembers(entry));
   assert.deepEqual([drawn(1), drawn()], [others, others]);
 });
 
 test("a scheduled fault reads as one line, and may begin and end at once", () => {
   const times = { atMs: 90_000, lastsMs: 120_500 };
-  const spans = [{ kill: "a" }, { stop: "a" }, { fault: { kind: "pause", node: "a" } }] as const;
+  const scheduled = [
+    { kill: "a" },
+    { stop: "a" },
+    { fault: { kind: "pause", node: "a" } },
+  ] as const;
   assert.deepEqual(
-    spans.map((span) => describeScheduledFault({ ...times, ...span })),
+    scheduled.map((entry) => describeScheduledFault({ ...times, ...entry })),
     ["a is killed", "a is stopped", "pause a"].map((words) => `90.0 s, for 120.5 s: ${words}`),
   );
   assert.equal(scheduledFaultSchema.safeParse({ atMs: 0, lastsMs: 0, kill: "a" }).success, true);

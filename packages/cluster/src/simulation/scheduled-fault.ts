@@ -1,13 +1,13 @@
 import * as z from "zod";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
 
-/** Means the node that serves when the fault begins. */
+/** A placeholder for the node that is serving when the fault begins. */
 export const leaderName = "@leader";
 
 const timeFields = {
-  /** When it begins, in milliseconds after all nodes were started. */
+  /** The start time, in milliseconds after all nodes have started. */
   atMs: z.number().min(0),
-  /** How long it lasts. */
+  /** The duration, in milliseconds. */
   lastsMs: z.number().min(0),
 };
 const nodeName = z.string().min(1);
@@ -24,7 +24,7 @@ const faultField = z
   })
   .transform((given) => given as FaultSpec);
 
-/** A temporary disturbance: a fault that is undone, or a node that is ended and started again. */
+/** The schema of a `ScheduledFault`. */
 export const scheduledFaultSchema = z.union([
   z.strictObject({ ...timeFields, fault: faultField }),
   z.strictObject({ ...timeFields, kill: nodeName }),
@@ -32,20 +32,21 @@ export const scheduledFaultSchema = z.union([
 ]);
 
 /**
- * A temporary disturbance. A node's name may be `@leader`: the node that serves at that moment. A schedule is a list of
- * them; they are independent, so that any of them can be left out.
+ * A fault that is injected and later undone, or a node that is killed or stopped and later
+ * restarted. `@leader` stands for the node that is serving at that time. The entries of a schedule
+ * are independent, so any of them can be removed.
  */
 export type ScheduledFault =
   | { readonly atMs: number; readonly lastsMs: number; readonly fault: FaultSpec }
   | { readonly atMs: number; readonly lastsMs: number; readonly kill: string }
   | { readonly atMs: number; readonly lastsMs: number; readonly stop: string };
 
-/** A description in one line. */
-export function describeScheduledFault(span: ScheduledFault): string {
-  const { atMs, lastsMs, ...what } = span;
+/** Formats a scheduled fault as one line. */
+export function describeScheduledFault(entry: ScheduledFault): string {
+  const { atMs, lastsMs, ...action } = entry;
   const lasts = `${(atMs / 1000).toFixed(1)} s, for ${(lastsMs / 1000).toFixed(1)} s:`;
-  if ("kill" in what) return `${lasts} ${what.kill} is killed`;
-  if ("stop" in what) return `${lasts} ${what.stop} is stopped`;
-  const { kind, ...fields } = what.fault;
+  if ("kill" in action) return `${lasts} ${action.kill} is killed`;
+  if ("stop" in action) return `${lasts} ${action.stop} is stopped`;
+  const { kind, ...fields } = action.fault;
   return `${lasts} ${[kind, ...Object.values(fields).map(String)].join(" ")}`;
 }

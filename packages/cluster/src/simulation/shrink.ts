@@ -24,15 +24,15 @@ export interface ShrinkOptions {
 }
 
 /**
- * Reduces a failing run as far as possible with this many simulations: fewer nodes, fewer faults (delta debugging over
- * the schedule), shorter ones, closer together. The result violates the same invariant.
+ * Minimizes a failing run by delta debugging: it tries fewer nodes, fewer faults, and shorter and
+ * earlier faults. The result violates the same invariant.
  */
 export async function shrink(run: FailingRun, options: ShrinkOptions = {}): Promise<FailingRun> {
   const search = new Search(run, options);
-  await search.dropWhatComesLater();
+  await search.dropLaterFaults();
   await search.useFewerNodes();
-  await search.dropSpans();
-  await search.shortenSpans();
+  await search.dropFaults();
+  await search.shortenFaults();
   await search.useFewerNodes();
   return search.smallest;
 }
@@ -42,7 +42,7 @@ class Search {
   readonly #invariant: InvariantName;
   readonly #options: ShrinkOptions;
   #runs = 0;
-  #isOver = false;
+  #isDone = false;
 
   constructor(run: FailingRun, options: ShrinkOptions) {
     this.smallest = run;
@@ -50,31 +50,31 @@ class Search {
     this.#options = options;
   }
 
-  async dropWhatComesLater(): Promise<void> {
+  async dropLaterFaults(): Promise<void> {
     const { schedule, violation, options } = this.smallest;
     const before = schedule.filter(({ atMs }) => atMs <= violation.atMs);
-    const durationMs = Math.min(options.durationMs, endOf(before));
-    await this.#tries({ durationMs }, before);
+    const durationMs = Math.min(options.durationMs, scheduleEndMs(before));
+    await this.#stillFails({ durationMs }, before);
   }
 
   async useFewerNodes(): Promise<void> {
     const { nodes } = this.smallest.options;
     for (let fewer = 1; fewer < nodes; fewer = fewer < 4 ? fewer + 1 : fewer * 2) {
-      const mentioned = this.smallest.schedule.filter((span) => isWithin(span, fewer));
-      if (await this.#tries({ nodes: fewer }, mentioned)) return;
+      const mentioned = this.smallest.schedule.filter((entry) => isWithin(entry, fewer));
+      if (await this.#stillFails({ nodes: fewer }, mentioned)) return;
     }
   }
 
-  /** Zeller's ddmin: removes one part after the other, in ever smaller parts. */
-  async dropSpans(): Promise<void> {
+  /** Applies Zeller's ddmin algorithm, removing ever smaller chunks of the schedule. */
+  async dropFaults(): Promise<void> {
     let parts = 2;
-    while (this.smallest.schedule.length > 0 && !this.#isOver) {
+    while (this.smallest.schedule.length > 0 && !this.#isDone) {
       const { schedule } = this.smallest;
       const size = Math.ceil(schedule.length / parts);
       let hasDropped = false;
       for (let from = 0; from < schedule.length && !hasDropped; from += size) {
         const rest = [...schedule.slice(0, from), ...schedule.slice(from + size)];
-        hasDropped = await this.#tries({}, rest);
+        hasDropped = await this.#stillFails({}, rest);
       }
       if (hasDropped) parts = Math.max(2, parts - 1);
       else if (size <= 1) return;
@@ -83,30 +83,33 @@ class Search {
   }
 
   /** Halves the duration and the start time of each fault, as long as the run still fails. */
-  async shortenSpans(): Promise<void> {
+  async shortenFaults(): Promise<void> {
     for (let index = 0; index < this.smallest.schedule.length; index++) {
       for (const field of ["lastsMs", "atMs"] as const) {
-        for (let again = true; again && !this.#isOver; ) {
+        for (let again = true; again && !this.#isDone; ) {
           const { schedule } = this.smallest;
-          const halved = schedule.map((span, at) =>
-            at === index ? { ...span, [field]: Math.floor(span[field] / 2) } : span,
+          const halved = schedule.map((entry, at) =>
+            at === index ? { ...entry, [field]: Math.floor(entry[field] / 2) } : entry,
           );
           const isLong = (schedule[index]?.[field] ?? 0) > 500;
-          const durationMs = Math.min(this.smallest.options.durationMs, endOf(halved));
-          again = isLong && (await this.#tries({ durationMs }, halved));
+          const durationMs = Math.min(this.smallest.options.durationMs, scheduleEndMs(halved));
+          again = isLong && (await this.#stillFails({ durationMs }, halved));
         }
       }
     }
   }
 
-  /** Whether a run with these changes violates the invariant too; then it is the new smallest one. */
-  async #tries(
+  /**
+   * Reruns with these changes. If the invariant is still violated, keeps the run as the smallest
+   * and returns true.
+   */
+  async #stillFails(
     changes: Partial<SimulationOptions>,
     schedule: readonly ScheduledFault[],
   ): Promise<boolean> {
     const { maxRuns = 200, planted, onRun } = this.#options;
-    if (this.#isOver || this.#runs >= maxRuns) {
-      this.#isOver = true;
+    if (this.#isDone || this.#runs >= maxRuns) {
+      this.#isDone = true;
       return false;
     }
     this.#runs += 1;
@@ -114,18 +117,18 @@ class Search {
     const { violations } = await simulate(options, schedule, { ...(planted && { planted }) });
     const violation = violations.find(({ invariant }) => invariant === this.#invariant);
     if (violation !== undefined) this.smallest = { options, schedule, violation };
-    if (onRun?.(this.#runs, this.smallest) === false) this.#isOver = true;
+    if (onRun?.(this.#runs, this.smallest) === false) this.#isDone = true;
     return violation !== undefined;
   }
 }
 
-/** When the last fault has ended, and a moment later. */
-function endOf(schedule: readonly ScheduledFault[]): number {
+/** Returns the time one second after the last fault ends. */
+function scheduleEndMs(schedule: readonly ScheduledFault[]): number {
   return Math.max(1000, ...schedule.map(({ atMs, lastsMs }) => atMs + lastsMs + 1000));
 }
 
-/** Whether the fault concerns existing nodes. */
-function isWithin(span: ScheduledFault, nodes: number): boolean {
-  const named = [...JSON.stringify(span).matchAll(/"(@leader|lnd-(\d+))(?::[^"]*)?"/g)];
+/** Returns true if the fault only refers to nodes that exist in a cluster of this size. */
+function isWithin(entry: ScheduledFault, nodes: number): boolean {
+  const named = [...JSON.stringify(entry).matchAll(/"(@leader|lnd-(\d+))(?::[^"]*)?"/g)];
   return named.every(([, name, number]) => name === leaderName || Number(number) <= nodes);
 }

@@ -17,21 +17,23 @@ export interface SimulationOptions {
   readonly seed: number;
   readonly nodes: number;
   readonly ttlSeconds: number;
-  /** The duration of the schedule; afterwards the cluster gets time to recover without faults. */
+  /**
+   * The length of the fault schedule. The run continues afterwards so that the cluster can recover.
+   */
   readonly durationMs: number;
   /** Whether there is a proxy in front of the nodes, with a client that writes through it. */
   readonly hasProxy?: boolean | undefined;
-  /** How many members etcd has; default 1. */
+  /** The number of etcd members. Default: 1. */
   readonly etcdMembers?: number | undefined;
 }
 
-/** How to observe and stop a simulation. */
+/** Callbacks and settings for observing and stopping a simulation. */
 export interface SimulationHooks {
   /** Called for each event as it happens. */
   readonly onEvent?: (event: TimelineEvent) => void;
   /** Called about every virtual minute, with the virtual time. Returning false ends the run. */
   readonly onProgress?: (atMs: number, events: number) => boolean | undefined;
-  /** Whether to end with the first violation. Default true. */
+  /** Whether to stop at the first violation. Default: true. */
   readonly endsAtViolation?: boolean;
   /** For tests only: an intentional bug. */
   readonly planted?: PlantedBug;
@@ -55,22 +57,22 @@ export interface WindowTotals {
 export interface SimulationResult {
   readonly violations: readonly Violation[];
   readonly events: number;
-  /** SHA-256 of the timeline's lines: the same for the same seed, options and schedule. */
+  /** The SHA-256 of the timeline's lines. It depends only on the seed, options and schedule. */
   readonly hash: string;
-  /** Virtual milliseconds. */
+  /** The simulated time, in milliseconds. */
   readonly ranMs: number;
   /** The durations of the failovers, in milliseconds, in order. */
   readonly failoversMs: readonly number[];
   readonly windows: Readonly<Record<WindowName, WindowTotals>>;
-  /** Whether `onProgress` ended it early. */
+  /** Whether `onProgress` stopped the run early. */
   readonly isCutShort: boolean;
 }
 
 const stepMs = 60_000;
 
-/** How long a cluster may take to serve again after the last fault, when its nodes are supervised. */
+/** Returns how long a supervised cluster may take to serve again after the last fault. */
 export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">): number {
-  // A health check that just passed, its timeout, a shutdown that hangs, two leases, and some time to start.
+  // One health check interval, its timeout, a hung shutdown, two lease TTLs, and time to start up.
   return 60_000 + 5000 + 35_000 + 2 * ttlSeconds * 1000 + 60_000;
 }
 
@@ -85,7 +87,7 @@ export async function simulate(
 ): Promise<SimulationResult> {
   checkOptions("simulate", options, simulationOptionTable);
   const { seed, nodes, ttlSeconds, durationMs } = options;
-  const tally = new Tally(hooks);
+  const collector = new ResultCollector(hooks);
   const cluster = await startMemoryClusterWith(
     {
       runtime: "memory",
@@ -97,24 +99,24 @@ export async function simulate(
     },
     hooks.planted,
   );
-  for (const event of cluster.timeline.events) tally.add(event);
-  const unsubscribe = cluster.timeline.onEvent((event) => tally.add(event));
+  for (const event of cluster.timeline.events) collector.add(event);
+  const unsubscribe = cluster.timeline.onEvent((event) => collector.add(event));
   const stopSupervising = supervise(cluster);
   const { proxy, clock } = cluster;
   const workload = proxy && startInvoiceWorkload({ clock, target: () => proxy, periodMs: 10_000 });
   playSchedule(cluster, schedule);
   const endMs = cluster.clock.now() + durationMs + recoveryMs(options);
   const isDone = () =>
-    tally.isCutShort || (tally.violations.length > 0 && hooks.endsAtViolation !== false);
+    collector.isCutShort || (collector.violations.length > 0 && hooks.endsAtViolation !== false);
   while (!isDone() && cluster.clock.now() < endMs) {
     await cluster.time.advance(Math.min(stepMs, endMs - cluster.clock.now()));
-    tally.progress(cluster.clock.now());
+    collector.progress(cluster.clock.now());
   }
   if (!isDone()) requireRecovery(cluster);
   const ranMs = cluster.clock.now();
   workload?.stop();
   stopSupervising();
-  const result = tally.result(ranMs);
+  const result = collector.result(ranMs);
   unsubscribe();
   await cluster.stop();
   return result;
@@ -138,13 +140,13 @@ function requireRecovery({ nodes, timeline, proxy }: Cluster): void {
 
 const linesPerHash = 100;
 
-/** Counts the events. */
-class Tally {
+/** Accumulates the result from the timeline's events. */
+class ResultCollector {
   readonly violations: Violation[] = [];
   isCutShort = false;
   readonly #hooks: SimulationHooks;
   readonly #hash = createSha256();
-  /** Lines that are still to be hashed: many at once cost much less. */
+  /** Lines waiting to be hashed. Hashing them in batches is much cheaper. */
   #lines: string[] = [];
   readonly #failoversMs: number[] = [];
   readonly #windows = new Map<WindowName, WindowTotals>();

@@ -4,13 +4,13 @@ import type { PlantedBug } from "../invariants/planted-bug.ts";
 
 const prefix = "cluster-leader/";
 
-/** Intentional bugs, each of which a sweep must find and name. */
+/** Deliberate bugs. A simulation sweep must detect each one and name the violated invariant. */
 export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a lease that runs out leaves its keys behind",
     breaks: "leaderKeyHasLease",
-    spoilEtcd: (core) =>
-      spoiled(core, {
+    wrapEtcd: (core) =>
+      withOverrides(core, {
         advance: (nowMs) => {
           const before = core.range({ key: prefix, rangeEnd: "cluster-leader0" }).kvs;
           core.advance(nowMs);
@@ -24,16 +24,16 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "an answered keep-alive does not renew the lease",
     breaks: "leaseKept",
-    spoilEtcd: (core) =>
-      spoiled(core, {
+    wrapEtcd: (core) =>
+      withOverrides(core, {
         leaseKeepAlive: (id) => Math.max(0, core.leaseTimeToLive(id, false).grantedTtlSeconds),
       }),
   },
   {
     name: "leases keep only what was left of them after a restart",
     breaks: "leaseKept",
-    spoilEtcd: (core) =>
-      spoiled(core, {
+    wrapEtcd: (core) =>
+      withOverrides(core, {
         importState: (state) => {
           const leases = state.leases.map((lease) => ({ ...lease, remainingMs: 500 }));
           core.importState({ ...state, leases });
@@ -43,8 +43,8 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "the last write before a restart is lost",
     breaks: "acknowledgedWriteKept",
-    spoilEtcd: (core) =>
-      spoiled(core, {
+    wrapEtcd: (core) =>
+      withOverrides(core, {
         exportState: () => {
           const state = core.exportState();
           const last = state.records.at(-1);
@@ -58,14 +58,16 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a watch that is resumed misses the first event that it catches up with",
     breaks: "watchComplete",
-    spoilEtcd: (core) =>
-      spoiled(core, { openWatchStream: (outbox) => core.openWatchStream(forgetful(core, outbox)) }),
+    wrapEtcd: (core) =>
+      withOverrides(core, {
+        openWatchStream: (outbox) => core.openWatchStream(dropFirstCatchUp(core, outbox)),
+      }),
   },
   {
     name: "a contender overlooks the one right before it",
     breaks: "electedInOrder",
-    spoilConnection: (connection) =>
-      spoiled(connection, {
+    wrapConnection: (connection) =>
+      withOverrides(connection, {
         async get(request, signal) {
           if (request.maxCreateRevision === undefined) return connection.get(request, signal);
           const found = await connection.get({ ...request, limit: 2 }, signal);
@@ -76,8 +78,8 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a resignation deletes the keys of all",
     breaks: "ownKeyOnly",
-    spoilConnection: (connection) =>
-      spoiled(connection, {
+    wrapConnection: (connection) =>
+      withOverrides(connection, {
         txn(request, signal) {
           const [first] = request.success;
           if (first?.kind !== "deleteRange") return connection.txn(request, signal);
@@ -89,8 +91,8 @@ export const plantedBugs: readonly PlantedBug[] = [
   },
 ];
 
-/** Drops the first message with events from before the watcher was created. */
-function forgetful(core: Etcd, outbox: Outbox): Outbox {
+/** Drops the first response that carries events from before the watcher was created. */
+function dropFirstCatchUp(core: Etcd, outbox: Outbox): Outbox {
   let startedAt = 0;
   let hasDropped = false;
   return {
@@ -106,11 +108,11 @@ function forgetful(core: Etcd, outbox: Outbox): Outbox {
   };
 }
 
-/** The same object with some methods replaced. */
-function spoiled<T extends Etcd | EtcdConnection>(sound: T, wrong: Partial<T>): T {
-  return new Proxy(sound, {
+/** Returns a proxy of `original` with some methods replaced. */
+function withOverrides<T extends Etcd | EtcdConnection>(original: T, overrides: Partial<T>): T {
+  return new Proxy(original, {
     get(target, name) {
-      if (Object.hasOwn(wrong, name)) return wrong[name as keyof T];
+      if (Object.hasOwn(overrides, name)) return overrides[name as keyof T];
       const value: unknown = Reflect.get(target, name, target);
       return typeof value === "function" ? (value.bind(target) as unknown) : value;
     },

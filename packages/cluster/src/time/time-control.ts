@@ -1,20 +1,22 @@
-/** How the cluster's time runs: like the machine's, faster or slower, not at all, or only when it is advanced. */
+/**
+ * How the cluster's clock runs: in real time, faster or slower, not at all, or only when advanced.
+ */
 export type TimeMode = "real" | "scaled" | "paused" | "virtual";
 
-/** A cluster's time and its control. What this cluster does not support throws an Error that says so. */
+/** Controls a cluster's clock. Methods that the cluster does not support throw. */
 export interface TimeControl {
   readonly mode: TimeMode;
-  /** 1: like the machine's; 0: it is stopped. */
+  /** The speed as a multiple of real time. It is 0 when paused. */
   readonly speed: number;
-  /** From 0 to 1000. Throws a RangeError. */
+  /** Sets the speed. Throws a RangeError unless it is between 0 and 1000. */
   setSpeed(speed: number): void;
   pause(): void;
   resume(): void;
   /**
-   * Advances stopped time to the next event of the timeline, or by two minutes if none comes; in a simulation, to the
-   * next timer.
+   * Advances a paused clock to the next timeline event, by at most two minutes. In a simulation,
+   * advances to the next timer.
    */
   step(): Promise<void>;
-  /** Advances stopped time, and fires everything that is due on the way. */
+  /** Advances a paused clock by `ms`, firing every timer that comes due. */
   advance(ms: number): Promise<void>;
 }

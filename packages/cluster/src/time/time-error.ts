@@ -1,4 +1,4 @@
-/** Time that cannot be controlled like that, here or now. The message says why. */
+/** Thrown when the clock cannot be controlled in the requested way. */
 export class TimeError extends Error {
   override readonly name = "TimeError";
 }

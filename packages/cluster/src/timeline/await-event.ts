@@ -1,23 +1,25 @@
 import type { Timeline } from "./timeline.ts";
 import type { TimelineEvent } from "./timeline-event.ts";
 
-/** Where to look for an event, and how long to wait for it. */
+/** Options for `awaitEvent`. */
 export interface AwaitEventOptions {
-  /** Only considers events after this one; default 0: includes all past ones. */
+  /** Only events after this sequence number match. Default: 0, which includes all past events. */
   readonly afterSeq?: number;
-  /** Ends the wait: the promise rejects with the signal's reason. */
+  /** Cancels the wait. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** The first matching event, past or future. Waits forever without a signal. */
+/**
+ * Resolves with the first matching event, past or future. Without a signal, it waits indefinitely.
+ */
 export function awaitEvent(
   timeline: Timeline,
-  isIt: (event: TimelineEvent) => boolean,
+  predicate: (event: TimelineEvent) => boolean,
   { afterSeq = 0, signal }: AwaitEventOptions = {},
 ): Promise<TimelineEvent> {
   // Sequence numbers have no gaps, so the index of the first event to check can be computed.
   const firstSeq = timeline.events[0]?.seq ?? 0;
-  const past = timeline.events.slice(Math.max(0, afterSeq + 1 - firstSeq)).find(isIt);
+  const past = timeline.events.slice(Math.max(0, afterSeq + 1 - firstSeq)).find(predicate);
   if (past !== undefined) return Promise.resolve(past);
   return new Promise((resolve, reject) => {
     if (signal?.aborted) return reject(signal.reason as Error);
@@ -30,7 +32,7 @@ export function awaitEvent(
       reject(signal?.reason as Error);
     };
     const stop = timeline.onEvent((event) => {
-      if (!isIt(event)) return;
+      if (!predicate(event)) return;
       end();
       resolve(event);
     });

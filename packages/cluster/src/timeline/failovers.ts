@@ -2,8 +2,8 @@ import type { Clock } from "@leaderlab/clock";
 import type { Timeline } from "./timeline.ts";
 
 /**
- * Adds a `failover` to the timeline whenever one leader has ended and the next one serves: from the moment the old one
- * was killed, was stopped or lost its lease, to SERVER_ACTIVE on the new one.
+ * Appends a `failover` event whenever a new leader starts serving. The duration runs from when the
+ * old leader was killed, stopped or lost its lease until the new one reaches SERVER_ACTIVE.
  */
 export function measureFailovers(timeline: Timeline, clock: Clock): () => void {
   let leader: string | undefined;

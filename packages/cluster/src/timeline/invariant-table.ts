@@ -1,21 +1,19 @@
 /**
- * What always holds for the real lnd and etcd, whatever fails around them. Each is checked while a cluster runs; a
- * violation is an event on the timeline, and a bug of ours.
+ * Properties that hold for real lnd and etcd under any fault. They are checked while a cluster
+ * runs. A violation is recorded on the timeline and indicates a bug in leaderlab.
  */
 export const invariantTable = {
-  leaderKeyHasLease: "a key in the election is there only while its lease lives",
-  leaseKept:
-    "a lease lasts for its TTL from its last acknowledged renewal, and again from a restart of etcd",
-  ownKeyOnly:
-    "the key of a node goes with its lease or by its own resignation, not by another node",
-  electedInOrder: "who is elected is the first by create revision: no older key is in the election",
-  firstInLineLeads: "whose key is the oldest is elected soon, unless something is wrong",
-  clusterRecovers:
-    "once nothing is wrong any more, and exited nodes are started again, a node serves again",
+  leaderKeyHasLease: "an election key exists only while its lease does",
+  leaseKept: "a lease lasts for its full TTL after an acknowledged renewal or an etcd restart",
+  ownKeyOnly: "a node's key is deleted only when its lease expires or the node resigns",
+  electedInOrder: "an elected node has the oldest key, by create revision",
+  firstInLineLeads:
+    "the node with the oldest key is elected within a minute, unless a fault is active",
+  clusterRecovers: "a node serves once all faults have ended and exited nodes have been restarted",
   proxyReachesLeader: "a client's request through the proxy reaches a serving node, or none",
   proxyFindsLeader: "after all faults have ended, the proxy connects to a serving node",
-  acknowledgedWriteKept: "what etcd has acknowledged is there after etcd's restart",
-  watchComplete: "a watcher receives every change of its keys, in order and once",
+  acknowledgedWriteKept: "a write that etcd acknowledged survives a restart",
+  watchComplete: "a watcher receives every change of its keys, in order and exactly once",
 } as const;
 
 /** The name of an invariant. */

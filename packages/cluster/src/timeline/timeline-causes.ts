@@ -1,5 +1,5 @@
-/** An event as the rules see it: fields that a kind does not have are undefined. */
-interface ReceivedChanges {
+/** The event fields that the rules use. Fields that an event's kind lacks are undefined. */
+interface EventFields {
   readonly kind: string;
   readonly seq: number;
   readonly node?: string;
@@ -8,98 +8,106 @@ interface ReceivedChanges {
   readonly from?: string | null;
   readonly to?: string | null;
   readonly fault?: string;
-  readonly spec?: FaultFacts;
+  readonly spec?: FaultTarget;
   readonly call?: number;
 }
 
-/** What a fault affects: a node, or a link from one. */
-interface FaultFacts {
+/** The target of a fault: a node or a link. */
+interface FaultTarget {
   readonly kind: string;
   readonly node?: string;
   readonly link?: string;
 }
 
-/** What the rules remember of one process of a node. Each is the latest event of its kind. */
-interface NodeMemory {
-  started?: ReceivedChanges;
-  /** Its progress: start, election, states. */
-  lastProgress?: ReceivedChanges;
-  campaigning?: ReceivedChanges;
-  /** What ends it or prevents it from renewing its lease: a kill, a stop, a pause, a fault on its link. */
-  problem?: ReceivedChanges;
-  /** Its key was deleted. */
-  keyGone?: ReceivedChanges;
-  ending?: ReceivedChanges;
-  paused?: ReceivedChanges;
+/** The latest relevant events of one node process. */
+interface NodeHistory {
+  started?: EventFields;
+  /** The latest start, election or state change. */
+  lastProgress?: EventFields;
+  campaigning?: EventFields;
+  /** The latest kill, stop, pause or link fault, any of which can prevent lease renewal. */
+  problem?: EventFields;
+  /** The deletion of the node's election key. */
+  keyGone?: EventFields;
+  ending?: EventFields;
+  paused?: EventFields;
 }
 
-type Rule = (event: ReceivedChanges, memory: Memory) => ReceivedChanges | undefined;
+type Rule = (event: EventFields, history: History) => EventFields | undefined;
 
-/** What the rules remember. Everything is bounded by the number of nodes and active faults. */
-interface Memory {
-  readonly nodes: Map<string, NodeMemory>;
-  /** The process that each lease belongs to, while its key exists: a restarted node has a new one. */
-  readonly leases: Map<string, NodeMemory>;
-  readonly faults: Map<string, ReceivedChanges>;
-  /** The last deleted key, of any node. */
-  keyGone?: ReceivedChanges | undefined;
-  /** What happened to the last leader. */
-  leaderProblem?: ReceivedChanges | undefined;
+/**
+ * The history that the rules consult. Its size is bounded by the number of nodes and active faults.
+ */
+interface History {
+  readonly nodes: Map<string, NodeHistory>;
+  /**
+   * The process that owns each lease, for as long as its key exists. A restarted node counts as a
+   * new process.
+   */
+  readonly leases: Map<string, NodeHistory>;
+  readonly faults: Map<string, EventFields>;
+  /** The latest key deletion of any node. */
+  keyGone?: EventFields | undefined;
+  /** The latest problem of the most recent leader. */
+  leaderProblem?: EventFields | undefined;
   leader?: string | undefined;
-  etcdStopped?: ReceivedChanges | undefined;
-  /** What happened last to a member of etcd, or to a link between two. */
-  memberProblem?: ReceivedChanges | undefined;
-  /** What clients have asked of etcd, until it is answered. */
-  readonly calls: Map<number, ReceivedChanges>;
-  /** The last fault, or its end, on a link of the proxy. */
-  proxyProblem?: ReceivedChanges | undefined;
-  /** A fault that was just injected: its effect is reported right after it. */
-  injected?: ReceivedChanges | undefined;
-  last?: ReceivedChanges | undefined;
+  etcdStopped?: EventFields | undefined;
+  /** The latest problem of an etcd member or peer link. */
+  memberProblem?: EventFields | undefined;
+  /** Client requests to etcd that are still awaiting a response. */
+  readonly calls: Map<number, EventFields>;
+  /** The latest fault injected or undone on one of the proxy's links. */
+  proxyProblem?: EventFields | undefined;
+  /**
+   * The fault injected by the previous event, if any. Its effect is recorded immediately
+   * afterwards.
+   */
+  injected?: EventFields | undefined;
+  last?: EventFields | undefined;
 }
 
-const lastProgress: Rule = ({ node }, memory) => memoryOf(memory, node).lastProgress;
+const lastProgress: Rule = ({ node }, history) => getNode(history, node).lastProgress;
 
-/** The cause of each kind of event. Kinds without a cause, such as a requested kill, are missing. */
+/** The rule that finds the cause of each kind of event. Kinds that have no cause are omitted. */
 const rules: { readonly [kind: string]: Rule } = {
-  campaigning: ({ node }, memory) => memoryOf(memory, node).started,
-  queued: ({ node }, memory) => memoryOf(memory, node).campaigning,
+  campaigning: ({ node }, history) => getNode(history, node).started,
+  queued: ({ node }, history) => getNode(history, node).campaigning,
   state: lastProgress,
   walletCreated: lastProgress,
-  elected: ({ node }, memory) => {
-    const { campaigning } = memoryOf(memory, node);
-    const { keyGone, leaderProblem } = memory;
+  elected: ({ node }, history) => {
+    const { campaigning } = getNode(history, node);
+    const { keyGone, leaderProblem } = history;
     // A key that was deleted before this node queued is not the cause.
     return latest(after(keyGone, campaigning), after(leaderProblem, campaigning)) ?? campaigning;
   },
   paused: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
-  resumed: ({ node }, memory) => memoryOf(memory, node).paused,
+  resumed: ({ node }, history) => getNode(history, node).paused,
   killed: ({ node }, { injected }) => (injected?.spec?.node === node ? injected : undefined),
   etcdStopped: (_event, { injected }) =>
     injected?.spec?.kind === "etcdDown" ? injected : undefined,
   etcdStarted: (_event, { etcdStopped }) => etcdStopped,
   faultUndone: ({ fault = "" }, { faults }) => faults.get(fault),
-  leaseExpired: (event, memory) =>
-    latest(lifeOf(event, memory).problem, memory.etcdStopped, memory.memberProblem),
+  leaseExpired: (event, history) =>
+    latest(getLeaseOwner(event, history).problem, history.etcdStopped, history.memberProblem),
   memberStopped: (_event, { injected }) => injected,
   memberPaused: (_event, { injected }) => injected,
   memberFollows: (_event, { memberProblem }) => memberProblem,
   etcdAnswered: ({ call = 0 }, { calls }) => calls.get(call),
-  leadershipLost: ({ node }, memory) => {
-    const { keyGone, problem } = memoryOf(memory, node);
-    return keyGone ?? latest(problem, memory.etcdStopped, memory.memberProblem);
+  leadershipLost: ({ node }, history) => {
+    const { keyGone, problem } = getNode(history, node);
+    return keyGone ?? latest(problem, history.etcdStopped, history.memberProblem);
   },
-  deposedWrite: ({ node }, memory) => memoryOf(memory, node).keyGone,
-  resigned: ({ node }, memory) =>
-    memoryOf(memory, node).ending ?? memoryOf(memory, node).lastProgress,
-  exited: ({ node }, memory) =>
-    memoryOf(memory, node).ending ?? memoryOf(memory, node).lastProgress,
-  failover: ({ to }, memory) => memoryOf(memory, to ?? "").lastProgress,
-  proxyTurned: ({ from, to }, memory) => {
+  deposedWrite: ({ node }, history) => getNode(history, node).keyGone,
+  resigned: ({ node }, history) =>
+    getNode(history, node).ending ?? getNode(history, node).lastProgress,
+  exited: ({ node }, history) =>
+    getNode(history, node).ending ?? getNode(history, node).lastProgress,
+  failover: ({ to }, history) => getNode(history, to ?? "").lastProgress,
+  proxyTurned: ({ from, to }, history) => {
     if (typeof to === "string")
-      return latest(memoryOf(memory, to).lastProgress, memory.proxyProblem);
-    const { lastProgress: last, problem: why, keyGone, ending } = memoryOf(memory, from ?? "");
-    return latest(why, keyGone, ending, memory.keyGone, memory.proxyProblem) ?? last;
+      return latest(getNode(history, to).lastProgress, history.proxyProblem);
+    const { lastProgress: last, problem: why, keyGone, ending } = getNode(history, from ?? "");
+    return latest(why, keyGone, ending, history.keyGone, history.proxyProblem) ?? last;
   },
   windowOpened: (_event, { last }) => last,
   windowClosed: (_event, { last }) => last,
@@ -114,7 +122,7 @@ const rules: { readonly [kind: string]: Rule } = {
  *     stopping ──► resigned ──► elected
  */
 export class Causes {
-  readonly #memory: Memory = {
+  readonly #history: History = {
     nodes: new Map(),
     leases: new Map(),
     faults: new Map(),
@@ -122,30 +130,33 @@ export class Causes {
   };
 
   /**
-   * The sequence number of the event's cause; undefined without a cause. Must be called once for each event, in
-   * order.
+   * Returns the sequence number of the event's cause, or undefined if it has none. Must be called
+   * once per event, in order.
    */
-  next(happening: { readonly kind: string; readonly seq: number }): number | undefined {
-    const event: ReceivedChanges = happening;
+  next(next: { readonly kind: string; readonly seq: number }): number | undefined {
+    const event: EventFields = next;
     const cause = Object.hasOwn(rules, event.kind)
-      ? rules[event.kind]?.(event, this.#memory)
+      ? rules[event.kind]?.(event, this.#history)
       : undefined;
-    remember(event, this.#memory);
+    remember(event, this.#history);
     return cause?.seq;
   }
 }
 
 /** An event with its cause. */
-interface Linked {
+interface CausedEvent {
   readonly seq: number;
   readonly cause?: number;
 }
 
 /**
- * The chain of causes of an event, starting with the event itself. Ends where the timeline no longer contains the
- * cause.
+ * Returns the chain of causes of `event`, starting with the event itself. The chain ends at a cause
+ * that is no longer in `events`.
  */
-export function causesOf<Event extends Linked>(events: readonly Event[], event: Event): Event[] {
+export function causesOf<Event extends CausedEvent>(
+  events: readonly Event[],
+  event: Event,
+): Event[] {
   const chain = [event];
   const first = events[0]?.seq ?? 1;
   for (let { cause } = event; cause !== undefined; ) {
@@ -157,107 +168,107 @@ export function causesOf<Event extends Linked>(events: readonly Event[], event: 
   return chain;
 }
 
-function remember(event: ReceivedChanges, memory: Memory): void {
-  if (event.kind === "faultInjected") injected(event, memory);
-  else if (event.kind === "faultUndone") undone(event, memory);
-  else if (event.kind === "etcdStopped") memory.etcdStopped = event;
-  else if (event.kind === "etcdAsked") memory.calls.set(event.call ?? 0, event);
-  else if (event.kind === "etcdAnswered") memory.calls.delete(event.call ?? 0);
+function remember(event: EventFields, history: History): void {
+  if (event.kind === "faultInjected") rememberFault(event, history);
+  else if (event.kind === "faultUndone") forgetFault(event, history);
+  else if (event.kind === "etcdStopped") history.etcdStopped = event;
+  else if (event.kind === "etcdAsked") history.calls.set(event.call ?? 0, event);
+  else if (event.kind === "etcdAnswered") history.calls.delete(event.call ?? 0);
   else if (event.kind === "memberStopped" || event.kind === "memberPaused") {
-    memory.memberProblem = event;
-  } else if (event.node !== undefined) rememberNode(event, event.node, memory);
-  if (event.kind !== "faultInjected") memory.injected = undefined;
-  if (!["windowOpened", "windowClosed", "violation"].includes(event.kind)) memory.last = event;
+    history.memberProblem = event;
+  } else if (event.node !== undefined) rememberNode(event, event.node, history);
+  if (event.kind !== "faultInjected") history.injected = undefined;
+  if (!["windowOpened", "windowClosed", "violation"].includes(event.kind)) history.last = event;
 }
 
-function injected(event: ReceivedChanges, memory: Memory): void {
-  memory.faults.set(event.fault ?? "", event);
-  memory.injected = event;
+function rememberFault(event: EventFields, history: History): void {
+  history.faults.set(event.fault ?? "", event);
+  history.injected = event;
   const { node, link } = event.spec ?? {};
   const from = node ?? link?.split(":")[0];
-  if (link !== undefined && isOfProxy(link)) memory.proxyProblem = event;
-  if (link?.includes(":etcd-")) memory.memberProblem = event;
+  if (link !== undefined && isProxyLink(link)) history.proxyProblem = event;
+  if (link?.includes(":etcd-")) history.memberProblem = event;
   if (from === "proxy") return;
-  const affected = from === "*" ? [...memory.nodes.keys()] : from === undefined ? [] : [from];
-  for (const name of affected) problem(event, name, memory);
+  const affected = from === "*" ? [...history.nodes.keys()] : from === undefined ? [] : [from];
+  for (const name of affected) rememberProblem(event, name, history);
 }
 
-function undone(event: ReceivedChanges, memory: Memory): void {
-  const { link } = memory.faults.get(event.fault ?? "")?.spec ?? {};
-  if (link !== undefined && isOfProxy(link)) memory.proxyProblem = event;
-  memory.faults.delete(event.fault ?? "");
+function forgetFault(event: EventFields, history: History): void {
+  const { link } = history.faults.get(event.fault ?? "")?.spec ?? {};
+  if (link !== undefined && isProxyLink(link)) history.proxyProblem = event;
+  history.faults.delete(event.fault ?? "");
 }
 
-function isOfProxy(link: string): boolean {
+function isProxyLink(link: string): boolean {
   return link.startsWith("proxy:") || link.startsWith("*:");
 }
 
-function problem(event: ReceivedChanges, name: string, memory: Memory): void {
-  memoryOf(memory, name).problem = event;
-  if (memory.leader === name) memory.leaderProblem = event;
+function rememberProblem(event: EventFields, name: string, history: History): void {
+  getNode(history, name).problem = event;
+  if (history.leader === name) history.leaderProblem = event;
 }
 
-function rememberNode(event: ReceivedChanges, name: string, memory: Memory): void {
-  const node = memoryOf(memory, name);
+function rememberNode(event: EventFields, name: string, history: History): void {
+  const node = getNode(history, name);
   switch (event.kind) {
     case "nodeStarted":
-      memory.nodes.set(name, { started: event, lastProgress: event });
+      history.nodes.set(name, { started: event, lastProgress: event });
       return;
     case "campaigning":
       node.campaigning = event;
-      memory.leases.set(event.lease ?? "", node);
+      history.leases.set(event.lease ?? "", node);
       return;
     case "elected":
       node.lastProgress = event;
-      memory.leader = name;
-      memory.leaderProblem = undefined;
+      history.leader = name;
+      history.leaderProblem = undefined;
       return;
     case "state":
       node.lastProgress = event;
       return;
     case "leaseExpired":
     case "resigned": {
-      const life = lifeOf(event, memory);
-      memory.keyGone = event;
-      life.keyGone = event;
-      memory.leases.delete(event.lease ?? life.campaigning?.lease ?? "");
+      const owner = getLeaseOwner(event, history);
+      history.keyGone = event;
+      owner.keyGone = event;
+      history.leases.delete(event.lease ?? owner.campaigning?.lease ?? "");
       return;
     }
     case "stopping":
     case "leadershipLost":
       node.ending = event;
-      problem(event, name, memory);
+      rememberProblem(event, name, history);
       return;
     case "paused":
     case "killed":
     case "exited":
       if (event.kind === "paused") node.paused = event;
-      problem(event, name, memory);
+      rememberProblem(event, name, history);
       return;
     default:
   }
 }
 
-function memoryOf({ nodes }: Memory, name = ""): NodeMemory {
+function getNode({ nodes }: History, name = ""): NodeHistory {
   const known = nodes.get(name);
   if (known !== undefined) return known;
-  const fresh: NodeMemory = {};
+  const fresh: NodeHistory = {};
   nodes.set(name, fresh);
   return fresh;
 }
 
-function lifeOf({ node, lease = "" }: ReceivedChanges, memory: Memory): NodeMemory {
-  return memory.leases.get(lease) ?? memoryOf(memory, node);
+function getLeaseOwner({ node, lease = "" }: EventFields, history: History): NodeHistory {
+  return history.leases.get(lease) ?? getNode(history, node);
 }
 
 function after(
-  event: ReceivedChanges | undefined,
-  other: ReceivedChanges | undefined,
-): ReceivedChanges | undefined {
+  event: EventFields | undefined,
+  other: EventFields | undefined,
+): EventFields | undefined {
   return event !== undefined && event.seq > (other?.seq ?? 0) ? event : undefined;
 }
 
-function latest(...events: readonly (ReceivedChanges | undefined)[]): ReceivedChanges | undefined {
+function latest(...events: readonly (EventFields | undefined)[]): EventFields | undefined {
   return events.reduce(
     (found, event) => ((event?.seq ?? 0) > (found?.seq ?? 0) ? event : found),
     undefined,

@@ -2,31 +2,38 @@ import type { StatusCode } from "@leaderlab/election";
 import type { OverrideSettings, WalletState } from "@leaderlab/lnd-sim";
 import type { FaultSpec } from "../faults/fault-table.ts";
 import type { InvariantName } from "./invariant-table.ts";
-import type { MoneyEvent } from "./state/money-event.ts";
+import type { LedgerTimelineEvent } from "./state/ledger-events.ts";
 import type { ClosedWindow, WindowName } from "./window-table.ts";
 
-/** An event without its time. `node` is a node's name; a lease id is in hexadecimal, as in its election key. */
+/**
+ * An event without its sequence number and time. `node` is a node's name, and `lease` is a lease ID
+ * in hexadecimal.
+ */
 export type EventBody =
   | { readonly kind: "etcdStarted"; readonly endpoint: string }
-  /** Its process ended; its state is kept. */
+  /** etcd stopped. Its data is kept. */
   | { readonly kind: "etcdStopped"; readonly endpoint: string }
   | MemberChange
   | ClientEvent
-  /** A fault is active from now on, until it is undone. */
+  /** A fault became active. It stays active until it is undone. */
   | { readonly kind: "faultInjected"; readonly fault: string; readonly spec: FaultSpec }
   | { readonly kind: "faultUndone"; readonly fault: string }
-  /** The cluster's time was made faster or slower, or was stopped (0). */
+  /** The cluster's clock changed speed. A speed of 0 means paused. */
   | { readonly kind: "timeChanged"; readonly speed: number }
-  /** Stopped time was advanced. */
+  /** The paused clock was advanced. */
   | { readonly kind: "timeAdvanced"; readonly ms: number }
   /**
-   * This process did not run for this many real milliseconds: it was stopped, or its machine slept or was overloaded.
-   * The cluster's time was stopped meanwhile, so no lease expired.
+   * The lab's process did not run for this many real milliseconds, because it was suspended or the
+   * machine was asleep or overloaded. The cluster's clock was paused meanwhile, so no lease
+   * expired.
    */
   | { readonly kind: "stoodStill"; readonly durationMs: number }
   /** A proxy in front of the nodes accepts clients at this address. */
   | { readonly kind: "proxyStarted"; readonly endpoint: string }
-  /** It uses another node now, or none (null): clients of the former one have been disconnected. */
+  /**
+   * The proxy switched to another node, or to none (null), and disconnected the previous node's
+   * clients.
+   */
   | {
       readonly kind: "proxyTurned";
       readonly from: string | null;
@@ -34,25 +41,28 @@ export type EventBody =
       readonly why: string;
     }
   | { readonly kind: "postgresStarted"; readonly dsn: string }
-  /** `member` is the etcd that it talks to, when there are several. */
+  /** `member` is the etcd member that the node connects to, if there are several. */
   | { readonly kind: "nodeStarted"; readonly node: string; readonly member?: string }
   | { readonly kind: "campaigning"; readonly node: string; readonly lease: string }
-  /** Its key is in etcd. The oldest key leads; recordings of revisions 1 and 2 have no such events. */
+  /**
+   * The node's election key appeared in etcd. Recordings of simulation revisions 1 and 2 lack this
+   * event.
+   */
   | { readonly kind: "queued"; readonly node: string; readonly lease: string }
   | { readonly kind: "elected"; readonly node: string; readonly lease: string }
   | { readonly kind: "state"; readonly node: string; readonly state: WalletState }
-  /** A node's behaviour was changed beyond lnd's own flags. */
+  /** A node's simulation-only settings (`--sim.*`) changed. */
   | {
       readonly kind: "knobsTurned";
       readonly node: string;
       readonly changes: Partial<OverrideSettings>;
     }
   | { readonly kind: "walletCreated"; readonly node: string }
-  /** The process was killed: nothing is resigned, the lease must run out. */
+  /** The process was killed without resigning, so its lease has to expire. */
   | { readonly kind: "killed"; readonly node: string }
-  /** The process was frozen, as SIGSTOP does. */
+  /** The process was paused, as by SIGSTOP. */
   | { readonly kind: "paused"; readonly node: string }
-  /** … and continued, as SIGCONT does. */
+  /** The process was resumed, as by SIGCONT. */
   | { readonly kind: "resumed"; readonly node: string }
   /** A graceful stop was requested. */
   | { readonly kind: "stopping"; readonly node: string }
@@ -63,7 +73,7 @@ export type EventBody =
    * Recorded once for each lost key.
    */
   | { readonly kind: "deposedWrite"; readonly node: string; readonly lease: string }
-  /** etcd deleted an election key because its lease had run out. */
+  /** etcd deleted an election key because its lease expired. */
   | { readonly kind: "leaseExpired"; readonly node: string; readonly lease: string }
   | {
       readonly kind: "exited";
@@ -71,57 +81,63 @@ export type EventBody =
       readonly code: number;
       readonly message?: string;
     }
-  /** A readiness probe made a node ready, or no longer ready: see `startReadinessProbes`. */
+  /** A node's readiness changed. See `startReadinessProbes`. */
   | { readonly kind: "readinessChanged"; readonly node: string; readonly isReady: boolean }
   /** A client's invoice was accepted by a node, or through the proxy: see `startInvoiceWorkload`. */
   | ({ readonly kind: "invoiceAdded"; readonly target: string } & InvoiceAttempt)
-  /** It was refused, or not answered in time; `target` is null when there was no node to call. */
+  /** An invoice was rejected or timed out. `target` is null if there was no node to call. */
   | ({
       readonly kind: "invoiceFailed";
       readonly target: string | null;
       readonly reason: string;
     } & InvoiceAttempt)
-  /** No invoices are tried for now, so service is not measured. */
+  /** The invoice client paused, so availability is not being measured. */
   | { readonly kind: "invoicesPaused" }
-  | MoneyEvent
-  /** From the end of one leader to SERVER_ACTIVE on the next. */
+  | LedgerTimelineEvent
+  /**
+   * A failover completed. It lasts from the loss of one leader until the next reaches
+   * SERVER_ACTIVE.
+   */
   | {
       readonly kind: "failover";
       readonly from: string;
       readonly to: string;
       readonly durationMs: number;
     }
-  /** A condition begins that the real lnd has now and then: see WindowName. */
+  /** An anomaly that real lnd also exhibits began. See `WindowName`. */
   | {
       readonly kind: "windowOpened";
       readonly window: WindowName;
       readonly nodes: readonly string[];
     }
   | ({ readonly kind: "windowClosed" } & ClosedWindow)
-  /** Something happened that never happens with the real lnd and etcd: see InvariantName. */
+  /** An invariant was violated. See `InvariantName`. */
   | {
       readonly kind: "violation";
       readonly invariant: InvariantName;
       readonly message: string;
     };
 
-/** How an invoice was tried. */
+/** Details of an invoice attempt. */
 interface InvoiceAttempt {
   /** How long the client waited, if it timed out or its next invoice was already due. */
   readonly hungMs?: number;
-  /** The call went to the node's invoice database, but stored nothing: see `startDryRuns`. */
+  /** The call reached the node's invoice database but stored nothing. See `startDryRuns`. */
   readonly isDryRun?: true;
 }
 
-/** What happens to a member of an etcd of several; `member` is its name. */
+/** Events of a multi-member etcd. `member` is the member's name. */
 type MemberChange =
   | { readonly kind: "memberStarted"; readonly member: string; readonly endpoint: string }
-  /** Its process ended; its disk is kept. */
+  /** The member stopped. Its data is kept. */
   | { readonly kind: "memberStopped"; readonly member: string }
-  /** Its process was frozen, as SIGSTOP does. */
+  /** The member was paused, as by SIGSTOP. */
   | { readonly kind: "memberPaused"; readonly member: string }
   | { readonly kind: "memberResumed"; readonly member: string }
-  /** It knows another leader, perhaps itself, or none (null). `term` counts the elections. */
+  /**
+   * The member's view of the leader changed, possibly to itself or to none (null). `term` is the
+   * raft term.
+   */
   | {
       readonly kind: "memberFollows";
       readonly member: string;
@@ -129,37 +145,37 @@ type MemberChange =
       readonly term: number;
     };
 
-/** What a client asks of etcd. */
-interface AskedOfEtcd {
+/** A client's request to etcd. */
+interface EtcdRequestFields {
   readonly client: string;
-  /** The member that is asked; `etcd` when there is only one. */
+  /** The member that received the request, or `etcd` if there is only one. */
   readonly member: string;
-  /** The number of the request: the answer has the same. */
+  /** The request's ID, which the response repeats. */
   readonly call: number;
   readonly request: "put" | "get" | "watch" | "lock";
   readonly key: string;
-  /** What is written or, in an answer, what was read: null when there is no such key. */
+  /** The value written or, in a response, the value read. Null if the key does not exist. */
   readonly value?: string | null;
-  /** Whether the member answers from its own copy. */
+  /** Whether the read is serializable, that is, served from the member's local data. */
   readonly serializable?: boolean;
 }
 
-/** What a scenario's clients of etcd do and see. */
+/** Events of a scenario's etcd clients. */
 type ClientEvent =
-  | ({ readonly kind: "etcdAsked" } & AskedOfEtcd)
+  | ({ readonly kind: "etcdAsked" } & EtcdRequestFields)
   | ({
       readonly kind: "etcdAnswered";
-      /** gRPC's, by name. An error of a write does not say whether it took place. */
+      /** The gRPC status code. A write that returns an error may still have been applied. */
       readonly code: StatusCode;
-      /** The error's text, as etcd or the connection put it. */
+      /** The error message from etcd or the transport. */
       readonly message?: string;
-      /** Nothing was written, because the key had this value and not the expected one. */
+      /** The key's actual value, if the write was skipped because it did not match `expects`. */
       readonly found?: string | null;
-      /** Nothing was written, because the client had lost the lock that fenced the write. */
+      /** Set if the write was skipped because the client had lost its fencing lock. */
       readonly isFencedOff?: true;
       readonly tookMs: number;
-    } & AskedOfEtcd)
-  /** A watch reports a key's new value; null: it was deleted. */
+    } & EtcdRequestFields)
+  /** A watch reported a key's new value, or its deletion (null). */
   | {
       readonly kind: "changeSeen";
       readonly client: string;
@@ -169,26 +185,26 @@ type ClientEvent =
     }
   /** A client's session has ended, so it can no longer rely on its lock. */
   | { readonly kind: "lockLost"; readonly client: string; readonly key: string }
-  /** Its process was frozen: it renews no lease. */
+  /** The client was paused, so it stops renewing its leases. */
   | { readonly kind: "clientPaused"; readonly client: string }
   | { readonly kind: "clientResumed"; readonly client: string }
-  /** Its process was killed: its leases must run out. */
+  /** The client was killed, so its leases have to expire. */
   | { readonly kind: "clientKilled"; readonly client: string };
 
-/** Such an event on the timeline. */
-export type MemberEvent = MemberChange & EventPlace;
+/** A timeline event about an etcd member. */
+export type MemberEvent = MemberChange & EventPosition;
 
 /** One entry of the timeline. */
-export type TimelineEvent = EventBody & EventPlace;
+export type TimelineEvent = EventBody & EventPosition;
 
-/** Where and when an event is on the timeline. */
-export interface EventPlace {
-  /** From 1 on, without gaps. */
+/** An event's position on the timeline. */
+export interface EventPosition {
+  /** The sequence number. It starts at 1 and has no gaps. */
   readonly seq: number;
   /** Milliseconds since the timeline began. */
   readonly atMs: number;
-  /** Unix milliseconds; in simulation the virtual clock's, so that a seed gives the same ones again. */
+  /** The time in Unix milliseconds. Simulations use the virtual clock, so a seed reproduces it. */
   readonly unixMs: number;
-  /** The `seq` of the event that led to this one; absent where it has no cause, or none is known. */
+  /** The `seq` of the event that caused this one, if known. */
   readonly cause?: number;
 }

@@ -1,11 +1,11 @@
 import type { TimelineEvent } from "./timeline-event.ts";
 
-/** The first line of a timeline file: what made the timeline, and everything needed to repeat it. */
+/** The first line of a timeline file. For a simulation, it holds everything needed to rerun it. */
 export interface TimelineHeader {
   readonly format: typeof timelineFormat;
   /** The version of the file format. */
   readonly version: typeof formatVersion;
-  /** A run on real sockets has none, and cannot be repeated. */
+  /** The simulation's seed. A run on real sockets has none and cannot be rerun. */
   readonly seed?: number;
   /** The cluster's options, as plain JSON. */
   readonly options?: Readonly<Record<string, unknown>>;
@@ -16,8 +16,8 @@ export interface TimelineHeader {
 }
 
 /**
- * Raised whenever the same seed and schedule produce different events than before. A recording with another revision
- * still opens, but a new run need not be equal to it.
+ * Incremented whenever the same seed and schedule start to produce different events. A recording
+ * from another revision still opens, but a rerun may differ from it.
  */
 export const simulationRevision = 6;
 
@@ -30,12 +30,12 @@ export interface TimelineFile {
 const timelineFormat = "leaderlab-timeline";
 const formatVersion = 1;
 
-/** A text that is not a valid timeline; the message begins with the position: `run.jsonl:3:17: …`. */
+/** An invalid timeline file. The message starts with the position, such as `run.jsonl:3:17:`. */
 export class TimelineFileError extends Error {
   override readonly name = "TimelineFileError";
 }
 
-/** The header's line, with its line feed. */
+/** Serializes the header as a newline-terminated line. */
 export function timelineHeaderLine(
   origin: Pick<TimelineHeader, "seed" | "options" | "schedule"> = {},
 ): string {
@@ -48,12 +48,12 @@ export function timelineHeaderLine(
   return `${JSON.stringify(header)}\n`;
 }
 
-/** One event as a line, with its line feed. */
+/** Serializes an event as a newline-terminated line. */
 export function timelineEventLine(event: TimelineEvent): string {
   return `${JSON.stringify(event)}\n`;
 }
 
-/** A whole timeline as JSON lines: the header, then one event per line. */
+/** Serializes a timeline as JSON lines: the header, then one event per line. */
 export function writeTimeline(
   events: readonly TimelineEvent[],
   origin?: Pick<TimelineHeader, "seed" | "options" | "schedule">,
@@ -61,20 +61,25 @@ export function writeTimeline(
   return [timelineHeaderLine(origin), ...events.map(timelineEventLine)].join("");
 }
 
-/** Reads a timeline back; `name` is the file's, for errors. Throws TimelineFileError. */
+/**
+ * Parses a timeline. `name` is the file name to use in error messages. Throws a TimelineFileError.
+ */
 export function parseTimeline(text: string, name: string): TimelineFile {
   const { header, events } = readTimeline(text.replace(/^\ufeff/, "").split("\n"), name);
   return { header, events: [...events] };
 }
 
-/** A timeline that is read one event at a time: the header at once, the events on demand. */
+/** A timeline whose header has been read and whose events are read lazily. */
 export interface TimelineReading {
   readonly header: TimelineHeader;
   /** Can be iterated once. Throws a TimelineFileError at the first invalid line. */
   readonly events: Iterable<TimelineEvent>;
 }
 
-/** Like `parseTimeline`, for files of any length: reads one line after the other. Empty lines are skipped. */
+/**
+ * Parses a timeline lazily, one line at a time, so that files of any length can be read. Empty
+ * lines are skipped.
+ */
 export function readTimeline(lines: Iterable<string>, name: string): TimelineReading {
   const rest = lines[Symbol.iterator]();
   const first = rest.next();
@@ -135,17 +140,17 @@ function parseHeader(header: Record<string, unknown>, name: string): TimelineHea
 function asEvent(
   event: Record<string, unknown>,
   before: TimelineEvent | undefined,
-  place: string,
+  position: string,
 ): TimelineEvent {
   const { seq, atMs, unixMs, kind } = event;
-  if (typeof kind !== "string") throw new TimelineFileError(`${place}: an event needs a "kind"`);
+  if (typeof kind !== "string") throw new TimelineFileError(`${position}: an event needs a "kind"`);
   for (const [field, value] of Object.entries({ seq, atMs, unixMs })) {
     if (typeof value !== "number") {
-      throw new TimelineFileError(`${place}: an event needs a number "${field}"`);
+      throw new TimelineFileError(`${position}: an event needs a number "${field}"`);
     }
   }
   if (before !== undefined && seq !== before.seq + 1) {
-    throw new TimelineFileError(`${place}: event ${String(seq)} follows event ${before.seq}`);
+    throw new TimelineFileError(`${position}: event ${String(seq)} follows event ${before.seq}`);
   }
   return event as unknown as TimelineEvent;
 }

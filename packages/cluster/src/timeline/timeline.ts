@@ -1,26 +1,29 @@
 import type { Clock } from "@leaderlab/clock";
 import { type ClusterState, initialState, nextState } from "./state/cluster-state.ts";
 import { Causes } from "./timeline-causes.ts";
-import type { EventBody, EventPlace, TimelineEvent } from "./timeline-event.ts";
+import type { EventBody, EventPosition, TimelineEvent } from "./timeline-event.ts";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Everything that happened, in one order. What shows or checks the cluster reads only this. */
+/**
+ * The ordered log of everything that happened in a cluster. The page, the CLI and the checks all
+ * read from it.
+ */
 export interface Timeline {
   readonly events: readonly TimelineEvent[];
-  /** The cluster before the oldest event that is still there. */
+  /** The cluster's state before the oldest retained event. */
   readonly before: ClusterState;
-  append(happening: EventBody): TimelineEvent;
-  /** Calls back for each later event; the returned function ends that. */
+  append(body: EventBody): TimelineEvent;
+  /** Calls `listener` for each future event. Returns a function that unsubscribes. */
   onEvent(listener: (event: TimelineEvent) => void): () => void;
 }
 
-/** The oldest events are dropped beyond this many. */
+/** The number of events to retain. Older ones are dropped. */
 const maxEvents = 10_000;
-/** How many are dropped at once, while nobody looks: each time, all others move. */
-const droppedAtOnce = 1000;
+/** Old events are dropped in batches of this size, because each removal shifts the whole array. */
+const dropBatchSize = 1000;
 
-/** An empty timeline that begins now. */
+/** Creates an empty timeline that starts now. */
 export function createTimeline(clock: Clock): Timeline {
   const startMs = clock.now();
   const events: TimelineEvent[] = [];
@@ -29,7 +32,10 @@ export function createTimeline(clock: Clock): Timeline {
   const causes = new Causes();
   let seq = 0;
   let before = initialState();
-  /** One at a time: every listener gets an event that another listener appends after the one that caused it. */
+  /**
+   * Delivers events in order. An event appended by a listener is queued until all listeners have
+   * seen the current one.
+   */
   const deliver = (event: TimelineEvent) => {
     if (undelivered.push(event) > 1) return;
     for (let next = undelivered[0]; next !== undefined; next = undelivered[0]) {
@@ -50,10 +56,10 @@ export function createTimeline(clock: Clock): Timeline {
       drop();
       return before;
     },
-    append(happening) {
+    append(body) {
       seq += 1;
-      const event: EventBody & Mutable<EventPlace> = {
-        ...happening,
+      const event: EventBody & Mutable<EventPosition> = {
+        ...body,
         seq,
         atMs: clock.now() - startMs,
         unixMs: clock.unixNow(),
@@ -61,7 +67,7 @@ export function createTimeline(clock: Clock): Timeline {
       const cause = causes.next(event);
       if (cause !== undefined) event.cause = cause;
       events.push(event);
-      if (events.length >= maxEvents + droppedAtOnce) drop();
+      if (events.length >= maxEvents + dropBatchSize) drop();
       deliver(event);
       return event;
     },

@@ -7,13 +7,13 @@
  */
 export const windowNames = ["overlap", "noLeader", "leaderWithoutKey"] as const;
 
-/** The name of such a condition. */
+/** A kind of window: a period during which one of these conditions holds. */
 export type WindowName = (typeof windowNames)[number];
 
-/** A finished window. */
+/** A window that has ended. */
 export interface ClosedWindow {
   readonly window: WindowName;
-  /** The nodes concerned: those that served, or led without a key; empty for `noLeader`. */
+  /** The nodes that were serving, or that led without a key. Empty for `noLeader`. */
   readonly nodes: readonly string[];
   readonly durationMs: number;
 }

@@ -1,5 +1,6 @@
-/*
- * The timing calculator's formulas without its simulations, which take a cluster and are in the package itself.
+/**
+ * The timing formulas, without the cluster. The simulations that measure the same times are in the
+ * package's main entry point.
  */
 export {
   computeTimings,

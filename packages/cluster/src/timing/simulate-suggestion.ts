@@ -8,12 +8,14 @@ import {
 } from "@leaderlab/lnd-timing";
 import { canSimulate, simulateWorstCase } from "./simulate-timings.ts";
 
-/** Finds settings that meet a target, and returns them only if they also hold in a simulation of the worst moments. */
+/**
+ * Suggests settings that meet a target, but only if they also meet it in a worst-case simulation.
+ */
 export async function simulateSuggestion(
-  present: TimingSettings,
+  current: TimingSettings,
   target: TimingTarget,
 ): Promise<Suggestion> {
-  const suggestion = suggestSettings(present, target);
+  const suggestion = suggestSettings(current, target);
   const { settings, changes, remarks } = suggestion;
   if (changes.length === 0 || !canSimulate(settings, "outageAfterCrash")) return suggestion;
   const worst = await simulateWorstCase(settings);
@@ -27,5 +29,5 @@ export async function simulateSuggestion(
     outageAfterCrash <= (target.maxOutageMs ?? Infinity) &&
     overlapCut <= (target.maxOverlapMs ?? Infinity);
   if (holds) return { ...suggestion, remarks: [...remarks, measured] };
-  return { settings: present, isMet: false, changes: [], remarks: [measured] };
+  return { settings: current, isMet: false, changes: [], remarks: [measured] };
 }

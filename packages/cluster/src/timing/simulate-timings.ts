@@ -28,7 +28,7 @@ export const simulatedTimings = [
 
 type SimulatedName = (typeof simulatedTimings)[number];
 
-/** The distribution of one time over all simulations, in milliseconds. */
+/** The distribution of one timing over all seeds, in milliseconds. */
 export interface TimingDistribution {
   readonly name: SimulatedName;
   /** The number of measurements; each seed measures each time once. */
@@ -43,7 +43,7 @@ export interface TimingDistribution {
 export interface SimulatedTimings {
   /** The number of seeds, starting at 1. */
   readonly seeds: number;
-  /** Empty without seeds; does not include a time that can exceed a day with these settings. */
+  /** Empty if no seed ran. Timings that can exceed a day with these settings are omitted. */
   readonly distributions: readonly TimingDistribution[];
 }
 
@@ -51,36 +51,37 @@ export interface SimulatedTimings {
 export interface SimulateTimingsOptions {
   /** The maximum number of seeds. */
   readonly seeds: number;
-  /** Called before each seed except the first: whether to end with the current results. */
+  /** Called before each seed except the first. Return true to stop with the results so far. */
   readonly isOver?: () => boolean;
 }
 
-/** Longer waits are not simulated. */
-const longestMs = 86_400_000;
-/** Nor are settings with more checks of the leader than this during one failover. */
-const mostChecks = 10_000;
+/** Timings longer than this are not simulated. */
+const maxSimulatedMs = 86_400_000;
+/** Settings that need more leader health checks than this per failover are not simulated. */
+const maxChecks = 10_000;
 /** Enough for a started node to queue, and for a cluster to settle after a fault. */
-const restMs = 10_000;
+const settleMs = 10_000;
 const slackMs = 2000;
-/** How often to check whether the next leader serves. */
+/** How often to poll for the next leader. */
 const stepMs = 500;
-/** Enough for etcd's answers to all checks and keep-alives so far. */
+/** Enough time for etcd to answer all pending checks and keep-alives. */
 const answerMs = 50;
 /** How long a simulated lnd takes from a won election to SERVER_ACTIVE. */
-const quickestMs = 230;
+const minTakeoverMs = 230;
 
 /**
- * Lets leaders crash, stop, lose their lease, freeze and be cut off in simulated clusters of three nodes with these
- * settings, at random moments, and measures. In every other graceful stop the key of a stopped follower is next in
- * line. The time until the next one serves is drawn from `settings.takeover`, but is at least 0.23 s. The same settings
- * and seeds give the same figures.
+ * Measures failover timings in simulated three-node clusters. The leader crashes, stops, loses its
+ * lease, is paused and is partitioned, each at a random time. In every second graceful stop, the
+ * next key in the queue belongs to a stopped standby. The takeover time is drawn from
+ * `settings.takeover`, with a minimum of 0.23 s. The results are deterministic for the same
+ * settings and seeds.
  */
 export async function simulateTimings(
   settings: TimingSettings,
   { seeds, isOver = () => false }: SimulateTimingsOptions,
 ): Promise<SimulatedTimings> {
   const measured = new Map<SimulatedName, number[]>();
-  const note: Note = (name, ms) => {
+  const record: RecordTiming = (name, ms) => {
     if (ms === undefined) return;
     const times = measured.get(name) ?? [];
     measured.set(name, times);
@@ -90,7 +91,7 @@ export async function simulateTimings(
   if (canSimulate(settings, "leaseEnd")) {
     while (seed < seeds && (seed === 0 || !isOver())) {
       seed += 1;
-      await measure(settings, seed, note);
+      await measure(settings, seed, record);
     }
   }
   const distributions = simulatedTimings.flatMap((name) => {
@@ -100,16 +101,19 @@ export async function simulateTimings(
   return { seeds: seed, distributions };
 }
 
-type Note = (name: SimulatedName, ms: number | undefined) => void;
+type RecordTiming = (name: SimulatedName, ms: number | undefined) => void;
 
-/** Whether this time is short enough, and has few enough checks of the leader, to be simulated in seconds. */
+/**
+ * Returns true if this timing is short enough, and involves few enough health checks, to simulate
+ * within seconds.
+ */
 export function canSimulate(settings: TimingSettings, name: TimingName): boolean {
-  const ms = maxOf(settings, name);
+  const ms = upperBoundMs(settings, name);
   const { attempts, intervalMs } = settings.leaderCheck;
-  return ms <= longestMs && (attempts === 0 || (ms + restMs) / intervalMs <= mostChecks);
+  return ms <= maxSimulatedMs && (attempts === 0 || (ms + settleMs) / intervalMs <= maxChecks);
 }
 
-function maxOf(settings: TimingSettings, name: TimingName): number {
+function upperBoundMs(settings: TimingSettings, name: TimingName): number {
   return timingOf(computeTimings(settings), name).maxMs;
 }
 
@@ -121,25 +125,26 @@ function distribution(name: SimulatedName, times: readonly number[]): TimingDist
 }
 
 /**
- * Kills a leader right after a keep-alive, and cuts one off from etcd right after it has checked that it leads: the
- * moments with the longest `outageAfterCrash` and `detectCut`. Takes over as slowly as `settings.takeover` allows.
+ * Simulates the worst cases for `outageAfterCrash` and `detectCut`: a kill right after a
+ * keep-alive, and a partition right after a health check. The takeover is as slow as
+ * `settings.takeover` allows.
  */
 export async function simulateWorstCase(
   settings: TimingSettings,
 ): Promise<Partial<Record<SimulatedName, number>>> {
   const measured: Partial<Record<SimulatedName, number>> = {};
-  const note: Note = (name, ms) => {
+  const record: RecordTiming = (name, ms) => {
     if (ms !== undefined) measured[name] = ms;
   };
   await using cluster = await startTrialCluster(settings, 1, settings.takeover.maxMs);
   const trial = new Trial(cluster, settings);
-  await trial.crash(note);
-  await trial.cut(note);
+  await trial.crash(record);
+  await trial.cut(record);
   return measured;
 }
 
 function startTrialCluster(settings: TimingSettings, seed: number, takeoverMs: number) {
-  const delayMs = Math.floor(takeoverMs - quickestMs);
+  const delayMs = Math.floor(takeoverMs - minTakeoverMs);
   const lndFlags = () => [
     ...Object.entries(electionOptions(settings)).map(([name, value]) => `--${name}=${value}`),
     ...(delayMs >= 1 ? [`--sim.delay=RPC_ACTIVE:${delayMs}ms`] : []),
@@ -148,26 +153,30 @@ function startTrialCluster(settings: TimingSettings, seed: number, takeoverMs: n
   return startMemoryCluster({ runtime: "memory", seed, nodes: 3, sessionTtlSeconds, lndFlags });
 }
 
-async function measure(settings: TimingSettings, seed: number, note: Note): Promise<void> {
+async function measure(
+  settings: TimingSettings,
+  seed: number,
+  record: RecordTiming,
+): Promise<void> {
   const random = forkRandom(seed, "timings");
   const { minMs, maxMs } = settings.takeover;
   const takeoverMs = minMs + random.nextFloat() * (maxMs - minMs);
   await using cluster = await startTrialCluster(settings, seed, takeoverMs);
   const trial = new Trial(cluster, settings, random);
-  await trial.crash(note);
-  await trial.stop(note, seed % 2 === 0);
-  if (maxOf(settings, "overlapPaused") <= longestMs) {
-    await trial.depose(note);
-    await trial.pause(note);
+  await trial.crash(record);
+  await trial.stop(record, seed % 2 === 0);
+  if (upperBoundMs(settings, "overlapPaused") <= maxSimulatedMs) {
+    await trial.depose(record);
+    await trial.pause(record);
   }
-  if (maxOf(settings, "overlapCut") <= longestMs) await trial.cut(note);
+  if (upperBoundMs(settings, "overlapCut") <= maxSimulatedMs) await trial.cut(record);
 }
 
-/** Measures one cluster after another. */
+/** Runs a series of failure experiments on one cluster. */
 class Trial {
   readonly #cluster: Cluster;
   readonly #settings: TimingSettings;
-  /** Undefined: faults begin at the worst moment. */
+  /** Randomizes when faults begin. If undefined, they begin at the worst moment. */
   readonly #random: Random | undefined;
   readonly #leaseMs: number;
   readonly #takeoverMs: number;
@@ -177,102 +186,110 @@ class Trial {
     this.#settings = settings;
     this.#random = random;
     this.#leaseMs = grantedTtlMs(settings) + fixedTimes.expiryTickMs;
-    this.#takeoverMs = Math.max(quickestMs, settings.takeover.maxMs) + slackMs;
+    this.#takeoverMs = Math.max(minTakeoverMs, settings.takeover.maxMs) + slackMs;
   }
 
-  async crash(note: Note): Promise<void> {
-    const leader = await this.#leaderAtSomeMoment();
-    await this.#untilRoundEnds(leader, keepAliveMs(this.#settings), isCampaign);
+  async crash(record: RecordTiming): Promise<void> {
+    const leader = await this.#awaitRandomPhase();
+    await this.#awaitCycleEnd(leader, keepAliveMs(this.#settings), isCampaign);
     const since = this.#seq;
     await leader.kill();
     await this.#advance(this.#leaseMs + this.#takeoverMs);
     const killed = this.#first(since, ({ kind }) => kind === "killed");
-    note(
+    record(
       "leaseEnd",
       this.#from(killed, ({ kind }) => kind === "leaseExpired"),
     );
-    note("outageAfterCrash", this.#outageSince(since));
+    record("outageAfterCrash", this.#outageSince(since));
     await leader.start();
   }
 
-  /** `behindStopped`: the next in line was stopped less than a TTL before. */
-  async stop(note: Note, behindStopped: boolean): Promise<void> {
-    const leader = await this.#leaderAtSomeMoment();
+  /**
+   * Stops the leader. With `behindStopped`, the next node in the queue is stopped less than a TTL
+   * earlier.
+   */
+  async stop(record: RecordTiming, behindStopped: boolean): Promise<void> {
+    const leader = await this.#awaitRandomPhase();
     const next = this.#cluster.snapshot().queue[1]?.node;
     const stopped = behindStopped && next !== undefined ? [this.#cluster.node(next)] : [];
     for (const follower of stopped) {
       await this.#cluster.finish(follower.stop());
-      await this.#advance(this.#chance() * grantedTtlMs(this.#settings));
+      await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
     }
     const since = this.#seq;
     await this.#cluster.finish(leader.stop());
     await this.#advance(this.#leaseMs + this.#takeoverMs);
-    note("outageAfterStop", this.#outageSince(since));
+    record("outageAfterStop", this.#outageSince(since));
     for (const node of [leader, ...stopped]) await node.start();
   }
 
-  /** It loses its lease while etcd is reachable: its keep-alives do not arrive. */
-  async depose(note: Note): Promise<void> {
-    const leader = await this.#leaderAtSomeMoment();
+  /** Drops the leader's keep-alives, so that it loses its lease while etcd is still reachable. */
+  async depose(record: RecordTiming): Promise<void> {
+    const leader = await this.#awaitRandomPhase();
     const since = this.#seq;
     const fault = await this.#cluster.inject({
       kind: "dropKeepAlives",
       link: `${leader.name}:etcd`,
     });
-    await this.#advance(this.#leaseMs + maxOf(this.#settings, "detectDeposed") + slackMs);
+    await this.#advance(this.#leaseMs + upperBoundMs(this.#settings, "detectDeposed") + slackMs);
     const gone = this.#first(since, ({ kind }) => kind === "leaseExpired");
-    note("detectDeposed", this.#from(gone, isLoss));
+    record("detectDeposed", this.#from(gone, isLoss));
     await fault.undo();
-    await this.#startAgain(leader);
+    await this.#restart(leader);
   }
 
-  /** It is frozen until the next one serves, and up to a TTL longer. */
-  async pause(note: Note): Promise<void> {
-    const leader = await this.#leaderAtSomeMoment();
+  /** Pauses the leader until the next one is serving, and for up to one more TTL. */
+  async pause(record: RecordTiming): Promise<void> {
+    const leader = await this.#awaitRandomPhase();
     const since = this.#seq;
     await leader.pause();
     for (let ms = 0; ms < this.#leaseMs + this.#takeoverMs; ms += stepMs) {
       if (this.#outageSince(since) !== undefined) break;
       await this.#advance(stepMs);
     }
-    await this.#advance(this.#chance() * grantedTtlMs(this.#settings));
+    await this.#advance(this.#randomFraction() * grantedTtlMs(this.#settings));
     await leader.resume();
-    await this.#advance(maxOf(this.#settings, "overlapPaused") + slackMs);
-    note("overlapPaused", this.#overlapSince(since));
-    await this.#startAgain(leader);
+    await this.#advance(upperBoundMs(this.#settings, "overlapPaused") + slackMs);
+    record("overlapPaused", this.#overlapSince(since));
+    await this.#restart(leader);
   }
 
-  /** It is cut off from etcd until it has noticed and ended. */
-  async cut(note: Note): Promise<void> {
-    const leader = await this.#leaderAtSomeMoment();
-    await this.#untilRoundEnds(leader, this.#settings.leaderCheck.intervalMs, isServing);
+  /** Partitions the leader from etcd until it notices and exits. */
+  async cut(record: RecordTiming): Promise<void> {
+    const leader = await this.#awaitRandomPhase();
+    await this.#awaitCycleEnd(leader, this.#settings.leaderCheck.intervalMs, isServing);
     const since = this.#seq;
     const fault = await this.#cluster.inject({ kind: "blackhole", link: `${leader.name}:etcd` });
     const { databaseTimeoutMs, resignTimeoutMs } = fixedTimes;
-    const endMs = maxOf(this.#settings, "detectCut") + databaseTimeoutMs + resignTimeoutMs;
+    const endMs = upperBoundMs(this.#settings, "detectCut") + databaseTimeoutMs + resignTimeoutMs;
     await this.#advance(Math.max(endMs, this.#leaseMs + this.#takeoverMs) + slackMs);
     const injected = this.#first(since, ({ kind }) => kind === "faultInjected");
-    note("detectCut", this.#from(injected, isLoss));
-    note("overlapCut", this.#overlapSince(since));
+    record("detectCut", this.#from(injected, isLoss));
+    record("overlapCut", this.#overlapSince(since));
     await fault.undo();
-    await this.#startAgain(leader);
+    await this.#restart(leader);
   }
 
-  /** Waits until keep-alives and checks may be at any phase. */
-  async #leaderAtSomeMoment(): Promise<ClusterNode> {
+  /**
+   * Waits for a random point in the keep-alive and health check cycles, then returns the leader.
+   */
+  async #awaitRandomPhase(): Promise<ClusterNode> {
     const { leaderCheck } = this.#settings;
     const roundMs = Math.max(
       grantedTtlMs(this.#settings),
-      Math.min(leaderCheck.intervalMs, longestMs),
+      Math.min(leaderCheck.intervalMs, maxSimulatedMs),
     );
-    await this.#advance(restMs + this.#takeoverMs + this.#chance() * roundMs);
+    await this.#advance(settleMs + this.#takeoverMs + this.#randomFraction() * roundMs);
     const { leader } = this.#cluster.snapshot();
     if (leader === null) throw new Error("a simulated cluster at rest has no leader");
     return this.#cluster.node(leader);
   }
 
-  /** At the worst moment, a round that began with the node's latest such event has just ended. */
-  async #untilRoundEnds(
+  /**
+   * In a worst-case run, waits until just after the next tick of a cycle that began with the node's
+   * latest `isStart` event.
+   */
+  async #awaitCycleEnd(
     { name }: ClusterNode,
     roundMs: number,
     isStart: (event: TimelineEvent) => boolean,
@@ -286,11 +303,11 @@ class Trial {
     await this.#advance(roundMs - (agoMs % roundMs) + answerMs);
   }
 
-  #chance(): number {
+  #randomFraction(): number {
     return this.#random?.nextFloat() ?? 0;
   }
 
-  async #startAgain(node: ClusterNode): Promise<void> {
+  async #restart(node: ClusterNode): Promise<void> {
     await this.#advance(this.#leaseMs + this.#takeoverMs);
     if (node.status === "running") await this.#cluster.finish(node.stop());
     await node.start();
@@ -308,17 +325,17 @@ class Trial {
     return this.#cluster.timeline.events.filter((event) => event.seq > seq);
   }
 
-  #first(seq: number, isIt: (event: TimelineEvent) => boolean): TimelineEvent | undefined {
-    return this.#since(seq).find(isIt);
+  #first(seq: number, predicate: (event: TimelineEvent) => boolean): TimelineEvent | undefined {
+    return this.#since(seq).find(predicate);
   }
 
-  /** The time between an event and the first matching one after it. */
+  /** Returns the time from `begin` to the first matching event after it. */
   #from(
     begin: TimelineEvent | undefined,
-    isIt: (event: TimelineEvent) => boolean,
+    predicate: (event: TimelineEvent) => boolean,
   ): number | undefined {
     if (begin === undefined) return undefined;
-    const end = this.#first(begin.seq, isIt);
+    const end = this.#first(begin.seq, predicate);
     return end === undefined ? undefined : end.atMs - begin.atMs;
   }
 
@@ -328,7 +345,7 @@ class Trial {
     )[0];
   }
 
-  /** 0 when no two nodes served at a time; undefined while they still do. */
+  /** Returns the total time in which two nodes served, or undefined if they still do. */
   #overlapSince(seq: number): number | undefined {
     const overlaps = this.#since(seq).filter(
       (event) => "window" in event && event.window === "overlap",

@@ -4,13 +4,16 @@ import type { Direction } from "../toxic.ts";
 
 const msPerSecond = 1000;
 
-/** Limited bandwidth, separately for each connection and direction: a piece waits until those before it have passed. */
+/**
+ * Limits the bandwidth of each connection, per direction. A chunk waits until the ones before it
+ * have been sent.
+ */
 export const bandwidth = defineLinkFault({
   kind: "bandwidth",
   fields: {
     bytesPerSecond: z.number().min(1).describe("per connection and direction"),
   },
-  summary: "the bytes per second are limited",
+  summary: "bandwidth is limited",
   describeEffect: ({ bytesPerSecond }) => `carries ${bytesPerSecond} bytes a second`,
   toxic: ({ bytesPerSecond }) => ({
     openJudge: () => {

@@ -1,12 +1,13 @@
 import { defineLinkFault } from "../link-fault.ts";
 
 /**
- * A partition: both sides only notice it by waiting. What was sent meanwhile arrives when it is undone, as with TCP.
+ * A network partition, which both sides notice only through timeouts. As with TCP, data sent during
+ * the partition arrives once it heals.
  */
 export const blackhole = defineLinkFault({
   kind: "blackhole",
   fields: {},
   summary: "nothing passes; existing connections stay open, new ones are accepted and hang",
-  describeEffect: () => "carries nothing",
+  describeEffect: () => "is partitioned",
   toxic: () => ({ holdsNewConnections: true, openJudge: () => () => "hold" }),
 });

@@ -1,8 +1,8 @@
 import * as z from "zod";
-import { everyRuntime, type FaultKind } from "../fault-kind.ts";
+import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { nodeField } from "../fields.ts";
 
-/** A host's clock runs at least at half of the cluster's speed. */
+/** Limits drift to ±50% of the cluster's clock speed. */
 const maxPartsPerMillion = 500_000;
 const maxSkewMs = 365 * 86_400_000;
 
@@ -22,11 +22,14 @@ const schema = z.strictObject({
     .describe("how far its time of day jumps ahead; negative: back"),
 });
 
-/** A wrong clock: the node's timers fire early or late. etcd counts its leases by its own clock. */
+/**
+ * Clock drift makes the node's timers fire early or late. etcd still expires leases by its own
+ * clock.
+ */
 export const clockDrift: FaultKind<typeof schema> = {
   schema,
   on: "node",
-  fabrics: everyRuntime,
+  fabrics: allRuntimes,
   summary: "the node's clock runs faster or slower than the others'",
   describe: ({ node, partsPerMillion, skewMs = 0 }) => {
     const drift = `goes ${Math.abs(partsPerMillion)} ppm too ${partsPerMillion < 0 ? "slow" : "fast"}`;

@@ -2,16 +2,16 @@ import { rateField } from "../fields.ts";
 import { defineLinkFault } from "../link-fault.ts";
 
 /**
- * A broken device on the way that changes bytes and repairs TCP's checksum. TLS notices, and ends the connection; on a
- * plaintext link the application gets the wrong bytes.
+ * Models a faulty middlebox that corrupts bytes and recomputes the TCP checksum. TLS detects this
+ * and closes the connection; over plaintext, the application receives the corrupted bytes.
  */
 export const corrupt = defineLinkFault({
   kind: "corrupt",
   fields: { rate: rateField },
-  summary: "one byte of some pieces is changed on the way",
+  summary: "one byte is corrupted in a share of the chunks",
   runtimes: ["sockets"],
   describeEffect: ({ rate }) =>
-    `changes a byte in ${Number((rate * 100).toFixed(2))} % of its pieces`,
+    `corrupts a byte in ${Number((rate * 100).toFixed(2))} % of its chunks`,
   toxic: ({ rate }) => ({
     changeBytes(bytes, random) {
       if (random.nextFloat() >= rate) return bytes;

@@ -1,16 +1,19 @@
 import * as z from "zod";
 import { defineLinkFault } from "../link-fault.ts";
 
-/** A lease id, as at the end of election keys. */
+/** A lease ID in hexadecimal, as it appears at the end of an election key. */
 const leaseField = z
   .string()
   .regex(/^(0x)?[0-9a-f]{1,16}$/i, {
-    error: "is a lease id in hexadecimal, such as 6ff6a20803f08703",
+    error: "expected a lease ID in hexadecimal, such as 6ff6a20803f08703",
   })
   .exactOptional()
   .describe("only this lease, in hexadecimal; default every lease");
 
-/** The session dies while everything else works: the node keeps reading and writing, and believes that it leads. */
+/**
+ * Lets the session expire while everything else works. The node keeps reading and writing, and
+ * still believes that it is the leader.
+ */
 export const dropKeepAlives = defineLinkFault({
   kind: "dropKeepAlives",
   fields: { lease: leaseField },

@@ -1,6 +1,8 @@
 import { defineLinkFault } from "../link-fault.ts";
 
-/** A watcher that receives no events without noticing it: a follower that does not see its predecessor leave. */
+/**
+ * Silently drops watch events, so a standby does not notice when its predecessor's key is deleted.
+ */
 export const dropWatchEvents = defineLinkFault({
   kind: "dropWatchEvents",
   fields: {},

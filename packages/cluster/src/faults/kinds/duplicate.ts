@@ -2,8 +2,9 @@ import { rateField } from "../fields.ts";
 import { defineLinkFault } from "../link-fault.ts";
 
 /**
- * Duplicated packets. TCP drops the copy, so no application sees one: this fault exists to show that. It still uses
- * randomness, so that other faults on the link behave as they would next to one with an effect.
+ * Duplicates packets. TCP discards the copies, so applications never see them; this fault exists to
+ * demonstrate that. It still draws a random number per chunk, like any other probabilistic fault on
+ * the link.
  */
 export const duplicate = defineLinkFault({
   kind: "duplicate",

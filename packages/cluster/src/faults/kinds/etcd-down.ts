@@ -1,12 +1,12 @@
 import * as z from "zod";
-import { everyRuntime, type FaultKind } from "../fault-kind.ts";
+import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { msField } from "../fields.ts";
 
 const schema = z.strictObject({
   kind: z.literal("etcdDown"),
   stopMs: msField
     .exactOptional()
-    .describe("how long its process takes to end; a real one 7000 after SIGTERM; default 0"),
+    .describe("how long the process takes to exit; real etcd takes 7000 after SIGTERM; default 0"),
   member: z
     .string()
     .min(1)
@@ -15,13 +15,13 @@ const schema = z.strictObject({
 });
 
 /**
- * etcd's process is gone. Undone, it starts again with its state, and every lease has its whole TTL again, as in etcd.
- * It cannot start before the old process has ended.
+ * Stops etcd. Undoing the fault restarts it with its data, once the old process has exited. As in
+ * real etcd, every lease is then reset to its full TTL.
  */
 export const etcdDown: FaultKind<typeof schema> = {
   schema,
   on: "etcd",
-  fabrics: everyRuntime,
+  fabrics: allRuntimes,
   summary: "etcd is stopped, and started again when the fault is undone",
   describe: ({ stopMs = 0, member = "etcd" }) =>
     stopMs === 0 ? `${member} is down` : `${member} is down, and takes ${stopMs / 1000} s to end`,

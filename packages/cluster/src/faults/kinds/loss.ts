@@ -2,11 +2,13 @@ import type { Random } from "@leaderlab/clock";
 import { rateField } from "../fields.ts";
 import { defineLinkFault } from "../link-fault.ts";
 
-/** Linux's first TCP retransmission timeout; each further one is twice as long, up to a limit. */
+/** Linux's initial TCP retransmission timeout. It doubles with each retry. */
 const firstRetransmissionMs = 200;
 const maxRetransmissions = 10;
 
-/** How long it takes until a piece arrives when each attempt is lost with this probability. */
+/**
+ * Returns the retransmission delay of a chunk when each attempt is lost with probability `rate`.
+ */
 function retransmissionMs(rate: number, random: Random): number {
   let waitedMs = 0;
   for (let tries = 0; tries < maxRetransmissions && random.nextFloat() < rate; tries++) {
@@ -15,7 +17,7 @@ function retransmissionMs(rate: number, random: Random): number {
   return waitedMs;
 }
 
-/** Lost packets. TCP sends them again, so a stream is delayed and never has a gap. */
+/** Drops packets. TCP retransmits them, so the stream is delayed but never has gaps. */
 export const loss = defineLinkFault({
   kind: "loss",
   fields: { rate: rateField },

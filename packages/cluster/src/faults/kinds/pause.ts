@@ -1,14 +1,17 @@
 import * as z from "zod";
-import { everyRuntime, type FaultKind } from "../fault-kind.ts";
+import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { nodeField } from "../fields.ts";
 
 const schema = z.strictObject({ kind: z.literal("pause"), node: nodeField });
 
-/** SIGSTOP: the process exists and does nothing; undone by SIGCONT, it continues as if no time had passed. */
+/**
+ * Pauses the process, like SIGSTOP. When the fault is undone, it continues as if no time had
+ * passed.
+ */
 export const pause: FaultKind<typeof schema> = {
   schema,
   on: "node",
-  fabrics: everyRuntime,
+  fabrics: allRuntimes,
   summary: "the node's process is paused, as with SIGSTOP",
   describe: ({ node }) => `${node} is paused`,
   start: ({ node }, targets) => targets.pauseNode(node),

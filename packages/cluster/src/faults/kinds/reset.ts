@@ -1,6 +1,9 @@
 import { defineLinkFault } from "../link-fault.ts";
 
-/** The response of a crashed peer, or of a firewall that forgot a connection: RST, to both sides. */
+/**
+ * Sends a TCP RST to both sides, as a crashed peer or a firewall that lost its connection state
+ * would.
+ */
 export const reset = defineLinkFault({
   kind: "reset",
   fields: {},

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { everyRuntime, type FaultKind } from "../fault-kind.ts";
+import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { msField, rpcFields } from "../fields.ts";
 
 const schema = z.strictObject({
@@ -10,11 +10,11 @@ const schema = z.strictObject({
   count: rpcFields.count,
 });
 
-/** etcd is slow. */
+/** Makes etcd delay the requests of a method. */
 export const rpcDelay: FaultKind<typeof schema> = {
   schema,
   on: "etcd",
-  fabrics: everyRuntime,
+  fabrics: allRuntimes,
   summary: "etcd handles the requests of a method late",
   describe: ({ method, delayMs }) => `etcd handles ${method} ${delayMs} ms late`,
   start: ({ kind: _kind, ...fault }, targets) => targets.strikeRpc(fault),

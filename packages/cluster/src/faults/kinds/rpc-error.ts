@@ -1,6 +1,6 @@
 import { statusCodes } from "@leaderlab/rpc";
 import * as z from "zod";
-import { everyRuntime, type FaultKind } from "../fault-kind.ts";
+import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { rpcFields } from "../fields.ts";
 
 type Code = Exclude<keyof typeof statusCodes, "OK">;
@@ -16,11 +16,11 @@ const schema = z.strictObject({
   count: rpcFields.count,
 });
 
-/** etcd refuses requests, which then have no effect. */
+/** Makes etcd reject the requests of a method without executing them. */
 export const rpcError: FaultKind<typeof schema> = {
   schema,
   on: "etcd",
-  fabrics: everyRuntime,
+  fabrics: allRuntimes,
   summary: "etcd returns an error for a method",
   describe: ({ method, code }) => `etcd returns ${code} for ${method}`,
   start: ({ kind: _kind, message, ...fault }, targets) =>

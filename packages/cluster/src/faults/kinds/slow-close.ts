@@ -1,11 +1,11 @@
 import { msField } from "../fields.ts";
 import { defineLinkFault } from "../link-fault.ts";
 
-/** A peer that is gone looks alive for a while: its FIN arrives late. A reset is not affected. */
+/** Delays the FIN, so that a closed peer appears alive for a while. Resets are not delayed. */
 export const slowClose = defineLinkFault({
   kind: "slowClose",
-  fields: { delayMs: msField.describe("how much later the end of one side reaches the other") },
+  fields: { delayMs: msField.describe("how long the FIN is delayed") },
   summary: "the other side learns late that a connection was closed",
-  describeEffect: ({ delayMs }) => `reports a connection's end ${delayMs} ms late`,
+  describeEffect: ({ delayMs }) => `delivers FINs ${delayMs} ms late`,
   toxic: ({ delayMs }) => ({ closeDelayMs: delayMs }),
 });

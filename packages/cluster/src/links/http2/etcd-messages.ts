@@ -1,17 +1,19 @@
 import type { Direction } from "../../faults/index.ts";
 import type { Classify } from "./grpc-message-filter.ts";
 
-/** The relevant messages of an etcd stream, and their direction. */
+/** Which direction of an etcd stream to inspect, and how to classify its messages. */
 export interface RelevantMessages {
   readonly direction: Direction;
   readonly classify: Classify;
 }
 
-/** The relevant field numbers of etcd's messages. */
+/** Protobuf field numbers in etcd's messages. */
 const leaseIdField = 1;
 const eventsField = 11;
 
-/** Reads a protobuf varint and returns where it ends; undefined when it is truncated. */
+/**
+ * Reads a protobuf varint and returns its value and end offset, or undefined if it is truncated.
+ */
 function readVarint(bytes: Buffer, at: number): { value: bigint; end: number } | undefined {
   let value = 0n;
   for (let index = at; index < Math.min(bytes.length, at + 10); index++) {
@@ -22,8 +24,11 @@ function readVarint(bytes: Buffer, at: number): { value: bigint; end: number } |
   return undefined;
 }
 
-/** The available fields at the beginning of a message. Stops at a group, which etcd does not use. */
-function* fieldsOf(bytes: Buffer): Generator<{ readonly field: number; readonly value: bigint }> {
+/**
+ * Yields the fields found in a possibly incomplete message. It stops at a protobuf group, which
+ * etcd does not use.
+ */
+function* readFields(bytes: Buffer): Generator<{ readonly field: number; readonly value: bigint }> {
   for (let at = 0; at < bytes.length; ) {
     const tag = readVarint(bytes, at);
     if (tag === undefined) return;
@@ -40,22 +45,22 @@ function* fieldsOf(bytes: Buffer): Generator<{ readonly field: number; readonly 
   }
 }
 
-/** LeaseKeepAliveRequest: its ID, 0 when it is absent. */
-const keepAlive: Classify = (beginning, isWhole) => {
-  if (!isWhole) return "unknown";
-  const id = [...fieldsOf(beginning)].find(({ field }) => field === leaseIdField);
+/** Classifies a LeaseKeepAliveRequest. A missing lease ID is 0. */
+const keepAlive: Classify = (head, isComplete) => {
+  if (!isComplete) return "unknown";
+  const id = [...readFields(head)].find(({ field }) => field === leaseIdField);
   return { kind: "keepAlive", lease: id?.value ?? 0n };
 };
 
-/** WatchResponse: one with events; responses to create and cancel, and progress, have none. */
-const watchEvents: Classify = (beginning, isWhole) => {
-  for (const { field } of fieldsOf(beginning)) {
+/** Classifies a WatchResponse. Create, cancel and progress responses carry no events. */
+const watchEvents: Classify = (head, isComplete) => {
+  for (const { field } of readFields(head)) {
     if (field === eventsField) return { kind: "watchEvents" };
   }
-  return isWhole ? "other" : "unknown";
+  return isComplete ? "other" : "unknown";
 };
 
-/** The streams of etcd that faults can affect, by path. */
+/** The etcd streams that faults can act on, by gRPC path. */
 export const relevantStreams: ReadonlyMap<string, RelevantMessages> = new Map([
   ["/etcdserverpb.Lease/LeaseKeepAlive", { direction: "toServer", classify: keepAlive }],
   ["/etcdserverpb.Watch/Watch", { direction: "toClient", classify: watchEvents }],

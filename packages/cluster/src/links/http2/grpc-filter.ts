@@ -9,85 +9,90 @@ import {
   withoutPadding,
 } from "@leaderlab/rpc/http2";
 import type { ChunkContent, Direction } from "../../faults/index.ts";
+import { streamFrames, windowUpdates } from "./build-frames.ts";
 import { relevantStreams } from "./etcd-messages.ts";
 import { GrpcMessageFilter } from "./grpc-message-filter.ts";
-import { streamFrames, windowUpdates } from "./own-frames.ts";
 
 /** The maximum number of inspected streams; further ones pass unchanged. */
 const maxStreams = 10_000;
 /** After a larger frame that would need inspection, the rest of the connection passes unchanged. */
 const maxFrameBytes = 1024 * 1024;
-/** The limits that the two peers agreed on are unknown here; common clients keep to tables of 4,096 bytes. */
+/**
+ * Generous HPACK limits, since the negotiated ones are not tracked here. Common clients use
+ * 4,096-byte tables.
+ */
 const headerBounds = { maxListBytes: maxFrameBytes, maxTableBytes: 65_536 } as const;
 
 type FrameHead = ReturnType<typeof readFrameHead>;
 
-/** What a filter needs. */
-export interface GrpcFilterParts {
-  /** Called for each relevant message. */
+export interface GrpcFilterOptions {
+  /** Returns true if a message should be dropped. */
   readonly isLost: (direction: Direction, content: ChunkContent) => boolean;
-  /** Sends the filter's own bytes, between two frames of that direction. */
+  /** Injects the filter's own bytes between two frames. */
   readonly send: (direction: Direction, bytes: Buffer) => void;
 }
 
 /**
- * Reads one plaintext gRPC connection, and drops single messages without either side noticing: the sender gets back the
- * flow-control credit that a lost message used, as if it had been received. A connection that is not HTTP/2 passes
- * unchanged; so does the rest of one that can no longer be read.
+ * Parses one plaintext gRPC connection and drops individual messages without either side noticing.
+ * The sender is refunded the flow-control credit of each dropped message. Traffic that is not
+ * HTTP/2, or can no longer be parsed, passes through unchanged.
  */
 export class GrpcFilter {
-  readonly #parts: GrpcFilterParts;
-  readonly #ways = { toServer: new Way(preface), toClient: new Way(Buffer.alloc(0)) };
+  readonly #options: GrpcFilterOptions;
+  readonly #cursors = {
+    toServer: new FrameCursor(preface),
+    toClient: new FrameCursor(Buffer.alloc(0)),
+  };
   readonly #headers = new HpackDecoder(headerBounds);
   readonly #messageFilters = new Map<number, { direction: Direction; filter: GrpcMessageFilter }>();
-  /** A header block that further frames continue. */
+  /** A header block that is waiting for CONTINUATION frames. */
   #block: { readonly stream: number; readonly parts: Buffer[] } | undefined;
-  #isBlind = false;
+  #isPassthrough = false;
 
-  constructor(parts: GrpcFilterParts) {
-    this.#parts = parts;
+  constructor(options: GrpcFilterOptions) {
+    this.#options = options;
   }
 
   /** Whether messages can be recognised on this connection. */
   get canRead(): boolean {
-    return !this.#isBlind;
+    return !this.#isPassthrough;
   }
 
-  /** The bytes to forward; incomplete parts follow with later ones. */
+  /** Returns the bytes to forward. An incomplete frame is buffered until the next call. */
   filter(direction: Direction, chunk: Buffer): Buffer[] {
-    const way = this.#ways[direction];
-    const bytes = way.take(chunk);
-    if (!this.#isBlind && !way.isPrefaceRight(bytes)) this.#isBlind = true;
-    if (this.#isBlind) return [bytes];
+    const cursor = this.#cursors[direction];
+    const bytes = cursor.take(chunk);
+    if (!this.#isPassthrough && !cursor.matchesPreface(bytes)) this.#isPassthrough = true;
+    if (this.#isPassthrough) return [bytes];
     const out: Buffer[] = [];
-    let at = way.skip(bytes.length);
-    /** What passes unchanged and has not been output yet. */
+    let at = cursor.skip(bytes.length);
+    /** The start of the unchanged bytes that have not been output yet. */
     let passedFrom = 0;
     const replace = (frameAt: number, frameEnd: number, by: readonly Buffer[]) => {
       if (frameAt > passedFrom) out.push(bytes.subarray(passedFrom, frameAt));
       out.push(...by);
       passedFrom = frameEnd;
     };
-    while (!this.#isBlind && at < bytes.length) {
+    while (!this.#isPassthrough && at < bytes.length) {
       if (bytes.length - at < frameHeadBytes) break;
       const head = readFrameHead(bytes, at);
       const end = at + frameHeadBytes + head.length;
       if (this.#isRelevant(direction, head)) {
-        if (head.length > maxFrameBytes) this.#isBlind = true;
+        if (head.length > maxFrameBytes) this.#isPassthrough = true;
         else if (end > bytes.length) break;
         else
-          this.#look(direction, head, bytes.subarray(at + frameHeadBytes, end), (by) =>
+          this.#inspect(direction, head, bytes.subarray(at + frameHeadBytes, end), (by) =>
             replace(at, end, by),
           );
       }
-      if (this.#isBlind) break;
-      if (end > bytes.length) way.passThrough(end - bytes.length);
+      if (this.#isPassthrough) break;
+      if (end > bytes.length) cursor.passThrough(end - bytes.length);
       at = Math.min(end, bytes.length);
     }
-    const passedTo = this.#isBlind ? bytes.length : at;
+    const passedTo = this.#isPassthrough ? bytes.length : at;
     if (passedTo > passedFrom) out.push(bytes.subarray(passedFrom, passedTo));
-    if (passedTo < bytes.length) way.keep(bytes.subarray(passedTo));
-    return way.isBetweenFrames ? [...out, ...way.takeWaiting()] : out;
+    if (passedTo < bytes.length) cursor.keep(bytes.subarray(passedTo));
+    return cursor.isBetweenFrames ? [...out, ...cursor.takeWaiting()] : out;
   }
 
   #isRelevant(direction: Direction, { type, flag, stream }: FrameHead): boolean {
@@ -108,21 +113,21 @@ export class GrpcFilter {
     }
   }
 
-  #look(
+  #inspect(
     direction: Direction,
     head: FrameHead,
     payload: Buffer,
     replace: (by: readonly Buffer[]) => void,
   ): void {
-    if (head.type !== frameTypes.data) this.#lookAtHeaders(head, payload);
-    else this.#lookAtMessages(direction, head, payload, replace);
+    if (head.type !== frameTypes.data) this.#inspectHeaders(head, payload);
+    else this.#inspectMessages(direction, head, payload, replace);
   }
 
-  #lookAtHeaders(head: FrameHead, payload: Buffer): void {
+  #inspectHeaders(head: FrameHead, payload: Buffer): void {
     try {
       const isFirst = head.type === frameTypes.headers;
       if (isFirst) this.#block = { stream: head.stream, parts: [] };
-      if (this.#block === undefined) throw new Error("a continuation of nothing");
+      if (this.#block === undefined) throw new Error("CONTINUATION without HEADERS");
       this.#block.parts.push(isFirst ? headerBlockPart({ ...head, payload }) : payload);
       if ((head.flag & flags.endHeaders) === 0) return;
       const { stream, parts } = this.#block;
@@ -131,21 +136,21 @@ export class GrpcFilter {
       const path = raw.findIndex((text, at) => at % 2 === 0 && text === ":path");
       if (path >= 0) this.#open(stream, raw[path + 1] ?? "");
     } catch {
-      this.#isBlind = true;
+      this.#isPassthrough = true;
     }
   }
 
   #open(stream: number, path: string): void {
-    const sought = relevantStreams.get(path);
-    if (sought === undefined || this.#messageFilters.size >= maxStreams) return;
-    const { direction, classify } = sought;
+    const relevant = relevantStreams.get(path);
+    if (relevant === undefined || this.#messageFilters.size >= maxStreams) return;
+    const { direction, classify } = relevant;
     const filter = new GrpcMessageFilter(classify, (content) =>
-      this.#parts.isLost(direction, content),
+      this.#options.isLost(direction, content),
     );
     this.#messageFilters.set(stream, { direction, filter });
   }
 
-  #lookAtMessages(
+  #inspectMessages(
     direction: Direction,
     head: FrameHead,
     payload: Buffer,
@@ -161,20 +166,20 @@ export class GrpcFilter {
     if (isUntouched && kept.length === messages.length) return;
     replace(streamFrames(stream, kept, endsStream));
     const droppedBytes = lostBytes + payload.length - messages.length;
-    if (droppedBytes > 0) this.#giveBack(direction, stream, droppedBytes);
+    if (droppedBytes > 0) this.#refundCredit(direction, stream, droppedBytes);
   }
 
-  /** Returns credit to the sender, as if its bytes had been received. */
-  #giveBack(direction: Direction, stream: number, bytes: number): void {
+  /** Refunds flow-control credit to the sender, as if its bytes had been received. */
+  #refundCredit(direction: Direction, stream: number, bytes: number): void {
     const back = direction === "toServer" ? "toClient" : "toServer";
-    const way = this.#ways[back];
+    const cursor = this.#cursors[back];
     const update = windowUpdates(stream, bytes);
-    if (way.isBetweenFrames) this.#parts.send(back, update);
-    else way.wait(update);
+    if (cursor.isBetweenFrames) this.#options.send(back, update);
+    else cursor.wait(update);
   }
 }
 
-/** A frame's payload without its padding; undefined when the padding is too long. */
+/** Strips a frame's padding. Returns undefined if the padding is invalid. */
 function unpadded(head: FrameHead, payload: Buffer): Buffer | undefined {
   try {
     return withoutPadding({ ...head, payload });
@@ -183,13 +188,13 @@ function unpadded(head: FrameHead, payload: Buffer): Buffer | undefined {
   }
 }
 
-/** One direction's position between two frames. */
-class Way {
-  /** How many of the next bytes belong to something that passes unchanged. */
+/** The framing state of one direction. */
+class FrameCursor {
+  /** How many upcoming bytes pass through without inspection. */
   #passingBytes: number;
   #kept: Buffer | undefined;
   readonly #waiting: Buffer[] = [];
-  /** The rest of the preface. */
+  /** The part of the connection preface that is still expected. */
   #preface: Buffer;
 
   constructor(preface: Buffer) {
@@ -197,21 +202,21 @@ class Way {
     this.#passingBytes = preface.length;
   }
 
-  /** Whether these bytes continue the preface. */
-  isPrefaceRight(bytes: Buffer): boolean {
+  /** Returns true if `bytes` matches the rest of the preface. */
+  matchesPreface(bytes: Buffer): boolean {
     const wanted = this.#preface.subarray(0, bytes.length);
     this.#preface = this.#preface.subarray(wanted.length);
     return bytes.subarray(0, wanted.length).equals(wanted);
   }
 
-  /** The buffered bytes, and these. */
+  /** Returns the buffered bytes followed by `chunk`. */
   take(chunk: Buffer): Buffer {
     const bytes = this.#kept === undefined ? chunk : Buffer.concat([this.#kept, chunk]);
     this.#kept = undefined;
     return bytes;
   }
 
-  /** How many of these bytes pass unchanged. */
+  /** Consumes up to `length` pass-through bytes and returns how many. */
   skip(length: number): number {
     const skipped = Math.min(length, this.#passingBytes);
     this.#passingBytes -= skipped;
@@ -226,7 +231,7 @@ class Way {
     this.#kept = bytes;
   }
 
-  /** The output ends with a complete frame; buffered bytes have not been output. */
+  /** Whether the output so far ends on a frame boundary. */
   get isBetweenFrames(): boolean {
     return this.#passingBytes === 0;
   }

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { flags, frameOf, frameTypes, preface, readFrameHead, uint32 } from "@leaderlab/rpc/http2";
 import type { ChunkContent, Direction } from "../../faults/toxic.ts";
+import { streamFrames } from "./build-frames.ts";
 import { relevantStreams } from "./etcd-messages.ts";
 import { GrpcFilter } from "./grpc-filter.ts";
 import { type Classify, GrpcMessageFilter } from "./grpc-message-filter.ts";
-import { streamFrames } from "./own-frames.ts";
 
 const keepAlivePath = "/etcdserverpb.Lease/LeaseKeepAlive";
 const watchPath = "/etcdserverpb.Watch/Watch";

@@ -1,18 +1,18 @@
 import type { ChunkContent } from "../../faults/index.ts";
 
 /**
- * The result of looking at the beginning of a message: its content; that it is irrelevant; or that more bytes are
- * needed.
+ * The classification of a message: its content, "other" if it is irrelevant, or "unknown" if more
+ * bytes are needed.
  */
 export type MessageClass = ChunkContent | "other" | "unknown";
 
-/** Classifies a message by its beginning; `isWhole` when no more of it follows. */
-export type Classify = (beginning: Buffer, isWhole: boolean) => MessageClass;
+/** Classifies a message by its first bytes. `isComplete` is true if `head` is the whole message. */
+export type Classify = (head: Buffer, isComplete: boolean) => MessageClass;
 
 /** gRPC's five bytes before each message: the compression flag and the length. */
 const prefixBytes = 5;
 /** A message that is still unclassified after this many bytes passes. */
-const maxLookedAt = 4096;
+const maxInspectedBytes = 4096;
 
 /** The result of filtering some bytes of one stream. */
 export interface FilteredBytes {
@@ -28,18 +28,18 @@ export interface FilteredBytes {
 export class GrpcMessageFilter {
   readonly #classify: Classify;
   readonly #isLost: (content: ChunkContent) => boolean;
-  /** The beginning of a message that is not classified yet. */
+  /** The first bytes of a message that has not been classified yet. */
   #held: Buffer = Buffer.alloc(0);
   /** The remaining size of a classified message. */
   #leftBytes = 0;
-  #isLosing = false;
+  #isDropping = false;
 
   constructor(classify: Classify, isLost: (content: ChunkContent) => boolean) {
     this.#classify = classify;
     this.#isLost = isLost;
   }
 
-  /** Whether everything was forwarded or dropped. */
+  /** Whether no bytes are buffered. */
   get isEmpty(): boolean {
     return this.#held.length === 0;
   }
@@ -48,7 +48,7 @@ export class GrpcMessageFilter {
     const kept: Buffer[] = [];
     let lostBytes = 0;
     const settle = (part: Buffer) => {
-      if (this.#isLosing) lostBytes += part.length;
+      if (this.#isDropping) lostBytes += part.length;
       else kept.push(part);
     };
     let rest = this.isEmpty ? bytes : Buffer.concat([this.#held, bytes]);
@@ -67,17 +67,18 @@ export class GrpcMessageFilter {
     return { kept: more.length === 0 ? only : Buffer.concat(kept), lostBytes };
   }
 
-  /** Classifies the message that begins here; false when more bytes are needed. */
+  /** Classifies the message at the start of `rest`. Returns false if more bytes are needed. */
   #begin(rest: Buffer): boolean {
     if (rest.length < prefixBytes) return false;
     const messageBytes = rest.readUInt32BE(1);
     const seen = rest.subarray(prefixBytes, prefixBytes + messageBytes);
-    const isWhole = seen.length === messageBytes;
-    let finding = rest[0] === 0 ? this.#classify(seen, isWhole) : "other";
-    if (finding === "unknown" && !isWhole && seen.length < maxLookedAt) return false;
-    if (finding === "unknown") finding = "other";
+    const isComplete = seen.length === messageBytes;
+    let classification = rest[0] === 0 ? this.#classify(seen, isComplete) : "other";
+    if (classification === "unknown" && !isComplete && seen.length < maxInspectedBytes)
+      return false;
+    if (classification === "unknown") classification = "other";
     this.#leftBytes = prefixBytes + messageBytes;
-    this.#isLosing = finding !== "other" && this.#isLost(finding);
+    this.#isDropping = classification !== "other" && this.#isLost(classification);
     return true;
   }
 }

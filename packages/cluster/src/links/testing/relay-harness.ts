@@ -56,10 +56,13 @@ export interface RelayHarness extends AsyncDisposable {
   accepted(): Promise<Peer>;
   /** How many connections the server has accepted. */
   readonly acceptedCount: number;
-  /** Gives everything in transit the time to arrive: round trips past the relay, over the same event loop. */
+  /**
+   * Waits for in-flight data to arrive, by making round trips to an echo server on the same event
+   * loop.
+   */
   settled(): Promise<void>;
   /** Adds the toxic of a fault to this link. */
-  strike(spec: LinkFault): () => void | Promise<void>;
+  inject(spec: LinkFault): () => void | Promise<void>;
 }
 
 /** A fault on a link, without the link's name. */
@@ -70,10 +73,10 @@ export type LinkFault =
       : never
     : never;
 
-/** The maximum number of round trips. */
+/** The number of round trips that `settled` makes. */
 const roundTrips = 20;
 
-/** Starts them; everything is stopped at the end of the scope. */
+/** Starts a relay and a server behind it. Dispose of the harness to stop both. */
 export async function startRelayHarness(): Promise<RelayHarness> {
   const clock = createVirtualClock();
   const sockets = new Set<Socket>();
@@ -117,7 +120,7 @@ export async function startRelayHarness(): Promise<RelayHarness> {
       }
       socket.destroy();
     },
-    strike({ kind, direction = "both", ...fields }) {
+    inject({ kind, direction = "both", ...fields }) {
       const { toxic } = faultKinds[kind] as {
         toxic(spec: unknown): Parameters<Relay["addToxic"]>[0]["toxic"];
       };

@@ -2,22 +2,25 @@ import { EtcdClientError } from "@leaderlab/election";
 import type { EtcdReply } from "./etcd-messages.ts";
 import type { ConnectionFailure, MemoryChannel } from "./memory-channel.ts";
 
-/** What the calls of one client share. */
+/** The state shared by all calls of one client. */
 export interface EtcdCalls {
   readonly channel: MemoryChannel;
-  /** Those that wait for replies, by number. */
+  /** The calls that are waiting for replies, by call ID. */
   readonly running: Map<number, RunningCall>;
 }
 
-/** A call that waits for replies. Both may return `nothingSettled`, like the callback of a timer. */
+/**
+ * A call that is waiting for replies. Both methods may return `nothingSettled`, like a timer
+ * callback.
+ */
 export interface RunningCall {
   reply(reply: EtcdReply): unknown;
   fail(error: unknown): unknown;
 }
 
 /**
- * Why calls fail without an answer. The errors are shared: they only lead to another try, and the stack of a new one
- * would cost more than the call.
+ * The errors for calls that fail without a response. The instances are shared, because they only
+ * trigger a retry and capturing a stack would cost more than the call itself.
  */
 export const callFailures: Readonly<
   Record<ConnectionFailure | "dropped" | "late", EtcdClientError>
@@ -31,7 +34,7 @@ export const callFailures: Readonly<
   late: new EtcdClientError("DEADLINE_EXCEEDED", "context deadline exceeded"),
 };
 
-/** etcd's own answer, as an error. */
+/** Converts an error response from etcd to an EtcdClientError. */
 export function refusalError({ code, text }: { code: EtcdClientError["code"]; text: string }) {
   return new EtcdClientError(code, text);
 }

@@ -1,9 +1,9 @@
 import type * as port from "@leaderlab/election";
 import type * as core from "@leaderlab/etcd-core";
 
-/*
- * From the words of the election's port to those of etcd-core and back. Both speak of the same things; the port has
- * bytes where the core has strings of one byte a character.
+/**
+ * Conversions between the types of the election's `EtcdClient` interface ("port") and those of
+ * etcd-core. The former uses byte arrays where the latter uses latin1 strings.
  */
 
 /** Converts bytes for the core. */
@@ -86,7 +86,7 @@ function toPortResponse(answer: core.ResponseOp): port.ResponseOp {
       return { kind: "deleteRange", response: { revision, deleted } };
     }
     case "txn":
-      throw new TypeError("the port knows no nested transaction");
+      throw new TypeError("EtcdClient does not support nested transactions");
   }
 }
 

@@ -11,9 +11,9 @@ import type {
   WatchResult,
 } from "@leaderlab/election";
 
-/*
- * What travels between a client and the simulated etcd: the calls of gRPC without its bytes. `call` counts a client's
- * calls, as HTTP/2 counts its streams.
+/**
+ * The messages between a client and the simulated etcd: gRPC calls as plain objects. `call`
+ * identifies a call within its connection, like an HTTP/2 stream ID.
  */
 
 /** A unary request. */
@@ -36,7 +36,7 @@ export type EtcdRequest = { readonly call: number } & (
         readonly requireLeader?: boolean;
       };
     }
-  /** Such a stream always requires a leader, as that of Go's client does. */
+  /** A keep-alive stream always requires a leader, as in Go's client. */
   | { readonly method: "LeaseKeepAlive"; readonly request: { readonly lease: LeaseId } }
   /** The client has cancelled the call. */
   | { readonly method: "cancel" }

@@ -7,35 +7,39 @@ import type { ChannelCall, ConnectionFailure, WaitingCall } from "./memory-chann
 import type { ConnectionEnd } from "./memory-connection.ts";
 
 /** What a stream sends and receives. */
-export interface EtcdStreamParts<T> {
-  /** The request, which may be sent several times: nothing modifies messages in transit. */
+export interface EtcdStreamOptions<T> {
+  /**
+   * The request. It can safely be sent repeatedly, since messages are never modified in transit.
+   */
   readonly request: EtcdRequest;
-  /** What the network may know of it. */
+  /** What toxics can see of the request. */
   readonly content?: ChunkContent;
-  /** The stream's message in a reply. */
+  /** Extracts the stream's message from a reply. */
   readonly read: (reply: EtcdReply) => T | undefined;
   readonly listener: StreamListener<T>;
 }
 
-/** A stream to the simulated etcd. What is sent before there is a connection is sent once when there is one. */
+/**
+ * A stream to the simulated etcd. Sends made before the connection opens are coalesced into one.
+ */
 export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCall {
   readonly #calls: EtcdCalls;
-  readonly #parts: EtcdStreamParts<T>;
+  readonly #options: EtcdStreamOptions<T>;
   readonly #waiting: WaitingCall | undefined;
   #endpoint: ConnectionEnd | undefined;
-  #isEarly = false;
-  #isOver = false;
+  #hasPendingSend = false;
+  #isClosed = false;
 
-  constructor(calls: EtcdCalls, parts: EtcdStreamParts<T>) {
+  constructor(calls: EtcdCalls, options: EtcdStreamOptions<T>) {
     this.#calls = calls;
-    this.#parts = parts;
+    this.#options = options;
     this.#waiting = calls.channel.connect(this);
   }
 
   send(): unknown {
-    const { request, content } = this.#parts;
+    const { request, content } = this.#options;
     if (this.#endpoint === undefined) {
-      this.#isEarly = true;
+      this.#hasPendingSend = true;
       return nothingSettled;
     }
     const reply = content?.kind === "keepAlive" ? this.#endpoint.ask(request) : undefined;
@@ -45,45 +49,45 @@ export class EtcdStream<T> implements CallbackKeepAlive, RunningCall, ChannelCal
   }
 
   close(): void {
-    if (this.#isOver) return;
+    if (this.#isClosed) return;
     this.#end();
     this.#endpoint?.send({
-      call: this.#parts.request.call,
+      call: this.#options.request.call,
       method: "cancel",
     } satisfies EtcdRequest);
   }
 
   onOpen(endpoint: ConnectionEnd): unknown {
     this.#endpoint = endpoint;
-    this.#calls.running.set(this.#parts.request.call, this);
-    return this.#isEarly ? this.send() : nothingSettled;
+    this.#calls.running.set(this.#options.request.call, this);
+    return this.#hasPendingSend ? this.send() : nothingSettled;
   }
 
   onFailure(failure: ConnectionFailure): unknown {
     if (failure !== "closed") return this.fail(callFailures[failure]);
-    // The stream may be opening, and then its listener does not have it yet.
+    // Deferred, because the listener does not have the stream yet if this runs in the constructor.
     return queueMicrotask(() => this.fail(callFailures.closed));
   }
 
   reply(reply: EtcdReply): unknown {
     if ("refused" in reply) {
-      // An error of a watch is a message on an open stream, which we then leave.
+      // etcd reports a watch error as a message on the open stream, so the client has to close it.
       this.close();
-      return this.#parts.listener.onEnd(refusalError(reply.refused));
+      return this.#options.listener.onEnd(refusalError(reply.refused));
     }
-    const message = this.#parts.read(reply);
-    return message === undefined ? nothingSettled : this.#parts.listener.onMessage(message);
+    const message = this.#options.read(reply);
+    return message === undefined ? nothingSettled : this.#options.listener.onMessage(message);
   }
 
   fail(error: unknown): unknown {
-    if (this.#isOver) return nothingSettled;
+    if (this.#isClosed) return nothingSettled;
     this.#end();
-    return this.#parts.listener.onEnd(error);
+    return this.#options.listener.onEnd(error);
   }
 
   #end(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#waiting?.cancel();
-    this.#calls.running.delete(this.#parts.request.call);
+    this.#calls.running.delete(this.#options.request.call);
   }
 }

@@ -4,15 +4,14 @@ import type { EtcdReply, EtcdRequest, EtcdUnaryResponse } from "./etcd-messages.
 import type { ChannelCall, ConnectionFailure, WaitingCall } from "./memory-channel.ts";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 
-/** What a unary call needs. */
-export interface UnaryCallParts {
+export interface UnaryCallOptions {
   readonly request: EtcdRequest;
   readonly host: NetworkHost;
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
 }
 
-/** One request to the simulated etcd, and its answer within a time. */
+/** One unary request to the simulated etcd, with a timeout. */
 export class EtcdUnaryCall implements RunningCall, ChannelCall {
   /** Rejects with an EtcdClientError or the signal's reason. */
   readonly answer: Promise<EtcdUnaryResponse>;
@@ -25,7 +24,7 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   #resolve: (answer: EtcdUnaryResponse) => void = () => {};
   #reject: (error: unknown) => void = () => {};
 
-  constructor(calls: EtcdCalls, { request, host, timeoutMs, signal }: UnaryCallParts) {
+  constructor(calls: EtcdCalls, { request, host, timeoutMs, signal }: UnaryCallOptions) {
     this.#calls = calls;
     this.#request = request;
     this.#signal = signal;

@@ -1,8 +1,8 @@
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 
 /**
- * Separate randomness for each purpose of a run: the draws of one part do not shift those of another, so that a run
- * with one fault less is the same everywhere else. The same seed and purpose give the same sequence.
+ * Derives an independent random stream from a seed and a purpose. Draws in one stream do not affect
+ * another, so removing one fault leaves the rest of a run unchanged.
  */
 export function forkRandom(seed: number, purpose: string): Random {
   const low = fnv1a(`${seed} ${purpose}`);

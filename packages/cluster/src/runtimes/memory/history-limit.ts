@@ -3,15 +3,15 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import type { HistoryUse } from "../cluster-runtime.ts";
 
 /**
- * Compacts etcd's history up to where no client continues any more: a node watches from revisions after that of its own
- * key. To be called whenever etcd's process has ended: otherwise every restart would copy and check all changes since
- * the beginning, and every look at the election would pass all keys that there ever were.
+ * Returns a function that compacts the revisions that no client can still resume from. (A node only
+ * watches revisions after its own key's.) Call it whenever etcd stops; otherwise restarts and
+ * election queries get slower as the history grows.
  */
 export function createHistoryLimit(
   clock: Clock,
   { keyRevisions, cutOffMs }: HistoryUse,
 ): (core: Etcd) => void {
-  /** What was needed at the end of earlier processes, the oldest first. */
+  /** The oldest revision still needed at each earlier shutdown, oldest first. */
   let marks: { readonly atMs: number; readonly revision: number }[] = [];
   return (core) => {
     const nowMs = clock.now();

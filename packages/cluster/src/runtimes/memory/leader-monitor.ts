@@ -1,8 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 
-/** How often a member looks whether it knows a leader, and after how many looks without one it gives up. */
-const lookMs = 1000;
-const looks = 3;
+/** How often a member checks for a leader, and how many consecutive misses close the streams. */
+const checkIntervalMs = 1000;
+const maxMisses = 3;
 
 /**
  * Ends the streams whose clients require a leader, when their member has had none for two to three seconds.
@@ -12,13 +12,13 @@ const looks = 3;
 export class LeaderMonitor {
   readonly #knowsLeader: () => boolean;
   readonly #streams = new Set<() => void>();
-  #without = 0;
+  #misses = 0;
 
   constructor(clock: Clock, knowsLeader: () => boolean) {
     this.#knowsLeader = knowsLeader;
-    const timer = clock.setTimer(lookMs, () => {
-      this.#look();
-      timer.reset(lookMs);
+    const timer = clock.setTimer(checkIntervalMs, () => {
+      this.#check();
+      timer.reset(checkIntervalMs);
     });
   }
 
@@ -26,15 +26,15 @@ export class LeaderMonitor {
     return this.#knowsLeader();
   }
 
-  /** Calls back once when the leader is lost; the returned function ends that. */
+  /** Calls `end` once when the leader is lost. Returns a function that unsubscribes. */
   onLost(end: () => void): () => void {
     this.#streams.add(end);
     return () => this.#streams.delete(end);
   }
 
-  #look(): void {
-    this.#without = this.#knowsLeader() ? 0 : this.#without + 1;
-    if (this.#without < looks) return;
+  #check(): void {
+    this.#misses = this.#knowsLeader() ? 0 : this.#misses + 1;
+    if (this.#misses < maxMisses) return;
     const streams = [...this.#streams];
     this.#streams.clear();
     for (const end of streams) end();

@@ -14,13 +14,15 @@ export interface MemoryChannelOptions {
   readonly dialTimeoutMs: number;
   /** Delays the next dial after a refusal; without it, the next call dials. */
   readonly backoff?: DialBackoff | undefined;
-  /** A message arrived. */
+  /** Called for each incoming message. */
   onMessage(message: object): unknown;
-  /** The connection broke; the next call makes a new one. */
+  /** Called when the connection breaks. The next call opens a new one. */
   onBroken(): unknown;
 }
 
-/** A call that needs a connection. Both may return `nothingSettled`, like the callback of a timer. */
+/**
+ * A call that needs a connection. Both methods may return `nothingSettled`, like a timer callback.
+ */
 export interface ChannelCall {
   onOpen(endpoint: ConnectionEnd): unknown;
   onFailure(failure: ConnectionFailure): unknown;
@@ -30,14 +32,16 @@ export interface ChannelCall {
 export class MemoryChannel {
   readonly #options: MemoryChannelOptions;
   #endpoint: ConnectionEnd | undefined;
-  #dialing: { readonly waiting: Set<WaitingCall>; readonly giveUp: () => void } | undefined;
+  #dialing: { readonly waiting: Set<WaitingCall>; readonly cancelDial: () => void } | undefined;
   #isClosed = false;
 
   constructor(options: MemoryChannelOptions) {
     this.#options = options;
   }
 
-  /** Calls one of the two back, at once if possible; else returns what can be cancelled. */
+  /**
+   * Connects `caller`, synchronously if possible. Otherwise returns a handle that cancels the wait.
+   */
   connect(caller: ChannelCall): WaitingCall | undefined {
     if (this.#isClosed) caller.onFailure("closed");
     else if (this.#endpoint !== undefined) caller.onOpen(this.#endpoint);
@@ -53,9 +57,9 @@ export class MemoryChannel {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    const { waiting, giveUp } = this.#dialing ?? { waiting: [], giveUp: () => {} };
+    const { waiting, cancelDial } = this.#dialing ?? { waiting: [], cancelDial: () => {} };
     this.#dialing = undefined;
-    giveUp();
+    cancelDial();
     this.#endpoint?.close();
     this.#endpoint = undefined;
     for (const one of waiting) one.onFailure("closed");
@@ -66,13 +70,13 @@ export class MemoryChannel {
     const { host, backoff } = this.#options;
     const refuse = () => {
       this.#dialing = undefined;
-      return eachQuietly(waiting, (one) => one.onFailure("refused"));
+      return forEachCall(waiting, (one) => one.onFailure("refused"));
     };
     if (backoff?.isWaiting) {
       const timer = host.clock.setTimer(0, refuse);
-      return { waiting, giveUp: () => timer.cancel() };
+      return { waiting, cancelDial: () => timer.cancel() };
     }
-    const giveUp = this.#options.dial({
+    const cancelDial = this.#options.dial({
       onOpen: (endpoint) => {
         backoff?.connected();
         return this.#opened(endpoint, waiting);
@@ -82,7 +86,7 @@ export class MemoryChannel {
         return refuse();
       },
     });
-    return { waiting, giveUp };
+    return { waiting, cancelDial };
   }
 
   #opened(endpoint: ConnectionEnd, waiting: Iterable<WaitingCall>): unknown {
@@ -93,7 +97,7 @@ export class MemoryChannel {
       this.#endpoint = undefined;
       return this.#options.onBroken();
     };
-    return eachQuietly(waiting, (one) => one.onOpen(endpoint));
+    return forEachCall(waiting, (one) => one.onOpen(endpoint));
   }
 }
 
@@ -133,8 +137,8 @@ export class WaitingCall implements ChannelCall {
   }
 }
 
-/** Returns `nothingSettled` if every call did. */
-export function eachQuietly<T>(items: Iterable<T>, call: (item: T) => unknown): unknown {
+/** Calls `call` for each item. Returns `nothingSettled` if every call did. */
+export function forEachCall<T>(items: Iterable<T>, call: (item: T) => unknown): unknown {
   let outcome: unknown = nothingSettled;
   for (const item of items) if (call(item) !== nothingSettled) outcome = undefined;
   return outcome;

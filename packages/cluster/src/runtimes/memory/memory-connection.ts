@@ -29,13 +29,14 @@ export interface ConnectionEnd {
   /** Sends a message; has no effect on a closed connection. */
   send(message: object, content?: ChunkContent): void;
   /**
-   * Sends a request that is answered at once, without its travel time. Undefined if it was not sent, because something
-   * can delay it, or because the other side has no such answer.
+   * Sends a request and returns the response synchronously, skipping the network latency. Returns
+   * undefined without sending if something could delay the request or the peer cannot answer
+   * synchronously.
    */
   ask(request: object): object | undefined;
   /** Closes this side; the other learns of it later. */
   close(): void;
-  /** May return `nothingSettled`, like the callback of a timer. */
+  /** Called for each incoming message. May return `nothingSettled`, like a timer callback. */
   onMessage: (message: object) => unknown;
   /** Answers a request at once, or returns undefined. */
   onAsk: (request: object) => object | undefined;
@@ -43,32 +44,31 @@ export interface ConnectionEnd {
   onClose: () => unknown;
 }
 
-/** The travel time of a piece, in one direction. */
+/** Returns the one-way latency of the next packet, in milliseconds. */
 export type Latency = () => number;
 
-/** What a connection needs. */
-export interface ConnectionParts {
+export interface ConnectionOptions {
   readonly link: LinkName;
   readonly client: NetworkHost;
   readonly server: NetworkHost;
   readonly latency: Latency;
-  /** Whether the travel time may be left out where the order of messages does not matter. */
-  readonly isNear: boolean;
-  /** The network's time. */
+  /** Whether the latency is low enough to skip where message order does not matter. */
+  readonly isLowLatency: boolean;
+  /** The network's clock. */
   readonly clock: Clock;
   /** Randomness for its toxics. */
   readonly random: Random;
-  readonly onOver: (connection: MemoryConnection) => void;
+  readonly onClosed: (connection: MemoryConnection) => void;
 }
 
-/** Something in transit: a message, the end of a side, a reset, or half of the opening. */
-interface Parcel {
+/** A packet in transit: a message, a FIN, an RST, or one leg of the handshake. */
+interface Packet {
   readonly kind: "message" | "end" | "reset" | "handshake";
   readonly message: object | undefined;
   readonly content: ChunkContent | undefined;
 }
 
-const parcelOf = (kind: Parcel["kind"], message?: object, content?: ChunkContent): Parcel => ({
+const createPacket = (kind: Packet["kind"], message?: object, content?: ChunkContent): Packet => ({
   kind,
   message,
   content,
@@ -77,119 +77,118 @@ const parcelOf = (kind: Parcel["kind"], message?: object, content?: ChunkContent
 const headerBytes = 40;
 
 /**
- * A connection with TCP's guarantees: what one side sends arrives on the other in order and once, however late; a toxic
- * that loses packets delays it, one that holds makes it wait. A side that a process has closed answers later messages
- * with a reset.
+ * A connection with TCP's guarantees: messages arrive in order and exactly once, however late.
+ * Packet loss only delays them. A side that has been closed answers further messages with a reset.
  *
- * A host reads what has arrived by its own clock: while it is frozen, messages wait until it continues.
+ * Each host receives on its own clock, so messages wait while it is paused.
  */
 export class MemoryConnection {
   readonly link: LinkName;
   readonly clientSide: Side;
   readonly serverSide: Side;
-  readonly #parts: ConnectionParts;
+  readonly #options: ConnectionOptions;
   readonly #flows: { readonly [D in Direction]: Flow };
-  readonly #toxics = new Map<object, PlacedToxic>();
-  /** How many pieces are in transit; the flows count them. */
+  readonly #toxics = new Map<object, ActiveToxic>();
+  /** The number of packets in transit, maintained by the flows. */
   inTransit = 0;
   #opened: () => unknown = () => {};
 
-  constructor(parts: ConnectionParts) {
-    this.#parts = parts;
-    this.link = parts.link;
-    this.clientSide = new Side(this, "toServer", parts.server.name);
-    this.serverSide = new Side(this, "toClient", parts.client.name);
+  constructor(options: ConnectionOptions) {
+    this.#options = options;
+    this.link = options.link;
+    this.clientSide = new Side(this, "toServer", options.server.name);
+    this.serverSide = new Side(this, "toClient", options.client.name);
     this.#flows = {
-      toServer: new Flow(parts, parts.server, this, "toServer"),
-      toClient: new Flow(parts, parts.client, this, "toClient"),
+      toServer: new Flow(options, options.server, this, "toServer"),
+      toClient: new Flow(options, options.client, this, "toClient"),
     };
   }
 
-  /** Opens the connection in both directions; `opened` runs at the client, when the server's host has answered. */
+  /** Performs the handshake. `opened` runs on the client once the server's host has answered. */
   open(opened: () => unknown): void {
     this.#opened = opened;
-    this.#flows.toServer.push(parcelOf("handshake"));
+    this.#flows.toServer.push(createPacket("handshake"));
   }
 
   /** Adds a toxic for everything sent from now on. */
   addToxic(key: object, toxic: Toxic, direction: Direction | "both"): void {
-    const judge = toxic.openJudge?.(this.#parts.random);
+    const judge = toxic.openJudge?.(this.#options.random);
     this.#toxics.set(key, { judge, direction, closeDelayMs: toxic.closeDelayMs ?? 0 });
     if (toxic.resetsConnections) this.reset();
   }
 
-  /** Removes a toxic; what it held continues. */
-  cure(key: object): void {
+  /** Removes a toxic and releases the packets that it held. */
+  removeToxic(key: object): void {
     if (!this.#toxics.delete(key)) return;
     this.#flows.toServer.release();
     this.#flows.toClient.release();
   }
 
-  /** Breaks it at once, on both sides. */
+  /** Resets both sides immediately. */
   reset(): void {
     for (const [side, host] of this.#sides()) {
-      if (!side.isClosed) host.clock.setTimer(0, () => side.breakOff());
+      if (!side.isClosed) host.clock.setTimer(0, () => side.abort());
     }
   }
 
-  /** Called by the sides: sends something. */
-  transmit(direction: Direction, parcel: Parcel): void {
-    this.#flows[direction].push(parcel);
+  /** Sends a packet. Called by the sides. */
+  transmit(direction: Direction, packet: Packet): void {
+    this.#flows[direction].push(packet);
   }
 
-  /** Called by the sides: asks the other one, if nothing on the connection can delay that. */
+  /** Implements `ConnectionEnd.ask`. */
   ask(direction: Direction, request: object): object | undefined {
-    const { isNear, client, server } = this.#parts;
-    if (!isNear || this.inTransit > 0 || this.#toxics.size > 0) return undefined;
+    const { isLowLatency, client, server } = this.#options;
+    if (!isLowLatency || this.inTransit > 0 || this.#toxics.size > 0) return undefined;
     const isToServer = direction === "toServer";
     const receiver = isToServer ? this.serverSide : this.clientSide;
     const { clock } = isToServer ? server : client;
     return receiver.isClosed || clock.isPaused ? undefined : receiver.onAsk(request);
   }
 
-  /** Called by the flows: something has arrived. */
-  arrive(direction: Direction, parcel: Parcel): unknown {
-    if (parcel.kind === "handshake") {
+  /** Delivers a packet. Called by the flows. */
+  arrive(direction: Direction, packet: Packet): unknown {
+    if (packet.kind === "handshake") {
       if (direction === "toClient") return this.#opened();
-      this.#flows.toClient.push(parcel);
+      this.#flows.toClient.push(packet);
       return nothingSettled;
     }
     const receiver = direction === "toServer" ? this.serverSide : this.clientSide;
-    if (parcel.kind !== "message") return receiver.breakOff();
-    if (!receiver.isClosed) return receiver.onMessage(parcel.message as object);
+    if (packet.kind !== "message") return receiver.abort();
+    if (!receiver.isClosed) return receiver.onMessage(packet.message as object);
     // For a closed side, or a process that is gone, the host answers with a reset.
-    this.transmit(receiver.direction, parcelOf("reset"));
+    this.transmit(receiver.direction, createPacket("reset"));
     return nothingSettled;
   }
 
-  /** Called by the sides: one is closed. */
-  over(): void {
-    if (this.clientSide.isClosed && this.serverSide.isClosed) this.#parts.onOver(this);
+  /** Called when a side closes. */
+  onSideClosed(): void {
+    if (this.clientSide.isClosed && this.serverSide.isClosed) this.#options.onClosed(this);
   }
 
   #sides(): readonly (readonly [Side, NetworkHost])[] {
-    const { client, server } = this.#parts;
+    const { client, server } = this.#options;
     return [
       [this.clientSide, client],
       [this.serverSide, server],
     ];
   }
 
-  /** Called by the flows: the verdict of the toxics. */
-  judge(direction: Direction, parcel: Parcel): Verdict {
+  /** Returns the toxics' verdict on a packet. Called by the flows. */
+  judge(direction: Direction, packet: Packet): Verdict {
     if (this.#toxics.size === 0) return "pass";
-    const nowMs = this.#parts.clock.now();
+    const nowMs = this.#options.clock.now();
     const verdicts: Verdict[] = [];
     for (const toxic of this.#toxics.values()) {
       if (toxic.direction !== "both" && toxic.direction !== direction) continue;
-      if (parcel.kind === "end" && toxic.closeDelayMs > 0) {
+      if (packet.kind === "end" && toxic.closeDelayMs > 0) {
         verdicts.push({ delayMs: toxic.closeDelayMs });
       }
       const verdict = toxic.judge?.({
         direction,
-        byteLength: headerBytes + roughBytes(parcel.message),
+        byteLength: headerBytes + estimateBytes(packet.message),
         nowMs,
-        ...(parcel.content !== undefined && { content: parcel.content }),
+        ...(packet.content !== undefined && { content: packet.content }),
       });
       if (verdict !== undefined) verdicts.push(verdict);
     }
@@ -199,7 +198,7 @@ export class MemoryConnection {
   }
 }
 
-interface PlacedToxic {
+interface ActiveToxic {
   readonly judge: Judge | undefined;
   readonly direction: Direction | "both";
   readonly closeDelayMs: number;
@@ -227,7 +226,7 @@ class Side implements ConnectionEnd {
 
   send(message: object, content?: ChunkContent): void {
     if (this.#isClosed) return;
-    this.#connection.transmit(this.direction, parcelOf("message", message, content));
+    this.#connection.transmit(this.direction, createPacket("message", message, content));
   }
 
   ask(request: object): object | undefined {
@@ -237,82 +236,84 @@ class Side implements ConnectionEnd {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#connection.transmit(this.direction, parcelOf("end"));
-    this.#connection.over();
+    this.#connection.transmit(this.direction, createPacket("end"));
+    this.#connection.onSideClosed();
   }
 
-  /** The other side has closed, or the connection broke. */
-  breakOff(): unknown {
+  /** Closes this side because the peer closed or the connection was reset. */
+  abort(): unknown {
     if (this.#isClosed) return nothingSettled;
     this.#isClosed = true;
-    this.#connection.over();
+    this.#connection.onSideClosed();
     return this.onClose();
   }
 }
 
-/** One direction of a connection: pieces arrive in order, each no earlier than the one before it. */
+/** One direction of a connection. Packets arrive in the order in which they were sent. */
 class Flow {
-  readonly #parts: ConnectionParts;
+  readonly #options: ConnectionOptions;
   readonly #receiver: NetworkHost;
   readonly #connection: MemoryConnection;
   readonly #direction: Direction;
-  /** Held pieces, in order, and everything behind them. */
-  readonly #waiting: Parcel[] = [];
-  /** In transit, in order: whichever timer fires, what was sent first arrives first. */
-  readonly #underway: Parcel[] = [];
+  /** Packets held by a toxic, and those queued behind them. */
+  readonly #waiting: Packet[] = [];
+  /** Packets in transit. Whichever timer fires delivers the oldest one, which preserves order. */
+  readonly #inFlight: Packet[] = [];
   #lastDueMs = 0;
-  /** The clock of the receiver's process at the last send, and a timer of it. */
+  /** The receiver's clock at the last send, and a reusable timer on that clock. */
   #clock: HostClock | undefined;
   #timer: Timer | undefined;
   #isTimerFree = false;
 
   constructor(
-    parts: ConnectionParts,
+    options: ConnectionOptions,
     receiver: NetworkHost,
     connection: MemoryConnection,
     direction: Direction,
   ) {
-    this.#parts = parts;
+    this.#options = options;
     this.#receiver = receiver;
     this.#connection = connection;
     this.#direction = direction;
   }
 
-  push(parcel: Parcel): void {
-    if (this.#waiting.length > 0 || !this.#passes(parcel)) this.#waiting.push(parcel);
+  push(packet: Packet): void {
+    if (this.#waiting.length > 0 || !this.#trySend(packet)) this.#waiting.push(packet);
   }
 
   release(): void {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
-      if (!this.#passes(next)) return;
+      if (!this.#trySend(next)) return;
       this.#waiting.shift();
     }
   }
 
-  /** Whether it need not wait: it is in transit, or will never arrive. */
-  #passes(parcel: Parcel): boolean {
-    const verdict = this.#connection.judge(this.#direction, parcel);
+  /** Sends or drops a packet. Returns false if a toxic holds it. */
+  #trySend(packet: Packet): boolean {
+    const verdict = this.#connection.judge(this.#direction, packet);
     if (verdict === "hold") return false;
     if (verdict === "lose" || verdict === "reset") return true;
-    const { latency, clock: network } = this.#parts;
+    const { latency, clock: network } = this.#options;
     const delayMs = verdict === "pass" ? 0 : verdict.delayMs;
     const sentMs = network.now();
     const dueMs = Math.max(this.#lastDueMs, sentMs + latency() + delayMs);
     this.#lastDueMs = dueMs;
-    this.#underway.push(parcel);
+    this.#inFlight.push(packet);
     this.#connection.inTransit += 1;
-    if (parcel.kind === "handshake") {
-      // The kernel accepts connections, even for a frozen process.
+    if (packet.kind === "handshake") {
+      // The kernel accepts connections even for a paused process.
       network.setTimer(dueMs - sentMs, this.#arrive);
       return true;
     }
-    // The network has its own time; a host with a fast clock must not receive messages early.
+    // Latency is in network time, so scale it for a receiver whose clock drifts.
     const rate = 1 + this.#receiver.clock.driftPartsPerMillion / 1_000_000;
     this.#setTimer((dueMs - sentMs) * rate);
     return true;
   }
 
-  /** A single piece in transit, the usual case, reuses the last timer. */
+  /**
+   * Schedules a delivery. In the common case of one packet in transit, the last timer is reused.
+   */
   #setTimer(delayMs: number): void {
     const { clock } = this.#receiver;
     if (this.#clock !== clock) {
@@ -329,17 +330,20 @@ class Flow {
   };
 
   readonly #arrive = (): unknown => {
-    const parcel = this.#underway.shift();
-    if (parcel === undefined) return nothingSettled;
+    const packet = this.#inFlight.shift();
+    if (packet === undefined) return nothingSettled;
     this.#connection.inTransit -= 1;
-    return this.#connection.arrive(this.#direction, parcel);
+    return this.#connection.arrive(this.#direction, packet);
   };
 }
 
-/** The approximate size of a message on the wire: its texts and bytes, and a little for the rest; or what it says itself. */
-function roughBytes(value: unknown): number {
+/**
+ * Estimates a message's size on the wire from its strings and buffers, unless it has its own
+ * `byteLength`.
+ */
+function estimateBytes(value: unknown): number {
   if (typeof value === "string") return value.length;
   if (typeof value !== "object" || value === null) return 2;
   if ("byteLength" in value) return Number(value.byteLength);
-  return Object.values(value).reduce((sum: number, part) => sum + roughBytes(part), 0);
+  return Object.values(value).reduce((sum: number, part) => sum + estimateBytes(part), 0);
 }

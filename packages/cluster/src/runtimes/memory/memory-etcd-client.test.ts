@@ -83,11 +83,11 @@ test("an unavailable etcd was sent nothing; one that disappears during a call le
 
 test("during a partition connecting fails after 10 s, and a request on an open connection after 30 s", async () => {
   const { client, clock, settled, blackhole } = lab();
-  const cure = blackhole();
+  const removeToxic = blackhole();
   const startMs = clock.now();
   await assert.rejects(settled(client.get({ key })), isError("UNAVAILABLE", true));
   assert.equal(clock.now() - startMs, 10_000);
-  cure();
+  removeToxic();
   await settled(client.get({ key }));
   blackhole();
   const askedMs = clock.now();

@@ -14,7 +14,7 @@ import { callFailures, type EtcdCalls, type RunningCall } from "./etcd-calls.ts"
 import type { EtcdReply, EtcdUnaryRequest } from "./etcd-messages.ts";
 import { EtcdStream } from "./etcd-stream.ts";
 import { EtcdUnaryCall } from "./etcd-unary-call.ts";
-import { eachQuietly, MemoryChannel } from "./memory-channel.ts";
+import { forEachCall, MemoryChannel } from "./memory-channel.ts";
 import type { NetworkHost } from "./memory-connection.ts";
 import type { DialOutcome } from "./memory-network.ts";
 import { StreamInbox } from "./stream-inbox.ts";
@@ -30,15 +30,15 @@ export interface MemoryEtcdClientOptions {
   readonly requestTimeoutMs?: number;
   /** Its watches end when their member has no leader. */
   readonly requireLeader?: boolean;
-  /** Makes it reconnect as late as a Go client. */
+  /** Applies the reconnect backoff of Go's client. */
   readonly backoff?: DialBackoff;
 }
 
 /**
- * An EtcdClient over a connection in memory, which behaves like the real one over npm etcd3: all calls share a
- * connection, which is opened at the first one; a call without a connection within the dial timeout, or whose
- * connection is refused, is UNAVAILABLE and was not sent; when the connection breaks, every call on it is UNAVAILABLE.
- * It never retries.
+ * An EtcdClient over an in-memory connection that behaves like the real one built on npm's etcd3.
+ * All calls share one lazily opened connection. A call fails as UNAVAILABLE and unsent if the
+ * connection is refused or the dial times out, and as UNAVAILABLE if the connection breaks. It
+ * never retries.
  */
 export class MemoryEtcdClient implements EtcdConnection {
   readonly #host: NetworkHost;
@@ -72,23 +72,23 @@ export class MemoryEtcdClient implements EtcdConnection {
   }
 
   get(request: Parameters<EtcdConnection["get"]>[0], signal?: AbortSignal) {
-    return this.#ask<"get">({ method: "Range", request }, signal);
+    return this.#unary<"get">({ method: "Range", request }, signal);
   }
 
   txn(request: Parameters<EtcdConnection["txn"]>[0], signal?: AbortSignal) {
-    return this.#ask<"txn">({ method: "Txn", request }, signal);
+    return this.#unary<"txn">({ method: "Txn", request }, signal);
   }
 
   deleteRange(request: KeyRange, signal?: AbortSignal) {
-    return this.#ask<"deleteRange">({ method: "DeleteRange", request }, signal);
+    return this.#unary<"deleteRange">({ method: "DeleteRange", request }, signal);
   }
 
   grant(ttlSeconds: number, signal?: AbortSignal) {
-    return this.#ask<"grant">({ method: "LeaseGrant", request: { ttlSeconds } }, signal);
+    return this.#unary<"grant">({ method: "LeaseGrant", request: { ttlSeconds } }, signal);
   }
 
   async revoke(lease: LeaseId, signal?: AbortSignal): Promise<void> {
-    await this.#ask<"revoke">({ method: "LeaseRevoke", request: { lease } }, signal);
+    await this.#unary<"revoke">({ method: "LeaseRevoke", request: { lease } }, signal);
   }
 
   watch(range: KeyRange, startRevision: number, signal: AbortSignal): AsyncIterable<WatchResult> {
@@ -133,44 +133,44 @@ export class MemoryEtcdClient implements EtcdConnection {
     this.#failAll(callFailures.closed);
   }
 
-  #ask<M extends "get" | "txn" | "deleteRange" | "grant" | "revoke">(
-    question: EtcdUnaryRequest,
+  #unary<M extends "get" | "txn" | "deleteRange" | "grant" | "revoke">(
+    body: EtcdUnaryRequest,
     signal: AbortSignal | undefined,
   ): ReturnType<EtcdConnection[M]> {
-    const ask = () => {
+    const send = () => {
       if (signal?.aborted) return Promise.reject(signal.reason as Error);
-      const request = { call: this.#count++, ...question };
-      const parts = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
-      return new EtcdUnaryCall(this.#calls, parts).answer;
+      const request = { call: this.#count++, ...body };
+      const options = { request, host: this.#host, timeoutMs: this.#requestTimeoutMs, signal };
+      return new EtcdUnaryCall(this.#calls, options).answer;
     };
-    return ask() as ReturnType<EtcdConnection[M]>;
+    return send() as ReturnType<EtcdConnection[M]>;
   }
 
   #failAll(error: unknown): unknown {
-    return eachQuietly([...this.#calls.running.values()], (call) => call.fail(error));
+    return forEachCall([...this.#calls.running.values()], (call) => call.fail(error));
   }
 }
 
-/** Turns callbacks into an iteration that ends with a signal. */
+/** Adapts a callback stream to an async iterator that ends when `signal` aborts. */
 function iterate<T, Stream extends CallbackStream>(
   signal: AbortSignal,
   open: (listener: StreamListener<T>) => Stream,
 ) {
   signal.throwIfAborted();
-  const over = () => signal.removeEventListener("abort", onAbort);
+  const removeListener = () => signal.removeEventListener("abort", onAbort);
   const onAbort = () => {
     stream.close();
     inbox.abort(signal.reason);
   };
   const inbox = new StreamInbox<T>(() => {
-    over();
+    removeListener();
     stream.close();
   });
   signal.addEventListener("abort", onAbort, { once: true });
   const stream = open({
     onMessage: (message) => inbox.push(message),
     onEnd: (error) => {
-      over();
+      removeListener();
       inbox.fail(error);
     },
   });

@@ -17,25 +17,24 @@ import type { NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { RpcFaults } from "./rpc-faults.ts";
 
-/** What a simulated etcd needs. */
 export interface MemoryEtcdOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly network: MemoryNetwork;
-  /** `10.0.0.1:2379` */
+  /** The address to listen on, such as `10.0.0.1:2379`. */
   readonly address: string;
   /** The maximum number of operations in one transaction. */
   readonly maxTxnOps: number;
-  /** Wraps the core of each process. */
+  /** Wraps the state machine each time etcd starts. */
   readonly wrapCore: (core: Etcd) => Etcd;
   /** Called before the state is passed from one process to the next. */
   readonly limitHistory?: (core: Etcd) => void;
 }
 
 /**
- * etcd as a process on a host of the network: etcd-core behind connections in memory. When it is stopped its
- * connections break and new ones are refused; when it is started again it has its keys, and every lease has its whole
- * TTL, since etcd does not store how much of it has passed.
+ * A single-member etcd on the in-memory network. Stopping it breaks its connections and refuses new
+ * ones. After a restart it still has its keys, and every lease is reset to its full TTL, because
+ * etcd does not persist the remaining time.
  */
 export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
   readonly name = "etcd";
@@ -73,7 +72,7 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
     return this.#core;
   }
 
-  /** Ends the process; the keys stay on its disk. Has no effect the second time. */
+  /** Stops the process, keeping its data. Does nothing if it is already stopped. */
   stop(): void {
     if (!this.#isRunning) return;
     this.#isRunning = false;
@@ -85,7 +84,7 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
     this.#clock.end();
   }
 
-  /** Starts a process with the state of the last one. Has no effect if one is running. */
+  /** Starts the process with its previous data. Does nothing if it is already running. */
   start(): void {
     if (this.#isRunning) return;
     const { clock, network, limitHistory } = this.#options;
@@ -101,12 +100,12 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
     this.#arm();
   }
 
-  /** Makes etcd refuse or delay requests of a method. */
+  /** Makes etcd reject or delay the requests of a method. */
   strike(fault: RpcFault): Undo {
     return this.#faults.strike(fault);
   }
 
-  /** Called by connections: runs a request on the core, at the current time. */
+  /** Advances the state machine to the current time and runs `work` on it. */
   apply<T>(work: (core: Etcd) => T): T {
     this.#core.advance(this.#clock.now());
     try {
@@ -120,7 +119,7 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
     return this.apply((core) => answerOf(core, request));
   }
 
-  /** Called by connections: renews a lease, and returns its TTL in seconds; 0 when it is gone. */
+  /** Renews a lease and returns its TTL in seconds, or 0 if it has expired. */
   renew(lease: bigint): number {
     const core = this.#core;
     const { revision } = core;
@@ -142,7 +141,7 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
     return !this.#faults.isActive;
   }
 
-  /** Called by connections: the effect of faults on a request. */
+  /** Returns the effect of the active faults on a request. */
   outcome(method: string) {
     return this.#faults.judge(method);
   }
@@ -161,7 +160,10 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
     return wrapCore(core);
   }
 
-  /** Wakes when something in the store is due. A postponed deadline is checked again at its old time. */
+  /**
+   * Sets a timer for the store's next deadline. If that deadline is later postponed, the timer
+   * fires early and is set again.
+   */
   #arm(): void {
     const dueMs = this.#isRunning ? this.#core.nextDeadline() : undefined;
     if (dueMs === undefined || (this.#dueMs !== undefined && this.#dueMs <= dueMs)) return;

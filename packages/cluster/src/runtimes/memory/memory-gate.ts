@@ -2,8 +2,7 @@ import type { Backend, LeaderTracker } from "@leaderlab/leader-proxy";
 import type { ConnectionEnd, NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 
-/** What a gate in memory needs. */
-export interface MemoryGateParts {
+export interface MemoryGateOptions {
   readonly network: MemoryNetwork;
   /** The proxy's host. */
   readonly host: NetworkHost;
@@ -12,106 +11,106 @@ export interface MemoryGateParts {
   readonly dialTimeoutMs: number;
 }
 
-/** More than a client sends before it gets an answer. */
+/** Limits the messages buffered before forwarding starts. Real clients send far fewer. */
 const maxWaiting = 1000;
 
 /**
- * A proxy's gate on a network in memory, which behaves like the one on sockets: a client is forwarded when the
- * connection to the leader is open and the leader's process has answered after that; when the leader changes, every
- * connection is cut.
+ * The in-memory equivalent of the proxy's listener. A client is forwarded once the connection to
+ * the leader is open and the leader has confirmed its state. All connections are closed when the
+ * leader changes.
  */
 export class MemoryGate {
   readonly #routes = new Set<MemoryRoute>();
-  readonly #shut: () => void;
-  readonly #forget: () => void;
+  readonly #stopListening: () => void;
+  readonly #unsubscribe: () => void;
 
-  constructor(parts: MemoryGateParts) {
-    const { network, host, address, tracker } = parts;
-    this.#shut = network.listen(address, host, (client) => {
-      const route: MemoryRoute = new MemoryRoute(client, parts, () => this.#routes.delete(route));
+  constructor(options: MemoryGateOptions) {
+    const { network, host, address, tracker } = options;
+    this.#stopListening = network.listen(address, host, (client) => {
+      const route: MemoryRoute = new MemoryRoute(client, options, () => this.#routes.delete(route));
       this.#routes.add(route);
       void route.run();
     });
-    this.#forget = tracker.onChange(() => this.#cutAll());
+    this.#unsubscribe = tracker.onChange(() => this.#closeAll());
   }
 
   stop(): void {
-    this.#forget();
-    this.#shut();
-    this.#cutAll();
+    this.#unsubscribe();
+    this.#stopListening();
+    this.#closeAll();
   }
 
-  #cutAll(): void {
-    for (const route of [...this.#routes]) route.cut();
+  #closeAll(): void {
+    for (const route of [...this.#routes]) route.close();
   }
 }
 
 /** One client's connection to the leader. */
 class MemoryRoute {
   readonly #client: ConnectionEnd;
-  readonly #parts: MemoryGateParts;
-  readonly #onOver: () => void;
-  /** What the client sent before it was forwarded. */
+  readonly #options: MemoryGateOptions;
+  readonly #onClosed: () => void;
+  /** Messages that the client sent before forwarding started. */
   #waiting: object[] = [];
   #leader: ConnectionEnd | undefined;
-  #isOver = false;
+  #isClosed = false;
 
-  constructor(client: ConnectionEnd, parts: MemoryGateParts, onOver: () => void) {
+  constructor(client: ConnectionEnd, options: MemoryGateOptions, onClosed: () => void) {
     this.#client = client;
-    this.#parts = parts;
-    this.#onOver = onOver;
-    client.onClose = () => this.cut();
+    this.#options = options;
+    this.#onClosed = onClosed;
+    client.onClose = () => this.close();
     client.onMessage = (message) => {
       this.#waiting.push(message);
-      if (this.#waiting.length > maxWaiting) this.cut();
+      if (this.#waiting.length > maxWaiting) this.close();
     };
   }
 
   async run(): Promise<void> {
-    const { tracker } = this.#parts;
+    const { tracker } = this.#options;
     const { leader: backend } = tracker;
     const leader = backend && (await this.#dial(backend));
     if (leader === undefined) {
-      this.cut();
+      this.close();
       return;
     }
     this.#leader = leader;
-    leader.onClose = () => this.cut();
-    const isSure = backend !== undefined && (await tracker.confirm(backend));
-    if (!isSure || this.#isOver) this.cut();
-    else this.#letThrough(leader);
+    leader.onClose = () => this.close();
+    const isConfirmed = backend !== undefined && (await tracker.confirm(backend));
+    if (!isConfirmed || this.#isClosed) this.close();
+    else this.#forward(leader);
   }
 
-  cut(): void {
+  close(): void {
     this.#leader?.close();
     this.#client.close();
     this.#waiting = [];
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#onOver();
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#onClosed();
   }
 
-  #letThrough(leader: ConnectionEnd): void {
+  #forward(leader: ConnectionEnd): void {
     leader.onMessage = (message) => this.#client.send(message);
     this.#client.onMessage = (message) => leader.send(message);
     for (const message of this.#waiting.splice(0)) leader.send(message);
   }
 
   #dial({ grpcAddress }: Backend): Promise<ConnectionEnd | undefined> {
-    const { network, host, dialTimeoutMs } = this.#parts;
+    const { network, host, dialTimeoutMs } = this.#options;
     return new Promise((resolve) => {
-      const giveUp = network.dial(host, grpcAddress, {
+      const cancelDial = network.dial(host, grpcAddress, {
         onOpen: (endpoint) => {
-          late.cancel();
+          timeout.cancel();
           resolve(endpoint);
         },
         onRefused: () => {
-          late.cancel();
+          timeout.cancel();
           resolve(undefined);
         },
       });
-      const late = host.clock.setTimer(dialTimeoutMs, () => {
-        giveUp();
+      const timeout = host.clock.setTimer(dialTimeoutMs, () => {
+        cancelDial();
         resolve(undefined);
       });
     });

@@ -21,10 +21,9 @@ import { createMemoryRpcClient } from "./memory-rpc-client.ts";
 import type { RpcRequest } from "./rpc-messages.ts";
 import { ServedConnection } from "./serve-router.ts";
 
-/** What a host in memory needs. */
 export interface MemoryHostOptions {
   readonly name: string;
-  /** Its number, from 0 on, which determines its address. */
+  /** The host's zero-based index, which determines its IP address. */
   readonly index: number;
   readonly clock: Clock;
   readonly seed: number;
@@ -32,14 +31,14 @@ export interface MemoryHostOptions {
   /** The content of its password file. */
   readonly password: string;
   /** The host of external clients. */
-  readonly outside: NetworkHost;
-  /** A request has reached the node through the proxy. */
+  readonly clientHost: NetworkHost;
+  /** Called when a request reaches the node through the proxy. */
   readonly onProxied: () => void;
   /** Wraps the node's connection to etcd. */
-  readonly spoilConnection: (connection: EtcdConnection) => EtcdConnection;
+  readonly wrapConnection: (connection: EtcdConnection) => EtcdConnection;
 }
 
-/** A machine of the simulation: an address, a disk, a clock; everything is in this process's memory. */
+/** A simulated machine, with an IP address, an in-memory disk and a clock. */
 export class MemoryHost implements Host, NetworkHost {
   readonly name: string;
   readonly folder = "/lnd";
@@ -49,10 +48,10 @@ export class MemoryHost implements Host, NetworkHost {
   readonly #options: MemoryHostOptions;
   readonly #files: Files = createMemoryFiles();
   #clock: HostClock;
-  #lives = 0;
+  #bootCount = 0;
 
   constructor(options: MemoryHostOptions) {
-    const ip = addressOf(options.index);
+    const ip = ipAddress(options.index);
     this.name = options.name;
     this.rpcAddress = `${ip}:10009`;
     this.restAddress = `${ip}:8080`;
@@ -69,11 +68,11 @@ export class MemoryHost implements Host, NetworkHost {
     const { clock, seed } = this.#options;
     const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
-    const life = this.#lives++;
+    const bootIndex = this.#bootCount++;
     return {
       clock: this.#clock,
-      random: forkRandom(seed, `life ${life} of ${this.name}`),
-      machine: this.#machine(this.#clock, forkRandom(seed, `jitter ${life} of ${this.name}`)),
+      random: forkRandom(seed, `life ${bootIndex} of ${this.name}`),
+      machine: this.#machine(this.#clock, forkRandom(seed, `jitter ${bootIndex} of ${this.name}`)),
     };
   }
 
@@ -98,10 +97,10 @@ export class MemoryHost implements Host, NetworkHost {
   }
 
   connect(): RpcClient {
-    const { network, outside } = this.#options;
+    const { network, clientHost } = this.#options;
     return createMemoryRpcClient({
-      host: outside,
-      dial: (outcome) => network.dial(outside, this.rpcAddress, outcome),
+      host: clientHost,
+      dial: (outcome) => network.dial(clientHost, this.rpcAddress, outcome),
     });
   }
 
@@ -115,15 +114,15 @@ export class MemoryHost implements Host, NetworkHost {
     await createWalletOver(client, password);
   }
 
-  /** What one process gets; when it ends, everything that it holds is closed. */
+  /** Creates the environment for one process. Its connections are closed when it exits. */
   #machine(clock: HostClock, jitter: Random): HostEnvironment {
-    const { network, spoilConnection, onProxied } = this.#options;
+    const { network, wrapConnection, onProxied } = this.#options;
     const process: NetworkHost = { name: this.name, clock };
     return {
       files: this.#files,
       deriveKey: quickKey,
       connectEtcd: (_config, endpoints) =>
-        spoilConnection(
+        wrapConnection(
           new MemoryEtcdClient({
             host: process,
             backoff: new DialBackoff(clock, jitter),
@@ -134,7 +133,7 @@ export class MemoryHost implements Host, NetworkHost {
         const connections = new Set<ServedConnection>();
         const stop = network.listen(this.rpcAddress, process, (endpoint) => {
           connections.add(
-            new ServedConnection(router, endpoint, (over) => connections.delete(over)),
+            new ServedConnection(router, endpoint, (closed) => connections.delete(closed)),
           );
           if (endpoint.peer === "proxy") reportRequests(endpoint, onProxied);
         });
@@ -151,18 +150,21 @@ export class MemoryHost implements Host, NetworkHost {
   }
 }
 
-/** Reports what arrives through a proxy's gate: the proxy's own requests only ask for the state. */
+/**
+ * Reports client requests that arrive through the proxy. State calls are skipped, since the proxy
+ * makes those itself.
+ */
 function reportRequests(endpoint: ConnectionEnd, onProxied: () => void): void {
-  const take = endpoint.onMessage;
+  const handleMessage = endpoint.onMessage;
   endpoint.onMessage = (message) => {
     const request = message as RpcRequest;
     if ("path" in request && !request.path.startsWith("/lnrpc.State/")) onProxied();
-    take(message);
+    handleMessage(message);
   };
 }
 
-/** `10.1.0.1`, `10.1.0.2` … */
-function addressOf(index: number): string {
+/** Returns the host's IP address: `10.1.0.1`, `10.1.0.2` and so on. */
+function ipAddress(index: number): string {
   const number = index + 1;
   return `10.${1 + (number >> 16)}.${(number >> 8) & 255}.${number & 255}`;
 }

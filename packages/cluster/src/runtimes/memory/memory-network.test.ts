@@ -86,7 +86,7 @@ test("what a link holds arrives when the toxic is removed, separately for each d
   const answers: object[] = [];
   if (outcome.endpoint) outcome.endpoint.onMessage = (message) => answers.push(message);
   const hold: Toxic = { openJudge: () => () => "hold" };
-  const cure = addToxic(hold, "toServer");
+  const removeToxic = addToxic(hold, "toServer");
   outcome.endpoint?.send({ number: 1 });
   outcome.endpoint?.send({ number: 2 });
   accepted[0]?.send({ answer: 1 });
@@ -96,7 +96,7 @@ test("what a link holds arrives when the toxic is removed, separately for each d
     [heard, answers, held.refused, held.endpoint],
     [[], [{ answer: 1 }], 0, undefined],
   );
-  cure();
+  removeToxic();
   await clock.advance(10);
   assert.deepEqual(heard, [{ number: 1 }, { number: 2 }]);
   assert.notEqual(held.endpoint, undefined);
@@ -106,11 +106,11 @@ test("a reset breaks both sides at once, and each new connection while it lasts"
   const { clock, heard, addToxic, dial } = lab();
   const outcome = dial();
   await clock.advance(10);
-  const cure = addToxic({ resetsConnections: true });
+  const removeToxic = addToxic({ resetsConnections: true });
   const next = dial();
   await clock.advance(10);
   assert.deepEqual([outcome.over, next.refused, heard], [1, 1, [{ closed: true }]]);
-  cure();
+  removeToxic();
   const last = dial();
   await clock.advance(10);
   assert.notEqual(last.endpoint, undefined);
@@ -133,11 +133,11 @@ test("a host answers messages for a closed side with a reset: a peer that was cu
   const { clock, accepted, addToxic, dial } = lab();
   const outcome = dial();
   await clock.advance(10);
-  const cure = addToxic({ openJudge: () => () => "hold" });
+  const removeToxic = addToxic({ openJudge: () => () => "hold" });
   accepted[0]?.close();
   await clock.advance(60_000);
   assert.equal(outcome.over, 0, "the end is held as everything else");
-  cure();
+  removeToxic();
   await clock.advance(10);
   assert.equal(outcome.over, 1);
 });

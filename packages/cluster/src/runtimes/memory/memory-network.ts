@@ -4,24 +4,24 @@ import { isLinkMeant, isPeerLink, type LinkName } from "../../faults/link-name.t
 import { forkRandom } from "./fork-random.ts";
 import {
   type ConnectionEnd,
-  type ConnectionParts,
+  type ConnectionOptions,
   type Latency,
   MemoryConnection,
   type NetworkHost,
 } from "./memory-connection.ts";
 
-/** The speed of the network without faults. */
+/** The network's baseline latency, without faults. */
 export interface NetworkSpeed {
-  /** One way, in milliseconds. Default 0.5, as in a data centre. */
+  /** The one-way latency in milliseconds. Default: 0.5, as in a data centre. */
   readonly latencyMs?: number;
   /** Random variation, plus or minus, uniformly distributed. Default 0.25. */
   readonly jitterMs?: number;
 }
 
-/** The result of connecting; exactly one of the two is called, unless it is cancelled before. */
+/** Callbacks for a dial. Exactly one is called, unless the dial is cancelled first. */
 export interface DialOutcome {
   onOpen(endpoint: ConnectionEnd): unknown;
-  /** There is no listener, or the connection broke while it was opened. */
+  /** Called if nothing is listening, or if the connection breaks during the handshake. */
   onRefused(): unknown;
 }
 
@@ -38,8 +38,8 @@ export interface MemoryNetworkOptions {
 }
 
 /**
- * Hosts that connect to each other in memory. Every link (from a host to a host) has its own randomness, so that links
- * do not influence each other.
+ * An in-memory network of hosts. Each link has its own random stream, so that links do not affect
+ * each other.
  */
 export class MemoryNetwork {
   readonly #clock: Clock;
@@ -58,7 +58,10 @@ export class MemoryNetwork {
     this.#jitterMs = Math.min(speed.jitterMs ?? 0.25, this.#latencyMs);
   }
 
-  /** Accepts connections on an address; the returned function ends that, and leaves open ones alone. */
+  /**
+   * Accepts connections on `address`. Returns a function that stops listening but leaves open
+   * connections alone.
+   */
   listen(
     address: string,
     host: NetworkHost,
@@ -77,9 +80,9 @@ export class MemoryNetwork {
     const listener = this.#listeners.get(address);
     const { clock } = from;
     if (listener === undefined)
-      return giveUp(clock.setTimer(2 * this.#latencyMs, outcome.onRefused));
-    const parts = this.#partsBetween(from, listener.host);
-    const connection = new MemoryConnection(parts);
+      return toCancel(clock.setTimer(2 * this.#latencyMs, outcome.onRefused));
+    const options = this.#connectionOptions(from, listener.host);
+    const connection = new MemoryConnection(options);
     this.#connections.add(connection);
     for (const applied of this.#appliedToxics) this.#apply(applied, connection);
     const { clientSide, serverSide } = connection;
@@ -104,9 +107,9 @@ export class MemoryNetwork {
     };
   }
 
-  /** Connects for the lab itself: immediately, and unaffected by faults. */
+  /** Opens a connection for the lab's own use, with no latency and no faults. */
   tap(from: NetworkHost, address: string, outcome: DialOutcome): () => void {
-    return giveUp(
+    return toCancel(
       from.clock.setTimer(0, () => {
         const listener = this.#listeners.get(address);
         if (listener === undefined) return outcome.onRefused();
@@ -115,10 +118,10 @@ export class MemoryNetwork {
           client: from,
           server: listener.host,
           latency: () => 0,
-          isNear: true,
+          isLowLatency: true,
           clock: this.#clock,
           random: forkRandom(this.#seed, "tap"),
-          onOver: () => {},
+          onClosed: () => {},
         });
         listener.accept(serverSide);
         return outcome.onOpen(clientSide);
@@ -132,7 +135,7 @@ export class MemoryNetwork {
     for (const connection of [...this.#connections]) this.#apply(applied, connection);
     return () => {
       if (!this.#appliedToxics.delete(applied)) return;
-      for (const connection of this.#connections) connection.cure(applied);
+      for (const connection of this.#connections) connection.removeToxic(applied);
     };
   }
 
@@ -145,7 +148,7 @@ export class MemoryNetwork {
     }
   }
 
-  #partsBetween(client: NetworkHost, server: NetworkHost): ConnectionParts {
+  #connectionOptions(client: NetworkHost, server: NetworkHost): ConnectionOptions {
     const link = { from: client.name, to: server.name };
     const { latency, random } = this.#link(link);
     return {
@@ -153,10 +156,10 @@ export class MemoryNetwork {
       client,
       server,
       latency,
-      isNear: this.#latencyMs <= maxNearMs,
+      isLowLatency: this.#latencyMs <= maxLowLatencyMs,
       random,
       clock: this.#clock,
-      onOver: (connection) => this.#connections.delete(connection),
+      onClosed: (connection) => this.#connections.delete(connection),
     };
   }
 
@@ -164,10 +167,10 @@ export class MemoryNetwork {
     const name = `${from}:${to}`;
     const known = this.#links.get(name);
     if (known !== undefined) return known;
-    const chance = forkRandom(this.#seed, `latency ${name}`);
+    const jitterRandom = forkRandom(this.#seed, `latency ${name}`);
     const { latencyMs, jitterMs } = { latencyMs: this.#latencyMs, jitterMs: this.#jitterMs };
     const link = {
-      latency: () => inSteps(latencyMs + (2 * chance.nextFloat() - 1) * jitterMs),
+      latency: () => quantize(latencyMs + (2 * jitterRandom.nextFloat() - 1) * jitterMs),
       random: forkRandom(this.#seed, `faults ${name}`),
     };
     this.#links.set(name, link);
@@ -175,11 +178,11 @@ export class MemoryNetwork {
   }
 }
 
-/** The same direction, on a connection that was opened from the other end. */
+/** Maps a direction to its equivalent on a connection that was dialed from the other end. */
 const opposite = { toServer: "toClient", toClient: "toServer", both: "both" } as const;
 
-/** Travel times up to this, one way, change nothing for keep-alives, which are sent every half second at most. */
-const maxNearMs = 1;
+/** One-way latencies up to this are negligible for keep-alives, which are at least 500 ms apart. */
+const maxLowLatencyMs = 1;
 
 /** Shared by the connections of one link. */
 interface Link {
@@ -187,11 +190,11 @@ interface Link {
   readonly random: Random;
 }
 
-/** Times in whole eighths of a millisecond add up exactly, and are easy to read. */
-function inSteps(ms: number): number {
+/** Rounds to eighths of a millisecond, which add up without floating-point error. */
+function quantize(ms: number): number {
   return Math.round(ms * 8) / 8;
 }
 
-function giveUp(timer: Timer): () => void {
+function toCancel(timer: Timer): () => void {
   return () => timer.cancel();
 }

@@ -17,7 +17,10 @@ export interface MemoryRpcClientOptions {
 /** grpc-js's timeout for connecting. */
 const dialTimeoutMs = 20_000;
 
-/** A client of a simulated node's gRPC, over a connection in memory. Client streams are refused. */
+/**
+ * Creates a gRPC client for a simulated node, over an in-memory connection. Client streaming is not
+ * supported.
+ */
 export function createMemoryRpcClient(options: MemoryRpcClientOptions): RpcClient {
   const calls = new RpcCalls(options);
   return {
@@ -51,12 +54,12 @@ class RpcCalls {
       host,
       dial,
       dialTimeoutMs,
-      onMessage: (message) => this.#take(message as RpcReply),
+      onMessage: (message) => this.#onReply(message as RpcReply),
       onBroken: () => this.#failAll("UNAVAILABLE", "Connection dropped"),
     });
   }
 
-  /** Makes a call; its messages are iterated, as bytes. Leaving the iteration cancels it. */
+  /** Makes a call and yields the encoded responses. Ending the iteration early cancels the call. */
   async *open(
     method: Pick<MethodDefinition, "path" | "encodeRequest">,
     request: object,
@@ -73,7 +76,7 @@ class RpcCalls {
         this.#running.set(call, inbox);
         open.send({ call, path: method.path, body, metadata } satisfies RpcRequest);
       },
-      onFailure: (failure) => fail(...failureOf(failure)),
+      onFailure: (failure) => fail(...toStatus(failure)),
     });
     const { clock } = this.#host;
     const timer =
@@ -85,15 +88,15 @@ class RpcCalls {
     const onAbort = () => fail("CANCELLED", "Cancelled on client");
     signal?.addEventListener("abort", onAbort, { once: true });
     if (signal?.aborted) onAbort();
-    let isOver = false;
+    let isFinished = false;
     try {
       for (;;) {
         const next = await inbox.next().catch((error: unknown) => {
-          isOver = error instanceof RpcError && error.code !== "CANCELLED";
+          isFinished = error instanceof RpcError && error.code !== "CANCELLED";
           throw error;
         });
         if (next.value === ended) {
-          isOver = true;
+          isFinished = true;
           return;
         }
         yield next.value as Uint8Array;
@@ -103,7 +106,7 @@ class RpcCalls {
       timer?.cancel();
       signal?.removeEventListener("abort", onAbort);
       this.#running.delete(call);
-      if (!isOver) endpoint?.send({ call, cancel: true } satisfies RpcRequest);
+      if (!isFinished) endpoint?.send({ call, cancel: true } satisfies RpcRequest);
     }
   }
 
@@ -112,7 +115,7 @@ class RpcCalls {
     this.#failAll("CANCELLED", "Channel closed");
   }
 
-  #take(reply: RpcReply): void {
+  #onReply(reply: RpcReply): void {
     const inbox = this.#running.get(reply.call);
     if (inbox === undefined) return;
     if ("body" in reply) inbox.push(reply.body);
@@ -130,7 +133,7 @@ const ended = Symbol("ended");
 
 type CallInbox = StreamInbox<Uint8Array | typeof ended>;
 
-function failureOf(failure: ConnectionFailure): [StatusCode, string] {
+function toStatus(failure: ConnectionFailure): [StatusCode, string] {
   if (failure === "closed") return ["CANCELLED", "Channel closed"];
   if (failure === "dialTimeout") return ["UNAVAILABLE", "No connection within 20 s"];
   return ["UNAVAILABLE", "No connection established"];

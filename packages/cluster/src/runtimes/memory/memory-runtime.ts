@@ -33,7 +33,7 @@ export interface MemoryRuntimeOptions {
   readonly seed: number;
   readonly network?: NetworkSpeed;
   /** Wraps each node's connection to etcd; for tests only. */
-  readonly spoilConnection?: (connection: EtcdConnection) => EtcdConnection;
+  readonly wrapConnection?: (connection: EtcdConnection) => EtcdConnection;
 }
 
 const etcdAddress = "10.0.0.1:2379";
@@ -112,10 +112,10 @@ export class MemoryRuntime implements ClusterRuntime {
   }
 
   createHost(name: string, index: number, { unlockPassword }: HostPlan): MemoryHost {
-    const { seed, spoilConnection = (connection) => connection } = this.#options;
+    const { seed, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
-    const places = { network: this.#network, outside: this.#client };
-    const parts = { clock, seed, password: unlockPassword, spoilConnection, ...places };
+    const places = { network: this.#network, clientHost: this.#client };
+    const parts = { clock, seed, password: unlockPassword, wrapConnection, ...places };
     const onProxied = () => this.#onProxied(name);
     const host = new MemoryHost({ name, index, ...parts, onProxied });
     this.#hosts.set(name, host);
@@ -142,8 +142,8 @@ export class MemoryRuntime implements ClusterRuntime {
     return startMemoryProxy({
       network: this.#network,
       host: { name: "proxy", clock: createHostClock(this.clock) },
-      outside: this.#client,
-      addressOf: (node) => this.#hosts.get(node)?.rpcAddress ?? "",
+      clientHost: this.#client,
+      resolveAddress: (node) => this.#hosts.get(node)?.rpcAddress ?? "",
       options,
     });
   }

@@ -2,13 +2,13 @@ import type { Random } from "@leaderlab/clock";
 import type { StatusCode } from "@leaderlab/election";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 
-/** The effect on a request. */
+/** The effect of the active faults on one request. */
 export interface RequestEffect {
   readonly delayMs: number;
   readonly refusal: { readonly code: StatusCode; readonly text: string } | undefined;
 }
 
-const free: RequestEffect = { delayMs: 0, refusal: undefined };
+const noEffect: RequestEffect = { delayMs: 0, refusal: undefined };
 
 /** The services of the methods, for matching `Put`, `KV/Put`, `etcdserverpb.KV/Put` or `KV/*`. */
 const services: Readonly<Record<string, string>> = {
@@ -21,7 +21,10 @@ const services: Readonly<Record<string, string>> = {
   LeaseKeepAlive: "Lease",
 };
 
-/** Faults inside a simulated etcd. Mirrors: the faults of etcd-server that affect requests. */
+/**
+ * The faults injected into a simulated etcd. Mirrors: the faults of etcd-server that affect
+ * requests.
+ */
 export class RpcFaults {
   readonly #random: Random;
   readonly #active = new Map<RpcFault, number>();
@@ -30,7 +33,10 @@ export class RpcFaults {
     this.#random = random;
   }
 
-  /** The returned function ends it; it also ends after affecting `count` requests. */
+  /**
+   * Activates a fault and returns a function that undoes it. It also ends after affecting `count`
+   * requests.
+   */
   strike(fault: RpcFault): Undo {
     this.#active.set(fault, 0);
     return () => void this.#active.delete(fault);
@@ -41,14 +47,14 @@ export class RpcFaults {
   }
 
   judge(method: string): RequestEffect {
-    if (this.#active.size === 0) return free;
+    if (this.#active.size === 0) return noEffect;
     let delayMs = 0;
-    for (const [fault, struck] of this.#active) {
+    for (const [fault, hits] of this.#active) {
       const { rate = 1, count = Number.POSITIVE_INFINITY } = fault;
-      if (!isAbout(fault.method, method)) continue;
+      if (!matchesMethod(fault.method, method)) continue;
       if (rate < 1 && this.#random.nextFloat() >= rate) continue;
-      if (struck + 1 >= count) this.#active.delete(fault);
-      else this.#active.set(fault, struck + 1);
+      if (hits + 1 >= count) this.#active.delete(fault);
+      else this.#active.set(fault, hits + 1);
       delayMs += fault.delayMs ?? 0;
       if (fault.code === undefined) continue;
       const refusal = { code: fault.code as StatusCode, text: fault.text ?? "injected fault" };
@@ -58,8 +64,8 @@ export class RpcFaults {
   }
 }
 
-function isAbout(wanted: string, method: string): boolean {
+function matchesMethod(pattern: string, method: string): boolean {
   const service = services[method] ?? "";
-  const bare = wanted.replace(/^\//, "").replace(/^etcdserverpb\./, "");
+  const bare = pattern.replace(/^\//, "").replace(/^etcdserverpb\./, "");
   return ["*", method, `${service}/${method}`, `${service}/*`].includes(bare);
 }

@@ -1,8 +1,8 @@
 import type { StatusCode } from "@leaderlab/rpc";
 
-/*
- * What travels between a client and a simulated lnd: the calls of gRPC, each message in its bytes. `call` counts a
- * client's calls, as HTTP/2 counts its streams.
+/**
+ * The messages between a client and a simulated lnd: gRPC calls with protobuf-encoded bodies.
+ * `call` identifies a call within its connection, like an HTTP/2 stream ID.
  */
 
 /** What a client sends. */

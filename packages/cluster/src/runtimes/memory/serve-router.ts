@@ -2,30 +2,34 @@ import { type Call, type Endpoint, type Router, RpcError } from "@leaderlab/rpc"
 import type { ConnectionEnd } from "./memory-connection.ts";
 import type { RpcReply, RpcRequest } from "./rpc-messages.ts";
 
-/** A client's connection to a router, like the gRPC listener over a socket. */
+/** Serves a router over one in-memory connection, as the gRPC listener does over a socket. */
 export class ServedConnection {
   readonly #router: Router;
   readonly #endpoint: ConnectionEnd;
   readonly #calls = new Map<number, AbortController>();
-  readonly #onOver: (connection: ServedConnection) => void;
+  readonly #onClosed: (connection: ServedConnection) => void;
 
-  constructor(router: Router, endpoint: ConnectionEnd, onOver: (over: ServedConnection) => void) {
+  constructor(
+    router: Router,
+    endpoint: ConnectionEnd,
+    onClosed: (closed: ServedConnection) => void,
+  ) {
     this.#router = router;
     this.#endpoint = endpoint;
-    this.#onOver = onOver;
-    endpoint.onMessage = (message) => this.#take(message as RpcRequest);
+    this.#onClosed = onClosed;
+    endpoint.onMessage = (message) => this.#onRequest(message as RpcRequest);
     endpoint.onClose = () => this.close();
   }
 
-  /** Cuts it: every call on it is cancelled. */
+  /** Closes the connection and cancels its calls. */
   close(): void {
     this.#endpoint.close();
     for (const call of this.#calls.values()) call.abort(new Error("the client is gone"));
     this.#calls.clear();
-    this.#onOver(this);
+    this.#onClosed(this);
   }
 
-  #take(request: RpcRequest): void {
+  #onRequest(request: RpcRequest): void {
     if ("cancel" in request) {
       this.#calls.get(request.call)?.abort(new Error("the client gave up"));
       return;
@@ -40,7 +44,7 @@ export class ServedConnection {
     try {
       const endpoint = this.#router.endpoints.find(({ method }) => method.path === path);
       if (endpoint === undefined) throw this.#router.refuseUnknown(path);
-      const call = this.#callOf(endpoint, request, controller.signal);
+      const call = this.#createCall(endpoint, request, controller.signal);
       const { method } = endpoint;
       const message = method.decodeRequest(Buffer.from(body));
       if (method.kind === "bidi" || method.kind === "clientStream") {
@@ -63,7 +67,7 @@ export class ServedConnection {
     }
   }
 
-  #callOf(
+  #createCall(
     { method }: Endpoint,
     { metadata }: Exclude<RpcRequest, { cancel: true }>,
     signal: AbortSignal,

@@ -74,7 +74,7 @@ test("a frozen node can be killed, and its next process is not frozen", async ()
   await cluster.time.advance(2 * second);
   const node = cluster.node("lnd-1");
   await node.pause();
-  await assert.rejects(node.pause(), /lnd-1 is paused already/);
+  await assert.rejects(node.pause(), /lnd-1 is already paused/);
   await cluster.time.advance(second);
   await node.kill();
   await assert.rejects(node.resume(), /lnd-1 is not paused/);
@@ -128,7 +128,7 @@ test("a simulation's time only changes when it is advanced, by one caller at a t
   await moving;
   await assert.rejects(
     startCluster({ runtime: "memory", seed: 1.5 }),
-    /the seed is a whole number from 0 on, not 1.5/,
+    /the seed must be a non-negative integer, not 1.5/,
   );
 });
 

@@ -6,23 +6,22 @@ import { MemoryGate } from "./memory-gate.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { createMemoryRpcClient } from "./memory-rpc-client.ts";
 
-/** What a proxy in memory needs. */
-export interface MemoryProxyParts {
+export interface MemoryProxyDeps {
   readonly network: MemoryNetwork;
   /** The proxy's own host. */
   readonly host: NetworkHost;
   /** The host of its clients. */
-  readonly outside: NetworkHost;
-  /** The gRPC address of a node. */
-  readonly addressOf: (node: string) => string;
+  readonly clientHost: NetworkHost;
+  /** Returns a node's gRPC address. */
+  readonly resolveAddress: (node: string) => string;
   readonly options: RuntimeProxyOptions;
 }
 
 const proxyAddress = "10.0.0.2:10009";
 
-/** A proxy with a gate for gRPC, on its own host of the simulation. */
-export function startMemoryProxy(parts: MemoryProxyParts): RuntimeProxy {
-  const { network, host, outside, addressOf, options } = parts;
+/** Starts a gRPC leader proxy on its own simulated host. */
+export function startMemoryProxy(deps: MemoryProxyDeps): RuntimeProxy {
+  const { network, host, clientHost, resolveAddress, options } = deps;
   const { settings, prefix, etcd } = options;
   const client =
     etcd &&
@@ -30,7 +29,7 @@ export function startMemoryProxy(parts: MemoryProxyParts): RuntimeProxy {
   const tracker = new LeaderTracker({
     backends: options.backends.map((name) => ({
       name,
-      grpcAddress: addressOf(name),
+      grpcAddress: resolveAddress(name),
       restAddress: undefined,
     })),
     source: {
@@ -57,8 +56,8 @@ export function startMemoryProxy(parts: MemoryProxyParts): RuntimeProxy {
     adminAddress: null,
     connect: () =>
       createMemoryRpcClient({
-        host: outside,
-        dial: (outcome) => network.dial(outside, proxyAddress, outcome),
+        host: clientHost,
+        dial: (outcome) => network.dial(clientHost, proxyAddress, outcome),
       }),
     async stop() {
       gate.stop();

@@ -1,6 +1,6 @@
 /**
- * Received messages of a stream, for one reader, in order. Unread ones wait; their number is naturally limited: one
- * response for each keep-alive, one message for each change of a watched key.
+ * Queues a stream's messages for a single reader. The queue is bounded in practice: there is one
+ * response per keep-alive, and one message per change of a watched key.
  */
 export class StreamInbox<T> implements AsyncIterableIterator<T> {
   readonly #waiting: T[] = [];
@@ -13,7 +13,7 @@ export class StreamInbox<T> implements AsyncIterableIterator<T> {
       }
     | undefined;
 
-  /** `onLeave` is called when the reader leaves before the stream's end. */
+  /** `onLeave` is called if the reader stops iterating before the stream ends. */
   constructor(onLeave: () => void) {
     this.#onLeave = onLeave;
   }
@@ -35,7 +35,7 @@ export class StreamInbox<T> implements AsyncIterableIterator<T> {
     reader?.reject(error);
   }
 
-  /** Like `fail`, but waiting messages are dropped: the reader has gone. */
+  /** Like `fail`, but also discards the queued messages. */
   abort(error: unknown): void {
     this.#waiting.length = 0;
     this.fail(error);

@@ -1,16 +1,16 @@
 import type { VirtualClock } from "@leaderlab/clock";
 import type { TimeControl } from "../../time/time-control.ts";
 
-/** The longest that `finish` moves time on: an hour is more than any shutdown of a node takes. */
+/** The furthest that `finish` advances the clock. No node takes an hour to shut down. */
 const finishLimitMs = 3_600_000;
 
-/** The time of a simulation: it only changes when it is moved, by one caller at a time. */
+/** Controls a simulation's clock, which only moves when advanced, by one caller at a time. */
 export class VirtualTime implements TimeControl {
   readonly mode = "virtual";
   readonly speed = 0;
   readonly #clock: VirtualClock;
-  /** The caller that moves it at present. */
-  #moving: Promise<void> | undefined;
+  /** Pending while a caller is advancing the clock. */
+  #advancing: Promise<void> | undefined;
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
@@ -38,28 +38,32 @@ export class VirtualTime implements TimeControl {
     await this.#move("advance", () => this.#clock.advance(ms));
   }
 
-  /** Moves time on until something has settled. While another caller moves it, that one does, as far as it goes. */
+  /**
+   * Advances the clock until `work` settles. If another caller is already advancing it, waits for
+   * that caller first.
+   */
   async finish<T>(work: Promise<T>): Promise<T> {
     let isSettled = false;
     const settle = () => {
       isSettled = true;
     };
     const settled = work.then(settle, settle);
-    while (this.#moving !== undefined && !isSettled) await Promise.race([this.#moving, settled]);
+    while (this.#advancing !== undefined && !isSettled)
+      await Promise.race([this.#advancing, settled]);
     if (isSettled) return work;
     await this.#move("finish", () => this.#clock.runUntil(() => isSettled, finishLimitMs));
     return work;
   }
 
   async #move(verb: string, work: () => Promise<void>): Promise<void> {
-    if (this.#moving !== undefined) {
-      throw new Error(`${verb}: time is being moved already; from within, set a timer instead`);
+    if (this.#advancing !== undefined) {
+      throw new Error(`${verb}: the clock is already being advanced; use a timer to act during an advance`);
     }
     const moved = work();
-    const over = () => {
-      this.#moving = undefined;
+    const clear = () => {
+      this.#advancing = undefined;
     };
-    this.#moving = moved.then(over, over);
+    this.#advancing = moved.then(clear, clear);
     await moved;
   }
 }

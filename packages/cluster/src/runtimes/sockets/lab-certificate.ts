@@ -8,20 +8,24 @@ import {
 } from "@leaderlab/rpc/certificate";
 
 /**
- * The certificate that the nodes of a lab share. A client behind a proxy trusts one certificate, and must trust every
- * leader: OpenSSL confuses several self-signed ones with one subject, which lnd's are.
+ * The TLS certificate shared by all nodes of a lab. A client behind a proxy must trust whichever
+ * node leads, and OpenSSL cannot tell apart several self-signed certificates that have the same
+ * subject, as lnd's do.
  */
 export class LabCertificate {
-  /** By the names of the nodes. */
+  /** The TLS configuration of each node, by name. */
   readonly #nodes = new Map<string, LndConfig["tls"]>();
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Notes where a node has its certificate, and for which names. */
+  /** Registers a node's certificate paths and host names. */
   setNode(name: string, tls: LndConfig["tls"]): void {
     this.#nodes.set(name, tls);
   }
 
-  /** The certificate of a node that has one that fits, or a new one for the names of all nodes. */
+  /**
+   * Reuses another node's certificate if it satisfies the request. Otherwise creates one that
+   * covers all nodes' names.
+   */
   create(request: CertificateRequest, nowMs: number): Promise<CertificateFiles> {
     const created = this.#last.then(() => this.#find(request, nowMs) ?? this.#createNew(request));
     this.#last = created.catch(() => {});
@@ -39,8 +43,8 @@ export class LabCertificate {
 
   #createNew(request: CertificateRequest): Promise<CertificateFiles> {
     const all = [...this.#nodes.values()];
-    const union = (own: readonly string[], further: readonly string[]) => [
-      ...new Set([...own, ...further]),
+    const union = (own: readonly string[], extra: readonly string[]) => [
+      ...new Set([...own, ...extra]),
     ];
     return createCertificate({
       ...request,
@@ -56,14 +60,17 @@ export class LabCertificate {
   }
 }
 
-/** Whether a certificate has the wanted names and duration, and has not expired. An unreadable one does not fit. */
+/**
+ * Returns true if the certificate is readable, has not expired, and has the requested names and
+ * validity period.
+ */
 function fits(cert: string, request: CertificateRequest, nowMs: number): boolean {
   try {
     const parsed = new X509Certificate(cert);
     const [from, to] = [Date.parse(parsed.validFrom), Date.parse(parsed.validTo)];
-    const isOfDuration = Math.abs(to - from - (request.notAfter - request.notBefore)) <= 1000;
+    const hasSameValidity = Math.abs(to - from - (request.notAfter - request.notBefore)) <= 1000;
     return (
-      isOfDuration &&
+      hasSameValidity &&
       nowMs < to &&
       request.dnsNames.every((name) => parsed.checkHost(name) !== undefined) &&
       request.ipAddresses.every((address) => parsed.checkIP(address) !== undefined)

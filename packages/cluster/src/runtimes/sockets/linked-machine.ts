@@ -17,7 +17,7 @@ import type { LabCertificate } from "./lab-certificate.ts";
 import type { PendingWork } from "./pending-work.ts";
 
 export interface LinkedMachineOptions {
-  /** Of the node. */
+  /** The node's name. */
   readonly name: string;
   readonly clock: Clock;
   readonly random: Random;
@@ -32,15 +32,15 @@ interface ProxyPort {
   readonly relays: readonly Relay[];
 }
 
-/** No process is listening there. */
+/** An address on which nothing listens. */
 const nowhere: Address = { host: "127.0.0.1", port: 1 };
 
 type Flag = ListenError["place"]["flag"];
 
 /**
- * This machine as a node of the lab sees it: etcd is at the far end of a link, and the node's own ports at the near end
- * of another. Without faults, no client notices it: a port is open while the node's is, and connections end as
- * the node ends them.
+ * A node's network environment, with a relay in front of etcd and in front of each of the node's
+ * ports. Without faults the relays are transparent: a relay listens only while the node does, and
+ * closes connections the way the node closes them.
  */
 export class LinkedMachine {
   readonly environment: HostEnvironment;
@@ -48,11 +48,11 @@ export class LinkedMachine {
   readonly #clientLink: Link;
   #etcdLink: Link | undefined;
   #etcdRelay: Relay | undefined;
-  /** As in the node's flags. */
+  /** The etcd address given in the node's flags. */
   #etcdHost = "";
-  /** The external addresses of the node's ports, the same for each of its processes. */
+  /** The relays in front of the node's ports. They keep their addresses across restarts. */
   readonly #ports = new Map<string, { relay: Relay; to: Address }>();
-  /** The ports of the current process, for a proxy. */
+  /** The relays through which the proxy reaches the node. */
   #proxyPort: ProxyPort | undefined;
   #frozen: readonly Undo[] = [];
 
@@ -88,7 +88,9 @@ export class LinkedMachine {
     registry.add(this.#etcdLink);
   }
 
-  /** The process is frozen: the system accepts its connections and keeps what arrives, unread. */
+  /**
+   * Simulates a paused process: connections are still accepted, but incoming data is left unread.
+   */
   freeze(): void {
     if (this.#frozen.length > 0) return;
     const toxic = faultKinds.blackhole.toxic({});
@@ -98,14 +100,14 @@ export class LinkedMachine {
     this.#frozen = links.map((link) => link.addToxic({ toxic, direction: "both" }));
   }
 
-  /** It continues. */
+  /** Reverts `freeze`. */
   async thaw(): Promise<void> {
     const undos = this.#frozen;
     this.#frozen = [];
     for (const undo of undos) await undo();
   }
 
-  /** Opens another port for a proxy, over the link `proxy:NAME`; must be called before the first process. */
+  /** Opens the relays of the link `proxy:NAME`. Must be called before the node first starts. */
   async openToProxy(): Promise<Backend> {
     const { name, clock, random, registry } = this.#options;
     const link = new Link({ name: { from: "proxy", to: name }, clock, random, readsGrpc: false });
@@ -115,16 +117,16 @@ export class LinkedMachine {
     const rest = await link.startRelay({ to: () => to.rest });
     this.#proxyPort = { link, to, relays: [grpc, rest] };
     for (const relay of this.#proxyPort.relays) relay.shut();
-    const addressOf = ({ address: { host, port } }: Relay) => `${host}:${port}`;
-    return { name, grpcAddress: addressOf(grpc), restAddress: addressOf(rest) };
+    const formatAddress = ({ address: { host, port } }: Relay) => `${host}:${port}`;
+    return { name, grpcAddress: formatAddress(grpc), restAddress: formatAddress(rest) };
   }
 
-  /** Whether its node talks to the etcd at this address. */
+  /** Returns true if the node connects to the etcd at `address`. */
   usesEtcd(address: string): boolean {
     return this.#etcdHost === address;
   }
 
-  /** etcd's process is gone: no process listens at its port. */
+  /** Makes the etcd relay refuse connections while etcd is down. */
   shutEtcd(): void {
     this.#etcdRelay?.shut();
   }
@@ -157,11 +159,15 @@ export class LinkedMachine {
       createCertificate: (request) => certificate.create(request, clock.unixNow()),
     });
     const opened: Relay[] = [...(this.#proxyPort?.relays ?? [])];
-    const open = async (flag: Flag, places: typeof rpc.listeners, addresses: readonly string[]) => {
+    const open = async (
+      flag: Flag,
+      listeners: typeof rpc.listeners,
+      addresses: readonly string[],
+    ) => {
       const relays: Relay[] = [];
       for (const [index, address] of addresses.entries()) {
         relays.push(
-          await this.#openPort(flag, `${flag} ${index}`, places[index], parseAddress(address)),
+          await this.#openPort(flag, `${flag} ${index}`, listeners[index], parseAddress(address)),
         );
         opened.push(...relays.slice(-1));
       }
@@ -177,7 +183,7 @@ export class LinkedMachine {
       const stop = async () => {
         shut();
         await inner.stop();
-        // The end of a frozen process looks like any end.
+        // Unfreeze the links, so that clients see a paused process exit like any other.
         await this.thaw();
       };
       return { rpcAddresses, restAddresses, stop };
@@ -205,12 +211,14 @@ export class LinkedMachine {
   async #openPort(
     flag: Flag,
     key: string,
-    place: LndConfig["rpc"]["listeners"][number] | undefined,
+    listener: LndConfig["rpc"]["listeners"][number] | undefined,
     to: Address,
   ): Promise<Relay> {
     const known = this.#ports.get(key);
     const listen =
-      place === undefined || "socketPath" in place ? { host: "127.0.0.1", port: 0 } : place;
+      listener === undefined || "socketPath" in listener
+        ? { host: "127.0.0.1", port: 0 }
+        : listener;
     try {
       if (known !== undefined) {
         known.to = to;
@@ -235,8 +243,8 @@ export class LinkedMachine {
 }
 
 /**
- * A certificate is valid for a name, and a relay would have another name, unless it is this machine's or is not
- * checked.
+ * Returns true if etcd can be reached through a loopback relay. That would fail TLS verification
+ * for a remote host name.
  */
 function canRelay(etcd: LndConfig["db"]["etcd"]): boolean {
   if (!/^[^,]+:\d+$/.test(etcd.host)) return false;

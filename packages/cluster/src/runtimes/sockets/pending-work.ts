@@ -1,15 +1,15 @@
 /**
- * Work on other threads that nodes wait for, such as the hashing of passwords: it takes real time, whatever the lab's
- * does.
+ * Tracks background work that nodes wait for, such as password hashing. It takes real time
+ * regardless of the lab's clock.
  */
 export class PendingWork {
   readonly #pending = new Set<Promise<unknown>>();
 
-  /** Tracks some work until it has settled; returns it. */
+  /** Tracks `work` until it settles, and returns it. */
   track<T>(work: Promise<T>): Promise<T> {
-    const over = () => this.#pending.delete(work);
+    const untrack = () => this.#pending.delete(work);
     this.#pending.add(work);
-    work.then(over, over);
+    work.then(untrack, untrack);
     return work;
   }
 

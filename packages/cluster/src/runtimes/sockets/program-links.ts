@@ -31,13 +31,13 @@ export class ProgramLinks {
     const { clock, random, registry } = this.#parts;
     const link = parseLinkName(`${name}:etcd`);
     if (link === undefined || name === "*") {
-      throw new FaultError(`"${name}" is no name for a program: use letters, digits, . _ and -`);
+      throw new FaultError(`"${name}" is not a valid program name: use letters, digits, . _ and -`);
     }
     if (registry.names.includes(formatLinkName(link))) {
       throw new FaultError(`there is a link ${formatLinkName(link)} already`);
     }
     if (this.#relays.size >= maxPrograms) {
-      throw new FaultError(`${maxPrograms} programs have a link already`);
+      throw new FaultError(`${maxPrograms} programs already have a link; remove one first`);
     }
     const opened = new Link({
       name: link,

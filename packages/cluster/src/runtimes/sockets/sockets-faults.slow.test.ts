@@ -44,8 +44,8 @@ async function start(): Promise<void> {
   await happened((event) => event.kind === "campaigning" && event.node === "lnd-2");
 }
 
-const happened = (isIt: (event: TimelineEvent) => boolean, afterSeq = 0) =>
-  awaitEvent(cluster.timeline, isIt, { afterSeq });
+const happened = (predicate: (event: TimelineEvent) => boolean, afterSeq = 0) =>
+  awaitEvent(cluster.timeline, predicate, { afterSeq });
 const serves = (node: string) => (event: TimelineEvent) =>
   event.kind === "state" && event.node === node && event.state === "SERVER_ACTIVE";
 /** What happened after an event, but for what the test did to time, or a busy machine. */
@@ -63,7 +63,7 @@ async function pass(ms: number): Promise<void> {
 }
 
 /** Asks a node for its state over the link that its clients use. */
-async function askState(name: string) {
+async function probeState(name: string) {
   const client = cluster.node(name).connect();
   try {
     return (await client.unary(lnd.state.methods.GetState, {})).state;
@@ -79,7 +79,7 @@ test("a leader that is cut off from etcd is replaced, and serves on beside the n
   await happened((event) => event.kind === "leaseExpired" && event.node === "lnd-1");
   await happened(serves("lnd-2"));
   assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
-  assert.equal(await askState("lnd-1"), "SERVER_ACTIVE");
+  assert.equal(await probeState("lnd-1"), "SERVER_ACTIVE");
 });
 
 test("a leader whose keep-alives get lost loses its lease, while it reads and writes on", {
@@ -118,7 +118,7 @@ test("a paused leader answers no client and is replaced; resumed, it answers wha
   timeout,
 }, async () => {
   await cluster.node("lnd-1").pause();
-  const asked = askState("lnd-1");
+  const asked = probeState("lnd-1");
   await happened(serves("lnd-2"));
   await cluster.node("lnd-1").resume();
   assert.equal(await asked, "SERVER_ACTIVE");
@@ -132,15 +132,15 @@ test("a paused node can be killed, and after a new start it is like every other 
   const seq = seqNow();
   await cluster.node("lnd-2").start();
   await happened((event) => event.kind === "campaigning" && event.node === "lnd-2", seq);
-  assert.equal(await askState("lnd-2"), "WAITING_TO_START");
+  assert.equal(await probeState("lnd-2"), "WAITING_TO_START");
 });
 
 test("a link to a node's clients can be cut, and the node does not notice", {
   timeout,
 }, async () => {
   const cut = await cluster.inject({ kind: "blackhole", link: "client:lnd-1" });
-  const asked = askState("lnd-1");
-  assert.equal(await askState("lnd-2"), "WAITING_TO_START");
+  const asked = probeState("lnd-1");
+  assert.equal(await probeState("lnd-2"), "WAITING_TO_START");
   await cut.undo();
   assert.equal(await asked, "SERVER_ACTIVE");
   assert.equal(cluster.snapshot().leader, "lnd-1");
@@ -254,7 +254,7 @@ test("stopped time lets reads through and no lease run out; when it is advanced,
   const queue = () => cluster.snapshot().queue.map(({ leaseRemainingMs }) => leaseRemainingMs);
   await cluster.time.advance(0); // what was on its way has arrived
   const before = queue();
-  for (let turn = 0; turn < 20; turn++) assert.equal(await askState("lnd-1"), "SERVER_ACTIVE");
+  for (let turn = 0; turn < 20; turn++) assert.equal(await probeState("lnd-1"), "SERVER_ACTIVE");
   assert.deepEqual(queue(), before);
   await cluster.time.advance(60_000);
   assert.deepEqual([cluster.snapshot().leader, queue().length], ["lnd-1", 2]);

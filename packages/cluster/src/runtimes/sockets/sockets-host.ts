@@ -11,7 +11,7 @@ import { LinkedMachine, type LinkedMachineOptions } from "./linked-machine.ts";
 /** The paths and addresses of a host. */
 export type HostPaths = Pick<Host, "folder" | "passwordFile" | "rpcAddress" | "restAddress">;
 
-/** A node in this process, as if it had its own machine. */
+/** A host for a node that runs in this process, on real sockets. */
 export class SocketsHost implements Host {
   readonly folder: string;
   readonly passwordFile: string;
@@ -19,17 +19,17 @@ export class SocketsHost implements Host {
   readonly restAddress: string;
   /** The links to other hosts. */
   readonly machine: LinkedMachine;
-  readonly #parts: { readonly clock: Clock; readonly random: Random };
+  readonly #options: { readonly clock: Clock; readonly random: Random };
   #clock: HostClock;
 
-  constructor(parts: LinkedMachineOptions, place: HostPaths) {
-    this.folder = place.folder;
-    this.passwordFile = place.passwordFile;
-    this.rpcAddress = place.rpcAddress;
-    this.restAddress = place.restAddress;
-    this.#parts = parts;
-    this.machine = new LinkedMachine(parts);
-    this.#clock = createHostClock(parts.clock);
+  constructor(options: LinkedMachineOptions, paths: HostPaths) {
+    this.folder = paths.folder;
+    this.passwordFile = paths.passwordFile;
+    this.rpcAddress = paths.rpcAddress;
+    this.restAddress = paths.restAddress;
+    this.#options = options;
+    this.machine = new LinkedMachine(options);
+    this.#clock = createHostClock(options.clock);
   }
 
   get clock(): HostClock {
@@ -37,7 +37,7 @@ export class SocketsHost implements Host {
   }
 
   boot() {
-    const { clock, random } = this.#parts;
+    const { clock, random } = this.#options;
     const { driftPartsPerMillion, skewMs = 0 } = this.#clock;
     this.#clock = createHostClock(clock, { driftPartsPerMillion, skewMs });
     const { environment } = this.machine;

@@ -8,7 +8,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { createLightningNetwork } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { recordedTimeControl } from "../../cluster/recorded-time-control.ts";
-import { askNode } from "../../lightning/ask-node.ts";
+import { callNode } from "../../lightning/call-node.ts";
 import { type Peer, startPeer } from "../../lightning/peer.ts";
 import { watchPayments } from "../../lightning/watch-payments.ts";
 import { LinkRegistry } from "../../links/link-registry.ts";
@@ -30,7 +30,7 @@ function controlled(options: Partial<SocketsTimeOptions> = {}) {
     clock,
     work,
     traffic: () => 0,
-    hasForeignEtcd: false,
+    hasExternalEtcd: false,
     ...options,
   });
   return { clock, work, time };
@@ -70,7 +70,7 @@ test("time is moved only while it is paused, by one caller, with the lab's own e
   time.finishEarly();
   await interrupted;
   assert.equal(clock.now(), 10);
-  assert.throws(() => controlled({ hasForeignEtcd: true }).time.pause(), /with an external etcd/);
+  assert.throws(() => controlled({ hasExternalEtcd: true }).time.pause(), /with an external etcd/);
   const plain = controlled({ clock: createVirtualClock() }).time;
   assert.throws(() => plain.pause(), /createScaledClock/);
   assert.equal(plain.mode, "real");
@@ -191,14 +191,14 @@ test("a program's link needs a usable name that is free, and 100 programs can ha
   const registry = new LinkRegistry();
   const links = new ProgramLinks({ clock: createVirtualClock(), random, registry });
   for (const name of ["*", "a b", ""])
-    await assert.rejects(links.open(name, []), /is no name for a program/);
+    await assert.rejects(links.open(name, []), /is not a valid program name/);
   const first = await links.open("app", []);
   await assert.rejects(links.open("app", []), /there is a link app:etcd already/);
   await first.close();
   await links.open("app", []);
   await first.close();
   for (let count = 1; count < 100; count++) await links.open(`app-${count}`, []);
-  await assert.rejects(links.open("more", []), /100 programs have a link already/);
+  await assert.rejects(links.open("more", []), /100 programs already have a link; remove one first/);
   assert.equal(registry.names.length, 100);
 });
 
@@ -212,7 +212,7 @@ test("a peer serves under its name, and ends without leaving a timer, although i
   clock.setSpeed(0);
   try {
     const { GetInfo } = lnd.lightning.methods;
-    const { alias } = await askNode(peer, (client, settings) =>
+    const { alias } = await callNode(peer, (client, settings) =>
       client.unary(GetInfo, {}, settings),
     );
     assert.equal(alias, "alice");

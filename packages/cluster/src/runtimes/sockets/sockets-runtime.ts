@@ -79,7 +79,7 @@ export class SocketsRuntime implements ClusterRuntime {
       clock,
       traffic: () => this.#registry.traffic,
       work: this.#work,
-      hasForeignEtcd: options.etcd !== undefined,
+      hasExternalEtcd: options.etcd !== undefined,
     });
     this.#options = options;
     const { random } = options;

@@ -3,26 +3,35 @@ import type { TimeControl, TimeMode } from "../../time/time-control.ts";
 import { TimeError } from "../../time/time-error.ts";
 import type { PendingWork } from "./pending-work.ts";
 
-/** How many turns of the event loop in a row must be quiet before everything in transit has arrived. */
+/**
+ * The number of consecutive event loop turns without traffic after which the network counts as
+ * idle.
+ */
 const quietTurns = 8;
-/** What is not quiet by then is traffic of other clients. */
+/**
+ * Stop waiting for an idle network after this many turns. The remaining traffic comes from external
+ * clients.
+ */
 const maxTurns = 2000;
-/** How far a step goes when nothing happens: beyond the end of a lease and the next health check. */
+/**
+ * The furthest that a step advances when nothing happens. It covers a lease expiry and the next
+ * health check.
+ */
 const longestStepMs = 120_000;
 
 export interface SocketsTimeOptions {
   readonly clock: Clock;
-  /** The number of bytes between the cluster's parts: while it grows, something is in transit. */
+  /** Returns the total bytes sent within the cluster. While it is growing, data is in flight. */
   readonly traffic: () => number;
   /** The work on other threads that nodes wait for. */
   readonly work: PendingWork;
-  /** Whether etcd is not the lab's own, so that its leases run in real time. */
-  readonly hasForeignEtcd: boolean;
+  /** Whether etcd is external, in which case its leases run in real time. */
+  readonly hasExternalEtcd: boolean;
 }
 
 /**
- * The time of a cluster on real sockets. Its clocks can run faster, stop and be advanced; sockets and other connected
- * programs continue in real time, so everything in transit arrives before time is advanced to the next timer.
+ * Controls the clock of a cluster on real sockets. Sockets and external programs always run in real
+ * time, so before advancing to the next timer it waits for in-flight data to arrive.
  */
 export class SocketsTime implements TimeControl {
   readonly #options: SocketsTimeOptions;
@@ -45,7 +54,7 @@ export class SocketsTime implements TimeControl {
 
   setSpeed(speed: number): void {
     const clock = this.#scaled();
-    if (this.#isMoving) throw new TimeError("time is being moved already; wait for that");
+    if (this.#isMoving) throw new TimeError("the clock is already being advanced; wait for that to finish");
     clock.setSpeed(speed);
     if (speed !== 0) this.#speedBefore = speed;
   }
@@ -58,29 +67,32 @@ export class SocketsTime implements TimeControl {
     if (this.speed === 0) this.setSpeed(this.#speedBefore);
   }
 
-  /** Advances from timer to timer until it is over; without a condition, by one timer. */
-  async step(isOver: () => boolean = () => true): Promise<void> {
+  /** Advances from timer to timer until `isDone` returns true. By default it fires one timer. */
+  async step(isDone: () => boolean = () => true): Promise<void> {
     await this.#move(async (clock) => {
       const untilMs = clock.now() + longestStepMs;
       while (clock.speed === 0 && clock.now() < untilMs && (await clock.step())) {
-        await this.#quiet();
-        if (isOver()) return;
+        await this.#waitForIdle();
+        if (isDone()) return;
       }
     });
   }
 
   async advance(ms: number): Promise<void> {
-    if (!(ms >= 0 && Number.isFinite(ms))) throw new RangeError(`advance: ${ms} is no time`);
-    await this.#move((clock) => clock.advance(ms, () => this.#quiet()));
+    if (!(ms >= 0 && Number.isFinite(ms))) throw new RangeError(`advance: ${ms} is not a valid duration`);
+    await this.#move((clock) => clock.advance(ms, () => this.#waitForIdle()));
   }
 
-  /** For `ClusterRuntime.onStandstill`. An etcd that is not the lab's does not stop with it: then all time counts. */
+  /**
+   * Implements `ClusterRuntime.onStandstill`. It does nothing with an external etcd, which keeps
+   * running while this process is suspended.
+   */
   skipStandstills(listener: (durationMs: number) => void): void {
-    const { clock, hasForeignEtcd } = this.#options;
-    if (isScaled(clock) && !hasForeignEtcd) clock.skipStandstills(listener);
+    const { clock, hasExternalEtcd } = this.#options;
+    if (isScaled(clock) && !hasExternalEtcd) clock.skipStandstills(listener);
   }
 
-  /** For `ClusterRuntime.finishEarly`: a running `advance` or `step` ends early. */
+  /** Implements `ClusterRuntime.finishEarly`. An `advance` or `step` in progress ends early. */
   finishEarly(): void {
     const { clock } = this.#options;
     if (isScaled(clock) && clock.speed < 1) clock.setSpeed(1);
@@ -89,19 +101,19 @@ export class SocketsTime implements TimeControl {
   async #move(work: (clock: ScaledClock) => Promise<void>): Promise<void> {
     const clock = this.#scaled();
     if (clock.speed !== 0) throw new TimeError("time is running: pause it first");
-    if (this.#isMoving) throw new TimeError("time is being moved already; wait for that");
+    if (this.#isMoving) throw new TimeError("the clock is already being advanced; wait for that to finish");
     this.#isMoving = true;
     try {
-      await this.#quiet();
-      // Time runs again when the cluster stops meanwhile.
+      await this.#waitForIdle();
+      // The clock resumes if the cluster is stopped in the meantime.
       if (clock.speed === 0) await work(clock);
-      await this.#quiet();
+      await this.#waitForIdle();
     } finally {
       this.#isMoving = false;
     }
   }
 
-  async #quiet(): Promise<void> {
+  async #waitForIdle(): Promise<void> {
     const { traffic, work } = this.#options;
     let seen = traffic();
     for (let round = 0, quiet = 0; round < maxTurns && quiet < quietTurns; round++) {
@@ -114,15 +126,15 @@ export class SocketsTime implements TimeControl {
   }
 
   #scaled(): ScaledClock {
-    const { clock, hasForeignEtcd } = this.#options;
-    if (hasForeignEtcd) {
+    const { clock, hasExternalEtcd } = this.#options;
+    if (hasExternalEtcd) {
       throw new TimeError(
         "time cannot be controlled with an external etcd, whose leases run in real time",
       );
     }
     if (isScaled(clock)) return clock;
     throw new TimeError(
-      "time cannot be steered: start the cluster with a clock of createScaledClock",
+      "this clock cannot be controlled; start the cluster with a clock from createScaledClock",
     );
   }
 }

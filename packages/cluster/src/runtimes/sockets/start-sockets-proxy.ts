@@ -9,8 +9,7 @@ import type { EtcdEndpoint } from "../node-flags.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import type { SocketsHost } from "./sockets-host.ts";
 
-/** What a proxy on sockets needs. */
-export interface SocketsProxyParts {
+export interface SocketsProxyDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
@@ -18,28 +17,28 @@ export interface SocketsProxyParts {
   readonly options: RuntimeProxyOptions;
 }
 
-/** A proxy, and its link to etcd, which is shut while etcd's process is gone. */
+/** A proxy and its etcd relay, which refuses connections while etcd is down. */
 export interface SocketsProxy extends RuntimeProxy {
-  /** Undefined without an etcd URL, or it cannot go through a relay. */
+  /** Undefined if the proxy does not watch etcd, or cannot reach it through a relay. */
   readonly etcdRelay: Relay | undefined;
 }
 
 const loopback = "127.0.0.1";
 
 /**
- * A proxy whose connections to nodes, to etcd and from clients are links that can have faults. Rejects with Node's
- * error (EADDRINUSE …) when one of its ports is in use; then none stays open.
+ * Starts a proxy whose connections to nodes, to etcd and from clients all go through links. If a
+ * port is in use, rejects with Node's error (such as EADDRINUSE) and leaves no port open.
  */
-export async function startSocketsProxy(parts: SocketsProxyParts): Promise<SocketsProxy> {
-  const { clock, random, registry, hosts, options } = parts;
+export async function startSocketsProxy(deps: SocketsProxyDeps): Promise<SocketsProxy> {
+  const { clock, random, registry, hosts, options } = deps;
   const { settings, etcd, prefix, onProxied } = options;
-  const linkOf = (from: string, to: string, readsGrpc = false) => {
+  const addLink = (from: string, to: string, readsGrpc = false) => {
     const link = new Link({ name: { from, to }, clock, random, readsGrpc });
     registry.add(link);
     return link;
   };
   const backends = await Promise.all(hosts.map((host) => host.machine.openToProxy()));
-  const etcdRelay = etcd && (await relayEtcd(etcd, linkOf));
+  const etcdRelay = etcd && (await relayEtcd(etcd, addLink));
   const client = etcd && connectEtcd(etcd, etcdRelay, clock);
   const free = { host: loopback, port: 0 };
   const relays: Relay[] = [];
@@ -65,9 +64,9 @@ export async function startSocketsProxy(parts: SocketsProxyParts): Promise<Socke
     await proxy.stop();
     client?.close();
   };
-  const clientLink = linkOf("client", "proxy");
-  const open = async (port: number | undefined, inside: string | undefined) => {
-    const to = addressOf(inside);
+  const clientLink = addLink("client", "proxy");
+  const open = async (port: number | undefined, upstream: string | undefined) => {
+    const to = requireAddress(upstream);
     const listen = { host: loopback, port: port ?? 0 };
     const relay = await clientLink.startRelay({ listen, to: () => to });
     relays.push(relay);
@@ -82,7 +81,7 @@ export async function startSocketsProxy(parts: SocketsProxyParts): Promise<Socke
       restAddress,
       adminAddress: proxy.adminAddress ?? null,
       etcdRelay,
-      // The certificate behind it depends on the current leader.
+      // Skip verification, because the certificate depends on which node leads.
       connect: () => createRpcClient(grpcAddress, { insecureSkipVerify: true }),
       stop,
     };
@@ -92,14 +91,14 @@ export async function startSocketsProxy(parts: SocketsProxyParts): Promise<Socke
   }
 }
 
-/** A certificate is for a name: if it is verified, there can be no relay in between. */
+/** Starts a relay in front of etcd, unless TLS verification would reject the relay's address. */
 async function relayEtcd(
   { address, isTls, insecureSkipVerify }: EtcdEndpoint,
-  linkOf: (from: string, to: string, readsGrpc: boolean) => Link,
+  addLink: (from: string, to: string, readsGrpc: boolean) => Link,
 ): Promise<Relay | undefined> {
   if (isTls && !insecureSkipVerify) return undefined;
-  const to = addressOf(address);
-  return linkOf("proxy", "etcd", !isTls).startRelay({ to: () => to });
+  const to = requireAddress(address);
+  return addLink("proxy", "etcd", !isTls).startRelay({ to: () => to });
 }
 
 function connectEtcd(
@@ -115,8 +114,8 @@ function connectEtcd(
   });
 }
 
-function addressOf(text: string | undefined): SocketAddress {
+function requireAddress(text: string | undefined): SocketAddress {
   const address = parseAddress(text ?? "");
-  if (address === undefined) throw new Error(`"${text}" is no HOST:PORT`);
+  if (address === undefined) throw new Error(`"${text}" is not in the form HOST:PORT`);
   return address;
 }

@@ -3,25 +3,25 @@ import type { FaultSpec } from "../../faults/fault-table.ts";
 import type { NodeStatus } from "../node-status.ts";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";
+import { type ChannelBalances, nextChannels } from "./ledger-events.ts";
 import { type MemberState, nextMembers } from "./member-state.ts";
-import { type ChannelBalances, nextChannels } from "./money-event.ts";
 
 /** A node at one moment. */
 export interface NodeState {
   readonly name: string;
   readonly status: NodeStatus;
-  /** null when no process runs. */
+  /** The wallet state, or null if the process is not running. */
   readonly state: WalletState | null;
-  /** Whether it has won the election and its process runs; its key may be gone. */
+  /** Whether the node is running and has won the election. Its key may already have expired. */
   readonly isElected: boolean;
   readonly isPaused: boolean;
-  /** The member of etcd that it talks to; undefined when there is one etcd. */
+  /** The etcd member that the node connects to. Undefined with a single-member etcd. */
   readonly member?: string;
   /** The lease of its last campaign, in hexadecimal. */
   readonly lease: string | null;
-  /** Whether etcd has deleted the key of that campaign because its lease had run out. */
+  /** Whether the key of that campaign was deleted because its lease expired. */
   readonly hasLostKey?: boolean;
-  /** Why its last process ended, as lnd put it. */
+  /** The exit code and message of the node's last process. */
   readonly exit: { readonly code: number; readonly message?: string } | null;
 }
 
@@ -45,7 +45,7 @@ export interface WindowState {
   readonly sinceMs: number;
 }
 
-/** A payment under way at one moment. */
+/** An in-flight payment. */
 export interface PaymentState {
   readonly payment: string;
   readonly from: string;
@@ -53,7 +53,7 @@ export interface PaymentState {
   readonly satoshis: number;
 }
 
-/** A cluster at one moment, as its events tell it. */
+/** A cluster's state at one moment, derived from its events. */
 export interface ClusterState {
   /** The last event that it includes; 0 before the first one. */
   readonly seq: number;
@@ -61,24 +61,24 @@ export interface ClusterState {
   readonly nodes: readonly NodeState[];
   /** The election's keys, oldest first: the first one leads. */
   readonly queue: readonly KeyState[];
-  /** Whether events tell when a key is put into etcd: since revision 3 of simulations. */
+  /** Whether the timeline has `queued` events. Recordings before simulation revision 3 do not. */
   readonly hasQueuedEvents: boolean;
   readonly isEtcdRunning: boolean;
   /** The members of etcd; empty when there is only one. */
   readonly members: readonly MemberState[];
   readonly faults: readonly FaultState[];
   readonly windows: readonly WindowState[];
-  /** The node that gets the proxy's traffic, null for none; undefined when there is no proxy. */
+  /** The node that the proxy routes to, or null if there is none. Undefined without a proxy. */
   readonly proxyTarget: string | null | undefined;
-  /** The nodes that a readiness probe found ready; undefined while nothing probes. */
+  /** The nodes whose readiness probe passes. Undefined if there are no probes. */
   readonly ready: readonly string[] | undefined;
-  /** Payments that are under way, the oldest first. */
+  /** The in-flight payments, oldest first. */
   readonly payments: readonly PaymentState[];
   /** The channels that are not closed, the oldest first. */
   readonly channels: readonly ChannelBalances[];
 }
 
-/** The cluster before anything happened, with these nodes. */
+/** Returns the state before the first event, with the given nodes stopped. */
 export function initialState(nodes: readonly string[] = []): ClusterState {
   return {
     seq: 0,
@@ -96,18 +96,18 @@ export function initialState(nodes: readonly string[] = []): ClusterState {
   };
 }
 
-/** The cluster after one more event. */
+/** Returns the state after applying `event`. */
 export function nextState(before: ClusterState, event: TimelineEvent): ClusterState {
-  return { ...before, ...changesOf(before, event), seq: event.seq };
+  return { ...before, ...getChanges(before, event), seq: event.seq };
 }
 
-/** The place of a node's key in the queue, from 1 on; 0 without a key. */
+/** Returns the node's one-based position in the election queue, or 0 if it has no key. */
 export function placeOf({ lease }: NodeState, { queue }: ClusterState): number {
   return queue.findIndex((key) => key.lease === lease) + 1;
 }
 
-/** What an event changes. */
-function changesOf(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
+/** Returns the fields that `event` changes. */
+function getChanges(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
   const { faults, queue, windows } = before;
   switch (event.kind) {
     case "etcdStarted":
@@ -155,7 +155,7 @@ function changesOf(before: ClusterState, event: TimelineEvent): Partial<ClusterS
     case "campaigning": {
       const { lease, node } = event;
       const nodes = changeNode(before, node, { lease, hasLostKey: false });
-      // Old recordings have no other sign of a key.
+      // Old recordings have no `queued` events, so add the key here.
       return before.hasQueuedEvents ? { nodes } : { nodes, queue: [...queue, { lease, node }] };
     }
     case "resigned": {
@@ -163,11 +163,11 @@ function changesOf(before: ClusterState, event: TimelineEvent): Partial<ClusterS
       return { queue: queue.filter(({ lease }) => lease !== node?.lease) };
     }
     default:
-      return "node" in event ? processChange(before, event) : moneyChange(before, event);
+      return "node" in event ? getProcessChanges(before, event) : getLedgerChanges(before, event);
   }
 }
 
-function moneyChange(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
+function getLedgerChanges(before: ClusterState, event: TimelineEvent): Partial<ClusterState> {
   switch (event.kind) {
     case "paymentSent": {
       const { payment, from, to, satoshis } = event;
@@ -183,8 +183,8 @@ function moneyChange(before: ClusterState, event: TimelineEvent): Partial<Cluste
   }
 }
 
-/** An event of a node's process. */
-function processChange(
+/** Returns the changes caused by an event of a node's process. */
+function getProcessChanges(
   before: ClusterState,
   event: Extract<TimelineEvent, { readonly node: string }>,
 ): Partial<ClusterState> {
@@ -227,7 +227,9 @@ function processChange(
   }
 }
 
-/** A window of leaders without a key is open for each node; the others are open once. */
+/**
+ * `leaderWithoutKey` windows are tracked per node. The other kinds have at most one open window.
+ */
 function isSameWindow(
   open: WindowState,
   closed: { readonly window: WindowName; readonly nodes: readonly string[] },

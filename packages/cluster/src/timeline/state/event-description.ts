@@ -1,9 +1,12 @@
-/** An event in words, and how much it matters. */
+/** A human-readable description of an event, and how to highlight it. */
 export interface EventWords {
-  /** Without the node's name, which stands before it. */
+  /** The description, without the node's name. */
   readonly words: string;
   readonly tone: EventTone;
 }
 
-/** `lead` is about who leads, `good` a node that serves, `bad` a fault or harm, `dim` a detail. */
+/**
+ * The highlight: `lead` for leadership changes, `good` for successes, `bad` for faults and
+ * failures, `dim` for details.
+ */
 export type EventTone = "plain" | "lead" | "good" | "bad" | "dim";

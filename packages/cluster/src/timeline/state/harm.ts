@@ -2,27 +2,29 @@ import type { TimelineEvent } from "../timeline-event.ts";
 import { type ClusterState, initialState, nextState, placeOf } from "./cluster-state.ts";
 import { ServiceMeter } from "./service-meter.ts";
 
-/** The three ways in which an incident harms, in words. */
+/** Labels for the three kinds of impact that an incident can have. */
 export const harmWords = {
   noInvoiceMs: "No invoice gets through",
   twoLeadersMs: "Two nodes lead",
   wrongTrafficMs: "Customers are sent to a wrong node",
 } as const;
 
-/** One of them. */
+/** A kind of impact. */
 export type HarmKind = keyof typeof harmWords;
 
-/** In the order in which they are shown. */
+/** The kinds of impact, in display order. */
 export const harmKinds = Object.keys(harmWords) as readonly HarmKind[];
 
-/** The longest stretch of each kind; Infinity for one that did not end. */
+/**
+ * The longest period of each kind of impact, in milliseconds. Infinity means that it never ended.
+ */
 export type Harm = Readonly<Record<HarmKind, number>>;
 
 function harmBy(measure: (kind: HarmKind) => number): Harm {
   return Object.fromEntries(harmKinds.map((kind) => [kind, measure(kind)])) as Harm;
 }
 
-/** The worst of several runs, each kind on its own. */
+/** Returns the maximum of each kind of impact over several runs. */
 export function worstHarm(runs: readonly { readonly harm: Harm }[]): Harm {
   return harmBy((kind) => Math.max(0, ...runs.map(({ harm }) => harm[kind])));
 }
@@ -32,7 +34,7 @@ interface Period {
   toMs: number | undefined;
 }
 
-/** Measures the harm in a timeline, event by event. */
+/** Measures an incident's impact from timeline events. */
 export class HarmMeter {
   readonly #service = new ServiceMeter();
   readonly #twoLeaders: Period[] = [];
@@ -47,34 +49,40 @@ export class HarmMeter {
     track(this.#wrongTraffic, hasWrongTraffic(this.#state), event.atMs);
   }
 
-  /** Whether one node leads with its key, and gets all traffic. */
+  /** Whether exactly one node leads, holds its key, and receives all traffic. */
   get isHealthy(): boolean {
     return this.#state.windows.length === 0 && !hasWrongTraffic(this.#state);
   }
 
-  /** The harm up to `endMs`. What has lasted for `endlessMs` by then, and still does, is taken to never end. */
+  /**
+   * Returns the impact up to `endMs`. A period that is still open after `endlessMs` is reported as
+   * Infinity.
+   */
   harm(endMs: number, endlessMs: number): Harm {
-    const stretches = {
+    const periods = {
       noInvoiceMs: this.#service.outages,
       twoLeadersMs: this.#twoLeaders,
       wrongTrafficMs: this.#wrongTraffic,
     };
-    const lengthOf = ({ fromMs, toMs }: Period) => {
+    const durationMs = ({ fromMs, toMs }: Period) => {
       const isEndless = toMs === undefined && endMs - fromMs >= endlessMs;
       return isEndless ? Number.POSITIVE_INFINITY : Math.round((toMs ?? endMs) - fromMs);
     };
-    return harmBy((kind) => Math.max(0, ...stretches[kind].map(lengthOf)));
+    return harmBy((kind) => Math.max(0, ...periods[kind].map(durationMs)));
   }
 }
 
-function track(stretches: Period[], isOn: boolean, atMs: number): void {
-  const last = stretches.at(-1);
+function track(periods: Period[], isOn: boolean, atMs: number): void {
+  const last = periods.at(-1);
   const wasOn = last !== undefined && last.toMs === undefined;
-  if (isOn && !wasOn) stretches.push({ fromMs: atMs, toMs: undefined });
+  if (isOn && !wasOn) periods.push({ fromMs: atMs, toMs: undefined });
   else if (wasOn && !isOn) last.toMs = atMs;
 }
 
-/** Whether the proxy, or else the probes, send clients to a node that is down, frozen, waiting or deposed. */
+/**
+ * Returns true if the proxy (or, without one, the readiness probes) routes clients to a node that
+ * is down, paused, on standby or deposed.
+ */
 function hasWrongTraffic(state: ClusterState): boolean {
   const targets = state.proxyTarget === undefined ? (state.ready ?? []) : [state.proxyTarget];
   return state.nodes.some(

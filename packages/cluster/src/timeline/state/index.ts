@@ -1,4 +1,9 @@
-/** The state of a cluster at any moment of its timeline, from the events alone. */
+/**
+ * Reconstructs a cluster's state at any point of its timeline, from the events alone.
+ *
+ * @example
+ * const state = stateAt(parseTimeline(text, "run.jsonl").events, 30_000);
+ */
 
 export type { WalletState } from "@leaderlab/lnd-sim";
 export type { FaultSpec } from "../../faults/fault-table.ts";
@@ -21,10 +26,10 @@ export {
   type WindowState,
 } from "./cluster-state.ts";
 export { countFirst } from "./count-first.ts";
+export { eventWords } from "./describe-event.ts";
 export type { EventTone, EventWords } from "./event-description.ts";
-export { eventWords } from "./event-words.ts";
 export { type Harm, type HarmKind, harmKinds, harmWords, worstHarm } from "./harm.ts";
+export { type ChannelBalances, formatSatoshis } from "./ledger-events.ts";
 export { leadingMember, type MemberState } from "./member-state.ts";
-export { type ChannelBalances, formatSatoshis } from "./money-event.ts";
 export { measureService, type Outage, ServiceMeter } from "./service-meter.ts";
 export { StateHistory, stateAt } from "./state-history.ts";

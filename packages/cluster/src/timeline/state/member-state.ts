@@ -2,28 +2,28 @@ import type { MemberEvent } from "../timeline-event.ts";
 
 /** A member of the lab's etcd at one moment. */
 export interface MemberState {
-  /** `etcd-2` */
+  /** The member's name, such as `etcd-2`. */
   readonly name: string;
   readonly isRunning: boolean;
   readonly isPaused: boolean;
-  /** The member that leads, as this one knows it; null when it knows none, and while it does not run. */
+  /** The leader according to this member. Null if it knows of none or is not running. */
   readonly leader: string | null;
-  /** The number of the election that it knows last. */
+  /** The latest raft term that this member has seen. */
   readonly term: number;
 }
 
-/** The members after one more event. */
+/** Returns the members' states after applying `event`. */
 export function nextMembers(
   members: readonly MemberState[],
   event: MemberEvent,
 ): readonly MemberState[] {
   const index = members.findIndex(({ name }) => name === event.member);
   const before = members[index] ?? { name: event.member, ...stopped, term: 0 };
-  const after = { ...before, ...changesOf(event) };
+  const after = { ...before, ...getChanges(event) };
   return index < 0 ? [...members, after] : members.with(index, after);
 }
 
-/** The member that leads; two may believe it for a moment, and then the newer election is right. */
+/** Returns etcd's leader. If two members briefly both claim to lead, the higher term wins. */
 export function leadingMember(members: readonly MemberState[]): MemberState | undefined {
   return members
     .filter(({ name, leader, isPaused }) => leader === name && !isPaused)
@@ -32,7 +32,7 @@ export function leadingMember(members: readonly MemberState[]): MemberState | un
 
 const stopped = { isRunning: false, isPaused: false, leader: null } as const;
 
-function changesOf(event: MemberEvent): Partial<MemberState> {
+function getChanges(event: MemberEvent): Partial<MemberState> {
   switch (event.kind) {
     case "memberStarted":
       return { isRunning: true };

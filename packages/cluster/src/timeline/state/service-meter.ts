@@ -4,15 +4,15 @@ import { countFirst } from "./count-first.ts";
 /** The result of one invoice. */
 type InvoiceEvent = Extract<TimelineEvent, { kind: "invoiceAdded" | "invoiceFailed" }>;
 
-/** A time in which no invoice got through. */
+/** A period in which no invoice succeeded. */
 export interface Outage {
-  /** The last success before it; `failedMs` if there was none. */
+  /** The time of the last success before the outage, or `failedMs` if there was none. */
   readonly fromMs: number;
   /** When the first invoice that failed or hung was sent. */
   readonly failedMs: number;
   /** That invoice's result. */
   readonly first: InvoiceEvent;
-  /** The next success; undefined while the outage lasts. */
+  /** The time of the next success. Undefined while the outage is ongoing. */
   readonly toMs: number | undefined;
 }
 
@@ -20,9 +20,9 @@ export interface Outage {
 const startupMs = 20_000;
 
 /**
- * Measures service as customers feel it. An outage lasts from one successful invoice to the next, if one failed or hung
- * in between. What the nodes report does not count: a leader that is cut off from its database is still
- * SERVER_ACTIVE.
+ * Measures availability as clients experience it. An outage lasts from one successful invoice to
+ * the next, if any failed or hung in between. The nodes' own states are ignored, because a leader
+ * that is cut off from its database still reports SERVER_ACTIVE.
  */
 export class ServiceMeter {
   readonly #outages: Outage[] = [];
@@ -31,17 +31,17 @@ export class ServiceMeter {
   #failure: InvoiceEvent | undefined;
   #hasServed = false;
 
-  /** Oldest first. */
+  /** The outages so far, oldest first. */
   get outages(): readonly Outage[] {
     return this.#outages;
   }
 
-  /** Whether any invoice got through. */
+  /** Whether any invoice has succeeded. */
   get hasServed(): boolean {
     return this.#hasServed;
   }
 
-  /** Takes the next event of a timeline. */
+  /** Processes the next timeline event. */
   add(event: TimelineEvent): void {
     if (event.kind === "invoiceFailed") this.#fail(event);
     else if (event.kind === "invoiceAdded") {
@@ -55,25 +55,25 @@ export class ServiceMeter {
     }
   }
 
-  /** The outage that a customer is in at a moment. */
+  /** Returns the outage in progress at `atMs`, if any. */
   at(atMs: number): Outage | undefined {
     const last = this.#outages[this.#countUntil(atMs) - 1];
     return last !== undefined && lastsBeyond(last, atMs) ? last : undefined;
   }
 
-  /** The outages up to a moment; one that ends later is still open. */
+  /** Returns the outages up to `atMs`. One that ends later is returned as ongoing. */
   until(atMs: number): readonly Outage[] {
     return this.#outages
       .slice(0, this.#countUntil(atMs))
       .map((outage) => (lastsBeyond(outage, atMs) ? { ...outage, toMs: undefined } : outage));
   }
 
-  /** The longest outage of a run that ends at `endMs`; 0 without one. */
+  /**
+   * Returns the duration of the longest outage in a run that ends at `endMs`, or 0 if there was
+   * none.
+   */
   longestMs(endMs: number): number {
-    return this.#outages.reduce(
-      (most, { fromMs, toMs = endMs }) => Math.max(most, toMs - fromMs),
-      0,
-    );
+    return this.#outages.reduce((max, { fromMs, toMs = endMs }) => Math.max(max, toMs - fromMs), 0);
   }
 
   #countUntil(atMs: number): number {
@@ -85,7 +85,8 @@ export class ServiceMeter {
     const first = this.#failure;
     if (this.#outages.at(-1)?.first === first) return;
     const failedMs = Math.max(first.atMs - (first.hungMs ?? 0), this.#lastSuccessMs ?? 0);
-    // Dry runs begin whenever a page is opened, not with the cluster.
+    // Ignore failures during startup. Dry runs are exempt, since they start whenever a page is
+    // opened.
     if (!this.#hasServed && !event.isDryRun && event.atMs - failedMs < startupMs) return;
     this.#outages.push({
       fromMs: this.#lastSuccessMs ?? failedMs,
@@ -107,7 +108,7 @@ function lastsBeyond({ toMs }: Outage, atMs: number): boolean {
   return toMs === undefined || toMs > atMs;
 }
 
-/** The service in a whole timeline. */
+/** Measures availability over a whole timeline. */
 export function measureService(events: Iterable<TimelineEvent>): ServiceMeter {
   const meter = new ServiceMeter();
   for (const event of events) meter.add(event);

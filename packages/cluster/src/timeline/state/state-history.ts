@@ -2,12 +2,12 @@ import type { TimelineEvent } from "../timeline-event.ts";
 import { type ClusterState, initialState, nextState } from "./cluster-state.ts";
 import { countFirst } from "./count-first.ts";
 
-/** A state is kept after each of this many events; the ones between are computed when they are asked for. */
+/** The interval between stored states. States in between are computed on demand. */
 const eventsPerCheckpoint = 200;
 
 /**
- * The state of a cluster at every moment of its timeline. Any moment costs at most `eventsPerCheckpoint` events, however
- * long the timeline is.
+ * Gives random access to a cluster's state along its timeline. A lookup replays at most
+ * `eventsPerCheckpoint` events, however long the timeline is.
  */
 export class StateHistory {
   readonly #events: TimelineEvent[] = [];
@@ -40,12 +40,12 @@ export class StateHistory {
     if (this.#events.length % eventsPerCheckpoint === 0) this.#checkpoints.push(this.#last);
   }
 
-  /** The number of events up to a time, those at that time included. */
+  /** Returns the number of events at or before `atMs`. */
   countUntil(atMs: number): number {
     return countFirst(this.#events, (event) => event.atMs <= atMs);
   }
 
-  /** The state after the first events. */
+  /** Returns the state after the first `count` events. */
   after(count: number): ClusterState {
     if (count >= this.#events.length) return this.#last;
     const index = Math.floor(count / eventsPerCheckpoint);
@@ -53,13 +53,13 @@ export class StateHistory {
     return rest.reduce(nextState, this.#checkpoints[index] as ClusterState);
   }
 
-  /** The state at a time. */
+  /** Returns the state at `atMs`. */
   at(atMs: number): ClusterState {
     return this.after(this.countUntil(atMs));
   }
 }
 
-/** The state of a cluster at a time, from its events alone. */
+/** Returns a cluster's state at `atMs`, derived from its events. */
 export function stateAt(events: readonly TimelineEvent[], atMs: number): ClusterState {
   return new StateHistory(events).at(atMs);
 }

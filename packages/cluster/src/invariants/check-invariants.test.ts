@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import { createEtcd, type Etcd, type WatchResponse } from "@leaderlab/etcd-core";
 import { createTimeline } from "../timeline/timeline.ts";
+import { checkInvariants } from "./check-invariants.ts";
 import type { Contender } from "./election-checker.ts";
-import { watchInvariants } from "./watch-invariants.ts";
 
 interface Lab {
   readonly wrapCore: (core: Etcd) => Etcd;
@@ -15,7 +15,7 @@ interface Lab {
 
 function lab(...nodes: readonly (Contender & { readonly isResigning: boolean })[]): Lab {
   const timeline = createTimeline(createVirtualClock());
-  const wrapCore = watchInvariants({ timeline, prefix: "leader", nodes: () => nodes });
+  const wrapCore = checkInvariants({ timeline, prefix: "leader", nodes: () => nodes });
   const broken = () =>
     timeline.events.flatMap((event) => (event.kind === "violation" ? [event.invariant] : []));
   return { wrapCore, timeline, broken };

@@ -1,6 +1,6 @@
 import type { RequestHandler } from "express";
 
-/** What the page may load, and which sites may embed it: only its own files, and none. */
+/** The Content Security Policy: the page may load only its own files and may not be embedded. */
 const policy = [
   "default-src 'none'",
   "script-src 'self'",
@@ -13,8 +13,11 @@ const policy = [
   "frame-ancestors 'none'",
 ].join("; ");
 
-/** Sends the policy as a header with every response: `frame-ancestors` has no effect in a page's markup. */
-export const protectPage: RequestHandler = (_request, response, next) => {
+/**
+ * Sets the security headers. The policy must be a header, because `frame-ancestors` is ignored in a
+ * meta tag.
+ */
+export const securityHeaders: RequestHandler = (_request, response, next) => {
   response.setHeader("Content-Security-Policy", policy);
   response.setHeader("X-Content-Type-Options", "nosniff");
   next();

@@ -1,8 +1,8 @@
 import { isFromForeignSite } from "@leaderlab/cluster";
 import type { RequestHandler } from "express";
 
-/** Accepts browser requests only from our own page; `host` is the address that the server listens on. */
-export function refuseForeignSites(host: string): RequestHandler {
+/** Rejects cross-site browser requests. `host` is the address that the server listens on. */
+export function rejectCrossSite(host: string): RequestHandler {
   return (request, response, next) => {
     if (isFromForeignSite(request.headers, host))
       response.status(403).json({ error: "this page refuses requests from other sites" });

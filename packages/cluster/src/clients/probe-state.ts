@@ -4,27 +4,26 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
 
-/** Whether a probe succeeds in a state. */
-export type JudgeState = (state: WalletState) => boolean;
+/** Returns true if a probe passes in the given state. */
+export type StatePredicate = (state: WalletState) => boolean;
 
-/** How a node is asked. */
-export interface AskStateOptions {
+export interface ProbeStateOptions {
   readonly clock: Clock;
-  readonly accepts: JudgeState;
+  readonly accepts: StatePredicate;
   readonly timeoutMs: number;
   readonly stopping: AbortController;
 }
 
-/** Asks a node for its state once; a node that does not answer in time fails the probe. */
-export async function askState(
+/** Calls GetState once and returns whether the probe passes. A timeout counts as a failure. */
+export async function probeState(
   node: ClusterNode,
-  { clock, accepts, timeoutMs, stopping }: AskStateOptions,
+  { clock, accepts, timeoutMs, stopping }: ProbeStateOptions,
 ): Promise<boolean> {
-  const late = new AbortController();
-  const timer = clock.setTimer(timeoutMs, () => late.abort());
+  const timeout = new AbortController();
+  const timer = clock.setTimer(timeoutMs, () => timeout.abort());
   const client = node.connect();
   try {
-    const signal = AbortSignal.any([late.signal, stopping.signal]);
+    const signal = AbortSignal.any([timeout.signal, stopping.signal]);
     const { state } = await client.unary(lnd.state.methods.GetState, {}, { signal });
     return accepts(state as WalletState);
   } catch (error) {

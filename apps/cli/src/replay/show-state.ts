@@ -5,11 +5,11 @@ import type { Ending, Terminal } from "../terminal/terminal.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
 import { isFileProblem } from "./is-file-problem.ts";
 
-/** The largest recording that is read whole. */
+/** Size limit for the recording, which is loaded into memory. */
 const maxBytes = 256 * 1024 * 1024;
 
-/** Prints the cluster as it was at a moment of a recording. */
-export function showMoment(path: string, atMs: number, terminal: Terminal): Ending {
+/** Prints the cluster's state at time `atMs` of a recording. */
+export function showState(path: string, atMs: number, terminal: Terminal): Ending {
   try {
     const { events } = parseTimeline(decodeText(readFile(path, maxBytes)), path);
     const history = new StateHistory(events);
@@ -32,14 +32,14 @@ function describeState(state: ClusterState, atMs: number): readonly string[] {
     ...(state.isEtcdRunning ? [] : ["  etcd is down"]),
     ...state.faults.map(({ spec }) => `  ${describeFault(spec)}`),
     ...state.windows.map(({ window, nodes, sinceMs }) => {
-      const lasts = `for ${((atMs - sinceMs) / 1000).toFixed(2)} s`;
-      return `  ${[window, ...nodes].join(" ")} ${lasts}`;
+      const duration = `for ${((atMs - sinceMs) / 1000).toFixed(2)} s`;
+      return `  ${[window, ...nodes].join(" ")} ${duration}`;
     }),
   ];
 }
 
 function describeNode(node: NodeState, state: ClusterState): string {
-  const place = placeOf(node, state);
-  const key = place === 0 ? "no key in etcd" : `key ${place} of ${state.queue.length}`;
+  const position = placeOf(node, state);
+  const key = position === 0 ? "no key in etcd" : `key ${position} of ${state.queue.length}`;
   return [node.state ?? node.status, ...(node.isPaused ? ["paused"] : []), key].join(", ");
 }

@@ -1,31 +1,34 @@
 /** A channel at one moment. Names are those of peers, or `lnd` for the cluster; amounts are satoshis. */
 export interface ChannelBalances {
-  /** `TXID:INDEX` */
+  /** The funding outpoint, as `TXID:INDEX`. */
   readonly channelPoint: string;
   readonly status: "pending" | "open" | "closing" | "closed";
   /** The side that opened it. */
   readonly from: string;
   readonly to: string;
-  /** What the other three amounts leave of it is kept for the closing transaction. */
+  /**
+   * The channel's size. The part not covered by the three amounts below is reserved for the closing
+   * fee.
+   */
   readonly capacity: number;
   readonly fromBalance: number;
   readonly toBalance: number;
-  /** Locked in payments that are under way. */
+  /** The amount locked in in-flight payments. */
   readonly inFlight: number;
 }
 
-/** What happens on the lab's chain and in its channels: see `watchLedger`. */
-export type MoneyEvent =
-  /** A payment is under way, and stays so while its payee holds it. */
+/** Chain, channel and payment events. See `watchLedger`. */
+export type LedgerTimelineEvent =
+  /** A payment started. It stays in flight while the payee holds it. */
   | {
       readonly kind: "paymentSent";
-      /** Its hash. */
+      /** The payment hash. */
       readonly payment: string;
       readonly from: string;
       readonly to: string;
       readonly satoshis: number;
     }
-  /** One attempt or one part of it takes a route: the nodes from the payer to the payee. */
+  /** One attempt or part of a payment took this route, listed from payer to payee. */
   | {
       readonly kind: "paymentRouted";
       readonly payment: string;
@@ -34,13 +37,16 @@ export type MoneyEvent =
       readonly feeMsat: number;
     }
   | { readonly kind: "paymentEnded"; readonly payment: string; readonly isSettled: boolean }
-  /** A channel can be used from now on. */
+  /** A channel became usable. */
   | ({ readonly kind: "channelOpened" } & ChannelBalances)
-  /** Any other change of its status or its balances. */
+  /** A channel's status or balances changed in any other way. */
   | ({ readonly kind: "channelChanged" } & ChannelBalances)
-  /** A channel begins to close. */
+  /** A channel began to close. */
   | { readonly kind: "channelClosed"; readonly by: string; readonly isForced: boolean }
-  /** `height` is that of the last one; `transactions` counts those that they confirm, without their rewards. */
+  /**
+   * Blocks were mined. `height` is that of the last block, and `transactions` excludes coinbase
+   * transactions.
+   */
   | {
       readonly kind: "blocksMined";
       readonly blocks: number;
@@ -48,14 +54,14 @@ export type MoneyEvent =
       readonly transactions: number;
     };
 
-/** `1,000,000` */
+/** Formats an amount with thousands separators, such as `1,000,000`. */
 export function formatSatoshis(amount: number): string {
   return amount.toLocaleString("en-US");
 }
 
-/** Such an event in words, and how much it matters. */
-export function moneyWords(
-  event: MoneyEvent,
+/** Returns the description and tone of a chain, channel or payment event. */
+export function describeLedgerEvent(
+  event: LedgerTimelineEvent,
 ): readonly [words: string, tone?: "good" | "bad" | "dim"] {
   switch (event.kind) {
     case "paymentSent":
@@ -84,7 +90,7 @@ export function moneyWords(
   }
 }
 
-/** The channels that are not closed, after a change of one. */
+/** Applies a channel's new state to the list, removing it if it has closed. */
 export function nextChannels(
   channels: readonly ChannelBalances[],
   { channelPoint, status, from, to, capacity, fromBalance, toBalance, inFlight }: ChannelBalances,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { EventBody, TimelineEvent } from "../timeline-event.ts";
-import { eventWords } from "./event-words.ts";
+import { eventWords } from "./describe-event.ts";
 
 /** Each event with its tone and its words. */
 function assertWords(cases: readonly (readonly [EventBody, string])[]): void {
@@ -32,11 +32,11 @@ test("the leaders of etcd, of the proxy and of the nodes are named, and so is th
   const follows = { kind: "memberFollows", member: "etcd-1", term: 4 } as const;
   const turned = { kind: "proxyTurned", from: null, why: "why" } as const;
   assertWords([
-    [{ ...follows, leader: null }, "bad: etcd-1 knows no leader of etcd"],
+    [{ ...follows, leader: null }, "bad: etcd-1 has no etcd leader"],
     [{ ...follows, leader: "etcd-1" }, "lead: etcd-1 leads etcd (term 4)"],
     [{ ...follows, leader: "etcd-2" }, "dim: etcd-1 follows etcd-2 (term 4)"],
     [{ ...turned, to: null }, "bad: the proxy refuses clients: why"],
-    [{ ...turned, to: "a" }, "lead: the proxy leads to a: why"],
+    [{ ...turned, to: "a" }, "lead: the proxy routes to a: why"],
     [
       { kind: "failover", from: "a", to: "b", durationMs: 90_250 },
       "lead: failover a → b in 90.25 s",
@@ -58,7 +58,7 @@ test("time is in milliseconds below a second, and in seconds from then on", () =
     [{ kind: "timeAdvanced", ms: 1000 }, "plain: time was advanced by 1.00 s"],
     [
       { kind: "stoodStill", durationMs: 4000 },
-      "bad: this machine and the lab's time stood still for 4.00 s",
+      "bad: the lab was suspended, and its clock paused, for 4.00 s",
     ],
   ]);
 });
@@ -73,9 +73,9 @@ test("an answer of etcd says what was read or why nothing was written, and its t
     [{ ...asked, request: "get" }, "plain: app asks etcd-2: get k"],
     [
       { ...asked, request: "get", serializable: true },
-      "plain: app asks etcd-2: get k from its own copy",
+      "plain: app asks etcd-2: get k (serializable)",
     ],
-    [{ ...get, serializable: true, value: "v" }, "good: app, get k (own copy): v"],
+    [{ ...get, serializable: true, value: "v" }, "good: app, get k (serializable): v"],
     [{ ...get, value: null, tookMs: 100 }, "good: app, get k after 0.1 s: no such key"],
     [{ ...put, tookMs: 90_000 }, "good: app, put k = v after 90.0 s: written"],
     [{ ...put, found: "w" }, "good: app, put k = v: not written, it is w"],

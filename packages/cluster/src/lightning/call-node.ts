@@ -3,8 +3,8 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 
 type CallSettings = { readonly metadata: { readonly macaroon: string } };
 
-/** Connects to a node as its admin for one request. */
-export async function askNode<T>(
+/** Connects to a node with its admin macaroon, runs `request`, and closes the connection. */
+export async function callNode<T>(
   node: LabNode,
   request: (client: RpcClient, settings: CallSettings) => Promise<T>,
 ): Promise<T> {

@@ -1,6 +1,8 @@
 import { defaultFrameBytes, flags, frameOf, frameTypes, uint32 } from "@leaderlab/rpc/http2";
 
-/** DATA frames with this payload; none if it is empty and does not end the stream. */
+/**
+ * Splits a payload into DATA frames. Returns no frames if it is empty and does not end the stream.
+ */
 export function streamFrames(stream: number, payload: Buffer, endsStream: boolean): Buffer[] {
   const frames: Buffer[] = [];
   let at = 0;
@@ -15,7 +17,7 @@ export function streamFrames(stream: number, payload: Buffer, endsStream: boolea
   return frames;
 }
 
-/** Returns flow-control credit to a sender, for a stream and the connection. */
+/** Builds the WINDOW_UPDATE frames that refund `bytes` of credit to a stream and its connection. */
 export function windowUpdates(stream: number, bytes: number): Buffer {
   const { windowUpdate: type } = frameTypes;
   return Buffer.concat([stream, 0].map((id) => frameOf({ type, stream: id }, uint32(bytes))));
