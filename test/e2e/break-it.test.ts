@@ -58,9 +58,9 @@ describe("a playground that is broken from the command line", { timeout }, () =>
   test("the invariants hold although two nodes led", async () => {
     const { said, code } = await lab.ask("invariants");
     assert.equal(code, 0);
-    assert.match(said, /^holds {4}leaseKept: a lease lasts for its TTL/m);
+    assert.match(said, /^holds {4}leaseKept: a lease lasts for its full TTL/m);
     assert.match(said, /^unknown {2}clusterRecovers: /m);
-    assert.match(said, /^overlap: [01], the longest .* s, together .* s/m);
+    assert.match(said, /^overlap: [01], longest .* s, together .* s/m);
     assert.doesNotMatch(said, /broken/);
     const report = JSON.parse((await lab.ask("invariants", "--json")).said);
     assert.equal(report.windows[0].window, "overlap");
@@ -106,7 +106,7 @@ describe("a playground that is broken from the command line", { timeout }, () =>
       [
         ["fault", "loss", "--link", "lnd-1:etcd", "--rate", "0.5"],
         1,
-        /loss is for a cluster in memory/,
+        /loss only works in a simulation/,
       ],
       [["fault", "blackhole"], 2, /link is missing.*--link, --direction/],
       [["fault", "fire"], 2, /kind is "fire"; expected one of blackhole/],

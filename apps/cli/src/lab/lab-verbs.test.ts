@@ -37,8 +37,11 @@ test("a refusal, another server and no server are each reported, with exit code 
     `cannot reach a playground at http://lab (${reason}); start one with \`leaderlab up\`, or pass its URL with --api`;
   const cases = [
     [() => Response.json({ error: "no such\nnode" }, { status: 404 }), "no such\\nnode"],
-    [() => Response.json({}, { status: 500 }), "it answered 500"],
-    [() => new Response("<html>"), "http://lab is not a leaderlab playground: it answered 200"],
+    [() => Response.json({}, { status: 500 }), "it returned HTTP 500"],
+    [
+      () => new Response("<html>"),
+      "http://lab is not a leaderlab playground: it returned HTTP 200",
+    ],
     [failing(new Error("failed", { cause: { code: "ECONNREFUSED" } })), none("ECONNREFUSED")],
     [failing(new Error("bad URL")), none("bad URL")],
   ] as const;
@@ -146,8 +149,8 @@ broken   b: B
            event 4: two leaders
 unknown  c: C
 
-overlap: 2, the longest 1.5 s, together 900.0 s
-noLeader: 2, the longest 1.5 s, together 900.0 s; open now for 0.2 s`;
+overlap: 2, longest 1.5 s, together 900.0 s
+noLeader: 2, longest 1.5 s, together 900.0 s; open now for 0.2 s`;
   await assertExchange("invariants", "GET invariants", { invariants, windows }, printed);
 });
 

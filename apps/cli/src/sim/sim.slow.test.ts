@@ -135,9 +135,9 @@ function scriptWorkers(t: TestContext) {
   const running = new Set<EventEmitter>();
   let over = new Int32Array(1);
   class Worker extends EventEmitter {
-    constructor(_code: string, { workerData }: { workerData: { over: typeof over } }) {
+    constructor(_code: string, { workerData }: { workerData: { stopFlag: typeof over } }) {
       super();
-      over = workerData.over;
+      over = workerData.stopFlag;
       running.add(this);
     }
     postMessage = ({ simulation }: { simulation: { seed: number } }) =>
@@ -209,7 +209,7 @@ test("the summary of a single seed has the spread of its failovers, and each kin
   assert.deepEqual(terminal.stdout.split("\n").slice(1, 4), [
     "  1.50 virtual hours, 9 events, timeline 0123456789abcdef",
     "  200 failovers: 1.00 s at best, 101.00 s median, 199.00 s p99, 200.00 s at worst",
-    "  overlap: 2, the longest 1.5 s, together 900.0 s",
+    "  overlap: 2, longest 1.5 s, together 900.0 s",
   ]);
 });
 

@@ -83,7 +83,10 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     response.json(cluster.invariants());
   });
   router.get("/events", (request, response) => {
-    if (watchers.size >= maxWatchers) response.status(503).json({ error: "too many clients are connected to the event stream; close one and retry" });
+    if (watchers.size >= maxWatchers)
+      response
+        .status(503)
+        .json({ error: "too many clients are connected to the event stream; close one and retry" });
     else {
       watch(cluster, clock, response, watchers);
       if (request.query["measure"] === "service") measureFor(response);

@@ -56,24 +56,9 @@ export function collectMetrics(cluster: Cluster): () => string {
         time.speed,
       ),
       singleMetric("counter", "elections_total", "How often a node was elected.", counts.elected),
-      singleMetric(
-        "counter",
-        "failovers_total",
-        "Completed failovers.",
-        counts.failover,
-      ),
-      singleMetric(
-        "counter",
-        "failover_seconds_total",
-        "Total failover time.",
-        failoverMs / 1000,
-      ),
-      singleMetric(
-        "counter",
-        "violations_total",
-        "Invariant violations.",
-        counts.violation,
-      ),
+      singleMetric("counter", "failovers_total", "Completed failovers.", counts.failover),
+      singleMetric("counter", "failover_seconds_total", "Total failover time.", failoverMs / 1000),
+      singleMetric("counter", "violations_total", "Invariant violations.", counts.violation),
     ];
     return renderMetrics(families.map((one) => ({ ...one, name: `leaderlab_${one.name}` })));
   };

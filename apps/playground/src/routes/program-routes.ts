@@ -26,7 +26,8 @@ export function programRoutes(cluster: Cluster): Router {
   });
   router.delete("/programs/:name", async (request, response) => {
     const link = open.get(request.params.name);
-    if (link === undefined) throw new NotFoundError(`there is no program named ${request.params.name}`);
+    if (link === undefined)
+      throw new NotFoundError(`there is no program named ${request.params.name}`);
     open.delete(link.name);
     await link.close();
     response.json(all());

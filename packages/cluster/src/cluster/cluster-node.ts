@@ -257,7 +257,7 @@ export class ClusterNode {
    */
   shiftClock(byMs: number): void {
     const { clock } = this.#deps.host;
- clock.skewMs = (clock.skewMs ?? 0) + byMs;
+    clock.skewMs = (clock.skewMs ?? 0) + byMs;
   }
 
   /** How much faster the node's clock runs than the cluster's, in parts per million. */

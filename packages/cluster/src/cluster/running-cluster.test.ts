@@ -140,10 +140,13 @@ test("a cluster stops its nodes, whatever is frozen, cut or down, and reports ch
 test("etcd stops and starts once however often it is asked, and not before its old process has ended", async () => {
   await using cluster = await withoutNodes(1);
   const { etcd } = cluster;
-  assert.throws(() => etcd.store, /etcd shows no keys/);
+  assert.throws(() => etcd.store, /keys are not available/);
   assert.throws(() => etcd.member("etcd-1"), /there is no etcd-1: this etcd has one member/);
-  await assert.rejects(etcd.load(""), /only an etcd of one member on real sockets/);
-  await assert.rejects(cluster.openProgramLink("app"), /a simulated cluster has no network addresses; use the sockets runtime/);
+  await assert.rejects(etcd.load(""), /requires a single-member etcd/);
+  await assert.rejects(
+    cluster.openProgramLink("app"),
+    /a simulated cluster has no network addresses; use the sockets runtime/,
+  );
   await etcd.start();
   const fault = await cluster.inject({ kind: "etcdDown", stopMs: 7000 });
   await etcd.stop();

@@ -231,7 +231,8 @@ export class RunningCluster implements Cluster {
 
   async openProgramLink(name: string): Promise<ProgramLink> {
     const opened = await this.#runtime.openProgramLink?.(name, this.#endpoints);
-    if (opened === undefined) throw new FaultError("a simulated cluster has no network addresses; use the sockets runtime");
+    if (opened === undefined)
+      throw new FaultError("a simulated cluster has no network addresses; use the sockets runtime");
     this.#programs.push(`${name}:etcd`);
     return {
       ...opened,

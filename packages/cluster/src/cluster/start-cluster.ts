@@ -86,26 +86,24 @@ export async function startClusterOn(
   } = settings;
   const { clock } = runtime;
   const timeline = createTimeline(clock);
-  const { namespace = "", electionPrefix = defaultElectionPrefix } = options;
-  const prefix = `${namespace}${electionPrefix}`;
+  const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
+  const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   let nodes: readonly ClusterNode[] = [];
   const checker = checkInvariants({ timeline, prefix, nodes: () => nodes });
-const wrapCore = (core: Etcd) => {
+  const wrapCore = (core: Etcd) => {
     options.onEtcdCore?.(core);
     return checker(wrapEtcd(core));
   };
-  const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const use = describeHistoryUse(() => nodes, sessionTtlSeconds);
   const start = { runtime, timeline, use, wrapCore, members: options.etcdMembers ?? 1 };
   const etcd = given === undefined ? await startOwnEtcd(start) : undefined;
   const endpoints = given ?? listEndpoints(etcd);
-  recordEndpoints(timeline, etcd === undefined ? endpoints : endpoints.slice(0, 1));
+  recordEndpoints(timeline, given ?? endpoints.slice(0, 1));
   const { database, postgres } = await openDatabase(timeline).catch(async (error) => {
     await etcd?.close();
     throw error;
   });
-  const { createLightning: create = async () => createLightningNetwork() } = options;
-  const lightning = options.lightning ?? (await create(clock));
+  const lightning = options.lightning ?? (await (options.createLightning ?? privateNetwork)(clock));
   const shared = { endpoints, members: etcd?.members ?? [], timeline, lightning };
   nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
     createNode(runtime, options, { ...shared, name: `lnd-${index + 1}`, index, database }),
@@ -158,7 +156,10 @@ async function startInOrder(cluster: Cluster, database: DatabaseChoice): Promise
 
 function describeHistoryUse(nodes: () => readonly ClusterNode[], ttlSeconds: number): HistoryUse {
   return {
-    keyRevisions: () => nodes().filter(({ isUp }) => isUp).flatMap(({ keyRevision }) => keyRevision || []),
+    keyRevisions: () =>
+      nodes()
+        .filter(({ isUp }) => isUp)
+        .flatMap(({ keyRevision }) => keyRevision || []),
     cutOffMs: 120_000 + 10_000 * ttlSeconds,
   };
 }
@@ -170,6 +171,8 @@ function forwardLeaseExpiries(timeline: Timeline, nodes: readonly ClusterNode[])
     nodes.find(({ name }) => name === event.node)?.noteExpired(event.lease);
   });
 }
+
+const privateNetwork = async () => createLightningNetwork();
 
 const useEtcdAsDatabase = async (): Promise<StartedDatabase> => ({
   database: { backend: "etcd" },

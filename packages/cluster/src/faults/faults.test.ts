@@ -32,8 +32,8 @@ test("an invalid fault is refused with the field and its allowed values", () => 
   refused(17, /a fault is an object, such as \{"kind"/);
   refused({}, /kind is missing; expected one of blackhole, reset, latency/);
   refused({ kind: "toString" }, /kind is "toString"; expected one of blackhole/);
-  refused({ kind: "blackhole" }, /^blackhole: link is missing; it is a string \(FROM:TO/);
-  refused({ kind: "blackhole", link: "etcd" }, /link is "etcd"; it is FROM:TO/);
+  refused({ kind: "blackhole" }, /^blackhole: link is missing; expected a string \(FROM:TO/);
+  refused({ kind: "blackhole", link: "etcd" }, /link is "etcd"; expected FROM:TO/);
   refused(
     { kind: "blackhole", link: "a:b", lnk: 1 },
     /unknown field lnk; the fields are kind, link, direction/,
@@ -42,23 +42,32 @@ test("an invalid fault is refused with the field and its allowed values", () => 
     { kind: "blackhole", link: "a:b", direction: "up" },
     /direction is "up"; expected one of both, toServer, toClient/,
   );
-  refused({ kind: "latency", link: "a:b", latencyMs: -1 }, /latencyMs is -1; it is at least 0/);
+  refused({ kind: "latency", link: "a:b", latencyMs: -1 }, /latencyMs is -1; expected at least 0/);
   refused(
     { kind: "latency", link: "a:b", latencyMs: 1e9 },
-    /latencyMs is .*; it is at most 86400000/,
+    /latencyMs is .*; expected at most 86400000/,
   );
-  refused({ kind: "reset", link: "a:b", direction: null }, /direction is null; expected one of both/);
-  refused({ kind: "rpcError", method: "Put", code: "OK" }, /code is "OK"; expected one of CANCELLED/);
-  refused({ kind: "rpcDelay", method: "Put", delayMs: 1, rate: 0 }, /rate is 0; it is more than 0/);
+  refused(
+    { kind: "reset", link: "a:b", direction: null },
+    /direction is null; expected one of both/,
+  );
+  refused(
+    { kind: "rpcError", method: "Put", code: "OK" },
+    /code is "OK"; expected one of CANCELLED/,
+  );
+  refused(
+    { kind: "rpcDelay", method: "Put", delayMs: 1, rate: 0 },
+    /rate is 0; expected more than 0/,
+  );
   refused(
     { kind: "rpcDelay", method: "Put", delayMs: 1, count: 1.5 },
-    /count is 1.5; it is a whole/,
+    /count is 1.5; expected a whole/,
   );
   refused(
     { kind: "dropKeepAlives", link: "a:b", lease: "xyz" },
-    /lease is "xyz"; it is a lease id/,
+    /lease is "xyz"; expected a lease ID/,
   );
-  refused({ kind: "pause" }, /pause: node is missing; it is a string/);
+  refused({ kind: "pause" }, /pause: node is missing; expected a string/);
 });
 
 test("a link is FROM:TO, and * matches any client", () => {
@@ -137,7 +146,7 @@ test("a fault with a duration is undone automatically, on the cluster's clock", 
   assert.deepEqual([registry.faults.length, clock.pending], [0, 0]);
   await assert.rejects(
     registry.inject({ kind: "etcdDown" }, { forMs: 0 }),
-    /forMs is 0; it is more/,
+    /forMs is 0; expected more/,
   );
 });
 
@@ -283,7 +292,7 @@ test("a fault's description has its rates in percent and its long times in secon
     [{ kind: "corrupt", link, rate: 0.123456 }, "a:b corrupts a byte in 12.35 % of its chunks"],
     [
       { kind: "reorder", link, rate: 0.123456, delayMs: 5 },
-      "a:b lets 12.35 % of its packets be overtaken, 5 ms late",
+      "a:b reorders 12.35 % of its packets, 5 ms late",
     ],
     [{ kind: "latency", link, latencyMs: 5 }, "a:b takes 5 ms longer"],
     [{ kind: "dropKeepAlives", link }, "a:b loses keep-alives"],
@@ -311,8 +320,8 @@ test("the fields of a fault have their type, whether they are required, and thei
     "jitterMs number false",
   ]);
   assert.equal(fieldsOfFault("rpcError").find(({ name }) => name === "count")?.type, "number");
-  refused({ kind: "pause", node: "" }, /it is at least 1 characters long/);
-  refused({ kind: "bandwidth", link: "a:b", bytesPerSecond: 0.5 }, /it is at least 1 /);
+  refused({ kind: "pause", node: "" }, /expected at least 1 characters/);
+  refused({ kind: "bandwidth", link: "a:b", bytesPerSecond: 0.5 }, /expected at least 1 /);
   for (const given of [null, []]) refused(given, /a fault is an object/);
 });
 
@@ -329,10 +338,10 @@ test("a fault lasts more than 0 ms and at most 30 days, and 1,000 can be active"
   const spec = { kind: "etcdDown" } as const;
   const monthMs = 30 * 24 * 3600 * 1000;
   for (const forMs of [0, monthMs + 1, Number.NaN]) {
-    await assert.rejects(board.inject(spec, { forMs }), /it is more than 0 and at most/);
+    await assert.rejects(board.inject(spec, { forMs }), /expected more than 0 and at most/);
   }
   for (const forMs of [0.5, monthMs]) await (await board.inject(spec, { forMs })).undo();
   assert.equal(clock.pending, 0);
   for (let count = 0; count < 1000; count++) await board.inject(spec);
-  await assert.rejects(board.inject(spec), /1000 faults are at work already/);
+  await assert.rejects(board.inject(spec), /1000 faults are already active/);
 });

@@ -190,10 +190,7 @@ export class EtcdChecker {
     if (this.#cause !== "expiry" || expected === undefined) return;
     const earlyMs = Math.round(expected.dueMs - this.#nowMs);
     if (earlyMs > toleranceMs) {
-      this.#report(
-        "leaseKept",
-        `${describe(record)} went ${earlyMs} ms before its lease expired`,
-      );
+      this.#report("leaseKept", `${describe(record)} went ${earlyMs} ms before its lease expired`);
     }
     this.#leases.delete(lease);
   }

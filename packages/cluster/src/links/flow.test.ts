@@ -236,7 +236,7 @@ test("a registry refuses an unknown link with the known ones, and messages of a 
   const [plain, secret] = [linkFrom("a", true), linkFrom("b", false)];
   for (const link of [plain, secret, linkFrom("c", true)]) registry.add(link);
   assert.throws(add("d"), { message: "unknown link d:etcd; there are a:etcd, b:etcd, c:etcd" });
-  const unread = { message: /^single messages of b:etcd cannot be lost/ };
+  const unread = { message: /^single messages of b:etcd cannot be dropped/ };
   assert.throws(add("*"), unread);
   assert.throws(
     () => secret.addToxic({ toxic: { readsContent: true }, direction: "both" }),

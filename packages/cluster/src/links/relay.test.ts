@@ -217,7 +217,7 @@ test("a toxic that needs message contents is refused on a link that cannot read 
   await using bench = await startRelayHarness();
   assert.throws(() => bench.inject({ kind: "dropWatchEvents" }), {
     name: "FaultError",
-    message: /does not read messages: it is under TLS/,
+    message: /cannot read messages/,
   });
 });
 

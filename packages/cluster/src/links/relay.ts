@@ -120,7 +120,9 @@ class SocketRelay implements Relay {
 
   requireReadable(): void {
     if (this.#options.readsGrpc !== true) {
-      throw new FaultError("this link cannot read messages, because it uses TLS or does not lead to etcd");
+      throw new FaultError(
+        "this link cannot read messages, because it uses TLS or does not lead to etcd",
+      );
     }
     if ([...this.#connections].every(({ canRead }) => canRead)) return;
     throw new FaultError("a connection of this link cannot be read: it uses TLS or is not HTTP/2");

@@ -49,7 +49,7 @@ test("a standalone link is cut and restored over HTTP, with the playground's API
   await refused(ask("POST", "", { ...spec, link: "a:b" }), 400, /there are client:server/);
   await refused(ask("POST", "", { ...spec, direction: "up" }), 400, /direction is "up"/);
   await refused(ask("DELETE", "/fault-7"), 404, /no active fault has the id fault-7/);
-  await refused(ask("GET", "", undefined, { Origin: "http://evil.example" }), 403, /web pages/);
+  await refused(ask("GET", "", undefined, { Origin: "http://evil.example" }), 403, /cross-site/);
 });
 
 /** A link that no client uses, with two faults. */

@@ -124,6 +124,6 @@ test("other protocols than HTTP/2 pass unchanged, and their messages cannot be l
   assert.match(await answer.text(), /"health":"true"/);
   assert.throws(
     () => bench.relay.addToxic({ toxic: faultKinds.dropKeepAlives.toxic({}), direction: "both" }),
-    /cannot be read: it speaks TLS, or no HTTP\/2/,
+    /cannot be read: it uses TLS or is not HTTP\/2/,
   );
 });

@@ -124,7 +124,7 @@ test("a simulation's time only changes when it is advanced, by one caller at a t
   assert.equal(cluster.time.mode, "virtual");
   assert.throws(() => cluster.time.setSpeed(10), /virtual time has no speed/);
   const moving = cluster.time.advance(second);
-  await assert.rejects(cluster.time.advance(second), /time is being moved already/);
+  await assert.rejects(cluster.time.advance(second), /already being advanced/);
   await moving;
   await assert.rejects(
     startCluster({ runtime: "memory", seed: 1.5 }),

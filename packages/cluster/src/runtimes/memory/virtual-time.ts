@@ -57,7 +57,9 @@ export class VirtualTime implements TimeControl {
 
   async #move(verb: string, work: () => Promise<void>): Promise<void> {
     if (this.#advancing !== undefined) {
-      throw new Error(`${verb}: the clock is already being advanced; use a timer to act during an advance`);
+      throw new Error(
+        `${verb}: the clock is already being advanced; use a timer to act during an advance`,
+      );
     }
     const moved = work();
     const clear = () => {

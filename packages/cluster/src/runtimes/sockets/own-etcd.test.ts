@@ -112,7 +112,7 @@ test("etcd keeps its port and its faults over a restart, and loads a dump only o
   const { id } = await client.grant(600);
   client.close();
   await etcd.stop();
-  await assert.rejects(cluster.inject(refusal), /etcd is down/);
+  await assert.rejects(cluster.inject(refusal), /etcd is stopped/);
   assert.equal(await accepts(program.endpoints[0]), false);
   await etcd.start();
   assert.equal(await accepts(program.endpoints[0]), true);

@@ -101,7 +101,8 @@ export class SocketsEtcd implements OwnEtcd {
   }
 
   strike(fault: RpcFault): Undo {
-    if (this.#server === undefined) throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
+    if (this.#server === undefined)
+      throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
     const injected = { fault, undo: injectInto(this.#server, fault) };
     this.#faults.add(injected);
     return () => {

@@ -191,7 +191,7 @@ test("what this cluster does not have is refused by name", { timeout }, async ()
     { kind: "dropKeepAlives", link: "client:lnd-1" },
     /messages of client:lnd-1 cannot/,
   );
-  await refused({ kind: "loss", link: "lnd-1:etcd", rate: 0.1 }, /loss is for a cluster in memory/);
+  await refused({ kind: "loss", link: "lnd-1:etcd", rate: 0.1 }, /loss only works in a simulation/);
   await refused({ kind: "pause", node: "lnd-9" }, /unknown node lnd-9; the nodes are lnd-1, lnd-2/);
   await refused(
     { kind: "rpcError", method: "Nope", code: "UNAVAILABLE" },

@@ -63,8 +63,8 @@ test("time is moved only while it is paused, by one caller, with the lab's own e
     await assert.rejects(time.advance(ms), RangeError);
   await time.advance(0);
   const moving = time.advance(10);
-  assert.throws(() => time.resume(), /being moved already/);
-  await assert.rejects(time.step(), /being moved already/);
+  assert.throws(() => time.resume(), /already being advanced/);
+  await assert.rejects(time.step(), /already being advanced/);
   await moving;
   const interrupted = time.advance(10);
   time.finishEarly();
@@ -150,8 +150,8 @@ test("a node has a link to its etcd unless a certificate's name forbids it, and 
   const plain = "--db.etcd.disabletls";
   const cases = [
     [etcd("etcd.example:2379", plain), /^readable$/],
-    [etcd("etcd.example:2379", "--db.etcd.insecure_skip_verify"), /under TLS/],
-    [etcd("localhost:2379"), /under TLS/],
+    [etcd("etcd.example:2379", "--db.etcd.insecure_skip_verify"), /uses TLS/],
+    [etcd("localhost:2379"), /uses TLS/],
     [etcd("etcd.example:2379"), /unknown link a:etcd/],
     [etcd("a.example:1,b.example:2", plain), /unknown link a:etcd/],
     [["--db.etcd.host=localhost:2379", plain], /unknown link a:etcd/],
@@ -175,7 +175,7 @@ test("a node has a link to its etcd unless a certificate's name forbids it, and 
       }
     };
     assert.match(outcomeOf("a", "etcd"), expected, flags.join(" "));
-    assert.match(outcomeOf("client", "a"), /under TLS/);
+    assert.match(outcomeOf("client", "a"), /uses TLS/);
   }
 });
 
@@ -198,7 +198,10 @@ test("a program's link needs a usable name that is free, and 100 programs can ha
   await links.open("app", []);
   await first.close();
   for (let count = 1; count < 100; count++) await links.open(`app-${count}`, []);
-  await assert.rejects(links.open("more", []), /100 programs already have a link; remove one first/);
+  await assert.rejects(
+    links.open("more", []),
+    /100 programs already have a link; remove one first/,
+  );
   assert.equal(registry.names.length, 100);
 });
 

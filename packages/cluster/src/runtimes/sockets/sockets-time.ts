@@ -54,7 +54,8 @@ export class SocketsTime implements TimeControl {
 
   setSpeed(speed: number): void {
     const clock = this.#scaled();
-    if (this.#isMoving) throw new TimeError("the clock is already being advanced; wait for that to finish");
+    if (this.#isMoving)
+      throw new TimeError("the clock is already being advanced; wait for that to finish");
     clock.setSpeed(speed);
     if (speed !== 0) this.#speedBefore = speed;
   }
@@ -79,7 +80,8 @@ export class SocketsTime implements TimeControl {
   }
 
   async advance(ms: number): Promise<void> {
-    if (!(ms >= 0 && Number.isFinite(ms))) throw new RangeError(`advance: ${ms} is not a valid duration`);
+    if (!(ms >= 0 && Number.isFinite(ms)))
+      throw new RangeError(`advance: ${ms} is not a valid duration`);
     await this.#move((clock) => clock.advance(ms, () => this.#waitForIdle()));
   }
 
@@ -101,7 +103,8 @@ export class SocketsTime implements TimeControl {
   async #move(work: (clock: ScaledClock) => Promise<void>): Promise<void> {
     const clock = this.#scaled();
     if (clock.speed !== 0) throw new TimeError("time is running: pause it first");
-    if (this.#isMoving) throw new TimeError("the clock is already being advanced; wait for that to finish");
+    if (this.#isMoving)
+      throw new TimeError("the clock is already being advanced; wait for that to finish");
     this.#isMoving = true;
     try {
       await this.#waitForIdle();
