@@ -1,3 +1,5 @@
+import { createRealClock } from "@leaderlab/clock/real";
+
 /** A family of a page of metrics, without its numbers. */
 export interface PageFamily {
   readonly name: string;
@@ -59,4 +61,26 @@ export class MetricsPage {
 export async function fetchMetrics(baseUrl: string): Promise<MetricsPage> {
   const response = await fetch(`${baseUrl}/metrics`);
   return new MetricsPage(await response.text());
+}
+
+const clock = createRealClock();
+
+/**
+ * Scrapes until `check` accepts the growth since `before`, for at most 10 s. etcd updates many
+ * metrics on other goroutines after it has responded, so one scrape can come too early.
+ */
+export async function awaitGrowth(
+  baseUrl: string,
+  before: MetricsPage,
+  check: (growth: Record<string, number>) => void,
+): Promise<void> {
+  const deadlineMs = clock.now() + 10_000;
+  for (;;) {
+    const growth = (await fetchMetrics(baseUrl)).since(before);
+    try {
+      return check(growth);
+    } catch (error) {
+      if (clock.now() > deadlineMs) throw error;
+    }
+  }
 }

@@ -5,15 +5,15 @@ import { etcd } from "@leaderlab/proto";
 import { etcdVersion, startDefaultEtcd } from "../harness/default-etcd.ts";
 import { targetName } from "../harness/etcd-target.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
-import { fetchMetrics, type MetricsPage, type PageFamily } from "./metrics-page.ts";
+import { awaitGrowth, fetchMetrics, MetricsPage, type PageFamily } from "./metrics-page.ts";
 
 const version = etcdVersion();
 const timeout = 60_000;
 const skip = version === "3.6" ? false : `the metrics are those of 3.6, this is ${version}`;
 
-/** Numbers of the machine, of time that went by and of a disk: no two servers have the same. */
+/** Series that depend on the machine, its load or its disk, and so differ between any two runs. */
 const ownNumbers =
-  /^(go|process|os|promhttp|etcd_disk|etcd_snap|etcd_debugging_(disk|snap))_|^etcd_mvcc_db_|_(bucket|sum)(\{|$)|compaction_last/;
+  /^(go|process|os|promhttp|etcd_disk|etcd_snap|etcd_debugging_(disk|snap))_|^etcd_mvcc_db_|_(bucket|sum)(\{|$)|compaction_last|^etcd_server_slow_/;
 
 /** etcd's series that ours leaves out; docs/fidelity.md has the reasons. */
 const leftOut = /^go_|^etcd_debugging_store_(reads|writes)_total$/;
@@ -227,6 +227,7 @@ const steps: Readonly<Record<string, Step>> = {
 test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, async (t) => {
   using folder = temporaryFolder();
   await using target = await startDefaultEtcd(folder.path, { signal: t.signal });
+  await awaitStartupProposals(target.baseUrl);
   const { encodeResponse } = etcd.kv.methods.Range;
   const nothing = await target.rpc.unary(etcd.kv.methods.Range, { key: Buffer.from("none") });
   const surplus = encodeResponse({ header: nothing.header ?? {} }).length - headerBytes;
@@ -235,13 +236,11 @@ test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, as
       const before = await fetchMetrics(target.baseUrl);
       const request = { method: "POST", body: JSON.stringify(body) };
       await (await fetch(`${target.baseUrl}${path}`, call && request)).text();
-      const after = await fetchMetrics(target.baseUrl);
       const reads = path === "/health" ? { etcd_mvcc_range_total: 1, [ranged()]: 1 } : {};
-      assert.deepEqual(comparable(after.since(before), surplus), {
-        ...grown,
-        ...reads,
-        ...counted(call),
-      });
+      const expected = { ...grown, ...reads, ...counted(call) };
+      await awaitGrowth(target.baseUrl, before, (actual) =>
+        assert.deepEqual(comparable(actual, surplus), expected),
+      );
     });
   }
 
@@ -269,21 +268,23 @@ test(`each number moves as etcd's does, on ${targetName}`, { skip, timeout }, as
     await messages.next();
     await target.rpc.unary(etcd.kv.methods.Put, { key: Buffer.from("w") });
     await messages.next();
-    const during = (await fetchMetrics(target.baseUrl)).since(before);
     const gauges = {
       etcd_debugging_mvcc_watch_stream_total: 1,
       etcd_debugging_mvcc_watcher_total: 1,
       etcd_debugging_mvcc_events_total: 1,
     };
-    for (const [name, grown] of Object.entries(gauges)) assert.equal(during[name], grown, name);
     const watch = 'grpc_method="Watch",grpc_service="etcdserverpb.Watch",grpc_type="bidi_stream"';
-    assert.equal(during[`grpc_server_msg_received_total{${watch}}`], 1);
-    assert.equal(during[`grpc_server_msg_sent_total{${watch}}`], 2);
+    await awaitGrowth(target.baseUrl, before, (during) => {
+      for (const [name, grown] of Object.entries(gauges)) assert.equal(during[name], grown, name);
+      assert.equal(during[`grpc_server_msg_received_total{${watch}}`], 1);
+      assert.equal(during[`grpc_server_msg_sent_total{${watch}}`], 2);
+    });
     stream.cancel();
     await assert.rejects(async () => await messages.next());
-    const after = await untilEnded(target.baseUrl, before);
-    assert.equal(after[`grpc_server_handled_total{grpc_code="Canceled",${watch}}`], 1);
-    assert.equal(after["etcd_debugging_mvcc_watch_stream_total"], undefined);
+    await awaitGrowth(target.baseUrl, before, (after) => {
+      assert.equal(after[`grpc_server_handled_total{grpc_code="Canceled",${watch}}`], 1);
+      assert.equal(after["etcd_debugging_mvcc_watch_stream_total"], undefined);
+    });
   });
 
   await t.test("the page is made of etcd's series", async () => {
@@ -361,12 +362,13 @@ function comparable(grown: Record<string, number>, surplus: number): Record<stri
   );
 }
 
-/** What has grown once the server has noticed that its client left. */
-async function untilEnded(baseUrl: string, before: MetricsPage): Promise<Record<string, number>> {
-  for (;;) {
-    const grown = (await fetchMetrics(baseUrl)).since(before);
-    if (Object.keys(grown).some((key) => key.includes('grpc_code="Canceled"'))) return grown;
-  }
+/** etcd proposes its cluster version after it starts serving. That must not count towards a step. */
+function awaitStartupProposals(baseUrl: string): Promise<void> {
+  return awaitGrowth(baseUrl, new MetricsPage(""), (values) => {
+    assert.equal(values['etcd_cluster_version{cluster_version="3.6"}'], 1);
+    assert.equal(values["etcd_server_proposals_applied_total"], 4);
+    assert.equal(values["etcd_server_proposals_committed_total"], 4);
+  });
 }
 
 /** The families of a real etcd 3.6.16; see test/data/README.md. */
