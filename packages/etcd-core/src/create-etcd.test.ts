@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { TxnRequest } from "./common/requests.ts";
 import { createEtcd } from "./create-etcd.ts";
-import type { TxnRequest } from "./requests.ts";
 import { RecordingOutbox } from "./testing/recording-outbox.ts";
 
 const one = (key: string) => ({ key, rangeEnd: "" });

@@ -1,24 +1,15 @@
+import { type Admission, createAdmission } from "./alarm/admission.ts";
 import { type Alarm, AlarmStore } from "./alarm/alarm-store.ts";
-import { Capacity, txnBytes } from "./alarm/capacity.ts";
+import { leaseCost, putCost, Quota, txnCost } from "./alarm/quota.ts";
 import { Access } from "./auth/access.ts";
 import type { Auth } from "./auth/auth.ts";
 import { AuthStore } from "./auth/auth-store.ts";
 import { GuardedAuth } from "./auth/guarded-auth.ts";
 import { BackendSize } from "./backend/backend-size.ts";
 import type { KvHash } from "./backend/kv-hash.ts";
-import { memoryBytes } from "./backend/memory-size.ts";
 import { ClusterVersion } from "./cluster/cluster-version.ts";
-import type { Member } from "./cluster/member.ts";
 import { Membership } from "./cluster/membership.ts";
-import type { EtcdCounts, EtcdOperation, EtcdOptions, ReplicatedEtcd } from "./etcd.ts";
-import type { LeaseCounter } from "./lease/lease.ts";
-import { createLeaseIds } from "./lease/lease-ids.ts";
-import { LeaseRequests } from "./lease/lease-requests.ts";
-import { Lessor } from "./lease/lessor.ts";
-import { MonotonicTime } from "./monotonic-time.ts";
-import { MvccStore } from "./mvcc/mvcc-store.ts";
-import { restoredHistory } from "./mvcc/restored-history.ts";
-import type { WriteTxn } from "./mvcc/write-txn.ts";
+import { MonotonicTime } from "./common/monotonic-time.ts";
 import type {
   AlarmRequest,
   DeleteRangeRequest,
@@ -26,7 +17,7 @@ import type {
   PutRequest,
   RangeRequest,
   TxnRequest,
-} from "./requests.ts";
+} from "./common/requests.ts";
 import type {
   DeleteRangeResponse,
   LeaseGrantResponse,
@@ -34,9 +25,19 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from "./responses.ts";
+} from "./common/responses.ts";
+import type { EtcdTotals } from "./common/store-counters.ts";
+import { defaultMember, defaultQuotaBytes, ownVersion } from "./defaults.ts";
+import type { EtcdCounts, EtcdOperation, EtcdOptions, MemberStore } from "./etcd.ts";
+import type { LeaseCounter } from "./lease/lease.ts";
+import { createLeaseIds } from "./lease/lease-ids.ts";
+import { LeaseRequests } from "./lease/lease-requests.ts";
+import { Lessor } from "./lease/lessor.ts";
+import { memoryBytes } from "./mvcc/memory-size.ts";
+import { MvccStore } from "./mvcc/mvcc-store.ts";
+import { restoredHistory } from "./mvcc/restored-history.ts";
+import type { WriteTxn } from "./mvcc/write-txn.ts";
 import type { EtcdState } from "./state.ts";
-import type { EtcdTotals } from "./store-counters.ts";
 import { checkTxn } from "./txn/check-txn.ts";
 import { applyDeleteRange, checkDeleteRange } from "./txn/delete-range.ts";
 import { applyPut, checkPut, looksBack, requireLease, requirePrevious } from "./txn/put.ts";
@@ -52,26 +53,12 @@ const maxExpiriesPerAdvance = 500;
 /** The maximum number of compacted revisions that one call frees. */
 const maxSweptRevisions = 2000;
 
-/** etcd's default quota. */
-const defaultQuotaBytes = 2 * 1024 ** 3;
-
-/** The version that this store behaves as. */
-const ownVersion = { major: 3, minor: 6 };
-
-const defaultMember: Member = {
-  id: 1n,
-  name: "default",
-  peerUrls: [],
-  clientUrls: [],
-  isLearner: false,
-};
-
 /** An empty etcd. It opens nothing, so there is nothing to close. */
-export function createEtcd(options: EtcdOptions = {}): ReplicatedEtcd {
+export function createEtcd(options: EtcdOptions = {}): MemberStore {
   return new InMemoryEtcd(options);
 }
 
-class InMemoryEtcd implements ReplicatedEtcd {
+class InMemoryEtcd implements MemberStore {
   readonly auth: Auth;
   readonly access: Access;
   readonly #time: MonotonicTime;
@@ -81,7 +68,8 @@ class InMemoryEtcd implements ReplicatedEtcd {
   readonly #watches: WatchHub;
   readonly #alarms = new AlarmStore();
   readonly #size = new BackendSize();
-  readonly #capacity: Capacity;
+  readonly #quota: Quota;
+  readonly admission: Admission;
   readonly #maxTxnOps: number;
   readonly #meter: <R>(operation: EtcdOperation, work: () => R) => R;
   readonly members: Membership;
@@ -129,18 +117,17 @@ class InMemoryEtcd implements ReplicatedEtcd {
     this.clusterVersion = new ClusterVersion({ time: this.#time, own: ownVersion, propose });
     const { maxMemoryBytes = Infinity } = options;
     this.quotaBytes = Math.min(options.quotaBytes || defaultQuotaBytes, maxMemoryBytes);
-    this.#capacity = new Capacity({
+    const raiseAlarm = () => this.alarm({ action: "activate", memberId: self.id, type: "noSpace" });
+    const isReplicated = !this.members.isAlone;
+    this.#quota = new Quota({
       size: this.#size,
       quotaBytes: this.quotaBytes,
       memoryBytes: () => memoryBytes(this.#store.index, this.#lessor.size),
       maxMemoryBytes,
-      onFull:
-        options.onFull ??
-        (() =>
-          this.access.asServer(() =>
-            this.alarm({ action: "activate", memberId: self.id, type: "noSpace" }),
-          )),
+      isReplicated,
+      onFull: options.onFull ?? (() => isReplicated || this.access.asServer(raiseAlarm)),
     });
+    this.admission = createAdmission(this.#quota, this.#maxTxnOps);
   }
 
   get revision(): number {
@@ -192,7 +179,10 @@ class InMemoryEtcd implements ReplicatedEtcd {
   }
 
   put(request: PutRequest): PutResponse {
-    this.#capacity.requirePut(request);
+    return this.#quota.enforce(putCost(request), () => this.#put(request));
+  }
+
+  #put(request: PutRequest): PutResponse {
     checkPut(request);
     return this.#propose("Put", () => {
       this.#alarms.requireRoom();
@@ -214,7 +204,11 @@ class InMemoryEtcd implements ReplicatedEtcd {
   }
 
   txn(request: TxnRequest): TxnResponse {
-    this.#capacity.requireTxn(request);
+    const cost = txnCost(request);
+    return this.#quota.enforce(cost, () => this.#txn(request, cost));
+  }
+
+  #txn(request: TxnRequest, cost: number): TxnResponse {
     checkTxn(request, this.#maxTxnOps);
     const apply = () => {
       this.access.requireTxn(request);
@@ -222,7 +216,7 @@ class InMemoryEtcd implements ReplicatedEtcd {
     };
     if (isReadOnly(request)) return this.#counted(apply);
     return this.#propose("Txn", () => {
-      if (txnBytes(request) > 0) this.#alarms.requireRoom();
+      if (cost > 0) this.#alarms.requireRoom();
       else this.#alarms.requireSound();
       return apply();
     });
@@ -240,8 +234,7 @@ class InMemoryEtcd implements ReplicatedEtcd {
   }
 
   leaseGrant(id: LeaseId, ttlSeconds: number): LeaseGrantResponse {
-    this.#capacity.requireLease();
-    return this.#leases.grant(id, ttlSeconds);
+    return this.#quota.enforce(leaseCost, () => this.#leases.grant(id, ttlSeconds));
   }
 
   leaseRevoke(id: LeaseId): void {
@@ -343,8 +336,11 @@ class InMemoryEtcd implements ReplicatedEtcd {
   advance(nowMs: number): void {
     this.#watches.assertNotPushing();
     this.#time.moveTo(nowMs);
-    if (this.members.isAlone) this.#leases.expire(maxExpiriesPerAdvance);
-    if ((this.clusterVersion.nextChangeMs ?? Infinity) <= nowMs) this.clusterVersion.change();
+    // In a cluster, the leader proposes these changes, so that they do not depend on a local clock.
+    if (this.members.isAlone) {
+      this.#leases.expire(maxExpiriesPerAdvance);
+      if ((this.clusterVersion.nextChangeMs ?? Infinity) <= nowMs) this.clusterVersion.change();
+    }
     if (this.#store.sweepPending) this.#sweep(maxSweptRevisions);
     this.#watches.tick();
     this.#watches.sync();
@@ -353,11 +349,12 @@ class InMemoryEtcd implements ReplicatedEtcd {
   nextDeadline(): number | undefined {
     const { nowMs } = this.#time;
     if (this.#store.sweepPending || this.#watches.hasWork) return nowMs;
-    const expires = this.members.isAlone && !this.#alarms.isCorrupt;
+    const { isAlone } = this.members;
+    const expires = isAlone && !this.#alarms.isCorrupt;
     const nextMs = Math.min(
       expires ? (this.#lessor.nextExpiryMs ?? Infinity) : Infinity,
       this.#watches.nextTickMs ?? Infinity,
-      this.clusterVersion.nextChangeMs ?? Infinity,
+      isAlone ? (this.clusterVersion.nextChangeMs ?? Infinity) : Infinity,
     );
     return nextMs === Infinity ? undefined : Math.max(nowMs, nextMs);
   }

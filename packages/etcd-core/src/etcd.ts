@@ -1,3 +1,4 @@
+import type { Admission } from "./alarm/admission.ts";
 import type { Alarm } from "./alarm/alarm-store.ts";
 import type { Access } from "./auth/access.ts";
 import type { Auth, AuthOperation } from "./auth/auth.ts";
@@ -7,7 +8,6 @@ import type { KvHash } from "./backend/kv-hash.ts";
 import type { ClusterVersion } from "./cluster/cluster-version.ts";
 import type { Member } from "./cluster/member.ts";
 import type { Membership } from "./cluster/membership.ts";
-import type { LeaseCounter } from "./lease/lease.ts";
 import type {
   AlarmRequest,
   DeleteRangeRequest,
@@ -15,7 +15,7 @@ import type {
   PutRequest,
   RangeRequest,
   TxnRequest,
-} from "./requests.ts";
+} from "./common/requests.ts";
 import type {
   DeleteRangeResponse,
   LeaseGrantResponse,
@@ -23,9 +23,10 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from "./responses.ts";
+} from "./common/responses.ts";
+import type { EtcdTotals } from "./common/store-counters.ts";
+import type { LeaseCounter } from "./lease/lease.ts";
 import type { EtcdState } from "./state.ts";
-import type { EtcdTotals } from "./store-counters.ts";
 import type { Outbox, WatchStream } from "./watch/watch-stream.ts";
 import type { WatcherFacts } from "./watch/watcher.ts";
 
@@ -158,6 +159,12 @@ export interface ReplicatedEtcd extends Etcd {
   readonly leaseCounter: LeaseCounter;
   /** Replaces the state by a later one of the same cluster; watchers receive what they missed. */
   catchUpWith(state: EtcdState): void;
+}
+
+/** What `createEtcd` returns: a store that can also serve as a replica. */
+export interface MemberStore extends ReplicatedEtcd {
+  /** The checks that precede a proposal. A standalone store runs them as part of each request. */
+  readonly admission: Admission;
 }
 
 /** An operation of the store that may take time, by etcd's name. */

@@ -1,4 +1,15 @@
-export type { Alarm, AlarmType } from "./alarm/alarm-store.ts";
+/**
+ * etcd as a pure, synchronous state machine: keys, transactions, leases, watches and auth.
+ *
+ * @example
+ * const etcd = createEtcd();
+ * etcd.put({ key: "a", value: "1" });
+ * etcd.range({ key: "a", rangeEnd: "" }).kvs;
+ *
+ * @module
+ */
+export type { Admission, AdmittedRequest } from "./alarm/admission.ts";
+export type { Alarm } from "./alarm/alarm-store.ts";
 export type { Auth, PasswordToCheck } from "./auth/auth.ts";
 export type { AuthState, RoleRecord, UserRecord } from "./auth/auth-records.ts";
 export type { OnLoginsEnd } from "./auth/auth-store.ts";
@@ -15,27 +26,16 @@ export {
 export type { ClusterVersion, ClusterVersionState } from "./cluster/cluster-version.ts";
 export type { Member, MembershipState } from "./cluster/member.ts";
 export type { Membership } from "./cluster/membership.ts";
-export { createEtcd } from "./create-etcd.ts";
 export {
   EtcdError,
   type EtcdErrorCode,
   type EtcdErrorName,
   etcdErrors,
   watchRefusals,
-} from "./errors.ts";
-export type {
-  Etcd,
-  EtcdCounts,
-  EtcdOperation,
-  EtcdOptions,
-  ReplicatedEtcd,
-} from "./etcd.ts";
-export type { LeaseState } from "./lease/lease.ts";
-export { createLeaseIds, type LeaseIdSource } from "./lease/lease-ids.ts";
-export { promoteLeases } from "./lease/promote-leases.ts";
-export type { History } from "./mvcc/restored-history.ts";
+} from "./common/errors.ts";
 export type {
   AlarmRequest,
+  AlarmType,
   ByteString,
   Compare,
   CompareResult,
@@ -50,8 +50,8 @@ export type {
   SortTarget,
   TxnRequest,
   WatchCreateRequest,
-} from "./requests.ts";
-export { noLease } from "./requests.ts";
+} from "./common/requests.ts";
+export { noLease } from "./common/requests.ts";
 export type {
   DeleteRangeResponse,
   KeyValue,
@@ -63,8 +63,21 @@ export type {
   TxnResponse,
   WatchEvent,
   WatchResponse,
-} from "./responses.ts";
+} from "./common/responses.ts";
+export type { EtcdTotals } from "./common/store-counters.ts";
+export { createEtcd } from "./create-etcd.ts";
+export type {
+  Etcd,
+  EtcdCounts,
+  EtcdOperation,
+  EtcdOptions,
+  MemberStore,
+  ReplicatedEtcd,
+} from "./etcd.ts";
+export type { LeaseState } from "./lease/lease.ts";
+export { createLeaseIds, type LeaseIdSource } from "./lease/lease-ids.ts";
+export { promoteLeases } from "./lease/promote-leases.ts";
+export type { History } from "./mvcc/restored-history.ts";
 export type { EtcdState } from "./state.ts";
-export type { EtcdTotals } from "./store-counters.ts";
 export type { Outbox, WatchStream } from "./watch/watch-stream.ts";
 export type { WatcherFacts } from "./watch/watcher.ts";

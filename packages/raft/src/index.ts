@@ -1,8 +1,7 @@
-export type { MemberId, MembershipChange, Proposal, RaftEntry } from "./entry.ts";
-export { RaftError } from "./errors.ts";
-export type * from "./message.ts";
-export type { Read, Role } from "./node.ts";
-export type { ProgressState } from "./progress.ts";
+export type { MemberId, MembershipChange, Proposal, RaftEntry } from "./protocol/entry.ts";
+export { RaftError } from "./protocol/errors.ts";
+export type * from "./protocol/message.ts";
+export type { RaftMembership, Snapshot } from "./protocol/snapshot.ts";
 export {
   createRaft,
   type MemberProgress,
@@ -10,11 +9,12 @@ export {
   type RaftBatch,
   type RaftOptions,
 } from "./raft.ts";
+export type { Read, Role } from "./state/node.ts";
+export type { ProgressState } from "./state/progress.ts";
 export {
   bootstrapRaftLog,
   createRaftLog,
   type HardState,
   type RaftLog,
   type RaftLogOptions,
-} from "./raft-log.ts";
-export type { RaftMembership, Snapshot } from "./snapshot.ts";
+} from "./state/raft-log.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRaft } from "./raft.ts";
-import { createRaftLog } from "./raft-log.ts";
+import { createRaftLog } from "./state/raft-log.ts";
 import { dataOf, TestCluster, type TestMember } from "./testing/test-cluster.ts";
 
 /** Members whose timeouts differ, so that member 1 is elected first. */

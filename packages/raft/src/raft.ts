@@ -1,13 +1,19 @@
-import type { MemberId, MembershipChange, Proposal, RaftEntry } from "./entry.ts";
-import { RaftError } from "./errors.ts";
-import type { RaftMessage } from "./message.ts";
-import { Node, type NodeOptions, type Read, type Role } from "./node.ts";
-import type { ProgressState, ReplicationProgress } from "./progress.ts";
-import type { RaftLog } from "./raft-log.ts";
+import type { MemberId, MembershipChange, Proposal, RaftEntry } from "./protocol/entry.ts";
+import { RaftError } from "./protocol/errors.ts";
+import type { RaftMessage } from "./protocol/message.ts";
+import type { RaftMembership, Snapshot } from "./protocol/snapshot.ts";
 import { campaign } from "./roles/elections.ts";
-import { advanceCommit, broadcastAppend, othersOf, sendAppend } from "./roles/replication.ts";
+import {
+  advanceCommit,
+  broadcastAppend,
+  othersOf,
+  replicateProposals,
+  sendAppend,
+} from "./roles/replication.ts";
 import { step, tick } from "./roles/step.ts";
-import type { RaftMembership, Snapshot } from "./snapshot.ts";
+import { Node, type NodeOptions, type Read, type Role } from "./state/node.ts";
+import type { ProgressState, ReplicationProgress } from "./state/progress.ts";
+import type { RaftLog } from "./state/raft-log.ts";
 
 export interface RaftOptions<Data, State> {
   readonly id: MemberId;
@@ -33,6 +39,18 @@ export interface RaftOptions<Data, State> {
   readonly preVote?: boolean;
   /** A leader without a quorum steps down, and members that hear from a leader elect no other. True by default. */
   readonly checkQuorum?: boolean;
+  /**
+   * Whether a leader replicates all proposals since the last `take` in one append per follower,
+   * instead of one per proposal as etcd's raft does. Default false.
+   */
+  readonly batchAppends?: boolean;
+  /**
+   * A leader drops proposals that would take its uncommitted entries beyond this size. A single
+   * larger one is accepted. Default: no limit. Mirrors: MaxUncommittedEntriesSize.
+   */
+  readonly maxUncommittedBytes?: number;
+  /** A leader drops proposals while it has this many uncommitted entries. Default: no limit. */
+  readonly maxUncommittedEntries?: number;
 }
 
 /** What a member has to do after an input, in this order. */
@@ -248,9 +266,14 @@ export class Raft<Data, State> {
   take(): RaftBatch<Data, State> | undefined {
     this.#finishBatch();
     const node = this.#node;
+    if (node.hasUnsentProposals) replicateProposals(node);
     if (!this.#hasWork()) return undefined;
     const committed = node.log.takeCommitted(node.options.maxMessageBytes);
-    for (const entry of committed) if (entry.change !== undefined) this.#changes.push(entry.index);
+    for (const { index, bytes, change } of committed) {
+      if (change !== undefined) this.#changes.push(index);
+      // Entries of earlier terms were never counted.
+      node.uncommittedBytes = Math.max(0, node.uncommittedBytes - bytes);
+    }
     const { entries: saved, snapshot } = node.log.save();
     if (this.#isHardStateNew()) {
       this.#log.saveHardState({ term: node.term, vote: node.vote, commit: node.log.commit });

@@ -89,7 +89,7 @@ export class KeyClients {
       fate.wasApplied = true;
       return apply(core, op);
     };
-    const asked = member.ask(async (process) => {
+    const asked = member.request(async (process) => {
       if (op.kind !== "read") return process.propose(write);
       await member.confirmRead();
       return read(process.core, op.key);
@@ -113,7 +113,7 @@ export class KeyClients {
 
   /** An unconfirmed read may be old, but never older than what this member has shown before. */
   async #readWhatIsThere(member: SimulatedMember, key: string, ms: number): Promise<void> {
-    const asked = member.ask(async ({ core }) => {
+    const asked = member.request(async ({ core }) => {
       const { revision } = read(core, key);
       const shown = this.#shown.get(member.id) ?? 0;
       this.#shown.set(member.id, revision);

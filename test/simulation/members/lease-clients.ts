@@ -98,7 +98,7 @@ export class LeaseClients {
   async #ask<T>(draws: Draws, question: (process: Member) => Promise<T>): Promise<T | undefined> {
     const { clock, serving } = this.#cluster;
     if (serving.length === 0) return undefined;
-    const answer = await answerWithin(clock, draws.pick(serving).ask(question), 3000);
+    const answer = await answerWithin(clock, draws.pick(serving).request(question), 3000);
     return answer !== undefined && "value" in answer ? answer.value : undefined;
   }
 }

@@ -50,7 +50,7 @@ export const memberFaults: Readonly<Record<string, Fault>> = {
   moveLeader(cluster, draws) {
     const [leader] = cluster.leaders;
     const target = anyMember(cluster, draws).id;
-    leader?.ask(({ leadership }) => leadership.move(target)).catch(() => {});
+    leader?.request(({ leadership }) => leadership.move(target)).catch(() => {});
     return undefined;
   },
   cutLog(cluster, draws) {

@@ -16,13 +16,13 @@ export const plantedMemberBugs: readonly PlantedMemberBug[] = [
     name: "a read is answered without asking whether the leader still leads",
     breaks: "linearizable",
     seed: 1,
-    confirmsNoReads: true,
+    skipsReadIndex: true,
   },
   {
     name: "a new leader does not give the leases more time",
     breaks: "leases last their TTL",
     seed: 7,
-    spoilStore: (store) => {
+    wrapStore: (store) => {
       const { leaseCounter } = store;
       const count = () => leaseCounter.count(-3000);
       return withMethods(store, { leaseCounter: withMethods(leaseCounter, { count }) });
@@ -32,7 +32,7 @@ export const plantedMemberBugs: readonly PlantedMemberBug[] = [
     name: "the last applied change is lost at a restart",
     breaks: "equal stores",
     seed: 1,
-    spoilDisk(disk) {
+    corruptDisk(disk) {
       const { state } = disk;
       if (state === undefined) return;
       const records = state.records.filter(({ record }) => record.modRevision < state.revision);
@@ -43,13 +43,13 @@ export const plantedMemberBugs: readonly PlantedMemberBug[] = [
     name: "a member forgets at a restart whom it voted for",
     breaks: "one vote",
     seed: 1,
-    spoilDisk: ({ log }) => log.saveHardState({ ...log.hardState, vote: undefined }),
+    corruptDisk: ({ log }) => log.saveHardState({ ...log.hardState, vote: undefined }),
   },
   {
     name: "members apply entries before a quorum has them",
     breaks: "state machine safety",
     seed: 4,
-    spoilMessage: (message) =>
+    alterMessage: (message) =>
       message.kind === "append"
         ? { ...message, commit: message.index + message.entries.length }
         : message,
@@ -58,7 +58,7 @@ export const plantedMemberBugs: readonly PlantedMemberBug[] = [
     name: "a watcher that is resumed misses the first change",
     breaks: "watches are complete",
     seed: 1,
-    spoilStore: (store) =>
+    wrapStore: (store) =>
       withMethods<ReplicatedEtcd>(store, {
         openWatchStream(outbox) {
           const stream = store.openWatchStream(outbox);

@@ -18,7 +18,7 @@ export async function replaceMember(
   const isDone = async (question: (process: Member) => Promise<void>) => {
     const [leader] = cluster.leaders;
     if (leader === undefined) return false;
-    const answer = await answerWithin(clock, leader.ask(question), patienceMs);
+    const answer = await answerWithin(clock, leader.request(question), patienceMs);
     return answer !== undefined && "value" in answer;
   };
   if (!(await isDone(({ changes }) => changes.remove(replaced.id)))) return;

@@ -121,8 +121,8 @@ class MembersRun {
   async #checkHealed(): Promise<void> {
     const { leader } = await this.#cluster.elect();
     const write = leader.process.propose((core) => core.put({ key: "end", value: "" }).revision);
-    const { said } = await this.#cluster.outcome(write, 1000);
-    requireRule("works again", Number(said) > 0, () => `a write after all faults: ${said}`);
+    const { result } = await this.#cluster.outcome(write, 1000);
+    requireRule("works again", Number(result) > 0, () => `a write after all faults: ${result}`);
     await this.#step(1000);
     const applied = this.#cluster.members.flatMap(({ id, isRunning, disk }) =>
       isRunning && leader.core.members.get(id) !== undefined ? [disk.appliedIndex] : [],

@@ -1,7 +1,5 @@
-import { EtcdError } from "../errors.ts";
-
-/** What an alarm is about; a number is a kind that etcd has no name for but stores anyway. */
-export type AlarmType = "noSpace" | "corrupt" | number;
+import { EtcdError } from "../common/errors.ts";
+import type { AlarmType } from "../common/requests.ts";
 
 /** An alarm that a member raised, or that was raised on its behalf. */
 export interface Alarm {

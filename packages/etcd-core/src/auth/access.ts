@@ -1,4 +1,4 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
 import type {
   ByteString,
   DeleteRangeRequest,
@@ -7,7 +7,7 @@ import type {
   PutRequest,
   RequestOp,
   TxnRequest,
-} from "../requests.ts";
+} from "../common/requests.ts";
 import type { UserRecord } from "./auth-records.ts";
 import type { AuthStore } from "./auth-store.ts";
 import type { Caller } from "./caller.ts";

@@ -1,4 +1,4 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
 import {
   type AuthState,
   freshAuthState,

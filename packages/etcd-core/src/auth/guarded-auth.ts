@@ -1,4 +1,4 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
 import type { Access } from "./access.ts";
 import type { Auth, AuthOperation, PasswordToCheck } from "./auth.ts";
 import type { AuthState } from "./auth-records.ts";

@@ -1,5 +1,5 @@
-import { isEmptyRange, isSingleKey } from "../key-range.ts";
-import type { KeyRange } from "../requests.ts";
+import { isEmptyRange, isSingleKey } from "../common/key-range.ts";
+import type { KeyRange } from "../common/requests.ts";
 
 /** What a permission allows for the keys of its range. */
 export type PermissionType = "read" | "write" | "readWrite";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { isEmptyRange, rangeContains } from "../key-range.ts";
-import type { KeyRange } from "../requests.ts";
+import { isEmptyRange, rangeContains } from "../common/key-range.ts";
+import type { KeyRange } from "../common/requests.ts";
 import { isGrantable, type Permission } from "./permission.ts";
 import { RangePermissions } from "./range-permissions.ts";
 

@@ -1,5 +1,5 @@
-import { isSingleKey, upperBound } from "../key-range.ts";
-import type { ByteString, KeyRange } from "../requests.ts";
+import { isSingleKey, upperBound } from "../common/key-range.ts";
+import type { ByteString, KeyRange } from "../common/requests.ts";
 import type { Permission } from "./permission.ts";
 
 /** Keys from `begin` up to `end`; undefined means no end. */

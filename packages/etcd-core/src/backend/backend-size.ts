@@ -1,5 +1,5 @@
-import { recordWireBytes } from "../mvcc/record-wire-bytes.ts";
-import type { KeyValue } from "../responses.ts";
+import { recordWireBytes } from "../common/record-wire-bytes.ts";
+import type { KeyValue } from "../common/responses.ts";
 import { recordKeyBytes } from "./stored-record.ts";
 
 /** The size of a page of etcd's file, on the machines that etcd is made for. */

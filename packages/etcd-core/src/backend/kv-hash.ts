@@ -1,4 +1,4 @@
-import { isTombstone } from "../mvcc/record.ts";
+import { isTombstone } from "../common/record.ts";
 import { Crc32c } from "./crc32c.ts";
 import { RecordEncoder, type StoredRecord } from "./stored-record.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createTombstone } from "../mvcc/record.ts";
+import { createTombstone } from "../common/record.ts";
 import { RecordEncoder, storedValueBytes } from "./stored-record.ts";
 
 const hex = (bytes: Uint8Array) =>

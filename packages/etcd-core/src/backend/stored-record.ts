@@ -1,7 +1,7 @@
-import { isTombstone } from "../mvcc/record.ts";
-import { recordWireBytes } from "../mvcc/record-wire-bytes.ts";
-import type { ByteString } from "../requests.ts";
-import type { KeyValue } from "../responses.ts";
+import { isTombstone } from "../common/record.ts";
+import { recordWireBytes } from "../common/record-wire-bytes.ts";
+import type { ByteString } from "../common/requests.ts";
+import type { KeyValue } from "../common/responses.ts";
 
 /** The length of a record's key in etcd's file; that of a deletion has one byte more. */
 export const recordKeyBytes = 17;

@@ -1,5 +1,5 @@
-import { EtcdError } from "../errors.ts";
-import type { CurrentTime } from "../monotonic-time.ts";
+import { EtcdError } from "../common/errors.ts";
+import type { CurrentTime } from "../common/monotonic-time.ts";
 
 /** How often etcd checks whether the cluster's version must change. Mirrors: monitorVersionInterval. */
 const monitorIntervalMs = 4000;

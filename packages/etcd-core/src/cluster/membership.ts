@@ -1,4 +1,4 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
 import type { Member, MembershipState } from "./member.ts";
 
 export interface MembershipOptions {
@@ -66,7 +66,10 @@ export class Membership {
   remove(id: bigint): void {
     if (this.isAlone && id === this.#options.self.id) throw new EtcdError("notEnoughStarted");
     this.#options.propose(() => {
-      this.#require(id);
+      const { isLearner } = this.#require(id);
+      // Without the strict reconfiguration check, etcd would get this far and panic.
+      const voters = this.list().filter((member) => !member.isLearner);
+      if (!isLearner && voters.length === 1) throw new EtcdError("notEnoughStarted");
       this.#members = new Map([...this.#members].filter(([other]) => other !== id));
       this.#removed = new Set([...this.#removed, id]);
     });

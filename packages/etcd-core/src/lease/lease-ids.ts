@@ -1,4 +1,4 @@
-import type { LeaseId } from "../requests.ts";
+import type { LeaseId } from "../common/requests.ts";
 
 /** Where and when ids are generated. */
 export interface LeaseIdSource {

@@ -1,9 +1,9 @@
 import type { AlarmStore } from "../alarm/alarm-store.ts";
 import type { Access } from "../auth/access.ts";
+import type { LeaseId } from "../common/requests.ts";
+import type { LeaseGrantResponse, LeaseTimeToLiveResponse } from "../common/responses.ts";
+import type { StoreCounters } from "../common/store-counters.ts";
 import type { WriteTxn } from "../mvcc/write-txn.ts";
-import type { LeaseId } from "../requests.ts";
-import type { LeaseGrantResponse, LeaseTimeToLiveResponse } from "../responses.ts";
-import type { StoreCounters } from "../store-counters.ts";
 import type { Lessor } from "./lessor.ts";
 
 export interface LeaseRequestsParts {

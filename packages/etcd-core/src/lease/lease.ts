@@ -1,5 +1,5 @@
-import type { Deadline } from "../deadline-queue.ts";
-import type { ByteString, LeaseId } from "../requests.ts";
+import type { Deadline } from "../common/deadline-queue.ts";
+import type { ByteString, LeaseId } from "../common/requests.ts";
 
 /** Keeps its keys until a deadline that the holder postpones by keeping the lease alive. */
 export interface Lease {

@@ -1,10 +1,10 @@
 import type { LeaseKeys } from "../auth/access.ts";
-import { DeadlineQueue } from "../deadline-queue.ts";
-import { EtcdError } from "../errors.ts";
-import type { CurrentTime } from "../monotonic-time.ts";
+import { DeadlineQueue } from "../common/deadline-queue.ts";
+import { EtcdError } from "../common/errors.ts";
+import type { CurrentTime } from "../common/monotonic-time.ts";
+import { type ByteString, type LeaseId, noLease } from "../common/requests.ts";
+import type { LeaseGrantResponse, LeaseTimeToLiveResponse } from "../common/responses.ts";
 import type { LeaseAttachments } from "../mvcc/write-txn.ts";
-import { type ByteString, type LeaseId, noLease } from "../requests.ts";
-import type { LeaseGrantResponse, LeaseTimeToLiveResponse } from "../responses.ts";
 import type { Lease, LeaseCounter, LeaseDeadline, LeaseState } from "./lease.ts";
 
 /** The longest TTL that etcd grants: some 285 years, far from overflowing its clock. */

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { KeyValue } from "../responses.ts";
+import { createTombstone } from "../common/record.ts";
+import type { KeyValue } from "../common/responses.ts";
 import { ChangeLog } from "./change-log.ts";
-import { createTombstone } from "./record.ts";
 
 function put(key: string, modRevision: number): KeyValue {
   return { key, value: "", createRevision: 1, modRevision, version: 1, lease: 0n };

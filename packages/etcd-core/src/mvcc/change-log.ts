@@ -1,5 +1,5 @@
-import type { KeyValue } from "../responses.ts";
-import { isTombstone } from "./record.ts";
+import { isTombstone } from "../common/record.ts";
+import type { KeyValue } from "../common/responses.ts";
 
 /** The records of one revision, in the order of the operations. A single record, the usual case, has no list. */
 type Changes = KeyValue | readonly KeyValue[];

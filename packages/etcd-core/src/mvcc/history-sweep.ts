@@ -1,5 +1,5 @@
 import { type KvHash, KvHasher } from "../backend/kv-hash.ts";
-import type { KeyValue } from "../responses.ts";
+import type { KeyValue } from "../common/responses.ts";
 import type { ChangeLog } from "./change-log.ts";
 import { KeptRecords } from "./kept-records.ts";
 import type { KeyIndex } from "./key-index.ts";

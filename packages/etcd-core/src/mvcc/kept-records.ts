@@ -1,5 +1,5 @@
 import type { StoredRecord } from "../backend/stored-record.ts";
-import type { KeyValue } from "../responses.ts";
+import type { KeyValue } from "../common/responses.ts";
 
 /**
  * What compaction kept of the history up to the compacted revision, in the order of the changes. Each record's position

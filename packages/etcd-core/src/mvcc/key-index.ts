@@ -1,10 +1,10 @@
 import { pageShareBytes } from "../backend/backend-size.ts";
-import { isSingleKey, upperBound } from "../key-range.ts";
-import type { ByteString, KeyRange } from "../requests.ts";
-import type { KeyValue } from "../responses.ts";
+import { isSingleKey, upperBound } from "../common/key-range.ts";
+import { isTombstone, recordBytes } from "../common/record.ts";
+import type { ByteString, KeyRange } from "../common/requests.ts";
+import type { KeyValue } from "../common/responses.ts";
 import { KeyTree } from "./key-tree.ts";
 import { compactVersions, type KeyVersions, versionAt } from "./key-versions.ts";
-import { isTombstone, recordBytes } from "./record.ts";
 
 /** What is kept of a key. Most keys were written once: a single record has no list, which saves an eighth of the memory. */
 type Records = KeyValue | KeyVersions;

@@ -1,4 +1,4 @@
-import type { ByteString } from "../requests.ts";
+import type { ByteString } from "../common/requests.ts";
 
 /** The most entries of a node. 64 keeps both the depth and the cost of shifting an array small. */
 export const maxEntries = 64;

@@ -1,4 +1,4 @@
-import type { ByteString } from "../requests.ts";
+import type { ByteString } from "../common/requests.ts";
 import { Branch, Leaf, maxEntries, type TreeNode, type Visitor } from "./key-tree-node.ts";
 
 /**

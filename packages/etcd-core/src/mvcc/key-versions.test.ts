@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { KeyValue } from "../responses.ts";
+import { createTombstone } from "../common/record.ts";
+import type { KeyValue } from "../common/responses.ts";
 import { compactVersions, versionAt } from "./key-versions.ts";
-import { createTombstone } from "./record.ts";
 
 function record(modRevision: number, version: number): KeyValue {
   return { key: "a", value: "", createRevision: 0, modRevision, version, lease: 0n };

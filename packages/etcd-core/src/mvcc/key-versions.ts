@@ -1,5 +1,5 @@
-import type { KeyValue } from "../responses.ts";
-import { isTombstone } from "./record.ts";
+import { isTombstone } from "../common/record.ts";
+import type { KeyValue } from "../common/responses.ts";
 
 /**
  * The history of one key: its records from the oldest to the newest; a deletion is a record too. Never empty, and

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
 import { MvccStore } from "./mvcc-store.ts";
 import type { WriteTxn } from "./write-txn.ts";
 

@@ -1,16 +1,16 @@
 import { CompactionHashes } from "../backend/compaction-hashes.ts";
 import { type KvHash, KvHasher } from "../backend/kv-hash.ts";
 import type { StoredRecord } from "../backend/stored-record.ts";
-import { EtcdError } from "../errors.ts";
-import type { ByteString, KeyRange } from "../requests.ts";
-import type { KeyValue } from "../responses.ts";
-import { StoreCounters } from "../store-counters.ts";
+import { EtcdError } from "../common/errors.ts";
+import { isTombstone } from "../common/record.ts";
+import type { ByteString, KeyRange } from "../common/requests.ts";
+import type { KeyValue } from "../common/responses.ts";
+import { StoreCounters } from "../common/store-counters.ts";
 import { ChangeLog } from "./change-log.ts";
 import { HistorySweep } from "./history-sweep.ts";
 import { KeptRecords } from "./kept-records.ts";
 import { KeyIndex, type RangeResult } from "./key-index.ts";
 import type { ReadView } from "./read-view.ts";
-import { isTombstone } from "./record.ts";
 import type { RestoredHistory } from "./restored-history.ts";
 import { type LeaseAttachments, WriteTxn } from "./write-txn.ts";
 

@@ -1,6 +1,6 @@
-import type { ByteString, KeyRange } from "../requests.ts";
-import type { KeyValue } from "../responses.ts";
-import type { StoreCounters } from "../store-counters.ts";
+import type { ByteString, KeyRange } from "../common/requests.ts";
+import type { KeyValue } from "../common/responses.ts";
+import type { StoreCounters } from "../common/store-counters.ts";
 import type { RangeResult } from "./key-index.ts";
 
 /** Read access: to the store, or to the store as a transaction has changed it so far. */

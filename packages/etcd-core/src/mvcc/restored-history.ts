@@ -1,5 +1,5 @@
 import type { StoredRecord } from "../backend/stored-record.ts";
-import type { KeyValue } from "../responses.ts";
+import type { KeyValue } from "../common/responses.ts";
 import { ChangeLog } from "./change-log.ts";
 import { KeptRecords } from "./kept-records.ts";
 import { KeyIndex } from "./key-index.ts";

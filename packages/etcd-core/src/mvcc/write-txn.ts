@@ -1,10 +1,10 @@
-import type { ByteString, KeyRange, LeaseId } from "../requests.ts";
-import { noLease } from "../requests.ts";
-import type { KeyValue } from "../responses.ts";
-import type { StoreCounters } from "../store-counters.ts";
+import { createTombstone } from "../common/record.ts";
+import type { ByteString, KeyRange, LeaseId } from "../common/requests.ts";
+import { noLease } from "../common/requests.ts";
+import type { KeyValue } from "../common/responses.ts";
+import type { StoreCounters } from "../common/store-counters.ts";
 import type { KeyIndex, RangeResult } from "./key-index.ts";
 import type { ReadView } from "./read-view.ts";
-import { createTombstone } from "./record.ts";
 
 /** Keeps track of which keys are attached to which lease. */
 export interface LeaseAttachments {

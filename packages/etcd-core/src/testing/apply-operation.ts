@@ -1,4 +1,4 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
 import type { Etcd } from "../etcd.ts";
 import type { Operation } from "./arbitrary-operations.ts";
 

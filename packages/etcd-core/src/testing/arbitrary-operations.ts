@@ -9,7 +9,7 @@ import type {
   RequestOp,
   TxnRequest,
   WatchCreateRequest,
-} from "../requests.ts";
+} from "../common/requests.ts";
 
 /** A request to a store as a value, so that a failing sequence can be printed and shrunk. */
 export type Operation =

@@ -1,5 +1,5 @@
-import { EtcdError, type EtcdErrorName } from "../errors.ts";
-import type { ByteString, KeyRange, RequestOp, TxnRequest } from "../requests.ts";
+import { EtcdError, type EtcdErrorName } from "../common/errors.ts";
+import type { ByteString, KeyRange, RequestOp, TxnRequest } from "../common/requests.ts";
 
 /** What a list of operations may do to keys, as far as etcd compares it. */
 interface Writes {

@@ -1,4 +1,4 @@
-import { EtcdError, type EtcdErrorName } from "../errors.ts";
+import { EtcdError, type EtcdErrorName } from "../common/errors.ts";
 import type {
   ByteString,
   Compare,
@@ -9,7 +9,7 @@ import type {
   RangeRequest,
   RequestOp,
   TxnRequest,
-} from "../requests.ts";
+} from "../common/requests.ts";
 import type {
   DeleteRangeResponse,
   KeyValue,
@@ -17,7 +17,7 @@ import type {
   RangeResponse,
   ResponseOp,
   TxnResponse,
-} from "../responses.ts";
+} from "../common/responses.ts";
 import { checkNaively } from "./naive-check.ts";
 
 type State = ReadonlyMap<ByteString, KeyValue>;

@@ -1,4 +1,4 @@
-import type { WatchEvent, WatchResponse } from "../responses.ts";
+import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 import type { Outbox } from "../watch/watch-stream.ts";
 
 /** A consumer that stores every message and accepts a limited number before it must be emptied. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Compare, RequestOp, TxnRequest } from "../requests.ts";
+import type { Compare, RequestOp, TxnRequest } from "../common/requests.ts";
 import { checkTxn } from "./check-txn.ts";
 
 const range: RequestOp = { kind: "range", request: { key: "a", rangeEnd: "" } };

@@ -1,5 +1,5 @@
-import { EtcdError } from "../errors.ts";
-import type { RequestOp, TxnRequest } from "../requests.ts";
+import { EtcdError } from "../common/errors.ts";
+import type { RequestOp, TxnRequest } from "../common/requests.ts";
 import { checkDeleteRange } from "./delete-range.ts";
 import { checkOverlap } from "./overlap.ts";
 import { checkPut } from "./put.ts";

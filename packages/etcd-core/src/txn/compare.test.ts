@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Compare, CompareResult } from "../common/requests.ts";
 import { MvccStore } from "../mvcc/mvcc-store.ts";
-import type { Compare, CompareResult } from "../requests.ts";
 import { compareHolds } from "./compare.ts";
 
 /**

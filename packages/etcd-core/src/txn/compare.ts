@@ -1,6 +1,6 @@
+import type { Compare, CompareResult } from "../common/requests.ts";
+import type { KeyValue } from "../common/responses.ts";
 import type { ReadView } from "../mvcc/read-view.ts";
-import type { Compare, CompareResult } from "../requests.ts";
-import type { KeyValue } from "../responses.ts";
 
 const verdicts: { readonly [R in CompareResult]: (order: number) => boolean } = {
   equal: (order) => order === 0,

@@ -1,7 +1,7 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
+import type { DeleteRangeRequest } from "../common/requests.ts";
+import type { DeleteRangeResponse } from "../common/responses.ts";
 import type { WriteTxn } from "../mvcc/write-txn.ts";
-import type { DeleteRangeRequest } from "../requests.ts";
-import type { DeleteRangeResponse } from "../responses.ts";
 
 /** Refuses an invalid request. Throws `emptyKey`. */
 export function checkDeleteRange(request: DeleteRangeRequest): void {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { RequestOp } from "../requests.ts";
+import type { RequestOp } from "../common/requests.ts";
 import { checkOverlap } from "./overlap.ts";
 
 const put = (key: string): RequestOp => ({ kind: "put", request: { key, value: "" } });

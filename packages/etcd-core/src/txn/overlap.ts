@@ -1,6 +1,6 @@
-import { EtcdError } from "../errors.ts";
-import { type Interval, IntervalTree } from "../interval-tree.ts";
-import type { ByteString, DeleteRangeRequest, RequestOp } from "../requests.ts";
+import { EtcdError } from "../common/errors.ts";
+import { type Interval, IntervalTree } from "../common/interval-tree.ts";
+import type { ByteString, DeleteRangeRequest, RequestOp } from "../common/requests.ts";
 
 /** What a list of operations may write. */
 interface Writes {

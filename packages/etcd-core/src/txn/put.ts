@@ -1,7 +1,7 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
+import { type LeaseId, noLease, type PutRequest } from "../common/requests.ts";
+import type { KeyValue, PutResponse } from "../common/responses.ts";
 import type { WriteTxn } from "../mvcc/write-txn.ts";
-import { type LeaseId, noLease, type PutRequest } from "../requests.ts";
-import type { KeyValue, PutResponse } from "../responses.ts";
 
 /** Looks up leases. */
 export interface LeaseLookup {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { RangeRequest } from "../common/requests.ts";
 import { MvccStore } from "../mvcc/mvcc-store.ts";
-import type { RangeRequest } from "../requests.ts";
 import { applyRange, checkRange } from "./range.ts";
 
 const everything = { key: "\0", rangeEnd: "\0" };

@@ -1,8 +1,8 @@
-import { EtcdError } from "../errors.ts";
+import { EtcdError } from "../common/errors.ts";
+import type { RangeRequest, SortOrder, SortTarget } from "../common/requests.ts";
+import type { KeyValue, RangeResponse } from "../common/responses.ts";
 import type { RangeResult } from "../mvcc/key-index.ts";
 import type { ReadView } from "../mvcc/read-view.ts";
-import type { RangeRequest, SortOrder, SortTarget } from "../requests.ts";
-import type { KeyValue, RangeResponse } from "../responses.ts";
 
 type Comparator = (a: KeyValue, b: KeyValue) => number;
 

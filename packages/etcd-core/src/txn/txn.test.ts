@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Compare, RequestOp, TxnRequest } from "../common/requests.ts";
 import { createEtcd } from "../create-etcd.ts";
-import type { Compare, RequestOp, TxnRequest } from "../requests.ts";
 
 const put = (key: string, value: string, more: object = {}): RequestOp => ({
   kind: "put",

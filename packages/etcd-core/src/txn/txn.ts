@@ -1,9 +1,14 @@
-import { EtcdError } from "../errors.ts";
-import { rangeContains } from "../key-range.ts";
+import { EtcdError } from "../common/errors.ts";
+import { rangeContains } from "../common/key-range.ts";
+import type {
+  DeleteRangeRequest,
+  RangeRequest,
+  RequestOp,
+  TxnRequest,
+} from "../common/requests.ts";
+import type { ResponseOp, TxnResponse } from "../common/responses.ts";
 import type { ReadView } from "../mvcc/read-view.ts";
 import type { WriteTxn } from "../mvcc/write-txn.ts";
-import type { DeleteRangeRequest, RangeRequest, RequestOp, TxnRequest } from "../requests.ts";
-import type { ResponseOp, TxnResponse } from "../responses.ts";
 import { compareHolds } from "./compare.ts";
 import { applyDeleteRange } from "./delete-range.ts";
 import { applyPut, type LeaseLookup, looksBack, requireLease, requirePrevious } from "./put.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { KeyValue } from "../common/responses.ts";
 import { ChangeLog } from "../mvcc/change-log.ts";
-import type { KeyValue } from "../responses.ts";
 import { nextBatch } from "./catch-up.ts";
 import { Watcher, type WatchingStream } from "./watcher.ts";
 

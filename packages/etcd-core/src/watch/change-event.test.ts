@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createTombstone } from "../mvcc/record.ts";
-import type { KeyValue } from "../responses.ts";
+import { createTombstone } from "../common/record.ts";
+import type { KeyValue } from "../common/responses.ts";
 import { ChangeEvent } from "./change-event.ts";
 
 function record(modRevision: number, version: number): KeyValue {

@@ -1,6 +1,6 @@
-import { isCreation, isTombstone } from "../mvcc/record.ts";
-import type { ByteString } from "../requests.ts";
-import type { KeyValue, WatchEvent } from "../responses.ts";
+import { isCreation, isTombstone } from "../common/record.ts";
+import type { ByteString } from "../common/requests.ts";
+import type { KeyValue, WatchEvent } from "../common/responses.ts";
 
 /** Reads a key at a revision; undefined when it did not exist then, or when that revision is compacted. */
 export type ReadKeyAtRevision = (key: ByteString, revision: number) => KeyValue | undefined;

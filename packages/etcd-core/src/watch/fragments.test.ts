@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import type { WatchEvent, WatchResponse } from "../responses.ts";
+import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 import { splitIntoFragments } from "./fragments.ts";
 import { responseWireBytes } from "./wire-size.ts";
 

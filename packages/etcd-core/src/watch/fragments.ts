@@ -1,4 +1,4 @@
-import type { WatchEvent, WatchResponse } from "../responses.ts";
+import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 import { emptyResponseWireBytes, eventWireBytes, responseWireBytes } from "./wire-size.ts";
 
 /**

@@ -1,9 +1,9 @@
 import type { Access } from "../auth/access.ts";
-import type { Deadline } from "../deadline-queue.ts";
-import { EtcdError, watchRefusals } from "../errors.ts";
-import { isEmptyRange } from "../key-range.ts";
-import type { KeyRange, WatchCreateRequest } from "../requests.ts";
-import type { WatchResponse } from "../responses.ts";
+import type { Deadline } from "../common/deadline-queue.ts";
+import { EtcdError, watchRefusals } from "../common/errors.ts";
+import { isEmptyRange } from "../common/key-range.ts";
+import type { KeyRange, WatchCreateRequest } from "../common/requests.ts";
+import type { WatchResponse } from "../common/responses.ts";
 import type { ChangeEvent } from "./change-event.ts";
 import { splitIntoFragments } from "./fragments.ts";
 import type { Outbox, WatchStream } from "./watch-stream.ts";

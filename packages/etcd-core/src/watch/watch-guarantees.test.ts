@@ -4,10 +4,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import type { KeyRange, WatchCreateRequest } from "../common/requests.ts";
+import type { KeyValue, WatchEvent, WatchResponse } from "../common/responses.ts";
 import { createEtcd } from "../create-etcd.ts";
 import type { Etcd } from "../etcd.ts";
-import type { KeyRange, WatchCreateRequest } from "../requests.ts";
-import type { KeyValue, WatchEvent, WatchResponse } from "../responses.ts";
 import { applyOperation } from "../testing/apply-operation.ts";
 import {
   arbitraryOperation,

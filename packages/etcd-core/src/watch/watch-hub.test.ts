@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { WatchResponse } from "../common/responses.ts";
 import { createEtcd } from "../create-etcd.ts";
-import type { WatchResponse } from "../responses.ts";
 import { RecordingOutbox } from "../testing/recording-outbox.ts";
 import type { WatchStream } from "./watch-stream.ts";
 

@@ -1,9 +1,9 @@
 import type { Access } from "../auth/access.ts";
-import { DeadlineQueue } from "../deadline-queue.ts";
-import type { CurrentTime } from "../monotonic-time.ts";
+import { DeadlineQueue } from "../common/deadline-queue.ts";
+import type { CurrentTime } from "../common/monotonic-time.ts";
+import type { ByteString } from "../common/requests.ts";
+import type { KeyValue, WatchResponse } from "../common/responses.ts";
 import type { MvccStore } from "../mvcc/mvcc-store.ts";
-import type { ByteString } from "../requests.ts";
-import type { KeyValue, WatchResponse } from "../responses.ts";
 import { nextBatch } from "./catch-up.ts";
 import { ChangeEvent } from "./change-event.ts";
 import { HubStream, type StreamHub } from "./hub-stream.ts";

@@ -1,5 +1,5 @@
-import type { WatchCreateRequest } from "../requests.ts";
-import type { WatchResponse } from "../responses.ts";
+import type { WatchCreateRequest } from "../common/requests.ts";
+import type { WatchResponse } from "../common/responses.ts";
 
 /** Receives the messages of a watch stream: a consumer with limited room. */
 export interface Outbox {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { isEmptyRange } from "../key-range.ts";
+import { isEmptyRange } from "../common/key-range.ts";
 import { arbitraryRange } from "../testing/arbitrary-operations.ts";
 import { Watcher, type WatchingStream } from "./watcher.ts";
 import { WatcherGroup } from "./watcher-group.ts";

@@ -1,6 +1,6 @@
-import { type Interval, IntervalTree } from "../interval-tree.ts";
-import { isSingleKey, upperBound } from "../key-range.ts";
-import type { ByteString } from "../requests.ts";
+import { type Interval, IntervalTree } from "../common/interval-tree.ts";
+import { isSingleKey, upperBound } from "../common/key-range.ts";
+import type { ByteString } from "../common/requests.ts";
 import type { Watcher } from "./watcher.ts";
 
 /**

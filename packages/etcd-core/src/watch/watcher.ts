@@ -1,7 +1,7 @@
-import type { Deadline } from "../deadline-queue.ts";
-import { rangeContains } from "../key-range.ts";
-import type { ByteString, KeyRange, WatchCreateRequest } from "../requests.ts";
-import type { WatchEvent } from "../responses.ts";
+import type { Deadline } from "../common/deadline-queue.ts";
+import { rangeContains } from "../common/key-range.ts";
+import type { ByteString, KeyRange, WatchCreateRequest } from "../common/requests.ts";
+import type { WatchEvent } from "../common/responses.ts";
 import type { ChangeEvent } from "./change-event.ts";
 
 /**

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { KeyValue, WatchEvent } from "../responses.ts";
+import type { KeyValue, WatchEvent } from "../common/responses.ts";
 import { emptyResponseWireBytes, eventWireBytes, responseWireBytes } from "./wire-size.ts";
 
 const kv: KeyValue = {

@@ -2,8 +2,8 @@ import {
   nestedWireBytes as nested,
   numberField,
   recordWireBytes,
-} from "../mvcc/record-wire-bytes.ts";
-import type { WatchEvent, WatchResponse } from "../responses.ts";
+} from "../common/record-wire-bytes.ts";
+import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 
 /** A header: four 64-bit numbers, of which two are ids that take ten bytes each. Rather too much than too little. */
 const headerBytes = 2 + 11 + 11 + 10 + 2;

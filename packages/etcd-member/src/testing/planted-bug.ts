@@ -1,21 +1,21 @@
 import type { ReplicatedEtcd } from "@leaderlab/etcd-core";
-import type { MemberPeers, MemberProcess, PeerMessage } from "../member-process.ts";
-import type { MemberDisk } from "../operation.ts";
+import type { MemberNetwork, MemberProcess, PeerMessage } from "../protocol/member-process.ts";
+import type { MemberDisk } from "../protocol/operation.ts";
 
-/** A mistake that the tests of a cluster must find. It alters what members are given, never the code that ships. */
+/** A deliberate bug that the cluster tests must detect. It changes a member's inputs, not its code. */
 export interface PlantedBug {
   readonly name: string;
-  /** What is wrong with the disk of a member that starts again. */
-  readonly spoilDisk?: (disk: MemberDisk) => void;
-  /** What is wrong with a member's store. */
-  readonly spoilStore?: (store: ReplicatedEtcd) => ReplicatedEtcd;
-  /** What is wrong with a message on its way. */
-  readonly spoilMessage?: (message: PeerMessage) => PeerMessage;
-  /** Reads are answered at once, from whatever the member has. */
-  readonly confirmsNoReads?: boolean;
+  /** Damages a member's disk before each restart. */
+  readonly corruptDisk?: (disk: MemberDisk) => void;
+  /** Replaces a member's store with a faulty one. */
+  readonly wrapStore?: (store: ReplicatedEtcd) => ReplicatedEtcd;
+  /** Changes raft messages in transit. */
+  readonly alterMessage?: (message: PeerMessage) => PeerMessage;
+  /** Serves linearizable reads from the local store without a ReadIndex round. */
+  readonly skipsReadIndex?: boolean;
 }
 
-/** The same object with some methods replaced. Its class may have private fields. */
+/** Returns a proxy of `original` with some methods replaced. It also works with private fields. */
 export function withMethods<T extends object>(original: T, replaced: Partial<T>): T {
   return new Proxy(original, {
     get(target, name) {
@@ -26,15 +26,23 @@ export function withMethods<T extends object>(original: T, replaced: Partial<T>)
   });
 }
 
-/** The other members, who receive altered messages. */
-export function withMessages(
-  peers: MemberPeers,
+/** Returns a view of the network that passes each outgoing raft message through `alter`. */
+export function alterMessages(
+  network: MemberNetwork,
   alter: (message: PeerMessage) => PeerMessage,
-): MemberPeers {
-  const spoiled = (receiver: MemberProcess) =>
+): MemberNetwork {
+  const intercept = (receiver: MemberProcess) =>
     withMethods(receiver, { receive: (message) => receiver.receive(alter(message)) });
-  return withMethods(peers, {
-    send: (to, letter) =>
-      peers.send(to, { ...letter, deliver: (receiver) => letter.deliver(spoiled(receiver)) }),
+  return withMethods(network, {
+    peersOf(id) {
+      const peers = network.peersOf(id);
+      return withMethods(peers, {
+        send: (to, envelope) =>
+          peers.send(to, {
+            ...envelope,
+            deliver: (receiver) => envelope.deliver(intercept(receiver)),
+          }),
+      });
+    },
   });
 }

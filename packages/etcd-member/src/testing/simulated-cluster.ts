@@ -1,22 +1,31 @@
 import { createVirtualClock, type VirtualClock } from "@leaderlab/clock";
-import type { Member as MemberFacts } from "@leaderlab/etcd-core";
-import { foundingDisk, joiningDisk, PeerNetwork } from "../index.ts";
+import type { Member as MemberInfo } from "@leaderlab/etcd-core";
+import type { MemberLifecycleOptions } from "../member/member-lifecycle.ts";
+import { PeerNetwork } from "../network/peer-network.ts";
+import { foundingDisk, joiningDisk } from "../protocol/operation.ts";
 import type { PlantedBug } from "./planted-bug.ts";
 import { SimulatedMember } from "./simulated-member.ts";
 
-/** Members 1, 2, 3 … on a virtual clock. */
+/** A cluster of members with the ids 1, 2, 3 and so on, on a virtual clock. */
 export class SimulatedCluster {
   readonly clock: VirtualClock = createVirtualClock(undefined, { settle: "microtasks" });
   readonly network = new PeerNetwork(this.clock);
   readonly seed: number;
-  readonly founders: readonly MemberFacts[];
+  readonly founders: readonly MemberInfo[];
   readonly bug: PlantedBug | undefined;
+  readonly memberOptions: Partial<MemberLifecycleOptions>;
   readonly #members: SimulatedMember[];
 
-  constructor(seed = 1, size = 3, bug?: PlantedBug) {
+  constructor(
+    seed = 1,
+    size = 3,
+    bug?: PlantedBug,
+    memberOptions: Partial<MemberLifecycleOptions> = {},
+  ) {
     this.seed = seed;
     this.bug = bug;
-    this.founders = Array.from({ length: size }, (_, index) => factsOf(index + 1, false));
+    this.memberOptions = memberOptions;
+    this.founders = Array.from({ length: size }, (_, index) => memberInfo(index + 1, false));
     const voters = this.founders.map(({ id }) => id);
     this.#members = this.founders.map(
       (facts) => new SimulatedMember(this, facts, foundingDisk(voters)),
@@ -24,61 +33,66 @@ export class SimulatedCluster {
     for (const member of this.members) member.start();
   }
 
-  /** The founders, then those that joined; also those that do not run. */
+  /** All members in order of creation, including stopped and removed ones. */
   get members(): readonly SimulatedMember[] {
     return this.#members;
   }
 
-  /** A learner that is yet to be added and started. */
+  /** Creates a learner. The caller adds it to the cluster and starts it. */
   createLearner(): SimulatedMember {
-    const facts = factsOf(this.#members.length + 1, true);
+    const facts = memberInfo(this.#members.length + 1, true);
     const member = new SimulatedMember(this, facts, joiningDisk());
     this.#members.push(member);
     return member;
   }
 
-  /** The members that run and answer clients: a learner does not. */
+  /** The running members that serve clients, which excludes learners. */
   get serving(): readonly SimulatedMember[] {
     return this.members.filter((member) => member.isRunning && !member.process.isLearner);
   }
 
-  /** The members that say they lead. */
+  /** The members that believe they are the leader. */
   get leaders(): readonly SimulatedMember[] {
     return this.members.filter((member) => member.isLeader);
   }
 
-  /** Advances time until a member leads and the others know it. */
+  /** Advances the clock until all running members agree on one leader. */
   async elect(): Promise<{ leader: SimulatedMember; followers: readonly SimulatedMember[] }> {
-    for (let waited = 0; waited < 100; waited++) {
+    for (let steps = 0; steps < 100; steps++) {
       await this.clock.advance(50);
-      const [leader, ...more] = this.leaders;
+      const [leader, ...others] = this.leaders;
       const running = this.members.filter(({ isRunning }) => isRunning);
       const agree = running.every(({ process }) => process.leader === leader?.id);
-      if (leader !== undefined && more.length === 0 && agree) {
+      if (leader !== undefined && others.length === 0 && agree) {
         return { leader, followers: running.filter((member) => member !== leader) };
       }
     }
-    throw new Error("nobody was elected within 5 s");
+    throw new Error("no leader was elected within 5 s");
   }
 
-  /** How a promise settles while time advances: with its text, its error's text, or not at all. */
+  /**
+   * Advances the clock in steps of 50 ms until the promise settles. `result` is its value as a
+   * string, its error message, or "pending".
+   */
   async outcome(
     promise: Promise<unknown>,
     withinMs: number,
-  ): Promise<{ said: string; afterMs: number }> {
+  ): Promise<{ result: string; afterMs: number }> {
     const startMs = this.clock.now();
-    let said: string | undefined;
+    let result: string | undefined;
     promise.then(
-      (value) => (said = String(value)),
-      (error: Error) => (said = error.message),
+      (value) => (result = String(value)),
+      (error: Error) => (result = error.message),
     );
-    while (said === undefined && this.clock.now() - startMs < withinMs)
+    await this.clock.advance(0);
+    while (result === undefined && this.clock.now() - startMs < withinMs) {
       await this.clock.advance(50);
-    return { said: said ?? "nothing", afterMs: this.clock.now() - startMs };
+    }
+    return { result: result ?? "pending", afterMs: this.clock.now() - startMs };
   }
 }
 
-function factsOf(number: number, isLearner: boolean): MemberFacts {
+function memberInfo(number: number, isLearner: boolean): MemberInfo {
   const name = `etcd-${number}`;
   const peerUrls = [`http://${name}:2380`];
   return { id: BigInt(number), name, peerUrls, clientUrls: [], isLearner };

@@ -1,54 +1,65 @@
-import { createHostClock, createSeededRandom, type HostClock } from "@leaderlab/clock";
+import { createHostClock, createSeededRandom, type HostClock, type Random } from "@leaderlab/clock";
 import {
   createEtcd,
   EtcdError,
-  type Member as MemberFacts,
+  type Member as MemberInfo,
   type ReplicatedEtcd,
 } from "@leaderlab/etcd-core";
-import { Member, type MemberDisk } from "../index.ts";
-import { withMessages } from "./planted-bug.ts";
+import type { Member } from "../member/member.ts";
+import { MemberLifecycle } from "../member/member-lifecycle.ts";
+import type { MemberDisk } from "../protocol/operation.ts";
+import { alterMessages } from "./planted-bug.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 
-/** A removed member runs a little longer, so that the others learn what it has committed. */
-const farewellMs = 1000;
-
-/** A member with its disk, which outlives its processes. */
+/** A member of a `SimulatedCluster`. Its disk outlives its processes. */
 export class SimulatedMember {
-  readonly facts: MemberFacts;
-  readonly disk: MemberDisk;
+  readonly facts: MemberInfo;
+  readonly lifecycle: MemberLifecycle;
+  disk: MemberDisk;
   readonly #cluster: SimulatedCluster;
-  /** Clients whose connection breaks when the process ends. */
-  readonly #connections = new Set<(reason: unknown) => void>();
-  #process: Member | undefined;
+  /** Rejects the client requests in progress when the process exits. */
+  readonly #requests = new Set<(reason: unknown) => void>();
   #clock: HostClock | undefined;
   #core: ReplicatedEtcd | undefined;
+  #random: Random;
   #starts = 0;
-  #isRemoved = false;
 
-  constructor(cluster: SimulatedCluster, facts: MemberFacts, disk: MemberDisk) {
+  constructor(cluster: SimulatedCluster, facts: MemberInfo, disk: MemberDisk) {
+    const { clock, network, bug, memberOptions } = cluster;
     this.#cluster = cluster;
     this.facts = facts;
     this.disk = disk;
+    this.#random = this.#createRandom();
+    this.lifecycle = new MemberLifecycle({
+      ...memberOptions,
+      id: facts.id,
+      name: facts.name,
+      baseClock: clock,
+      network: bug?.alterMessage === undefined ? network : alterMessages(network, bug.alterMessage),
+      random: { ...this.#random, nextUint32: () => this.#random.nextUint32() },
+      exit: () => this.kill(),
+    });
   }
 
   get id(): bigint {
     return this.facts.id;
   }
 
-  /** Throws an Error while it does not run. */
+  /** The running process. Throws while the member is stopped. */
   get process(): Member {
-    if (this.#process === undefined) throw new Error(`${this.facts.name} does not run`);
-    return this.#process;
+    const { member } = this.lifecycle;
+    if (member === undefined) throw new Error(`${this.facts.name} is not running`);
+    return member;
   }
 
-  /** The store of its last process. */
+  /** The store of the current or most recent process. */
   get core(): ReplicatedEtcd {
     if (this.#core === undefined) throw new Error(`${this.facts.name} was never started`);
     return this.#core;
   }
 
   get isRunning(): boolean {
-    return this.#process !== undefined;
+    return this.lifecycle.member !== undefined;
   }
 
   get isFrozen(): boolean {
@@ -56,53 +67,32 @@ export class SimulatedMember {
   }
 
   get isLeader(): boolean {
-    return this.#process?.isLeader ?? false;
+    return this.lifecycle.member?.isLeader ?? false;
   }
 
-  /** Whether it was told that it no longer belongs to the cluster. Its process ends soon. */
+  /** Whether the member has learned of its removal. Its process exits a second later. */
   get isRemoved(): boolean {
-    return this.#isRemoved;
+    return this.lifecycle.isRemoved;
   }
 
   start(): void {
-    const { clock: base, network, founders, seed, bug } = this.#cluster;
-    const clock = createHostClock(base);
+    const { clock: baseClock, founders, bug } = this.#cluster;
+    const clock = createHostClock(baseClock);
     const peers = founders.filter(({ id }) => id !== this.id);
-    if (this.#starts > 0) bug?.spoilDisk?.(this.disk);
+    if (this.#starts > 0) bug?.corruptDisk?.(this.disk);
     const core = createEtcd({ nowMs: clock.now(), member: this.facts, peers });
-    this.#core = bug?.spoilStore?.(core) ?? core;
-    if (this.disk.state !== undefined) this.#core.catchUpWith(this.disk.state);
-    const reached = network.peersOf(this.id);
+    this.#core = bug?.wrapStore?.(core) ?? core;
     this.#clock = clock;
-    this.#process = new Member({
-      id: this.id,
-      core: this.#core,
-      disk: this.disk,
-      clock,
-      random: createSeededRandom(seed * 1000 + Number(this.id) * 100 + this.#starts),
-      peers: bug?.spoilMessage === undefined ? reached : withMessages(reached, bug.spoilMessage),
-      onRemoved: () => {
-        this.#isRemoved = true;
-        clock.setTimer(farewellMs, () => this.kill());
-      },
-    });
+    this.#random = this.#createRandom();
     this.#starts += 1;
-    network.join(this.#process, clock);
-    const { name, clientUrls } = this.facts;
-    this.#process
-      .propose(({ members }) => members.publish(name, clientUrls, this.id))
-      .catch(() => {});
+    this.lifecycle.start({ core: this.#core, disk: this.disk, clock });
+    void this.lifecycle.publish(this.facts.clientUrls);
   }
 
-  /** Has no effect if it does not run. */
   kill(): void {
-    if (this.#process === undefined) return;
-    this.#cluster.network.leave(this.#process);
-    this.#process.end();
-    this.#clock?.end();
-    this.#process = undefined;
-    for (const breakOff of this.#connections) breakOff(new EtcdError("stopped"));
-    this.#connections.clear();
+    this.lifecycle.kill();
+    for (const reject of this.#requests) reject(new EtcdError("stopped"));
+    this.#requests.clear();
   }
 
   freeze(): void {
@@ -113,19 +103,22 @@ export class SimulatedMember {
     this.#clock?.resume();
   }
 
-  /** What a client asks over a connection: a frozen process takes it later, and a killed one breaks it off. */
-  ask<T>(question: (process: Member) => Promise<T>): Promise<T> {
+  /** Runs a request as if a client had sent it: it waits while the member is frozen, and fails if it exits. */
+  request<T>(run: (process: Member) => Promise<T>): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       const { process } = this;
-      this.#connections.add(reject);
-      const hangUp = () => this.#connections.delete(reject);
-      this.#clock?.setTimer(0, () => void question(process).finally(hangUp).then(resolve, reject));
+      this.#requests.add(reject);
+      const forget = () => this.#requests.delete(reject);
+      this.#clock?.setTimer(0, () => void run(process).finally(forget).then(resolve, reject));
     });
   }
 
-  /** Resolves when a read sees everything that was written before. */
+  /** Like `Member.confirmRead`, unless the planted bug skips that. */
   confirmRead(): Promise<void> {
-    const isSkipped = this.#cluster.bug?.confirmsNoReads === true;
-    return isSkipped ? Promise.resolve() : this.process.confirmRead();
+    return this.#cluster.bug?.skipsReadIndex ? Promise.resolve() : this.process.confirmRead();
+  }
+
+  #createRandom(): Random {
+    return createSeededRandom(this.#cluster.seed * 1000 + Number(this.id) * 100 + this.#starts);
   }
 }

@@ -35,6 +35,7 @@ export const etcdOptionTable: OptionTable<EtcdOptions> = {
   maxConcurrentStreams: true,
   minLeaseTtlSeconds: true,
   electionTimeoutMs: true,
+  heartbeatIntervalMs: true,
   watchProgressIntervalMs: true,
   keepaliveIntervalMs: true,
   keepaliveTimeoutMs: true,

@@ -69,6 +69,8 @@ export interface EtcdOptions extends AuthOptions {
   readonly minLeaseTtlSeconds?: number;
   /** Default 1 second, as in etcd. After a restart every lease has its TTL plus this. */
   readonly electionTimeoutMs?: number;
+  /** Interval between the heartbeats of a cluster's leader. Default 100, as in etcd. */
+  readonly heartbeatIntervalMs?: number;
   readonly watchProgressIntervalMs?: number;
   /** How long a gRPC connection may be silent before it is pinged; default: never. */
   readonly keepaliveIntervalMs?: number;

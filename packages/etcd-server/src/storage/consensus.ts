@@ -1,38 +1,52 @@
-import type { Etcd, LeaseTimeToLiveResponse, Member } from "@leaderlab/etcd-core";
+import type { AdmittedRequest, Etcd, LeaseTimeToLiveResponse, Member } from "@leaderlab/etcd-core";
+import type { MemberStats, RequestContext } from "@leaderlab/etcd-member";
 import type { Awaitable } from "@leaderlab/rpc";
 
-/** Where a member is in the log, and who leads. */
+/** A member's position in the raft log, and its view of the leader. */
 export interface LogPosition {
   readonly term: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** 0n: it knows no leader. */
+  /** 0n while the member knows no leader. */
   readonly leaderId: bigint;
   readonly isLearner: boolean;
-  /** How often it has seen another leader. */
+  /** The number of leader changes that the member has seen. */
   readonly leaderChanges: number;
 }
 
 /**
- * How requests reach the store of a member: directly when it is alone, else through the log that all members share. Its
- * promises reject with an EtcdError.
+ * How requests reach the store: directly on a standalone server, through raft in a cluster. Methods
+ * throw or reject with an `EtcdError`. A `context` lets the client cancel a request that waits.
  */
 export interface Consensus {
-  /** Nothing of the below waits, or changes another store. */
+  /** Whether the server is standalone. If so, every method returns synchronously. */
   readonly isAlone: boolean;
   readonly position: LogPosition;
-  /** Runs a change on the store of every member; the result is this member's. `bytes` is about the request's size. */
-  write<T>(work: (core: Etcd) => T, bytes: number): Awaitable<T>;
-  /** After it the store has everything that was written before the call. */
+  /** Raft counters for the metrics. Undefined on a standalone server. */
+  readonly stats?: MemberStats;
+  /** Throws if a read is malformed, so that it fails without waiting for a quorum. */
+  admitRead(request: AdmittedRequest): void;
+  /**
+   * Checks the quota and validates a write before it is proposed. Returns undefined if it may
+   * proceed, or else a promise that rejects with `noSpace` once the alarm has been raised.
+   */
+  admitWrite(request: AdmittedRequest): Promise<never> | undefined;
+  /** Applies `work` on every member and returns the local result. `bytes` is the request's size. */
+  write<T>(work: (core: Etcd) => T, bytes: number, context?: RequestContext): Awaitable<T>;
+  /** Waits until the local store contains every write that was committed before the call. */
   confirmRead(): Awaitable<void>;
-  /** The TTL in seconds; 0 for a lease that is gone. */
-  renewLease(lease: bigint): Awaitable<number>;
-  leaseTimeToLive(lease: bigint, withKeys: boolean): Awaitable<LeaseTimeToLiveResponse>;
-  /** The id of a lease for which the client gave none; 0n: the store chooses. */
-  drawLeaseId(): bigint;
+  /** Renews a lease and returns its TTL in seconds, or 0 if it does not exist. */
+  renewLease(lease: bigint, context: RequestContext): Awaitable<number>;
+  leaseTimeToLive(
+    lease: bigint,
+    withKeys: boolean,
+    context: RequestContext,
+  ): Awaitable<LeaseTimeToLiveResponse>;
+  /** Generates an id for a lease whose client chose none. 0n leaves the choice to the store. */
+  nextLeaseId(): bigint;
   moveLeader(target: bigint, signal: AbortSignal): Awaitable<void>;
-  addMember(member: Member): Awaitable<void>;
-  updateMember(id: bigint, peerUrls: readonly string[]): Awaitable<void>;
-  promoteMember(id: bigint): Awaitable<void>;
-  removeMember(id: bigint): Awaitable<void>;
+  addMember(member: Member, context: RequestContext): Awaitable<void>;
+  updateMember(id: bigint, peerUrls: readonly string[], context: RequestContext): Awaitable<void>;
+  promoteMember(id: bigint, context: RequestContext): Awaitable<void>;
+  removeMember(id: bigint, context: RequestContext): Awaitable<void>;
 }

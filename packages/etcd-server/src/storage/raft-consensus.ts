@@ -1,8 +1,13 @@
-import type { Member } from "@leaderlab/etcd-member";
+import type { Admission } from "@leaderlab/etcd-core";
+import { admitWrite, type Member } from "@leaderlab/etcd-member";
 import type { Consensus } from "./consensus.ts";
 
-/** A member of a cluster: changes go through raft, and only the leader counts leases. */
-export function raftConsensus(member: Member, drawLeaseId: () => bigint): Consensus {
+/** Creates the `Consensus` of a cluster member, whose writes go through raft. */
+export function raftConsensus(
+  member: Member,
+  admission: Admission,
+  nextLeaseId: () => bigint,
+): Consensus {
   const { changes, leases, leadership } = member;
   return {
     isAlone: false,
@@ -26,15 +31,20 @@ export function raftConsensus(member: Member, drawLeaseId: () => bigint): Consen
         return leadership.changes;
       },
     },
-    write: (work, bytes) => member.propose(work, bytes),
+    get stats() {
+      return member.stats;
+    },
+    admitRead: (request) => admission.validate(request),
+    admitWrite: (request) => admitWrite(member, admission, request),
+    write: (work, bytes, context) => member.propose(work, bytes, context),
     confirmRead: () => member.confirmRead(),
-    renewLease: (lease) => leases.renew(lease),
-    leaseTimeToLive: (lease, withKeys) => leases.timeToLive(lease, withKeys),
-    drawLeaseId,
+    renewLease: (lease, context) => leases.renew(lease, context),
+    leaseTimeToLive: (lease, withKeys, context) => leases.timeToLive(lease, withKeys, context),
+    nextLeaseId,
     moveLeader: (target, signal) => leadership.move(target, signal),
-    addMember: (added) => changes.add(added),
-    updateMember: (id, peerUrls) => changes.update(id, peerUrls),
-    promoteMember: (id) => changes.promote(id),
-    removeMember: (id) => changes.remove(id),
+    addMember: (added, context) => changes.add(added, context),
+    updateMember: (id, peerUrls, context) => changes.update(id, peerUrls, context),
+    promoteMember: (id, context) => changes.promote(id, context),
+    removeMember: (id, context) => changes.remove(id, context),
   };
 }

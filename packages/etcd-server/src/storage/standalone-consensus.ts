@@ -28,11 +28,14 @@ export function standaloneConsensus(core: Etcd, memberId: bigint): Consensus {
       isLearner: false,
       leaderChanges: 1,
     },
+    // A standalone store validates requests and checks its quota as it runs them.
+    admitRead: () => undefined,
+    admitWrite: () => undefined,
     write: (work) => work(core),
     confirmRead: () => undefined,
     renewLease: (lease) => core.leaseKeepAlive(lease),
     leaseTimeToLive: (lease, withKeys) => core.leaseTimeToLive(lease, withKeys),
-    drawLeaseId: () => 0n,
+    nextLeaseId: () => 0n,
     /** The only possible leader already leads. */
     moveLeader(target) {
       if (target !== memberId) throw new EtcdError("badLeaderTransferee");

@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import type { Caller, Etcd } from "@leaderlab/etcd-core";
+import { type Caller, type Etcd, EtcdError } from "@leaderlab/etcd-core";
 import type * as etcd from "@leaderlab/proto/etcd";
 import { type Awaitable, after, type Call } from "@leaderlab/rpc";
 import type { MemberIdentity } from "../common/member-identity.ts";
@@ -7,59 +7,63 @@ import type { Header } from "../common/wire.ts";
 import type { Consensus } from "./consensus.ts";
 import type { Ticker } from "./ticker.ts";
 
-/** Shared by all services: the core, kept at the current time, and the header of responses. */
+/**
+ * The request path that all services share. Checks that depend on the member (validation, quota,
+ * the caller's identity) happen before a write is proposed. Applying it depends only on the log.
+ */
 export interface Store {
   readonly core: Etcd;
-  /** How requests reach the core. */
   readonly consensus: Consensus;
   /**
-   * Runs a change on behalf of the caller: on this core alone, or on that of each member, so it must do the same on
-   * all. `bytes` is about the size of the request.
+   * Runs a write on behalf of the caller. In a cluster `work` runs on every member, so it must be
+   * deterministic. It also stays in the log, so it should capture neither the call nor the wire
+   * request. `bytes` is the approximate size of what it does capture.
    */
   write<T>(call: Call, work: (core: Etcd) => T, bytes?: number): Awaitable<T>;
-  /** Runs a read that sees everything that was written before it. */
+  /** Runs a linearizable read on behalf of the caller. */
   read<T>(call: Call, work: (core: Etcd) => T): Awaitable<T>;
   /**
-   * Runs a request against this core as it is, on behalf of the caller, if auth is on: first the time is updated, so
-   * that an expired lease is gone before any read; afterwards the next deadline is looked up.
+   * Runs `work` on the local store on behalf of the caller. It advances the store's time first, so
+   * that no read sees an expired lease, and reschedules the ticker afterwards.
    */
   apply<T>(call: Call, work: (core: Etcd) => T): T;
-  /** Like `apply`, for requests that did not come over the network: everything is allowed. Not for services. */
+  /** Runs a permission check against the local auth state before a cluster member involves the others. */
+  authorize(call: Call, check: (access: Etcd["access"]) => void): void;
+  /** Like `apply`, but without permission checks. Never use it for a client's request. */
   applyAsServer<T>(work: (core: Etcd) => T): T;
-  /** Like `write`, for changes that the server makes by itself. */
+  /** Like `write`, for changes that the server initiates. */
   writeAsServer<T>(work: (core: Etcd) => T): Awaitable<T>;
-  /** Whether this member leads. */
   readonly isLeader: boolean;
   readonly header: Header;
-  /** A header without a revision, for responses about membership. */
+  /** A header without a revision, for membership responses. */
   readonly bareHeader: etcd.ResponseHeaderInput;
   readonly memberId: bigint;
-  /** Events on their way to watchers; the watch service updates it. */
+  /** Updated by the watch service, read by the metrics. */
   readonly watchTraffic: WatchTraffic;
 }
 
-/** How many events were created for watchers, and how many were sent. */
+/** Totals of the watch events that were queued for clients, and of those that were sent. */
 export interface WatchTraffic {
   queuedEvents: number;
   sentEvents: number;
 }
 
-export interface StoreParts {
+export interface StoreDeps {
   readonly core: Etcd;
   readonly consensus: Consensus;
   readonly clock: Clock;
   readonly ticker: Ticker;
   readonly identity: MemberIdentity;
-  /** Default: every caller is anonymous. */
-  readonly callers?: { callerOf(call: Call, authRevision: number): Caller };
+  /** Identifies the user behind a call. By default every caller is anonymous. */
+  readonly callers?: { identify(call: Call, authRevision: number): Caller };
 }
 
-/** Combines a core with the clock that drives it and the ids in its responses. */
-export function createStore(parts: StoreParts): Store {
-  const { core, consensus, clock, ticker, identity, callers } = parts;
+/** Combines a core with the clock that drives it and the ids for its response headers. */
+export function createStore(deps: StoreDeps): Store {
+  const { core, consensus, clock, ticker, identity, callers } = deps;
   const { position } = consensus;
   const ids = { cluster: identity.clusterId.toString(), member: identity.memberId.toString() };
-  const callerOf = (call: Call) => callers?.callerOf(call, core.auth.revision) ?? "anonymous";
+  const identify = (call: Call) => callers?.identify(call, core.auth.revision) ?? "anonymous";
   const applyAsServer: Store["applyAsServer"] = (work) => {
     core.advance(clock.now());
     try {
@@ -70,33 +74,32 @@ export function createStore(parts: StoreParts): Store {
   };
   const apply: Store["apply"] = (call, work) => {
     if (!core.auth.isEnabled) return applyAsServer(work);
-    return applyAsServer(() => core.access.as(callerOf(call), () => work(core)));
+    return applyAsServer(() => core.access.as(identify(call), () => work(core)));
   };
   return {
     core,
     consensus,
     write(call, work, bytes = 0) {
       if (consensus.isAlone) return apply(call, work);
-      if (!core.auth.isEnabled) return consensus.write(work, bytes);
-      const writeAs = (caller: Caller) =>
-        consensus.write((each) => each.access.as(caller, () => work(each)), bytes);
-      const caller = callerOf(call);
-      // The login may be in the log, and not here yet.
-      return caller === "invalidToken"
-        ? after(consensus.confirmRead(), () => writeAs(callerOf(call)))
-        : writeAs(caller);
+      const caller = identify(call);
+      if (caller === "invalidToken" && core.auth.isEnabled) throw new EtcdError("invalidAuthToken");
+      // The entry names its caller even while auth is off here, since an earlier entry may enable it.
+      return consensus.write(asCaller(caller, work), bytes, call);
     },
     read: (call, work) =>
       consensus.isAlone
         ? apply(call, work)
         : after(consensus.confirmRead(), () => apply(call, work)),
     apply,
+    authorize(call, check) {
+      if (!consensus.isAlone && core.auth.isEnabled) apply(call, () => check(core.access));
+    },
     applyAsServer,
     writeAsServer: (work) => (consensus.isAlone ? applyAsServer(work) : consensus.write(work, 0)),
     get isLeader() {
       return position.leaderId === identity.memberId;
     },
-    // No spread: V8 copies properties slowly, and every response has a header.
+    // Every response has a header, so avoid a spread, which is slow in V8.
     header: (revision) => ({
       cluster_id: ids.cluster,
       member_id: ids.member,
@@ -109,4 +112,8 @@ export function createStore(parts: StoreParts): Store {
     memberId: identity.memberId,
     watchTraffic: { queuedEvents: 0, sentEvents: 0 },
   };
+}
+
+function asCaller<T>(caller: Caller, work: (core: Etcd) => T): (core: Etcd) => T {
+  return (core) => core.access.as(caller, () => work(core));
 }

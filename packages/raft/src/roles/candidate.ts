@@ -1,6 +1,6 @@
-import { RaftError } from "../errors.ts";
-import type { RaftMessage } from "../message.ts";
-import type { Node } from "../node.ts";
+import { RaftError } from "../protocol/errors.ts";
+import type { RaftMessage } from "../protocol/message.ts";
+import type { Node } from "../state/node.ts";
 import { countVote } from "./elections.ts";
 import { followLeader } from "./follower.ts";
 

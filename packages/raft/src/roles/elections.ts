@@ -1,5 +1,5 @@
-import type { VoteMessage, VoteResponse } from "../message.ts";
-import type { Node } from "../node.ts";
+import type { VoteMessage, VoteResponse } from "../protocol/message.ts";
+import type { Node } from "../state/node.ts";
 import { broadcastAppend } from "./replication.ts";
 
 /** A pre-vote, an election, or one that the leader has asked for. */

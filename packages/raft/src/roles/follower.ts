@@ -1,7 +1,12 @@
-import { RaftError } from "../errors.ts";
-import type { AppendMessage, Heartbeat, RaftMessage, SnapshotMessage } from "../message.ts";
-import type { Node } from "../node.ts";
-import type { Snapshot } from "../snapshot.ts";
+import { RaftError } from "../protocol/errors.ts";
+import type {
+  AppendMessage,
+  Heartbeat,
+  RaftMessage,
+  SnapshotMessage,
+} from "../protocol/message.ts";
+import type { Snapshot } from "../protocol/snapshot.ts";
+import type { Node } from "../state/node.ts";
 import { campaign } from "./elections.ts";
 
 /** Everything but elections: a follower forwards to its leader what only a leader can do. */

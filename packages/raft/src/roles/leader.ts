@@ -1,14 +1,15 @@
-import type { MemberId, Proposal } from "../entry.ts";
-import { RaftError } from "../errors.ts";
-import type { AppendResponse, HeartbeatResponse, RaftMessage } from "../message.ts";
-import type { Node } from "../node.ts";
-import type { ReplicationProgress } from "../progress.ts";
+import type { MemberId, Proposal } from "../protocol/entry.ts";
+import { RaftError } from "../protocol/errors.ts";
+import type { AppendResponse, HeartbeatResponse, RaftMessage } from "../protocol/message.ts";
+import type { Node } from "../state/node.ts";
+import type { ReplicationProgress } from "../state/progress.ts";
 import { answerRead, releaseEarlyReads, requestRead } from "./reads.ts";
 import {
   advanceCommit,
   broadcastAppend,
   broadcastHeartbeat,
   othersOf,
+  replicateProposals,
   sendAppend,
   sendTimeoutNow,
 } from "./replication.ts";
@@ -65,13 +66,21 @@ function checkForQuorum<Data, State>(node: Node<Data, State>): void {
 function proposeToLeader<Data, State>(node: Node<Data, State>, proposal: Proposal<Data>): void {
   const isMember = node.members.get(node.id) !== undefined;
   if (!isMember || node.transferee !== undefined) throw new RaftError("proposalDropped");
+  if (exceedsUncommittedLimit(node, proposal.bytes)) throw new RaftError("proposalDropped");
   const isRefused = proposal.change !== undefined && node.pendingChangeIndex > node.log.applied;
   if (proposal.change !== undefined && !isRefused) {
     node.pendingChangeIndex = node.log.lastIndex + 1;
   }
   // Another change may be on its way. An empty entry takes the place of this one, and nobody is told.
   node.appendOwn(isRefused ? { bytes: 0 } : proposal);
-  broadcastAppend(node);
+  if (node.options.batchAppends) node.hasUnsentProposals = true;
+  else replicateProposals(node);
+}
+
+function exceedsUncommittedLimit<Data, State>(node: Node<Data, State>, bytes: number): boolean {
+  const { maxUncommittedBytes = Infinity, maxUncommittedEntries = Infinity } = node.options;
+  if (node.log.lastIndex - node.log.commit >= maxUncommittedEntries) return true;
+  return node.uncommittedBytes > 0 && node.uncommittedBytes + bytes > maxUncommittedBytes;
 }
 
 function transferLeadership<Data, State>(node: Node<Data, State>, target: MemberId): void {

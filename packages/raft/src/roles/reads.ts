@@ -1,5 +1,5 @@
-import type { ReadIndexMessage } from "../message.ts";
-import type { Node } from "../node.ts";
+import type { ReadIndexMessage } from "../protocol/message.ts";
+import type { Node } from "../state/node.ts";
 import { broadcastHeartbeat } from "./replication.ts";
 
 /** A leader answers a read when a quorum has confirmed that it still leads. */

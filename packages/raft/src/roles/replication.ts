@@ -1,6 +1,6 @@
-import type { MemberId } from "../entry.ts";
-import type { Node } from "../node.ts";
-import type { ReplicationProgress } from "../progress.ts";
+import type { MemberId } from "../protocol/entry.ts";
+import type { Node } from "../state/node.ts";
+import type { ReplicationProgress } from "../state/progress.ts";
 
 /** Sends a member what it lacks: entries, or a snapshot if they were cut off. False if there was nothing to send. */
 export function sendAppend<Data, State>(
@@ -39,6 +39,17 @@ function sendSnapshot<Data, State>(node: Node<Data, State>, member: ReplicationP
 /** Sends every member what it lacks, or at least how far the log is committed. */
 export function broadcastAppend<Data, State>(node: Node<Data, State>): void {
   for (const member of othersOf(node)) sendAppend(node, member, { evenIfEmpty: true });
+}
+
+/** Starts to replicate the proposals that this leader has appended. */
+export function replicateProposals<Data, State>(node: Node<Data, State>): void {
+  node.hasUnsentProposals = false;
+  node.acknowledgeOwn();
+  for (const member of othersOf(node)) {
+    sendAppend(node, member, { evenIfEmpty: true });
+    // A batch may not fit into one message.
+    while (node.options.batchAppends && sendAppend(node, member, { evenIfEmpty: false }));
+  }
 }
 
 /** Heartbeats tell a member only about commits of entries that it surely has. */

@@ -1,5 +1,5 @@
-import type { RaftMessage } from "../message.ts";
-import type { Node } from "../node.ts";
+import type { RaftMessage } from "../protocol/message.ts";
+import type { Node } from "../state/node.ts";
 import { stepCandidate } from "./candidate.ts";
 import { answerVote, campaign } from "./elections.ts";
 import { stepFollower } from "./follower.ts";

@@ -1,8 +1,8 @@
-import type { MemberId, MembershipChange, RaftEntry } from "../entry.ts";
-import { RaftError } from "../errors.ts";
-import type { RaftMessage } from "../message.ts";
+import type { MemberId, MembershipChange, RaftEntry } from "../protocol/entry.ts";
+import { RaftError } from "../protocol/errors.ts";
+import type { RaftMessage } from "../protocol/message.ts";
 import { createRaft, type Raft } from "../raft.ts";
-import { bootstrapRaftLog, createRaftLog, type RaftLog } from "../raft-log.ts";
+import { bootstrapRaftLog, createRaftLog, type RaftLog } from "../state/raft-log.ts";
 import { showEntries, showMembership, showMessage, showSnapshot, showState } from "./show.ts";
 
 interface Member {

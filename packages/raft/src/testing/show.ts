@@ -1,7 +1,7 @@
-import type { MemberId, RaftEntry } from "../entry.ts";
-import type { RaftMessage } from "../message.ts";
+import type { MemberId, RaftEntry } from "../protocol/entry.ts";
+import type { RaftMessage } from "../protocol/message.ts";
+import type { RaftMembership, Snapshot } from "../protocol/snapshot.ts";
 import type { Raft } from "../raft.ts";
-import type { RaftMembership, Snapshot } from "../snapshot.ts";
 
 /** How the program beside the real raft prints the same things. */
 const realNames = {

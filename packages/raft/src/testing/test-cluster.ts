@@ -1,8 +1,8 @@
-import type { MemberId, RaftEntry } from "../entry.ts";
-import type { RaftMessage } from "../message.ts";
-import type { Read } from "../node.ts";
+import type { MemberId, RaftEntry } from "../protocol/entry.ts";
+import type { RaftMessage } from "../protocol/message.ts";
 import { createRaft, type Raft, type RaftOptions } from "../raft.ts";
-import { bootstrapRaftLog, createRaftLog, type RaftLog } from "../raft-log.ts";
+import type { Read } from "../state/node.ts";
+import { bootstrapRaftLog, createRaftLog, type RaftLog } from "../state/raft-log.ts";
 
 export interface TestMember {
   raft: Raft<string, string>;

@@ -1,6 +1,6 @@
 import type { Clock } from "@leaderlab/clock";
 import type { WatchResult } from "@leaderlab/election";
-import { createEtcd, type Etcd } from "@leaderlab/etcd-core";
+import { createEtcd, type Etcd, EtcdError } from "@leaderlab/etcd-core";
 import type { Operation } from "@leaderlab/etcd-member";
 import type { ObserverClient } from "../cluster-runtime.ts";
 import { toCoreRange, toCoreRead, toPortRange, toPortWatch } from "../memory/etcd-conversions.ts";
@@ -27,8 +27,9 @@ export class CommittedStore {
     this.core.advance(this.#clock.now());
     try {
       work(this.core);
-    } catch {
-      // Refused, as on every member: the client hears it from the one that it asked.
+    } catch (error) {
+      // The members reject the request too, and one of them tells the client.
+      if (!(error instanceof EtcdError)) throw error;
     }
   };
 

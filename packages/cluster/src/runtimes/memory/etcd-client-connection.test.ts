@@ -227,6 +227,7 @@ test("members connect when they join, and give a connection up when a letter is 
   await clock.advance(1);
   assert.equal(since(), undefined);
   send("next");
+  await clock.advance(0);
   assert.deepEqual(fates, ["held lost"]);
   heal();
   await clock.advance(100);

@@ -1,5 +1,6 @@
 import { type HostClock, nothingSettled } from "@leaderlab/clock";
 import { type Etcd, EtcdError, type WatchStream } from "@leaderlab/etcd-core";
+import type { RequestContext } from "@leaderlab/etcd-member";
 import type { ChunkContent } from "../../faults/toxic.ts";
 import {
   toCoreRange,
@@ -34,9 +35,12 @@ export interface EtcdOfConnections {
   outcome(method: string): RequestEffect;
   /** Runs work on the core, at the current time. */
   apply<T>(work: (core: Etcd) => T): T;
-  answer(request: EtcdUnaryRequest): EtcdUnaryResponse | Promise<EtcdUnaryResponse>;
+  answer(
+    request: EtcdUnaryRequest,
+    context?: RequestContext,
+  ): EtcdUnaryResponse | Promise<EtcdUnaryResponse>;
   /** Renews a lease, and returns its TTL in seconds; 0 when it is gone. */
-  renew(lease: bigint): number | Promise<number>;
+  renew(lease: bigint, context?: RequestContext): number | Promise<number>;
   forget(client: EtcdClientConnection): void;
 }
 
@@ -49,6 +53,9 @@ export class EtcdClientConnection {
   readonly #led = new Map<number, () => void>();
   /** The last renewal of each keep-alive stream: etcd answers one at a time. */
   readonly #renewals = new Map<number, Promise<unknown>>();
+
+  /** Calls that a cluster member has not finished. Aborting one keeps it from being proposed later. */
+  readonly #cancelable = new Map<number, AbortController>();
 
   constructor(etcd: EtcdOfConnections, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
@@ -66,6 +73,8 @@ export class EtcdClientConnection {
     for (const leave of this.#led.values()) leave();
     this.#led.clear();
     this.#renewals.clear();
+    for (const controller of this.#cancelable.values()) controller.abort();
+    this.#cancelable.clear();
   }
 
   #take(request: EtcdRequest): unknown {
@@ -93,9 +102,11 @@ export class EtcdClientConnection {
       else if (request.method === "Watch") this.#watch(request);
       else {
         const { call } = request;
-        const answer = this.#etcd.answer(request);
-        if (answer instanceof Promise) this.#replyLater(call, answer, (one) => ({ answer: one }));
-        else this.#reply({ call, answer });
+        const answer = this.#etcd.answer(request, this.#context(call));
+        if (answer instanceof Promise) {
+          const finished = answer.finally(() => this.#cancelable.delete(call));
+          this.#replyLater(call, finished, (one) => ({ answer: one }));
+        } else this.#reply({ call, answer });
       }
     } catch (error) {
       this.#reply({ call: request.call, refused: refusalOf(error) });
@@ -121,7 +132,8 @@ export class EtcdClientConnection {
 
   /** Renews a lease when everything that came before on its stream is answered. */
   #renewNext(call: number, lease: bigint): Promise<number> {
-    const renew = async () => this.#etcd.renew(lease);
+    const context = this.#context(call);
+    const renew = async () => this.#etcd.renew(lease, context);
     const before = this.#renewals.get(call);
     const renewal = before === undefined ? renew() : before.then(renew);
     this.#renewals.set(call, renewal);
@@ -192,7 +204,17 @@ export class EtcdClientConnection {
     this.#led.get(call)?.();
     this.#led.delete(call);
     this.#renewals.delete(call);
+    this.#cancelable.get(call)?.abort();
+    this.#cancelable.delete(call);
     return nothingSettled;
+  }
+
+  /** Returns a call's cancellation context. A standalone etcd never waits, and needs none. */
+  #context(call: number): RequestContext | undefined {
+    if (this.#etcd.monitor === undefined) return undefined;
+    const controller = this.#cancelable.get(call) ?? new AbortController();
+    this.#cancelable.set(call, controller);
+    return controller;
   }
 
   #reply(reply: EtcdReply): void {

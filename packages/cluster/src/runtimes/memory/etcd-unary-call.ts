@@ -20,7 +20,8 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   readonly #signal: AbortSignal | undefined;
   readonly #timer: Timer;
   readonly #waiting: WaitingCall | undefined;
-  readonly #onAbort = () => void this.fail(this.#signal?.reason);
+  readonly #onAbort = () => void this.#abandon(this.#signal?.reason);
+  #endpoint: ConnectionEnd | undefined;
   #resolve: (answer: EtcdUnaryResponse) => void = () => {};
   #reject: (error: unknown) => void = () => {};
 
@@ -32,13 +33,14 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    this.#timer = host.clock.setTimer(timeoutMs, () => this.fail(callFailures.late));
+    this.#timer = host.clock.setTimer(timeoutMs, () => this.#abandon(callFailures.late));
     signal?.addEventListener("abort", this.#onAbort, { once: true });
     this.#waiting = calls.channel.connect(this);
   }
 
   onOpen(endpoint: ConnectionEnd): unknown {
     this.#calls.running.set(this.#request.call, this);
+    this.#endpoint = endpoint;
     endpoint.send(this.#request);
     return nothingSettled;
   }
@@ -57,6 +59,13 @@ export class EtcdUnaryCall implements RunningCall, ChannelCall {
   fail(error: unknown): unknown {
     this.#end();
     return this.#reject(error);
+  }
+
+  /** Fails the call and cancels it at the server, so that a write still waiting for a leader is dropped. */
+  #abandon(error: unknown): unknown {
+    const { call, method } = this.#request;
+    if (method !== "Range") this.#endpoint?.send({ call, method: "cancel" } satisfies EtcdRequest);
+    return this.fail(error);
   }
 
   #end(): void {

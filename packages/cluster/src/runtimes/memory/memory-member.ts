@@ -6,16 +6,20 @@ import {
   type Timer,
 } from "@leaderlab/clock";
 import {
+  type AdmittedRequest,
   createEtcd,
   type Etcd,
-  type Member as MemberFacts,
-  type ReplicatedEtcd,
+  type Member as MemberInfo,
+  type MemberStore,
 } from "@leaderlab/etcd-core";
 import {
-  Member,
+  admitWrite,
+  type Member,
   type MemberDisk,
+  MemberLifecycle,
   type MemberNetwork,
   type Operation,
+  type RequestContext,
 } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import {
@@ -23,59 +27,73 @@ import {
   EtcdClientConnection,
   type EtcdOfConnections,
 } from "./etcd-client-connection.ts";
+import { toCoreRange, toCoreRead, toCoreTxn } from "./etcd-conversions.ts";
 import type { EtcdUnaryRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
 import { LeaderMonitor } from "./leader-monitor.ts";
 import type { NetworkHost } from "./memory-connection.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 import { RpcFaults } from "./rpc-faults.ts";
 
-/** What a member of a simulated etcd needs. */
 export interface MemoryMemberOptions {
-  readonly facts: MemberFacts;
-  readonly founders: readonly MemberFacts[];
+  readonly facts: MemberInfo;
+  /** The members that bootstrapped the cluster. */
+  readonly founders: readonly MemberInfo[];
   readonly disk: MemberDisk;
   readonly clock: Clock;
   readonly random: Random;
-  /** Between clients and members. */
+  /** The network on which clients connect. */
   readonly network: MemoryNetwork;
-  /** Between members. */
+  /** The network between members. */
   readonly peers: MemberNetwork;
-  /** `10.0.0.2:2379` */
+  /** The client address, such as `10.0.0.2:2379`. */
   readonly address: string;
   readonly maxTxnOps: number;
   readonly onOperation: (index: number, operation: Operation) => void;
+  /** Called when the member starts, stops, pauses or resumes, and when it sees the leader change. */
   readonly onChange: () => void;
 }
 
-/** A member of a simulated etcd, as a process on a host of the network. */
+/** A simulated etcd member that serves clients on the in-memory network. */
 export class MemoryMember implements NetworkHost, EtcdOfConnections {
-  /** As for a single etcd, so that a node's link to it has the same name. */
+  /** The same host name as a standalone etcd, so that a node's link to it is named the same. */
   readonly name = "etcd";
+  /** Always false, because a renewal may have to be forwarded to the leader. */
+  readonly renewsAtOnce = false;
   readonly #options: MemoryMemberOptions;
+  readonly #lifecycle: MemberLifecycle;
   readonly #faults: RpcFaults;
   readonly #clients = new Set<EtcdClientConnection>();
   #clock: HostClock;
-  #core: ReplicatedEtcd;
-  #member: Member | undefined;
+  #core: MemberStore;
   #timer: Timer | undefined;
   #monitor: LeaderMonitor | undefined;
   #untilServing: Promise<void> | undefined;
-  #unlisten: () => void = () => {};
+  #stopListening: () => void = () => {};
 
   constructor(options: MemoryMemberOptions) {
+    const { facts, clock, random, peers, onOperation } = options;
     this.#options = options;
-    this.#faults = new RpcFaults(options.random);
-    this.#clock = createHostClock(options.clock);
+    this.#faults = new RpcFaults(random);
+    this.#clock = createHostClock(clock);
     this.#core = this.#createCore();
+    this.#lifecycle = new MemberLifecycle({
+      id: facts.id,
+      name: facts.name,
+      baseClock: clock,
+      network: peers,
+      random,
+      onOperation,
+      exit: () => this.kill(),
+    });
   }
 
-  get facts(): MemberFacts {
+  get facts(): MemberInfo {
     return this.#options.facts;
   }
 
-  /** Its process; undefined while it does not run. */
+  /** The running raft process, or undefined while the member is stopped. */
   get member(): Member | undefined {
-    return this.#member;
+    return this.#lifecycle.member;
   }
 
   get clock(): HostClock {
@@ -94,49 +112,45 @@ export class MemoryMember implements NetworkHost, EtcdOfConnections {
     return this.#monitor;
   }
 
-  /** It may have to ask the leader. */
-  get renewsAtOnce(): boolean {
-    return false;
-  }
-
   start(): void {
-    if (this.#member !== undefined) return;
-    const { clock, facts, disk, random, peers, network, address } = this.#options;
+    if (this.member !== undefined) return;
+    const { clock, disk, network, address, onChange } = this.#options;
     this.#clock = createHostClock(clock);
     this.#core = this.#createCore();
-    if (disk.state !== undefined) this.#core.catchUpWith(disk.state);
-    const member = new Member({
-      id: facts.id,
+    const member = this.#lifecycle.start({
       core: this.#core,
       disk,
       clock: this.#clock,
-      random,
-      peers: peers.peersOf(facts.id),
-      onOperation: this.#options.onOperation,
-      onApplied: () => this.#arm(),
-      onLeader: this.#options.onChange,
+      onApplied: () => this.#scheduleAdvance(),
+      onLeader: onChange,
     });
-    this.#member = member;
     this.#monitor = new LeaderMonitor(this.#clock, () => member.leader !== undefined);
-    peers.join(member, this.#clock);
-    this.#unlisten = network.listen(address, this, (endpoint) => {
+    this.#stopListening = network.listen(address, this, (endpoint) => {
       this.#clients.add(new EtcdClientConnection(this, endpoint));
     });
-    this.#untilServing = this.#publish(member);
-    this.#options.onChange();
+    this.#untilServing = this.#lifecycle.publish([`http://${address}`]).then(() => {
+      if (this.member === member) this.#untilServing = undefined;
+    });
+    onChange();
+  }
+
+  /** Shuts down like SIGTERM: a frozen member resumes first, and a leader transfers leadership. */
+  async stop(): Promise<void> {
+    const { member } = this;
+    if (member === undefined) return;
+    if (this.#clock.isPaused) this.resume();
+    if (member.isLeader) await this.#lifecycle.handOver();
+    // The member may have been killed and restarted during the transfer.
+    if (this.member === member) this.kill();
   }
 
   kill(): void {
-    const member = this.#member;
-    if (member === undefined) return;
-    this.#member = undefined;
-    this.#unlisten();
+    if (this.member === undefined) return;
+    this.#stopListening();
     for (const client of [...this.#clients]) client.close();
     this.#clients.clear();
-    this.#options.peers.leave(member);
-    member.end();
+    this.#lifecycle.kill();
     this.#timer = undefined;
-    this.#clock.end();
     this.#options.onChange();
   }
 
@@ -163,63 +177,72 @@ export class MemoryMember implements NetworkHost, EtcdOfConnections {
     try {
       return work(this.#core);
     } finally {
-      this.#arm();
+      this.#scheduleAdvance();
     }
   }
 
-  async answer(request: EtcdUnaryRequest): Promise<EtcdUnaryResponse> {
-    const member = this.#running;
+  async answer(request: EtcdUnaryRequest, context?: RequestContext): Promise<EtcdUnaryResponse> {
+    const member = this.#requireRunning();
+    const { admission } = this.#core;
     if (request.method === "Range") {
+      admission.validate(toAdmitted(request));
       if (request.request.serializable !== true) await member.confirmRead();
       return this.apply((core) => answerOf(core, request));
     }
-    if (request.method !== "LeaseGrant") return member.propose((core) => answerOf(core, request));
-    const id = this.#drawLeaseId();
-    return member.propose((core) => core.leaseGrant(id, request.request.ttlSeconds));
+    const noSpace = admitWrite(member, admission, toAdmitted(request));
+    if (noSpace !== undefined) return noSpace;
+    if (request.method !== "LeaseGrant") {
+      return member.propose((core) => answerOf(core, request), 0, context);
+    }
+    const id = this.#nextLeaseId();
+    return member.propose((core) => core.leaseGrant(id, request.request.ttlSeconds), 0, context);
   }
 
-  renew(lease: bigint): Promise<number> {
-    return this.#running.leases.renew(lease);
+  renew(lease: bigint, context?: RequestContext): Promise<number> {
+    return this.#requireRunning().leases.renew(lease, context);
   }
 
   forget(client: EtcdClientConnection): void {
     this.#clients.delete(client);
   }
 
-  /** Tells the others its address through the log. Mirrors: publishV3 in etcd server/etcdserver/server.go. */
-  async #publish(member: Member): Promise<void> {
-    const { facts, address } = this.#options;
-    const { name, id } = facts;
-    for (let isDone = false; !isDone && !member.hasEnded; ) {
-      isDone = await member
-        .propose((core) => core.members.publish(name, [`http://${address}`], id))
-        .then(() => true)
-        .catch(() => false);
-    }
-    if (this.#member === member) this.#untilServing = undefined;
+  #requireRunning(): Member {
+    if (this.member === undefined) throw new Error(`${this.facts.name} is not running`);
+    return this.member;
   }
 
-  get #running(): Member {
-    if (this.#member === undefined) throw new Error(`${this.facts.name} does not run`);
-    return this.#member;
-  }
-
-  #createCore(): ReplicatedEtcd {
+  #createCore(): MemberStore {
     const { facts, founders, maxTxnOps } = this.#options;
     const peers = founders.filter(({ id }) => id !== facts.id);
-    return createEtcd({ nowMs: this.#clock.now(), member: facts, peers, maxTxnOps });
+    const onFull = () => void this.member?.raiseNoSpaceAlarm();
+    return createEtcd({ nowMs: this.#clock.now(), member: facts, peers, maxTxnOps, onFull });
   }
 
-  #drawLeaseId(): bigint {
+  #nextLeaseId(): bigint {
     const { random } = this.#options;
     return (BigInt(random.nextUint32() >>> 1) << 32n) | BigInt(random.nextUint32());
   }
 
-  /** Wakes when the store has work: watchers that are behind, progress to report. */
-  #arm(): void {
+  /** Sets a timer for the store's next background work, such as catching up watchers. */
+  #scheduleAdvance(): void {
     const dueMs = this.#core.nextDeadline();
     if (dueMs === undefined) return;
     this.#timer?.cancel();
     this.#timer = this.#clock.setTimer(dueMs - this.#clock.now(), () => this.apply(() => {}));
+  }
+}
+
+function toAdmitted({ method, request }: EtcdUnaryRequest): AdmittedRequest {
+  switch (method) {
+    case "Range":
+      return { kind: "range", request: toCoreRead(request) };
+    case "Txn":
+      return { kind: "txn", request: toCoreTxn(request) };
+    case "DeleteRange":
+      return { kind: "deleteRange", request: toCoreRange(request) };
+    case "LeaseGrant":
+      return { kind: "leaseGrant" };
+    case "LeaseRevoke":
+      return { kind: "none" };
   }
 }

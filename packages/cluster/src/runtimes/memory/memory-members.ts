@@ -1,6 +1,6 @@
 import type { Clock, Random } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
-import { foundingDisk } from "@leaderlab/etcd-member";
+import { foundingDisk, transferLeadership } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import { leadingMember } from "../../timeline/state/member-state.ts";
 import type { MembersWanted, ObserverClient, OwnEtcd, OwnMember } from "../cluster-runtime.ts";
@@ -10,10 +10,9 @@ import type { EtcdEndpoint } from "../node-flags.ts";
 import { MemoryMember } from "./memory-member.ts";
 import type { MemoryNetwork } from "./memory-network.ts";
 
-/** What a simulated etcd of several members needs. */
 export interface MemoryMembersOptions {
   readonly clock: Clock;
-  /** Randomness for the member with this number. */
+  /** Returns the source of randomness for the member with this name. */
   readonly randomOf: (name: string) => Random;
   readonly network: MemoryNetwork;
   readonly maxTxnOps: number;
@@ -21,15 +20,15 @@ export interface MemoryMembersOptions {
   readonly wanted: MembersWanted;
 }
 
-/** A simulated etcd of several members. */
+/** A simulated etcd cluster on the in-memory network. */
 export class MemoryMembers implements OwnEtcd {
   readonly members: readonly OwnMember[];
   readonly endpoint: EtcdEndpoint;
   readonly #hosts: readonly MemoryMember[];
-  readonly #agreed: CommittedStore;
+  readonly #committed: CommittedStore;
 
   constructor({ clock, randomOf, network, maxTxnOps, wrapCore, wanted }: MemoryMembersOptions) {
-    const agreed = new CommittedStore(clock, maxTxnOps, wrapCore);
+    const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
     const peers = new PeerConnections(network);
     const founders = Array.from({ length: wanted.count }, (_, index) => {
       const name = `etcd-${index + 1}`;
@@ -41,31 +40,37 @@ export class MemoryMembers implements OwnEtcd {
     this.#hosts = founders.map((facts, index) => {
       const address = `10.0.0.${index + 1}:2379`;
       const host = new MemoryMember({
-        ...{ facts, founders, clock, network, peers, address, maxTxnOps },
+        facts,
+        founders,
+        clock,
+        network,
+        peers,
+        address,
+        maxTxnOps,
         disk: foundingDisk(voters),
         random: randomOf(facts.name),
-        onOperation: agreed.apply,
+        onOperation: committed.apply,
         onChange: () => {
           const member = members[index];
           if (member !== undefined) wanted.onChange(member);
         },
       });
-      members.push(new SimulatedMember(host, address, () => this.#leader));
+      members.push(new SimulatedMember(host, address, clock, () => this.#leader));
       return host;
     });
-    this.#agreed = agreed;
+    this.#committed = committed;
     this.members = members;
     this.endpoint = (members[0] as SimulatedMember).endpoint;
     for (const host of this.#hosts) host.start();
   }
 
-  /** Whether a member leads that the others can hear. */
+  /** Whether every member is running and knows a leader. */
   get isReady(): boolean {
     return this.#hosts.every(({ member }) => member?.leader !== undefined);
   }
 
   observe(): ObserverClient {
-    return this.#agreed.observe();
+    return this.#committed.observe();
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {
@@ -101,10 +106,17 @@ class SimulatedMember implements OwnMember {
   readonly name: string;
   readonly endpoint: EtcdEndpoint;
   readonly #host: MemoryMember;
+  readonly #clock: Clock;
   readonly #leader: () => MemoryMember | undefined;
 
-  constructor(host: MemoryMember, address: string, leader: () => MemoryMember | undefined) {
+  constructor(
+    host: MemoryMember,
+    address: string,
+    clock: Clock,
+    leader: () => MemoryMember | undefined,
+  ) {
     this.#host = host;
+    this.#clock = clock;
     this.#leader = leader;
     this.name = host.facts.name;
     this.endpoint = { address, isTls: false, insecureSkipVerify: false };
@@ -131,13 +143,8 @@ class SimulatedMember implements OwnMember {
     this.#host.kill();
   }
 
-  async stop(): Promise<void> {
-    const { member } = this.#host;
-    const heir = member?.core.members
-      .list()
-      .find(({ id }) => id !== member.id && member.peers.connectedSince(id) !== undefined);
-    if (member?.isLeader && heir !== undefined) await member.leadership.move(heir.id);
-    this.#host.kill();
+  stop(): Promise<void> {
+    return this.#host.stop();
   }
 
   async start(): Promise<void> {
@@ -153,9 +160,7 @@ class SimulatedMember implements OwnMember {
   }
 
   async moveLeader(): Promise<void> {
-    const leader = this.#leader()?.member;
-    if (leader === undefined)
-      throw new Error("no member leads: there is no quorum, or an election is under way");
-    if (leader.id !== this.#host.facts.id) await leader.leadership.move(this.#host.facts.id);
+    if (!this.isRunning) throw new Error(`${this.name} is not running`);
+    await transferLeadership(this.#leader()?.member, this.#host.facts.id, this.#clock);
   }
 }

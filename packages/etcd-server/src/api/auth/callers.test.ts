@@ -33,15 +33,15 @@ function call(metadata: Readonly<Record<string, readonly string[]>>, commonName?
 
 test("a token is sent as `token` or `authorization`; the former has priority, and the first of several counts", () => {
   const callers = new Callers({ tokens: tokens(), usesCertificates: false });
-  const callerOf = (metadata: Readonly<Record<string, readonly string[]>>) =>
-    callers.callerOf(call(metadata), 9);
-  assert.equal(callerOf({}), "anonymous");
-  assert.deepEqual(callerOf({ token: ["good"] }), alice);
-  assert.deepEqual(callerOf({ authorization: ["good"] }), alice);
-  assert.deepEqual(callerOf({ authorization: ["Bearer good"] }), alice);
-  assert.equal(callerOf({ token: ["bad"], authorization: ["good"] }), "invalidToken");
-  assert.equal(callerOf({ token: ["bad", "good"] }), "invalidToken");
-  assert.equal(callerOf({ authorization: ["bearer good"] }), "invalidToken");
+  const identify = (metadata: Readonly<Record<string, readonly string[]>>) =>
+    callers.identify(call(metadata), 9);
+  assert.equal(identify({}), "anonymous");
+  assert.deepEqual(identify({ token: ["good"] }), alice);
+  assert.deepEqual(identify({ authorization: ["good"] }), alice);
+  assert.deepEqual(identify({ authorization: ["Bearer good"] }), alice);
+  assert.equal(identify({ token: ["bad"], authorization: ["good"] }), "invalidToken");
+  assert.equal(identify({ token: ["bad", "good"] }), "invalidToken");
+  assert.equal(identify({ authorization: ["bearer good"] }), "invalidToken");
 });
 
 test("a certificate's name is a user name only if configured, and only without a token", () => {
@@ -49,18 +49,18 @@ test("a certificate's name is a user name only if configured, and only without a
     (usesCertificates) => new Callers({ tokens: tokens(), usesCertificates }),
   );
   const shown = call({}, "carol");
-  assert.deepEqual(uses?.callerOf(shown, 9), { userName: "carol", authRevision: 9 });
-  assert.equal(ignores?.callerOf(shown, 9), "anonymous");
-  assert.deepEqual(uses?.callerOf(call({ token: ["good"] }, "carol"), 9), alice);
-  assert.equal(uses?.callerOf(call({ token: ["bad"] }, "carol"), 9), "invalidToken");
-  assert.deepEqual(uses?.callerOf(call({}, ""), 9), { userName: "", authRevision: 9 });
+  assert.deepEqual(uses?.identify(shown, 9), { userName: "carol", authRevision: 9 });
+  assert.equal(ignores?.identify(shown, 9), "anonymous");
+  assert.deepEqual(uses?.identify(call({ token: ["good"] }, "carol"), 9), alice);
+  assert.equal(uses?.identify(call({ token: ["bad"] }, "carol"), 9), "invalidToken");
+  assert.deepEqual(uses?.identify(call({}, ""), 9), { userName: "", authRevision: 9 });
 });
 
 test("a token that takes time to verify is verified before the call, also for internal calls", async () => {
   const callers = new Callers({ tokens: tokens(false), usesCertificates: false });
   const outer = call({ token: ["good"] });
-  assert.equal(callers.callerOf(outer, 9), "invalidToken", "no client has received it");
+  assert.equal(callers.identify(outer, 9), "invalidToken", "no client has received it");
   await callers.prepare(outer);
-  assert.deepEqual(callers.callerOf(outer, 9), alice);
-  assert.deepEqual(callers.callerOf({ ...outer, origin: outer }, 9), alice);
+  assert.deepEqual(callers.identify(outer, 9), alice);
+  assert.deepEqual(callers.identify({ ...outer, origin: outer }, 9), alice);
 });

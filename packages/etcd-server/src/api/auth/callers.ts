@@ -4,33 +4,33 @@ import type { Bearer, TokenProvider } from "./token-provider.ts";
 
 export interface CallersOptions {
   readonly tokens: TokenProvider;
-  /** Whether the common name of a client's certificate is a user name: `--client-cert-auth`. */
+  /** Whether the common name of a client certificate counts as a user name (`--client-cert-auth`). */
   readonly usesCertificates: boolean;
 }
 
 /**
- * Finds the user who makes a call: by a token, or else by the certificate of the connection.
+ * Identifies the user behind a call by its token, or else by its client certificate.
  *
  * Mirrors: AuthInfoFromCtx and AuthInfoFromTLS in etcd server/auth/store.go.
  */
 export class Callers {
   readonly #options: CallersOptions;
-  /** For calls whose token takes time to verify. */
+  /** The results of `prepare`, for tokens that are verified asynchronously. */
   readonly #bearers = new WeakMap<Call, Bearer>();
 
   constructor(options: CallersOptions) {
     this.#options = options;
   }
 
-  /** Must be awaited before a call is answered, if verifying tokens takes time. */
+  /** Verifies a call's token. Await it before `identify` if the provider is asynchronous. */
   async prepare(call: Call): Promise<void> {
-    const token = tokenOf(call);
+    const token = readToken(call);
     if (token !== undefined) this.#bearers.set(call, await this.#options.tokens.read(token));
   }
 
-  /** Evaluated for each request: a token may expire during a stream. */
-  callerOf(call: Call, authRevision: number): Caller {
-    const token = tokenOf(call);
+  /** Returns the caller. Call it for each request, because a token can expire during a stream. */
+  identify(call: Call, authRevision: number): Caller {
+    const token = readToken(call);
     if (token !== undefined) {
       const bearer = this.#bearers.get(call.origin ?? call) ?? this.#options.tokens.read(token);
       const caller = typeof bearer === "function" ? bearer(authRevision) : undefined;
@@ -39,10 +39,23 @@ export class Callers {
     const userName = this.#options.usesCertificates ? call.commonName : undefined;
     return userName === undefined ? "anonymous" : { userName, authRevision };
   }
+
+  /**
+   * Returns whether the call's token is newer than this member's state, because another member
+   * issued it. A simple token ends in the log index of its login, and a JWT carries the auth
+   * revision. Mirrors: the wait for the token's index in isValidSimpleToken.
+   */
+  isAheadOf(call: Call, appliedIndex: number, authRevision: number): boolean {
+    const token = readToken(call);
+    if (token === undefined) return false;
+    const verified = this.#bearers.get(call)?.(authRevision);
+    if (verified !== undefined) return verified.authRevision > authRevision;
+    return Number(/^[^.]*\.(\d+)$/.exec(token)?.[1]) > appliedIndex;
+  }
 }
 
-/** The first value counts. The gateway forwards the `Authorization` header; some of its clients put a scheme first. */
-function tokenOf(call: Call): string | undefined {
-  const [value] = [...call.metadata("token"), ...call.metadata("authorization")];
+/** Returns the first token. The gateway forwards the `Authorization` header, which may name a scheme. */
+function readToken(call: Call): string | undefined {
+  const value = call.metadata("token")[0] ?? call.metadata("authorization")[0];
   return value?.replace(/^Bearer /, "");
 }

@@ -1,46 +1,59 @@
-import { EtcdError } from "@leaderlab/etcd-core";
+import { type Etcd, EtcdError } from "@leaderlab/etcd-core";
 import type * as etcd from "@leaderlab/proto/etcd";
 import type { Call } from "@leaderlab/rpc";
+import type { Consensus } from "../../storage/consensus.ts";
 import type { Store } from "../../storage/store.ts";
 import type { Passwords } from "./bcrypt-passwords.ts";
 import type { TokenProvider } from "./token-provider.ts";
 
-export interface LoginParts {
+export interface LoginDeps {
   readonly store: Store;
   readonly passwords: Passwords;
   readonly tokens: TokenProvider;
 }
 
-/** How often a login is repeated because users or roles changed while its password was compared. */
-const maxRounds = 100;
+/** A login is retried if users or roles change while its password is checked, up to this many times. */
+const maxAttempts = 100;
 
 /**
- * Compares a password and creates a token. Rejects with `authNotEnabled`, `authFailed`, `passwordOfNoPasswordUser`, and
- * the errors of the token provider.
+ * Checks a password and issues a token. Rejects with `authNotEnabled`, `authFailed`,
+ * `passwordOfNoPasswordUser`, or an error of the token provider.
  *
- * Mirrors: Authenticate in etcd server/etcdserver/v3_server.go. Deviates: the number of repetitions is limited.
+ * Mirrors: Authenticate in etcd server/etcdserver/v3_server.go. Deviates: retries are limited.
  */
 export async function login(
-  { store, passwords, tokens }: LoginParts,
+  { store, passwords, tokens }: LoginDeps,
   call: Call,
   { name, password }: etcd.AuthenticateRequest,
 ): Promise<etcd.AuthenticateResponseInput> {
   const { consensus, core } = store;
-  const { auth } = core;
-  for (let round = 0; round < maxRounds; round++) {
-    const checked = auth.passwordOf(name);
+  // A follower may not have applied the latest change to this user yet.
+  await consensus.confirmRead();
+  for (let attempt = 0; attempt < maxAttempts; attempt++) {
+    const checked = core.auth.passwordOf(name);
     if (!(await passwords.matches(password, checked.passwordHash))) {
       throw new EtcdError("authFailed");
     }
-    // Several members apply the login, and each then knows the token.
+    // The secret goes into the log entry, so that every member derives the same token from it.
     const secret = consensus.isAlone ? undefined : tokens.drawSecret?.();
-    const { authRevision, raftIndex } = await store.write(call, (core) => ({
-      authRevision: core.auth.authenticate(name, secret),
-      raftIndex: consensus.position.appliedIndex,
-    }));
-    const header = store.header(store.core.revision);
-    const token = await tokens.assign({ userName: name, authRevision, raftIndex, secret });
-    if (authRevision === checked.authRevision) return { header, token };
+    const work = applyLogin(name, secret, consensus);
+    // A login ignores the call's token, which may have expired.
+    const { authRevision, raftIndex } = await (consensus.isAlone
+      ? store.applyAsServer(work)
+      : consensus.write(work, name.length, call));
+    if (authRevision !== checked.authRevision) continue;
+    const header = store.header(core.revision);
+    return {
+      header,
+      token: await tokens.assign({ userName: name, authRevision, raftIndex, secret }),
+    };
   }
   throw new EtcdError("authRevisionOld");
+}
+
+function applyLogin(name: string, secret: string | undefined, { position }: Consensus) {
+  return (core: Etcd) => ({
+    authRevision: core.auth.authenticate(name, secret),
+    raftIndex: position.appliedIndex,
+  });
 }

@@ -43,12 +43,14 @@ test("the request limit applies to every kind of write, and not to reads or inva
     txn({ failure: [{ request_delete_range: { key: large } }] }),
     txn({ success: [{ request_txn: { failure: [put, read] } }] }),
     txn({ compare: [{ key, target: "VALUE", value: large }], success: [put] }),
+    // A nested transaction goes through the log even if it only reads.
+    txn({ success: [{ request_txn: { success: [read] } }] }),
   ];
   assert.deepEqual(
     await Promise.all(writes),
     writes.map(() => tooLarge),
   );
-  assert.equal(await txn({ success: [read, { request_txn: { success: [read] } }] }), "OK");
+  assert.equal(await txn({ success: [read, read] }), "OK");
   await assert.rejects(client.unary(Put, { value: large }), /key is not provided/);
   await assert.rejects(
     client.unary(Put, { key, value: large, ignore_value: true }),

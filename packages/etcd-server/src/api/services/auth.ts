@@ -1,4 +1,4 @@
-import type { Auth, Permission } from "@leaderlab/etcd-core";
+import type { Auth, Etcd, Permission } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
 import { after, type Call, type Implementation, implement } from "@leaderlab/rpc";
 import { fromBytes, toBytes } from "../../common/wire.ts";
@@ -8,75 +8,83 @@ import { login } from "../auth/login.ts";
 import type { TokenProvider } from "../auth/token-provider.ts";
 import { createSizeCheck, withBoundedRequests } from "./request-size.ts";
 
-export interface AuthServiceParts {
+export interface AuthServiceDeps {
   readonly store: Store;
   readonly passwords: Passwords;
   readonly tokens: TokenProvider;
   readonly maxRequestBytes: number;
 }
 
-/**
- * etcd's Auth service over a store. Passwords are hashed before the store is called, so that it never waits for one.
- */
-export function createAuthService(parts: AuthServiceParts): Implementation {
-  const { store, passwords, maxRequestBytes } = parts;
-  /** Runs in one turn, and adds a header to the result. Questions go through the log, too. */
-  const ask = <T extends object>(call: Call, work: (auth: Auth) => T) =>
-    after(
-      store.write(call, (core) => work(core.auth)),
-      (answer) => ({ header: store.header(store.core.revision), ...answer }),
-    );
-  /** Like `ask`, for requests without a result. */
-  const change = (call: Call, work: (auth: Auth) => void) =>
-    ask(call, (auth) => {
-      work(auth);
-      return {};
-    });
+/** Creates etcd's Auth service. Passwords are hashed first, so that the store never waits for bcrypt. */
+export function createAuthService(deps: AuthServiceDeps): Implementation {
+  const { store, passwords, maxRequestBytes } = deps;
+  /** Proposes a request and adds a header to its result. As in etcd, reads go through the log too. */
+  const propose = <T>(call: Call, request: object, work: (auth: Auth) => T) =>
+    after(store.write(call, onAuthStore(work), payloadBytes(request)), (result) => ({
+      header: store.header(store.core.revision),
+      ...result,
+    }));
+  /** Creates a handler that only proposes its request. */
+  const handle =
+    <Request extends object, T>(apply: (auth: Auth, request: Request) => T) =>
+    (request: Request, call: Call) =>
+      propose(call, request, withRequest(apply, request));
 
   const service = implement(etcd.auth, {
-    AuthEnable: (_request, call) => change(call, (auth) => auth.enable()),
-    AuthDisable: (_request, call) => change(call, (auth) => auth.disable()),
-    AuthStatus: (_request, call) =>
-      ask(call, (auth) => {
-        const { isEnabled, revision } = auth.status();
-        return { enabled: isEnabled, authRevision: revision };
-      }),
-    Authenticate: (request, call) => login(parts, call, request),
+    AuthEnable: handle((auth) => auth.enable()),
+    AuthDisable: handle((auth) => auth.disable()),
+    AuthStatus: handle((auth) => {
+      const { isEnabled, revision } = auth.status();
+      return { enabled: isEnabled, authRevision: revision };
+    }),
+    Authenticate: (request, call) => login(deps, call, request),
 
     async UserAdd({ name, password, options }, call) {
       const hash = options?.no_password ? undefined : await passwords.hash(password);
-      return change(call, (auth) => auth.addUser(name, hash));
+      return propose(call, { name }, (auth) => auth.addUser(name, hash));
     },
-    UserGet: ({ name }, call) => ask(call, (auth) => ({ roles: auth.rolesOf(name) })),
-    UserList: (_request, call) => ask(call, (auth) => ({ users: auth.userNames() })),
-    UserDelete: ({ name }, call) => change(call, (auth) => auth.deleteUser(name)),
+    UserGet: handle((auth, { name }) => ({ roles: auth.rolesOf(name) })),
+    UserList: handle((auth) => ({ users: auth.userNames() })),
+    UserDelete: handle((auth, { name }) => auth.deleteUser(name)),
     async UserChangePassword({ name, password, hashedPassword }, call) {
-      const hash = password === "" ? decoded(hashedPassword) : await passwords.hash(password);
-      return change(call, (auth) => auth.changePassword(name, hash));
+      const hash = password === "" ? decodeBase64(hashedPassword) : await passwords.hash(password);
+      return propose(call, { name, hash }, (auth) => auth.changePassword(name, hash));
     },
-    UserGrantRole: ({ user, role }, call) => change(call, (auth) => auth.grantRole(user, role)),
-    UserRevokeRole: ({ name, role }, call) => change(call, (auth) => auth.revokeRole(name, role)),
+    UserGrantRole: handle((auth, { user, role }) => auth.grantRole(user, role)),
+    UserRevokeRole: handle((auth, { name, role }) => auth.revokeRole(name, role)),
 
-    RoleAdd: ({ name }, call) => change(call, (auth) => auth.addRole(name)),
-    RoleGet: ({ role }, call) =>
-      ask(call, (auth) => ({ perm: auth.permissionsOf(role).map(toWire) })),
-    RoleList: (_request, call) => ask(call, (auth) => ({ roles: auth.roleNames() })),
-    RoleDelete: ({ role }, call) => change(call, (auth) => auth.deleteRole(role)),
-    RoleGrantPermission: ({ name, perm }, call) =>
-      change(call, (auth) =>
-        auth.grantPermission(name, perm === null ? undefined : fromWire(perm)),
-      ),
-    RoleRevokePermission({ role, key, range_end }, call) {
-      const range = { key: fromBytes(key), rangeEnd: fromBytes(range_end) };
-      return change(call, (auth) => auth.revokePermission(role, range));
-    },
+    RoleAdd: handle((auth, { name }) => auth.addRole(name)),
+    RoleGet: handle((auth, { role }) => ({ perm: auth.permissionsOf(role).map(toWire) })),
+    RoleList: handle((auth) => ({ roles: auth.roleNames() })),
+    RoleDelete: handle((auth, { role }) => auth.deleteRole(role)),
+    RoleGrantPermission: handle((auth, { name, perm }) =>
+      auth.grantPermission(name, perm === null ? undefined : fromWire(perm)),
+    ),
+    RoleRevokePermission: handle((auth, { role, key, range_end }) =>
+      auth.revokePermission(role, { key: fromBytes(key), rangeEnd: fromBytes(range_end) }),
+    ),
   });
-  const memberId = BigInt(store.bareHeader.member_id ?? 0);
-  return withBoundedRequests(service, createSizeCheck(maxRequestBytes, memberId));
+  return withBoundedRequests(service, createSizeCheck(maxRequestBytes, store.memberId));
 }
 
-/** Like Go's base64 decoder: undefined if it is invalid. */
-function decoded(base64: string): string | undefined {
+// These two build the log entries outside the handlers, so that the log does not retain the calls.
+function onAuthStore<T>(work: (auth: Auth) => T) {
+  return (core: Etcd) => work(core.auth);
+}
+
+function withRequest<Request, T>(apply: (auth: Auth, request: Request) => T, request: Request) {
+  return (auth: Auth) => apply(auth, request);
+}
+
+/** Returns the total size of the strings and bytes in a request. */
+function payloadBytes(value: unknown): number {
+  if (typeof value === "string" || value instanceof Uint8Array) return value.length;
+  if (typeof value !== "object" || value === null) return 0;
+  return Object.values(value).reduce((sum: number, field) => sum + payloadBytes(field), 0);
+}
+
+/** Decodes base64 as strictly as Go does. Returns undefined for invalid input. */
+function decodeBase64(base64: string): string | undefined {
   const bytes = Buffer.from(base64, "base64");
   return bytes.toString("base64") === base64.replace(/[\r\n]/g, "") ? fromBytes(bytes) : undefined;
 }

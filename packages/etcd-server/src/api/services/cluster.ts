@@ -32,18 +32,20 @@ export function createClusterService(
       const peerUrls = parsePeerUrls(request.peerURLs);
       const id = addedMemberId(peerUrls, Math.floor(clock.unixNow() / 1000));
       const member = { id, name: "", peerUrls, clientUrls: [], isLearner: request.isLearner };
-      return after(consensus.addMember(member), () => ({
+      return after(consensus.addMember(member, call), () => ({
         ...list(call),
         member: wireMember(member),
       }));
     },
-    MemberRemove: ({ ID }, call) => after(consensus.removeMember(BigInt(ID)), () => list(call)),
+    MemberRemove: ({ ID }, call) =>
+      after(consensus.removeMember(BigInt(ID), call), () => list(call)),
     MemberUpdate({ ID, peerURLs }, call) {
       // etcd accepts anything for its own URLs; for another member invalid ones are an error.
       if (BigInt(ID) !== store.memberId && core.members.get(BigInt(ID))) parsePeerUrls(peerURLs);
-      return after(consensus.updateMember(BigInt(ID), peerURLs), () => list(call));
+      return after(consensus.updateMember(BigInt(ID), peerURLs, call), () => list(call));
     },
-    MemberPromote: ({ ID }, call) => after(consensus.promoteMember(BigInt(ID)), () => list(call)),
+    MemberPromote: ({ ID }, call) =>
+      after(consensus.promoteMember(BigInt(ID), call), () => list(call)),
   });
 }
 

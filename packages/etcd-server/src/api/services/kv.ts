@@ -1,4 +1,10 @@
-import type { Etcd, TxnResponse } from "@leaderlab/etcd-core";
+import type {
+  DeleteRangeRequest,
+  Etcd,
+  PutRequest,
+  TxnRequest,
+  TxnResponse,
+} from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
 import { after, type Implementation, implement } from "@leaderlab/rpc";
 import {
@@ -15,79 +21,87 @@ import {
 import type { Store } from "../../storage/store.ts";
 import { createSizeCheck } from "./request-size.ts";
 
-/** etcd's KV service over a store; `maxRequestBytes` limits writes. */
+// These build the log entries. A closure created in a handler would keep the whole call alive for as
+// long as its entry stays in the log.
+const applyPut = (request: PutRequest) => (core: Etcd) => core.put(request);
+const applyDelete = (request: DeleteRangeRequest) => (core: Etcd) => core.deleteRange(request);
+const applyTxn = (request: TxnRequest) => (core: Etcd) => core.txn(request);
+const applyCompact = (revision: number) => (core: Etcd) => core.compact(revision);
+
+/** Creates etcd's KV service. `maxRequestBytes` limits the size of writes. */
 export function createKvService(store: Store, maxRequestBytes: number): Implementation {
-  const { apply, read, write, header } = store;
+  const { apply, read, write, header, consensus } = store;
   const { methods } = etcd.kv;
-  const refuseTooLarge = createSizeCheck(maxRequestBytes, BigInt(store.bareHeader.member_id ?? 0));
+  const checkSize = createSizeCheck(maxRequestBytes, store.memberId);
   return implement(etcd.kv, {
-    Range: (request, call) =>
-      after(
-        (request.serializable ? apply : read)(call, (core) => core.range(rangeRequest(request))),
-        (found) => rangeResponse(found, header),
-      ),
-    Put(request, call) {
-      const largest = request.key.length + request.value.length;
-      // Invalid requests are refused first, whatever their size.
-      if (request.key.length > 0 && !request.ignore_value)
-        refuseTooLarge(largest, () => methods.Put.encodeRequest(request).length);
-      // Converted once, so that several members share the bytes.
-      const put = putRequest(request);
+    Range(message, call) {
+      const request = rangeRequest(message);
+      consensus.admitRead({ kind: "range", request });
       return after(
-        write(call, (core) => core.put(put), largest),
-        (done) => putResponse(done, header),
+        (message.serializable ? apply : read)(call, (core) => core.range(request)),
+        (response) => rangeResponse(response, header),
       );
     },
-    DeleteRange(request, call) {
-      const largest = request.key.length + request.range_end.length;
-      refuseTooLarge(largest, () => methods.DeleteRange.encodeRequest(request).length);
-      return after(
-        write(call, (core) => core.deleteRange(deleteRangeRequest(request)), largest),
-        (done) => deleteRangeResponse(done, header),
-      );
-    },
-    Txn(request, call) {
-      const txn = txnRequest(request);
-      const work = (core: Etcd) => core.txn(txn);
-      const respond = (done: TxnResponse) => txnResponse(done, header);
-      if (!writes(request)) {
-        return after((isSerializable(request) ? apply : read)(call, work), respond);
+    Put(message, call) {
+      const bytes = message.key.length + message.value.length;
+      // etcd reports an invalid request as such, whatever its size.
+      if (message.key.length > 0 && !message.ignore_value) {
+        checkSize(bytes, () => methods.Put.encodeRequest(message).length);
       }
-      const least = largestOf(request);
-      refuseTooLarge(least, () => methods.Txn.encodeRequest(request).length);
-      return after(write(call, work, least), respond);
+      const request = putRequest(message);
+      return after(
+        consensus.admitWrite({ kind: "put", request }) ?? write(call, applyPut(request), bytes),
+        (response) => putResponse(response, header),
+      );
     },
-    Compact: (request, call) =>
-      after(
-        write(call, (core) => core.compact(toNumber(request.revision))),
-        ({ revision }) => ({ header: header(revision) }),
-      ),
+    DeleteRange(message, call) {
+      const bytes = message.key.length + message.range_end.length;
+      checkSize(bytes, () => methods.DeleteRange.encodeRequest(message).length);
+      const request = deleteRangeRequest(message);
+      return after(
+        consensus.admitWrite({ kind: "deleteRange", request }) ??
+          write(call, applyDelete(request), bytes),
+        (response) => deleteRangeResponse(response, header),
+      );
+    },
+    Txn(message, call) {
+      const request = txnRequest(message);
+      const work = applyTxn(request);
+      const respond = (response: TxnResponse) => txnResponse(response, header);
+      const ops = [...message.success, ...message.failure];
+      // As in etcd's IsTxnReadonly, a nested transaction goes through the log even if it only reads.
+      if (ops.every((op) => op.request_range)) {
+        consensus.admitRead({ kind: "txn", request });
+        const isSerializable = ops.every((op) => op.request_range?.serializable);
+        return after((isSerializable ? apply : read)(call, work), respond);
+      }
+      const bytes = payloadBytes(message);
+      checkSize(bytes, () => methods.Txn.encodeRequest(message).length);
+      return after(
+        consensus.admitWrite({ kind: "txn", request }) ?? write(call, work, bytes),
+        respond,
+      );
+    },
+    Compact(message, call) {
+      store.authorize(call, (access) => access.requireRoot());
+      return after(write(call, applyCompact(toNumber(message.revision))), ({ revision }) => ({
+        header: header(revision),
+      }));
+    },
   });
 }
 
-/** A transaction without writes does not go through raft, so only the limit for messages applies. */
-function writes(txn: etcd.TxnRequest): boolean {
-  const writing = (op: etcd.RequestOp) =>
-    op.request === "request_put" ||
-    op.request === "request_delete_range" ||
-    (op.request_txn != null && writes(op.request_txn));
-  return txn.success.some(writing) || txn.failure.some(writing);
-}
-
-/** Whether a transaction that only reads accepts old data. Mirrors: etcd txn.IsTxnSerializable. */
-function isSerializable(txn: etcd.TxnRequest): boolean {
-  return [...txn.success, ...txn.failure].every((op) => op.request_range?.serializable ?? true);
-}
-
-/** A cheap lower bound of a transaction's size: the content of its puts and compares. */
-function largestOf(txn: etcd.TxnRequest): number {
+/** Returns the total size of a transaction's keys and values, a cheap lower bound on its encoded size. */
+function payloadBytes(txn: etcd.TxnRequest): number {
   let bytes = 0;
-  for (const compare of txn.compare) bytes += compare.key.length + (compare.value?.length ?? 0);
+  for (const { key, range_end, value } of txn.compare) {
+    bytes += key.length + range_end.length + (value?.length ?? 0);
+  }
   for (const op of [...txn.success, ...txn.failure]) {
+    const range = op.request_range ?? op.request_delete_range;
+    if (range) bytes += range.key.length + range.range_end.length;
     if (op.request_put) bytes += op.request_put.key.length + op.request_put.value.length;
-    if (op.request_range) bytes += op.request_range.key.length;
-    if (op.request_delete_range) bytes += op.request_delete_range.key.length;
-    if (op.request_txn) bytes += largestOf(op.request_txn);
+    if (op.request_txn) bytes += payloadBytes(op.request_txn);
   }
   return bytes;
 }

@@ -1,17 +1,17 @@
-import type { Clock } from "@leaderlab/clock";
+import type { Clock, Timer } from "@leaderlab/clock";
 import { EtcdError } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
 import type { Bidi, Call, Endpoint, Implementation, Unary } from "@leaderlab/rpc";
 import type { Consensus } from "../../storage/consensus.ts";
 import { withSignal } from "./with-signal.ts";
 
-/** A stream that needs a leader ends at the third look in a row without one. Mirrors: v3rpc monitorLeader. */
-const looks = 3;
-const lookMs = 1000;
+/** A stream that requires a leader ends after this many checks in a row without one. Mirrors: maxNoLeaderCnt. */
+const maxLeaderlessChecks = 3;
 
 /**
- * Refuses what a member cannot answer: nearly everything on a learner, and without a leader each call whose client asks
- * for one with the metadata `hasleader`. Such a stream ends when its member has had no leader for two to three seconds.
+ * Rejects the calls that a member cannot serve: nearly all of them on a learner, and those with the
+ * `hasleader` metadata while there is no leader. Streams with that metadata end once the member has
+ * been without a leader for two to three election timeouts.
  *
  * Mirrors: etcd server/etcdserver/api/v3rpc/interceptor.go.
  */
@@ -19,78 +19,91 @@ export function withLeaderRules(
   implementations: readonly Implementation[],
   consensus: Consensus,
   clock: Clock,
+  electionTimeoutMs = 1000,
 ): readonly Implementation[] {
   if (consensus.isAlone) return implementations;
-  const ruled = (endpoint: Endpoint): Endpoint => {
+  const { position } = consensus;
+  const monitorLeader = (onLost: () => void): Timer => {
+    let leaderlessChecks = 0;
+    const timer = clock.setTimer(electionTimeoutMs, () => {
+      leaderlessChecks = position.leaderId === 0n ? leaderlessChecks + 1 : 0;
+      if (leaderlessChecks >= maxLeaderlessChecks) onLost();
+      else timer.reset(electionTimeoutMs);
+    });
+    return timer;
+  };
+  const wrap = (endpoint: Endpoint): Endpoint => {
     const { method, handler } = endpoint;
     if (handler === undefined) return endpoint;
-    const require = (call: Call, request?: unknown) => {
-      const { isLearner, leaderId } = consensus.position;
-      if (isLearner && !isForLearners(method.path, request)) throw new EtcdError("notForLearner");
-      if (leaderId === 0n && needsLeader(call)) throw new EtcdError("noLeader");
+    const check = (call: Call, request?: unknown) => {
+      if (position.isLearner && !isAllowedOnLearner(method.path, request)) {
+        throw new EtcdError("notForLearner");
+      }
+      if (position.leaderId === 0n && requiresLeader(call)) throw new EtcdError("noLeader");
     };
     if (method.kind === "unary") {
-      const answer = handler as Unary<object, object>;
+      const unary = handler as Unary<object, object>;
       const checked: Unary<object, object> = (request, call) => {
-        require(call, request);
-        return answer(request, call);
+        check(call, request);
+        return unary(request, call);
       };
       return { ...endpoint, handler: checked as never };
     }
     const stream = handler as Bidi<object, object>;
     const checked: Bidi<object, object> = (requests, call) => {
-      require(call);
-      return needsLeader(call) ? whileLed(stream, requests, call) : stream(requests, call);
+      check(call);
+      if (!requiresLeader(call)) return stream(requests, call);
+      const open = (signal: AbortSignal) => stream(requests, withSignal(call, signal));
+      return untilLeaderLost(open, call.signal, monitorLeader);
     };
     return { ...endpoint, handler: checked as never };
   };
-  /** Passes a stream on for as long as there is a leader. */
-  async function* whileLed(
-    stream: Bidi<object, object>,
-    requests: AsyncIterable<object>,
-    call: Call,
-  ): AsyncGenerator<object> {
-    const ending = new AbortController();
-    const signal = AbortSignal.any([call.signal, ending.signal]);
-    const lost = untilLost(consensus, clock, signal);
-    const responses = stream(requests, withSignal(call, signal))[Symbol.asyncIterator]();
-    try {
-      for (;;) {
-        const next = await Promise.race([responses.next(), lost]);
-        if (next.done === true) return;
-        yield next.value;
-      }
-    } finally {
-      ending.abort();
-    }
-  }
   return implementations.map((implementation) => ({
     ...implementation,
-    endpoints: implementation.endpoints.map(ruled),
+    endpoints: implementation.endpoints.map(wrap),
   }));
+}
+
+/** Forwards a stream's responses, and fails it with `noLeader` when the monitor reports the loss. */
+async function* untilLeaderLost(
+  open: (signal: AbortSignal) => AsyncIterable<object>,
+  callSignal: AbortSignal,
+  monitorLeader: (onLost: () => void) => Timer,
+): AsyncGenerator<object> {
+  const ended = new AbortController();
+  const responses = open(AbortSignal.any([callSignal, ended.signal]))[Symbol.asyncIterator]();
+  let isLost = false;
+  let interrupt: (error: Error) => void = () => {};
+  const monitor = monitorLeader(() => {
+    isLost = true;
+    interrupt(new EtcdError("noLeader"));
+  });
+  try {
+    while (!isLost) {
+      // Promise.race against one long-lived promise would retain every response until the stream ends.
+      const next = await new Promise<IteratorResult<object>>((resolve, reject) => {
+        interrupt = reject;
+        responses.next().then(resolve, reject);
+      });
+      if (next.done) return;
+      yield next.value;
+    }
+    throw new EtcdError("noLeader");
+  } finally {
+    monitor.cancel();
+    ended.abort();
+    // Lets the handler clean up. It is not awaited, because the handler may still wait for a request.
+    responses.return?.().catch(() => {});
+  }
 }
 
 const { Status, Snapshot } = etcd.maintenance.methods;
 
-function isForLearners(path: string, request: unknown): boolean {
+function isAllowedOnLearner(path: string, request: unknown): boolean {
   if (path === Status.path || path === Snapshot.path) return true;
   return path === etcd.kv.methods.Range.path && (request as etcd.RangeRequest).serializable;
 }
 
-function needsLeader(call: Call): boolean {
+function requiresLeader(call: Call): boolean {
   return call.metadata("hasleader").includes("true");
-}
-
-/** Rejects when there has been no leader for some time; never settles when the signal aborts first. */
-function untilLost(consensus: Consensus, clock: Clock, signal: AbortSignal): Promise<never> {
-  return new Promise((_resolve, reject) => {
-    let without = 0;
-    const look = () => {
-      without = consensus.position.leaderId === 0n ? without + 1 : 0;
-      if (without >= looks) reject(new EtcdError("noLeader"));
-      else timer.reset(lookMs);
-    };
-    const timer = clock.setTimer(lookMs, look);
-    signal.addEventListener("abort", () => timer.cancel(), { once: true });
-  });
 }

@@ -1,12 +1,17 @@
-import type { LeaseTimeToLiveResponse } from "@leaderlab/etcd-core";
+import { type Etcd, EtcdError, type LeaseTimeToLiveResponse } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
 import { after, answerEach, type Call, type Implementation, implement } from "@leaderlab/rpc";
 import { toBytes, toNumber } from "../../common/wire.ts";
 import type { Store } from "../../storage/store.ts";
 
-/** etcd's Lease service over a store. */
+// These build the log entries outside the handlers, so that the log does not retain the calls.
+const applyGrant = (id: bigint, ttlSeconds: number) => (core: Etcd) =>
+  core.leaseGrant(id, ttlSeconds);
+const applyRevoke = (id: bigint) => (core: Etcd) => core.leaseRevoke(id);
+
+/** Creates etcd's Lease service. */
 export function createLeaseService(store: Store): Implementation {
-  const { apply, write, core, header, consensus } = store;
+  const { apply, authorize, write, core, header, consensus } = store;
   const renewed = ({ ID }: etcd.LeaseKeepAliveRequest, ttlSeconds: number) => ({
     header: header(core.revision),
     ID,
@@ -14,21 +19,22 @@ export function createLeaseService(store: Store): Implementation {
   });
   return implement(etcd.lease, {
     LeaseGrant(request, call) {
-      const id = BigInt(request.ID) || consensus.drawLeaseId();
-      return after(
-        write(call, (each) => each.leaseGrant(id, toNumber(request.TTL))),
-        (granted) => ({
-          header: header(core.revision),
-          ID: granted.id.toString(),
-          TTL: granted.ttlSeconds,
-        }),
-      );
+      const noSpace = consensus.admitWrite({ kind: "leaseGrant" });
+      if (noSpace !== undefined) return noSpace;
+      authorize(call, (access) => access.requireLogin());
+      const id = BigInt(request.ID) || consensus.nextLeaseId();
+      return after(write(call, applyGrant(id, toNumber(request.TTL))), (granted) => ({
+        header: header(core.revision),
+        ID: granted.id.toString(),
+        TTL: granted.ttlSeconds,
+      }));
     },
-    LeaseRevoke: (request, call) =>
-      after(
-        write(call, (each) => each.leaseRevoke(BigInt(request.ID))),
-        () => ({ header: header(core.revision) }),
-      ),
+    LeaseRevoke(request, call) {
+      authorize(call, (access) => access.requireLogin());
+      return after(write(call, applyRevoke(BigInt(request.ID))), () => ({
+        header: header(core.revision),
+      }));
+    },
     LeaseKeepAlive: consensus.isAlone
       ? answerEach((request, call) =>
           renewed(
@@ -49,11 +55,17 @@ export function createLeaseService(store: Store): Implementation {
       if (consensus.isAlone) {
         return respond(apply(call, () => core.leaseTimeToLive(id, request.keys)));
       }
-      apply(call, ({ access }) => {
+      const authRevision = core.auth.revision;
+      authorize(call, (access) => {
         access.requireLogin();
         if (request.keys) access.requireReadLease(id);
       });
-      return after(consensus.leaseTimeToLive(id, request.keys), respond);
+      return after(consensus.leaseTimeToLive(id, request.keys, call), (found) => {
+        // Permissions may have changed while the leader was asked.
+        const isOutdated = core.auth.isEnabled && core.auth.revision !== authRevision;
+        if (request.keys && isOutdated) throw new EtcdError("authRevisionOld");
+        return respond(found);
+      });
     },
     LeaseLeases(_request, call) {
       const ids = apply(call, () => core.leases());
@@ -62,19 +74,19 @@ export function createLeaseService(store: Store): Implementation {
   });
 }
 
-/** One renewal at a time, as each may have to ask the leader. */
+/** Serves a keep-alive stream on a cluster member. Like etcd, it renews one lease at a time. */
 async function* keepAlive<T>(
-  { apply, consensus }: Store,
+  { authorize, consensus }: Store,
   requests: AsyncIterable<etcd.LeaseKeepAliveRequest>,
   call: Call,
   respond: (request: etcd.LeaseKeepAliveRequest, ttlSeconds: number) => T,
 ): AsyncGenerator<T> {
   for await (const request of requests) {
     const id = BigInt(request.ID);
-    apply(call, ({ access }) => {
+    authorize(call, (access) => {
       access.requireLogin();
       access.requireWriteLease(id);
     });
-    yield respond(request, await consensus.renewLease(id));
+    yield respond(request, await consensus.renewLease(id, call));
   }
 }

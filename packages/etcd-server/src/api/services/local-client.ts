@@ -132,7 +132,9 @@ class LocalServices {
     signal?.throwIfAborted();
     const { codec, handler } = this.#endpoint<Unary<unknown, unknown>>(method);
     try {
-      const response = await handler(codec.decodeRequest(codec.encodeRequest(request)), this.#call);
+      // Cleanup after a canceled campaign or lock must not inherit that cancellation.
+      const call = withSignal(this.#call, signal ?? new AbortController().signal);
+      const response = await handler(codec.decodeRequest(codec.encodeRequest(request)), call);
       return codec.decodeResponse(codec.encodeResponse(response)) as Response;
     } catch (thrown) {
       throw refusal(thrown);

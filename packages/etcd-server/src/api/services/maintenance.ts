@@ -1,6 +1,6 @@
-import { type ClusterVersion, EtcdError } from "@leaderlab/etcd-core";
+import { EtcdError } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
-import { after, type Implementation, implement } from "@leaderlab/rpc";
+import { type Awaitable, after, type Call, type Implementation, implement } from "@leaderlab/rpc";
 import { alarmRequest, alarmText, wireAlarm } from "../../common/alarm-wire.ts";
 import { version } from "../../common/version.ts";
 import { toNumber } from "../../common/wire.ts";
@@ -15,11 +15,13 @@ import { snapshotMessages } from "./snapshot-stream.ts";
 export function createMaintenanceService(store: Store): Implementation {
   const { apply, write, core, header, consensus } = store;
   return implement(etcd.maintenance, {
-    Alarm: (request, call) =>
-      after(
-        write(call, (each) => each.alarm(alarmRequest(request))),
+    Alarm(message, call) {
+      const request = alarmRequest(message);
+      return after(
+        write(call, (replica) => replica.alarm(request)),
         (alarms) => ({ header: header(core.revision), alarms: alarms.map(wireAlarm) }),
-      ),
+      );
+    },
     Status: (_request, call) => apply(call, () => statusOf(store)),
     Defragment(_request, call) {
       apply(call, () => core.defragment());
@@ -51,10 +53,10 @@ export function createMaintenanceService(store: Store): Implementation {
       after(consensus.moveLeader(BigInt(targetID), call.signal), () => ({})),
     Downgrade(request, call) {
       const before = apply(call, () => core.clusterVersion.version);
-      return after(
-        write(call, ({ clusterVersion }) => downgrade(clusterVersion, request)),
-        () => ({ header: header(core.revision), version: before.replace(/\.0$/, "") }),
-      );
+      return after(downgrade(store, call, request), () => ({
+        header: header(core.revision),
+        version: before.replace(/\.0$/, ""),
+      }));
     },
   });
 }
@@ -82,11 +84,21 @@ function statusOf({ core, header, consensus }: Store): etcd.StatusResponseInput 
 }
 
 function downgrade(
-  version: ClusterVersion,
+  { core, read, write }: Store,
+  call: Call,
   { action, version: target }: etcd.DowngradeRequest,
-): void {
-  if (action === "VALIDATE") version.validateDowngrade(target);
-  else if (action === "ENABLE") version.enableDowngrade(target);
-  else if (action === "CANCEL") version.cancelDowngrade();
-  else throw new EtcdError("unknownMethod");
+): Awaitable<void> {
+  if (action === "CANCEL") {
+    return write(call, ({ clusterVersion }) => clusterVersion.cancelDowngrade());
+  }
+  if (action !== "VALIDATE" && action !== "ENABLE") throw new EtcdError("unknownMethod");
+  try {
+    core.clusterVersion.validateDowngrade(target);
+  } catch (error) {
+    // A malformed version needs no quorum to be rejected. The other errors depend on current state.
+    if (!(error instanceof EtcdError) || error.reason === "badDowngradeVersion") throw error;
+  }
+  return action === "VALIDATE"
+    ? read(call, ({ clusterVersion }) => clusterVersion.validateDowngrade(target))
+    : write(call, ({ clusterVersion }) => clusterVersion.enableDowngrade(target), target.length);
 }

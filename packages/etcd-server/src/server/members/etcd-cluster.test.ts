@@ -35,7 +35,7 @@ test("a member that was killed comes back with its keys and on its port", async 
   await putOn(follower, "a", "1");
   await follower.kill();
   assert.equal(follower.isRunning, false);
-  assert.throws(() => follower.inspection, /etcd-\d does not run/);
+  assert.throws(() => follower.inspection, /etcd-\d is not running/);
   await putOn(cluster.leader ?? follower, "b", "2");
   await follower.start();
   assert.equal(follower.endpoint, endpoint);
@@ -137,7 +137,7 @@ test("leadership moves to the member that is asked to lead, and only to one that
   assert.equal(cluster.leader, follower);
   const dead = followerOf(cluster);
   await dead.kill();
-  await assert.rejects(dead.moveLeader(), /does not run/);
+  await assert.rejects(dead.moveLeader(), /is not running/);
 });
 
 test("a leader that is stopped hands over first", async () => {

@@ -1,0 +1,16 @@
+import type { Member } from "./cluster/member.ts";
+
+/** etcd's default for --quota-backend-bytes. */
+export const defaultQuotaBytes = 2 * 1024 ** 3;
+
+/** The etcd version that the store imitates. */
+export const ownVersion = { major: 3, minor: 6 };
+
+/** The identity of a store that was given none. */
+export const defaultMember: Member = {
+  id: 1n,
+  name: "default",
+  peerUrls: [],
+  clientUrls: [],
+  isLearner: false,
+};

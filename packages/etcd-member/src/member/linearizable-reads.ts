@@ -1,0 +1,143 @@
+import { EtcdError } from "@leaderlab/etcd-core";
+import type { Counters } from "./member-stats.ts";
+
+/** An unanswered ReadIndex request is repeated at this interval. Mirrors: readIndexRetryTime. */
+const retryMs = 500;
+
+/** Limit on the reads that wait for the next round. */
+export const maxQueuedReads = 100_000;
+
+/** Reads that are confirmed together, and therefore share one promise. */
+class ReadBatch {
+  size = 0;
+  resolve!: () => void;
+  reject!: (reason: unknown) => void;
+  readonly confirmed = new Promise<void>((resolve, reject) => {
+    this.resolve = resolve;
+    this.reject = reject;
+  });
+}
+
+interface Round {
+  /** The context of each ReadIndex request sent so far. A response to any of them will do. */
+  readonly attempts: Set<unknown>;
+  readonly batch: ReadBatch;
+  readonly startMs: number;
+  lastAttemptMs: number;
+  /** The commit index that the leader confirmed. The reads proceed once it is applied. */
+  readIndex: number | undefined;
+}
+
+export interface LinearizableReadsDeps {
+  readonly now: () => number;
+  readonly timeoutMs: number;
+  readonly counters: Counters;
+  /** Sends a ReadIndex request. Its response carries the same context. */
+  readonly requestReadIndex: (context: object) => void;
+  /** Schedules a call of `startRound`. */
+  readonly flush: () => void;
+}
+
+/**
+ * Makes reads wait until this member has applied everything committed before they arrived. One
+ * ReadIndex round runs at a time, and reads that arrive meanwhile share the next one.
+ *
+ * Mirrors: linearizableReadLoop in etcd server/etcdserver/v3_server.go.
+ */
+export class LinearizableReads {
+  readonly #deps: LinearizableReadsDeps;
+  #queued: ReadBatch | undefined;
+  #round: Round | undefined;
+
+  constructor(deps: LinearizableReadsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Queues a read. Rejects with `leaderChanged`, `timedOut`, `tooManyRequests` or `stopped`. */
+  enqueue(): Promise<void> {
+    if (this.#queued === undefined) {
+      this.#queued = new ReadBatch();
+      this.#deps.flush();
+    }
+    if (this.#queued.size >= maxQueuedReads) {
+      return Promise.reject(new EtcdError("tooManyRequests"));
+    }
+    this.#queued.size += 1;
+    return this.#queued.confirmed;
+  }
+
+  /** Starts a round for the queued reads, unless one is running. */
+  startRound(): void {
+    const batch = this.#queued;
+    if (batch === undefined || this.#round !== undefined) return;
+    this.#queued = undefined;
+    const startMs = this.#deps.now();
+    const attempts = new Set();
+    this.#round = { attempts, batch, startMs, lastAttemptMs: startMs, readIndex: undefined };
+    this.#attempt(this.#round);
+  }
+
+  /** Handles a ReadIndex response. Responses to earlier rounds are ignored. */
+  onReadIndex(context: unknown, readIndex: number, appliedIndex: number): void {
+    const round = this.#unconfirmedRound;
+    if (!round?.attempts.has(context)) return;
+    round.readIndex = readIndex;
+    this.onApplied(appliedIndex);
+  }
+
+  onApplied(index: number): void {
+    const round = this.#round;
+    if (round?.readIndex === undefined || round.readIndex > index) return;
+    round.batch.resolve();
+    this.#endRound();
+  }
+
+  /** Fails the running round, whose request may have been lost with the old leader. */
+  onLeaderChanged(): void {
+    const round = this.#unconfirmedRound;
+    if (round === undefined) return;
+    this.#deps.counters.readIndexesFailed += 1;
+    round.batch.reject(new EtcdError("leaderChanged"));
+    this.#endRound();
+  }
+
+  /** Retries at once, because a leader answers only after the first commit of its term. */
+  onFirstCommitInTerm(): void {
+    const round = this.#unconfirmedRound;
+    if (round !== undefined) this.#attempt(round);
+  }
+
+  tick(nowMs: number): void {
+    const round = this.#unconfirmedRound;
+    if (round === undefined) return;
+    if (nowMs - round.startMs >= this.#deps.timeoutMs) {
+      this.#deps.counters.slowReadIndexes += 1;
+      round.batch.reject(new EtcdError("timedOut"));
+      this.#endRound();
+    } else if (nowMs - round.lastAttemptMs >= retryMs) this.#attempt(round);
+  }
+
+  /** Rejects all reads because the process exits. */
+  stop(): void {
+    this.#round?.batch.reject(new EtcdError("stopped"));
+    this.#queued?.reject(new EtcdError("stopped"));
+    this.#round = undefined;
+    this.#queued = undefined;
+  }
+
+  get #unconfirmedRound(): Round | undefined {
+    return this.#round?.readIndex === undefined ? this.#round : undefined;
+  }
+
+  #attempt(round: Round): void {
+    const context = {};
+    round.attempts.add(context);
+    round.lastAttemptMs = this.#deps.now();
+    this.#deps.requestReadIndex(context);
+  }
+
+  #endRound(): void {
+    this.#round = undefined;
+    this.startRound();
+  }
+}

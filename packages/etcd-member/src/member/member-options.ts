@@ -1,0 +1,48 @@
+import type { Clock, Random } from "@leaderlab/clock";
+import type { Etcd, ReplicatedEtcd } from "@leaderlab/etcd-core";
+import type { MemberPeers } from "../protocol/member-process.ts";
+import type { MemberDisk, Operation } from "../protocol/operation.ts";
+import type { RaftTiming } from "../protocol/timing.ts";
+
+/** Options of a `Member`. */
+export interface MemberOptions {
+  readonly id: bigint;
+  /** The store, restored to the state on `disk`. */
+  readonly core: ReplicatedEtcd;
+  /** A wrapper around `core` on which requests run, for observers. Default: `core`. */
+  readonly observedCore?: Etcd;
+  readonly disk: MemberDisk;
+  /** The clock of this process. */
+  readonly clock: Clock;
+  /** Source of the randomized election timeouts. */
+  readonly random: Random;
+  readonly peers: MemberPeers;
+  /** Default: etcd's 100 ms heartbeat and 1 s election timeout. */
+  readonly timing?: RaftTiming;
+  /** Whether membership changes that could cost the quorum are rejected. Default true. */
+  readonly hasStrictReconfigCheck?: boolean;
+  /**
+   * Limit in bytes on each of: this member's proposals in progress, a leader's uncommitted entries,
+   * and the applied entries that the log retains (at most 64 MiB). Default 256 MiB.
+   */
+  readonly maxLogBytes?: number;
+  /**
+   * Schedules the raft round for client requests. Requests that arrive before `flush` runs share
+   * that round, so a server passes the next turn of the event loop. Default: a microtask, which
+   * keeps a simulation deterministic.
+   */
+  readonly scheduleBatch?: (flush: () => void) => void;
+  /** Called after each operation is applied on this member, in log order. */
+  readonly onOperation?: (index: number, operation: Operation) => void;
+  /** Called when the store may have changed. */
+  readonly onApplied?: () => void;
+  /** Called with raft's current term when the leader changes or is lost. */
+  readonly onLeader?: (term: number) => void;
+  /** Called when this member has been removed from the cluster. The caller must then end it. */
+  readonly onRemoved?: () => void;
+  /**
+   * Called after the member has ended itself where etcd would panic: a raft invariant was violated,
+   * or applying an entry threw something other than an `EtcdError`. Default: the error is rethrown.
+   */
+  readonly onPanic?: (error: unknown) => void;
+}

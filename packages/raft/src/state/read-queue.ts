@@ -1,0 +1,43 @@
+import type { MemberId } from "../protocol/entry.ts";
+import type { ReadIndexMessage } from "../protocol/message.ts";
+
+/** A read that waits until a quorum has confirmed that its leader still leads. */
+export interface WaitingRead {
+  readonly request: ReadIndexMessage;
+  /** What was committed when the read arrived. */
+  readonly index: number;
+  readonly confirmedBy: Set<MemberId>;
+}
+
+/** A leader's reads, in order. Each one is known by its context. */
+export class ReadQueue {
+  readonly #waiting = new Map<unknown, WaitingRead>();
+  #newest: unknown;
+
+  /** The context of the newest read; undefined if none waits. */
+  get newest(): unknown {
+    return this.#waiting.size === 0 ? undefined : this.#newest;
+  }
+
+  add(request: ReadIndexMessage, index: number): void {
+    if (this.#waiting.has(request.context)) return;
+    this.#waiting.set(request.context, { request, index, confirmedBy: new Set() });
+    this.#newest = request.context;
+  }
+
+  /** A member has answered the heartbeat of a read. Returns who has so far. */
+  confirm(context: unknown, member: MemberId): ReadonlySet<MemberId> | undefined {
+    return this.#waiting.get(context)?.confirmedBy.add(member);
+  }
+
+  /** Removes a read, and all that arrived before it: what confirms a read confirms them too. */
+  takeUpTo(context: unknown): readonly WaitingRead[] {
+    const done: WaitingRead[] = [];
+    for (const [each, read] of this.#waiting) {
+      this.#waiting.delete(each);
+      done.push(read);
+      if (each === context) break;
+    }
+    return done;
+  }
+}

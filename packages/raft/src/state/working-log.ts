@@ -1,0 +1,174 @@
+import { fitting, type RaftEntry } from "../protocol/entry.ts";
+import type { Snapshot } from "../protocol/snapshot.ts";
+import type { RaftLog } from "./raft-log.ts";
+
+/** The last entry of a log: it decides which of two logs is newer. */
+export interface LastEntry {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** The log as a running member sees it: what is saved, then what its next batch will save. */
+export class WorkingLog<Data, State> {
+  readonly #saved: RaftLog<Data, State>;
+  /** The entries from `#firstUnsaved` on. They hide what is saved at the same index or after it. */
+  #unsaved: RaftEntry<Data>[] = [];
+  #firstUnsaved: number;
+  /** A leader's snapshot that is not saved yet. It hides everything that is saved. */
+  #arrived: Snapshot<State> | undefined;
+  commit: number;
+  /** The last entry that was given out to be applied. */
+  applied: number;
+
+  constructor(saved: RaftLog<Data, State>, applied: number) {
+    const { commit } = saved.hardState;
+    if (applied < saved.firstIndex - 1 || applied > commit) {
+      throw new RangeError(
+        `applied is ${applied}, but the log has entries from ${saved.firstIndex} to ${commit}`,
+      );
+    }
+    this.#saved = saved;
+    this.#firstUnsaved = saved.lastIndex + 1;
+    this.commit = commit;
+    this.applied = applied;
+  }
+
+  get snapshot(): Snapshot<State> {
+    return this.#arrived ?? this.#saved.snapshot;
+  }
+
+  get hasArrivedSnapshot(): boolean {
+    return this.#arrived !== undefined;
+  }
+
+  get hasUnsaved(): boolean {
+    return this.#unsaved.length > 0 || this.#arrived !== undefined;
+  }
+
+  get firstIndex(): number {
+    return this.#arrived === undefined ? this.#saved.firstIndex : this.#arrived.index + 1;
+  }
+
+  get lastIndex(): number {
+    return this.#firstUnsaved + this.#unsaved.length - 1;
+  }
+
+  get end(): LastEntry {
+    const index = this.lastIndex;
+    return { index, term: this.term(index) ?? 0 };
+  }
+
+  /** The term of an entry; undefined if it was cut off, or does not exist yet. */
+  term(index: number): number | undefined {
+    if (index >= this.#firstUnsaved) return this.#unsaved[index - this.#firstUnsaved]?.term;
+    if (this.#arrived === undefined) return this.#saved.term(index);
+    return index === this.#arrived.index ? this.#arrived.term : undefined;
+  }
+
+  /** Entries from `from` to `to`, as many as fit into one message. They must exist. */
+  slice(from: number, to: number, maxBytes: number): { entries: RaftEntry<Data>[]; bytes: number } {
+    return fitting(this.#between(from, to), maxBytes);
+  }
+
+  /** Whether a log that ends there has everything that this one has. */
+  isUpToDate({ index, term }: LastEntry): boolean {
+    const end = this.end;
+    return term > end.term || (term === end.term && index >= end.index);
+  }
+
+  /** Whether a change of the members is committed, but not applied. */
+  get hasUnappliedChange(): boolean {
+    for (const entry of this.#between(this.applied + 1, this.commit)) {
+      if (entry.change !== undefined) return true;
+    }
+    return false;
+  }
+
+  /** Adds entries at the end, or from an earlier index on, whose entries they replace. */
+  append(entries: readonly RaftEntry<Data>[]): void {
+    const first = entries[0];
+    if (first === undefined) return;
+    if (first.index <= this.commit) throw new Error(`entry ${first.index} is committed already`);
+    if (first.index < this.#firstUnsaved) {
+      this.#unsaved = [];
+      this.#firstUnsaved = first.index;
+    }
+    this.#unsaved.length = first.index - this.#firstUnsaved;
+    for (const entry of entries) this.#unsaved.push(entry);
+  }
+
+  /**
+   * Adds a leader's entries after `previous`, and returns the last index that is the same now; undefined if the
+   * logs differ there.
+   */
+  merge(previous: LastEntry, entries: readonly RaftEntry<Data>[]): number | undefined {
+    if (this.term(previous.index) !== previous.term) return undefined;
+    const known = entries.findIndex(({ index, term }) => this.term(index) !== term);
+    if (known >= 0) this.append(known === 0 ? entries : entries.slice(known));
+    return previous.index + entries.length;
+  }
+
+  /**
+   * Where this log may be the same as another one, which has `term` at `index`: terms never fall within a log, so it
+   * is not where this one has a higher term. Its term there is 0 when it is not known.
+   */
+  lastPossibleMatch(index: number, term: number): LastEntry {
+    for (let guess = index; guess > 0; guess--) {
+      const ours = this.term(guess);
+      if (ours === undefined || ours <= term) return { index: guess, term: ours ?? 0 };
+    }
+    return { index: 0, term: 0 };
+  }
+
+  commitTo(index: number): void {
+    if (index <= this.commit) return;
+    if (index > this.lastIndex) {
+      throw new Error(
+        `tocommit(${index}) is out of range [lastIndex(${this.lastIndex})]. Was the raft log corrupted, truncated, or lost?`,
+      );
+    }
+    this.commit = index;
+  }
+
+  /** Replaces the whole log. */
+  restore(snapshot: Snapshot<State>): void {
+    this.#arrived = snapshot;
+    this.#unsaved = [];
+    this.#firstUnsaved = snapshot.index + 1;
+    this.commit = snapshot.index;
+  }
+
+  /** The next committed entries to apply, as many as fit into one message. */
+  takeCommitted(maxBytes: number): readonly RaftEntry<Data>[] {
+    if (this.#arrived !== undefined || this.applied >= this.commit) return [];
+    const { entries } = this.slice(this.applied + 1, this.commit, maxBytes);
+    this.applied += entries.length;
+    return entries;
+  }
+
+  /** Saves everything that is new, and returns it. */
+  save(): { entries: readonly RaftEntry<Data>[]; snapshot: Snapshot<State> | undefined } {
+    const snapshot = this.#arrived;
+    const entries = this.#unsaved;
+    if (snapshot !== undefined) {
+      this.#saved.saveSnapshot(snapshot);
+      this.applied = snapshot.index;
+    }
+    this.#saved.saveEntries(entries);
+    this.#arrived = undefined;
+    this.#unsaved = [];
+    this.#firstUnsaved += entries.length;
+    return { entries, snapshot };
+  }
+
+  *#between(from: number, to: number): Iterable<RaftEntry<Data>> {
+    for (let index = from; index <= to; index++) {
+      const entry =
+        index < this.#firstUnsaved
+          ? this.#saved.entry(index)
+          : this.#unsaved[index - this.#firstUnsaved];
+      if (entry === undefined) throw new Error(`entry ${index} is not in the log`);
+      yield entry;
+    }
+  }
+}

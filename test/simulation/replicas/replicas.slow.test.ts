@@ -1,0 +1,72 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Etcd, EtcdError, type MemberStore } from "@leaderlab/etcd-core";
+import { withMethods } from "../../../packages/etcd-member/src/testing/planted-bug.ts";
+import { seedsOf } from "../../harness/seeds.ts";
+import { runReplicas } from "./run-replicas.ts";
+
+const defaultSeeds = 8;
+const { seeds, again } = seedsOf(
+  "test/simulation/replicas/replicas.slow.test.ts",
+  {},
+  defaultSeeds,
+);
+
+/** Responses that the runs must produce between them, or they would pass without evidence. */
+const exercised = [
+  "Put",
+  "Txn",
+  "DeleteRange",
+  "Compact",
+  "LeaseGrant",
+  "LeaseRevoke",
+  "Defragment",
+  "Alarm",
+  "AuthEnable",
+  "AuthDisable",
+  "Authenticate",
+  "Downgrade",
+  "MemberAdd",
+  "MemberPromote",
+  "MemberRemove",
+]
+  .map((method) => `${method} ok`)
+  .concat([
+    "Put: etcdserver: mvcc: database space exceeded",
+    "Put: etcdserver: corrupt cluster",
+    "Put: etcdserver: user name is empty",
+    "Put: client timeout",
+  ]);
+
+test(`under random requests and faults, replicas agree and hold exactly the acknowledged writes: ${seeds.length} seeds`, async () => {
+  const tally = new Map<string, number>();
+  for (const seed of seeds) {
+    try {
+      await runReplicas(seed, tally);
+    } catch (error) {
+      throw new Error(`seed ${seed}; again: ${again(seed)}`, { cause: error });
+    }
+  }
+  if (seeds.length < defaultSeeds) return;
+  assert.deepEqual(
+    exercised.filter((response) => !tally.has(response)),
+    [],
+  );
+});
+
+test("the runs detect a member that checks its own quota while it applies a put", async () => {
+  const checkQuotaOnApply = (core: Etcd) =>
+    withMethods(core, {
+      put(request) {
+        const { admission } = core as MemberStore;
+        if (!admission.hasRoomFor({ kind: "put", request })) throw new EtcdError("noSpace");
+        return core.put(request);
+      },
+    });
+  const runAll = async () => {
+    for (let seed = 1; seed <= defaultSeeds; seed++) {
+      await runReplicas(seed, new Map(), checkQuotaOnApply);
+    }
+  };
+  await assert.rejects(runAll, { rule: "replicas agree" });
+});
