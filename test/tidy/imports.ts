@@ -35,7 +35,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   proto: [],
   "lnd-timing": ["golang"],
   ledger: [],
-  rpc: ["clock", "golang", "proto"],
+  rpc: ["clock", "files", "golang", "proto"],
   election: ["clock", "options"],
   "etcd-server": [
     "clock",

@@ -1,24 +1,24 @@
 import { KeyObject, webcrypto } from "node:crypto";
 import type * as X509 from "@peculiar/x509";
 
-/** The content of a self-signed certificate. */
+/** Describes the self-signed certificate to create. */
 export interface CertificateRequest {
   readonly curve: "P-256" | "P-521";
   readonly hash: "SHA-256" | "SHA-512";
-  /** Subject and issuer, in this order: `[["O", "etcd"]]`. */
+  /** The subject, which is also the issuer, as ordered attributes: `[["O", "etcd"]]`. */
   readonly name: readonly (readonly [attribute: "O" | "CN", value: string])[];
   readonly dnsNames: readonly string[];
   readonly ipAddresses: readonly string[];
-  /** Unix milliseconds. */
+  /** The start of the validity period, in Unix milliseconds. */
   readonly notBefore: number;
   readonly notAfter: number;
   readonly keyUsage: readonly ("digitalSignature" | "keyEncipherment" | "certSign" | "crlSign")[];
   readonly extendedKeyUsage: readonly ("serverAuth" | "clientAuth")[];
-  /** 16 bytes; the first bit is cleared, since a serial number is positive. */
+  /** 16 bytes. The top bit is cleared, because serial numbers must be positive. */
   readonly serialNumber: Uint8Array;
 }
 
-/** A certificate and its key as PEM texts; the key as `EC PRIVATE KEY`, as Go writes it. */
+/** A PEM-encoded certificate and its key. The key is an `EC PRIVATE KEY` block, as Go writes it. */
 export interface CertificateFiles {
   readonly cert: string;
   readonly key: string;
@@ -30,7 +30,7 @@ const usages = {
   certSign: 32,
   crlSign: 64,
 } as const;
-/** The characters of ASN.1's PrintableString; like Go, this prefers it to UTF8String. */
+/** Matches ASN.1 PrintableString, which Go prefers to UTF8String. */
 const printable = /^[A-Za-z0-9 '()+,./:=?-]*$/;
 const extendedUsages = {
   serverAuth: "1.3.6.1.5.5.7.3.1",
@@ -38,8 +38,8 @@ const extendedUsages = {
 } as const;
 
 /**
- * Creates a key and a self-signed certificate: X.509 v3, ECDSA, a certificate authority, with a subject key identifier.
- * The library is loaded on the first call, since most processes find their certificate on disk.
+ * Creates an ECDSA key and a self-signed X.509 v3 CA certificate with a subject key identifier. The
+ * X.509 library loads on first use, because most processes read their certificate from disk.
  */
 export async function createCertificate(request: CertificateRequest): Promise<CertificateFiles> {
   await import("reflect-metadata"); // the library's dependency injection must be loaded first
@@ -49,7 +49,7 @@ export async function createCertificate(request: CertificateRequest): Promise<Ce
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const serialNumber = Buffer.from(request.serialNumber);
   serialNumber[0] = (serialNumber[0] ?? 0) & 0x7f;
-  const { name, extensions } = wordsOf(request, x509);
+  const { name, extensions } = getTemplate(request, x509);
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     serialNumber: serialNumber.toString("hex"),
     name,
@@ -69,8 +69,8 @@ export async function createCertificate(request: CertificateRequest): Promise<Ce
   };
 }
 
-/** The content of a certificate, except for its key, number and validity. */
-interface CertificateWords {
+/** The parts of a certificate that do not depend on its key, serial number or validity. */
+interface CertificateTemplate {
   readonly name: X509.Name;
   readonly extensions: {
     readonly beforeKey: readonly X509.Extension[];
@@ -78,20 +78,23 @@ interface CertificateWords {
   };
 }
 
-/** That of the last certificate: the nodes of a process differ only in their keys, and encoding is most of the work. */
-let lastDescribed: { readonly key: string; readonly words: CertificateWords } | undefined;
+/**
+ * The most recent template. Nodes in one process differ only in their keys, and encoding the
+ * template is most of the work.
+ */
+let cachedTemplate: { readonly key: string; readonly template: CertificateTemplate } | undefined;
 
-function wordsOf(request: CertificateRequest, x509: typeof X509): CertificateWords {
+function getTemplate(request: CertificateRequest, x509: typeof X509): CertificateTemplate {
   const { name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses } = request;
   const key = JSON.stringify([name, keyUsage, extendedKeyUsage, dnsNames, ipAddresses]);
-  if (lastDescribed?.key === key) return lastDescribed.words;
-  const usage = keyUsage.reduce((bits, word) => bits | usages[word], 0);
-  const words = {
+  if (cachedTemplate?.key === key) return cachedTemplate.template;
+  const usage = keyUsage.reduce((bits, flag) => bits | usages[flag], 0);
+  const template = {
     name: new x509.Name(name.map(nameAttribute)),
     extensions: {
       beforeKey: [
         new x509.KeyUsagesExtension(usage, true),
-        new x509.ExtendedKeyUsageExtension(extendedKeyUsage.map((word) => extendedUsages[word])),
+        new x509.ExtendedKeyUsageExtension(extendedKeyUsage.map((flag) => extendedUsages[flag])),
         new x509.BasicConstraintsExtension(true, undefined, true),
       ],
       afterKey: [
@@ -99,8 +102,8 @@ function wordsOf(request: CertificateRequest, x509: typeof X509): CertificateWor
       ],
     },
   };
-  lastDescribed = { key, words };
-  return words;
+  cachedTemplate = { key, template };
+  return template;
 }
 
 function nameAttribute([attribute, value]: readonly [

@@ -1,4 +1,4 @@
-/** Names of earlier releases; they keep working. */
+/** Aliases for names used in earlier releases. */
 export type {
   /** @deprecated Use `CreateInterceptor`. */
   CreateInterceptor as OpenTap,

@@ -1,5 +1,19 @@
+/**
+ * Serves a service definition over gRPC and JSON on one port, with the behaviour of Go's servers.
+ *
+ * @example
+ * const state = implement(lnd.state, { GetState: () => ({ state: "SERVER_ACTIVE" }) });
+ * const router = createRouter({ implementations: [state], onFault: console.error });
+ * await using mux = await startPortMux({ host: "127.0.0.1", grpc: createGrpcListener(router).accept });
+ * @module
+ */
 export type { Gate, OpenTap, Passage, Tap } from "./deprecated.ts";
 export type { GatewayHandler, GatewayRequest, GatewayResponse } from "./gateway/http-exchange.ts";
+export {
+  createHttpListener,
+  type HttpListener,
+  type UpgradeHandler,
+} from "./gateway/http-listener.ts";
 export { pathPattern } from "./gateway/http-rule.ts";
 export {
   createJsonGateway,
@@ -24,7 +38,6 @@ export {
   type HistoryRecorder,
   type RequestHistory,
 } from "./history/request-history.ts";
-export { createHttpListener, type HttpListener, type UpgradeHandler } from "./http-listener.ts";
 export { parseGoJson } from "./json/go-json.ts";
 export { GoJsonError } from "./json/go-json-scanner.ts";
 export { type JsonReadOptions, ProtoJsonError, readProtoJson } from "./json/proto-json-read.ts";

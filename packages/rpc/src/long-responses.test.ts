@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
-import { encodeInTurns } from "./grpc/encode-in-turns.ts";
+import { encodeInBatches } from "./grpc/encode-in-batches.ts";
 import { protoJsonPieces, writeProtoJson } from "./json/proto-json-write.ts";
 
 const { ListInvoices } = lnd.lightning.methods;
@@ -14,7 +14,7 @@ test("a response that is encoded part by part is the same for gRPC", async () =>
   for (const count of [0, 100, 101, 250]) {
     const response = listOf(count);
     assert.deepEqual(
-      await encodeInTurns(ListInvoices.encodeResponse, response),
+      await encodeInBatches(ListInvoices.encodeResponse, response),
       ListInvoices.encodeResponse(response),
     );
   }

@@ -13,84 +13,94 @@ import {
 } from "node:tls";
 import { plainHttpRefusal } from "./gateway/plain-http-refusal.ts";
 
-/** Takes over a connection whose protocol was detected; the bytes read so far are put back first. */
+/**
+ * Takes over a connection once its protocol is known. The bytes read for detection are pushed back
+ * first.
+ */
 export type Accept = (connection: Socket) => void;
 
 export interface PortMuxOptions {
-  /** An IP address or host name; undefined for every interface. */
+  /** The IP address or host name to bind. Undefined binds all interfaces. */
   readonly host?: string | undefined;
-  /** 0 lets the system choose. Ignored when `socketPath` is given. */
+  /** The port to bind, or 0 for any free port. Ignored if `socketPath` is set. */
   readonly port?: number;
-  /** With an IPv6 host (`::`): accept no IPv4. */
+  /** Disables IPv4 when binding the IPv6 host `::`. */
   readonly ipv6Only?: boolean;
-  /** A unix socket instead of a port. */
+  /** Listens on this Unix socket instead of a port. */
   readonly socketPath?: string;
-  /** If given, the port uses TLS with this key and certificate, and refuses plain HTTP with Go's text. */
+  /** Enables TLS. Plain HTTP requests then get the same 400 response as from a Go server. */
   readonly tls?: MuxTls;
-  /** With `tls`: also accept connections without TLS. */
+  /** With `tls`, also accepts plaintext connections. */
   readonly alsoPlain?: boolean;
-  /** With `tls`: silently close a connection that does not begin with a handshake. */
+  /** With `tls`, closes plaintext connections without a response. */
   readonly closesPlain?: boolean;
-  /** Serves HTTP/2 connections; if absent, the port only supports HTTP/1.1. */
+  /** Serves HTTP/2 connections. Without it, the port only supports HTTP/1.1. */
   readonly grpc?: Accept;
-  /** Serves HTTP/1.1 connections; if absent, the port only supports HTTP/2. */
+  /** Serves HTTP/1.1 connections. Without it, the port only supports HTTP/2. */
   readonly http?: Accept;
-  /** Called with a failed TLS handshake; the connection is already closed. */
+  /** Called when a TLS handshake fails. The connection is then closed. */
   readonly onTlsError?: (error: Error, peer: string, socket: Socket | TLSSocket) => void;
 }
 
-/** A connection to a TLS port that does not begin with TLS. */
+/** Reported when a client sends plaintext to a TLS port. */
 export class NoTlsRecordError extends Error {
   override readonly name = "NoTlsRecordError";
 }
 
-/** The key, certificate and rules of a TLS port. */
+/** The TLS configuration of a port. */
 export interface MuxTls
   extends Pick<
     TlsOptions,
     "key" | "cert" | "ca" | "requestCert" | "minVersion" | "maxVersion" | "ciphers"
   > {
-  /** false: no ALPN, as on lnd's REST port. */
+  /** Set to false to disable ALPN, as on lnd's REST port. Default: true. */
   readonly alpn?: boolean;
   /**
-   * true: another port already uses this key and certificate, so they are valid, and their setup can wait for the first
-   * connection.
+   * Set to true if the key and certificate are known to be valid, for example because another port
+   * uses them. Loading them is then deferred until the first connection.
    */
   readonly isProven?: boolean;
   /**
-   * Called before each handshake for a key and certificate that replace the current ones; undefined when there are
-   * none. If it throws, the connection ends.
+   * Called before each handshake. Returns a replacement key and certificate, or undefined to keep
+   * the current ones. If it throws, the connection is closed.
    */
   readonly refresh?: () => Pick<TlsOptions, "key" | "cert"> | undefined;
-  /** Checks a client after the handshake; a returned error ends the connection. If given, this is the only check. */
+  /**
+   * Verifies a client after the handshake, in place of Node's own verification. Returning an error
+   * closes the connection.
+   */
   readonly refuse?: (socket: TLSSocket) => Error | undefined;
 }
 
-/** An open port. */
+/** A listening port. */
 export interface PortMux extends AsyncDisposable {
   readonly port: number;
-  /** `127.0.0.1:2379`, or the path of a unix socket. */
+  /** The bound address, such as `127.0.0.1:2379`, or the path of a Unix socket. */
   readonly address: string;
-  /** Closes the port and cuts the remaining connections. */
+  /** Closes the port and destroys all open connections. */
   stop(): Promise<void>;
-  /** Accepts no new connections and leaves the open ones alone. */
+  /** Stops accepting connections, but leaves existing ones open. */
   close(): void;
 }
 
-/** How long a connection may stay silent before its protocol is known. */
-const silenceMs = 120_000;
+/** How long a new connection may be idle before its protocol is detected. */
+const detectionTimeoutMs = 120_000;
 const http2Preface = Buffer.from("PRI * HTTP/2.0");
-/** A port for gRPC alone refuses a client without ALPN. Mirrors: grpc-go credentials.tlsCreds.ServerHandshake. */
+/**
+ * The error for a client without ALPN on a gRPC-only port. Mirrors: grpc-go
+ * credentials.tlsCreds.ServerHandshake.
+ */
 const missingAlpn = "credentials: cannot check peer: missing selected ALPN property";
 const emptyPem = "tls: failed to find any PEM data in certificate or key input";
 const tlsHandshakeByte = 0x16;
 
 /**
- * Listens on one port for both HTTP/2 (gRPC) and HTTP/1.1: detected by the first bytes on a plain port, by ALPN under
- * TLS.
+ * Serves both HTTP/2 (gRPC) and HTTP/1.1 on one port. The protocol is detected from the first
+ * bytes, or by ALPN under TLS.
  *
- * A client that offers both protocols by ALPN gets HTTP/2, as from Go's servers; so the HTTP/2 handler must answer
- * everything that the port serves under TLS. Rejects with Node's error (EADDRINUSE …) when the port is not available.
+ * As with Go servers, a client that offers both protocols gets HTTP/2, so under TLS the HTTP/2
+ * handler must serve every route. Rejects with Node's error, such as EADDRINUSE, if the port is
+ * unavailable.
  */
 export async function startPortMux(options: PortMuxOptions): Promise<PortMux> {
   const connections = new Set<Socket>();
@@ -121,7 +131,7 @@ export async function startPortMux(options: PortMuxOptions): Promise<PortMux> {
 }
 
 function listen(server: Server, options: PortMuxOptions): Promise<void> {
-  const place: ListenOptions = options.socketPath
+  const listenOptions: ListenOptions = options.socketPath
     ? { path: options.socketPath }
     : {
         port: options.port ?? 0,
@@ -130,7 +140,7 @@ function listen(server: Server, options: PortMuxOptions): Promise<void> {
       };
   return new Promise((resolve, reject) => {
     server.once("error", reject);
-    server.listen(place, () => {
+    server.listen(listenOptions, () => {
       server.off("error", reject);
       server.on("error", () => {});
       resolve();
@@ -146,14 +156,16 @@ function boundAddress(server: Server): { port: number; address: string } {
 }
 
 function plainDispatch(options: PortMuxOptions): Accept {
-  return (socket) => peek(socket, (seen, putBack) => choosePlain(socket, seen, putBack, options));
+  return (socket) => peek(socket, (seen, unshift) => choosePlain(socket, seen, unshift, options));
 }
 
-/** Passes a connection without TLS to the handler of its protocol; false when there are too few bytes to decide. */
+/**
+ * Dispatches a plaintext connection by protocol. Returns false if more bytes are needed to decide.
+ */
 function choosePlain(
   socket: Socket,
   seen: Buffer,
-  putBack: () => void,
+  unshift: () => void,
   { grpc, http }: PortMuxOptions,
 ): boolean {
   const isHttp2 = http2Preface
@@ -161,7 +173,7 @@ function choosePlain(
     .equals(seen.subarray(0, http2Preface.length));
   if (isHttp2 && seen.length < http2Preface.length) return false;
   const accept = isHttp2 ? grpc : http;
-  putBack();
+  unshift();
   if (accept === undefined) socket.destroy();
   else accept(socket);
   return true;
@@ -179,37 +191,39 @@ function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
     );
     socket.destroy();
   };
-  const secured = (socket: TLSSocket) => {
+  const onSecureConnection = (socket: TLSSocket) => {
     socket.on("error", () => socket.destroy());
-    const refusal = refuse?.(socket);
-    if (refusal !== undefined) return fail(refusal, socket);
+    const clientError = refuse?.(socket);
+    if (clientError !== undefined) return fail(clientError, socket);
     const accept = socket.alpnProtocol === "h2" ? grpc : http;
     if (accept === undefined) fail(new Error(missingAlpn), socket);
     else accept(socket);
   };
   const open = () =>
-    createHandshaker(options, tls).on("secureConnection", secured).on("tlsClientError", fail);
-  // Node would accept an empty certificate, and refuse every client.
+    createHandshaker(options, tls)
+      .on("secureConnection", onSecureConnection)
+      .on("tlsClientError", fail);
+  // Node would accept an empty certificate and then fail every handshake.
   if (String(tls.cert) === "" || String(tls.key) === "") throw new Error(emptyPem);
   let server = isProven ? undefined : open();
   const handshake = (socket: Socket) => {
     try {
       server ??= open();
       const fresh = refresh?.();
-      if (fresh !== undefined) server.setSecureContext({ ...contextOf(tls), ...fresh });
+      if (fresh !== undefined) server.setSecureContext({ ...secureContextOptions(tls), ...fresh });
     } catch (error) {
       return fail(error as Error, socket);
     }
     server.emit("connection", socket);
   };
   return (socket) =>
-    peek(socket, (seen, putBack) => {
+    peek(socket, (seen, unshift) => {
       if (seen[0] === tlsHandshakeByte) {
-        putBack();
+        unshift();
         handshake(socket);
         return true;
       }
-      if (options.alsoPlain === true) return choosePlain(socket, seen, putBack, options);
+      if (options.alsoPlain === true) return choosePlain(socket, seen, unshift, options);
       if (options.closesPlain === true) fail(new NoTlsRecordError("no TLS record"), socket);
       else
         socket.end(
@@ -219,19 +233,19 @@ function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
     });
 }
 
-/** The options of a secure context. */
-function contextOf({ alpn, isProven, refresh, refuse, ...keys }: MuxTls) {
+/** Returns the options for `setSecureContext`. */
+function secureContextOptions({ alpn, isProven, refresh, refuse, ...keys }: MuxTls) {
   return { minVersion: "TLSv1.2", ...keys } as const;
 }
 
 /**
- * Performs handshakes on connections that it is given; it does not listen. Throws when key and certificate do not
- * match.
+ * Creates a TLS server that performs handshakes on connections passed to it, without listening.
+ * Throws if the key does not match the certificate.
  */
 function createHandshaker(options: PortMuxOptions, tls: MuxTls): TlsServer {
   return createTlsServer({
     rejectUnauthorized: tls.requestCert === true && tls.refuse === undefined,
-    ...contextOf(tls),
+    ...secureContextOptions(tls),
     ...(tls.alpn !== false && {
       ALPNCallback: (hello: { protocols: string[] }) => chooseProtocol(hello.protocols, options),
     }),
@@ -244,23 +258,23 @@ function chooseProtocol(offered: readonly string[], options: PortMuxOptions): st
 }
 
 /**
- * Reads until `decide` has seen enough (it returns true), at most one preface. A connection that stays silent is
- * closed.
+ * Reads from the socket until `decide` returns true, which takes at most the length of the HTTP/2
+ * preface. Closes the connection if it stays idle.
  */
-function peek(socket: Socket, decide: (seen: Buffer, putBack: () => void) => boolean): void {
+function peek(socket: Socket, decide: (seen: Buffer, unshift: () => void) => boolean): void {
   let seen: Buffer = Buffer.alloc(0);
-  socket.setTimeout(silenceMs, () => socket.destroy());
+  socket.setTimeout(detectionTimeoutMs, () => socket.destroy());
   const onReadable = () => {
     const chunk = socket.read() as Buffer | null;
     if (chunk === null) return;
     seen = seen.length === 0 ? chunk : Buffer.concat([seen, chunk]);
-    const putBack = () => {
+    const unshift = () => {
       socket.off("readable", onReadable);
       socket.setTimeout(0);
       socket.removeAllListeners("timeout");
       socket.unshift(seen);
     };
-    if (decide(seen, putBack)) socket.off("readable", onReadable);
+    if (decide(seen, unshift)) socket.off("readable", onReadable);
   };
   socket.on("readable", onReadable);
 }

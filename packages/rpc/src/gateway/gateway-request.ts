@@ -13,54 +13,55 @@ import {
   readQuery,
 } from "./query-parameters.ts";
 
-/** The parts of an HTTP request. */
-export interface GatewayRequestParts {
+/** Everything needed to turn an HTTP request into a protobuf message. */
+export interface GatewayRequestInput {
   readonly endpoint: Endpoint;
   readonly pattern: PathPattern;
-  /** Decoded. */
+  /** The percent-decoded path. */
   readonly path: string;
-  /** As sent. */
+  /** The raw query string. */
   readonly query: string;
-  /** Undefined when the binding has no body: only then the query is used. */
+  /** Undefined if the binding has no body. The query string is only used in that case. */
   readonly body: string | Buffer | undefined;
   readonly options: JsonReadOptions;
   readonly maxMessageBytes?: number;
 }
 
 /**
- * Builds the request message from body, path and query, in this order, as it would arrive over gRPC: the wire codec
- * then fills every field. Throws RpcError. Mirrors: the handlers that protoc-gen-grpc-gateway generates.
+ * Builds the encoded request message from the body, then the path, then the query string. Decoding
+ * the result fills in default values, as for a gRPC request. Throws RpcError. Mirrors: the handlers
+ * that protoc-gen-grpc-gateway generates.
  */
-export function readGatewayRequest(parts: GatewayRequestParts): Buffer {
-  const { endpoint, body, options } = parts;
+export function readGatewayRequest(input: GatewayRequestInput): Buffer {
+  const { endpoint, body, options } = input;
   const { requestType, encodeRequest } = endpoint.method;
   try {
     const fields = readProtoJson(body ?? "", requestType, options);
-    addPathParameters(fields, requestType, parts);
-    if (body === undefined) addQuery(fields, requestType, parts);
+    addPathParameters(fields, requestType, input);
+    if (body === undefined) addQuery(fields, requestType, input);
     const message = encodeRequest(fields);
-    const { maxMessageBytes = Number.POSITIVE_INFINITY } = parts;
+    const { maxMessageBytes = Number.POSITIVE_INFINITY } = input;
     if (message.length > maxMessageBytes) throw messageTooLarge(message.length, maxMessageBytes);
     return message;
   } catch (thrown) {
-    const isRefusal =
+    const isInvalid =
       thrown instanceof GoJsonError ||
       thrown instanceof ProtoJsonError ||
       thrown instanceof ParameterError;
-    throw isRefusal ? new RpcError("INVALID_ARGUMENT", thrown.message) : thrown;
+    throw isInvalid ? new RpcError("INVALID_ARGUMENT", thrown.message) : thrown;
   }
 }
 
 type Fields = Record<string, unknown>;
 
-function addPathParameters(fields: Fields, type: string, { pattern, path }: GatewayRequestParts) {
+function addPathParameters(fields: Fields, type: string, { pattern, path }: GatewayRequestInput) {
   for (const [name, text] of pattern.parameters(path) ?? []) {
     try {
       delete fields[name];
       populate(fields, type, name.split("."), [text]);
     } catch (error) {
       if (!isValueError(error)) throw error;
-      // For a top-level field the library does not repeat its name.
+      // grpc-gateway does not repeat the name of a top-level field.
       const reason = name.includes(".")
         ? error.message
         : error.message.replace(/^parsing field "[^"]*": /, "");
@@ -69,16 +70,16 @@ function addPathParameters(fields: Fields, type: string, { pattern, path }: Gate
   }
 }
 
-/** If all fields of a request are in the path, or there are none, the query is ignored. */
-function addQuery(fields: Fields, type: string, parts: GatewayRequestParts): void {
-  const { pattern, query, options } = parts;
+/** Adds query parameters. The query is ignored if the path already supplies every field. */
+function addQuery(fields: Fields, type: string, input: GatewayRequestInput): void {
+  const { pattern, query, options } = input;
   const all = (options.schema ?? schema).messages[type] ?? [];
   if (all.every(({ name }) => pattern.names.includes(name))) return;
   const known = new Map(readQuery(query));
   for (const parameter of known.keys()) {
-    const [asked] = parameter.split(/[.[]/);
-    if (all.some(({ name }) => name === asked || jsonName(name) === asked)) continue;
-    options.onUnknown?.("field", `${type}.${asked}`);
+    const [fieldName] = parameter.split(/[.[]/);
+    if (all.some(({ name }) => name === fieldName || jsonName(name) === fieldName)) continue;
+    options.onUnknown?.("field", `${type}.${fieldName}`);
     known.delete(parameter);
   }
   populateQuery(fields, type, known, pattern.names);

@@ -1,16 +1,16 @@
-/*
- * What answering a request over HTTP needs. Node's IncomingMessage and ServerResponse have it, and so does a request in
- * memory.
+/**
+ * The subset of Node's IncomingMessage and ServerResponse that the gateway uses. In-memory requests
+ * implement it too.
  */
 
-/** A request whose body is read as it arrives. */
+/** An HTTP request with a streaming body. */
 export interface GatewayRequest extends AsyncIterable<Buffer> {
   readonly method?: string | undefined;
-  /** The path with its query. */
+  /** The path and query string. */
   readonly url?: string | undefined;
-  /** By lower-case name. */
+  /** Headers, keyed by lower-case name. */
   readonly headers: { readonly [name: string]: string | readonly string[] | undefined };
-  /** Names and values in turn, as sent. */
+  /** Alternating names and values, as the client sent them. */
   readonly rawHeaders: readonly string[];
   readonly socket: {
     readonly remoteAddress?: string | undefined;
@@ -18,25 +18,25 @@ export interface GatewayRequest extends AsyncIterable<Buffer> {
   };
 }
 
-/** The response to a request. */
+/** An HTTP response. */
 export interface GatewayResponse {
   readonly req: Pick<GatewayRequest, "method">;
   readonly headersSent: boolean;
   readonly writableEnded: boolean;
-  /** Whether the client is gone. */
+  /** Whether the client has disconnected. */
   readonly destroyed: boolean;
   setHeader(name: string, value: string): unknown;
   removeHeader(name: string): void;
   writeHead(status: number, headers: { readonly [name: string]: string | number }): unknown;
   flushHeaders(): void;
-  /** False: wait for `drain` before the next piece. */
-  write(piece: string | Buffer): boolean;
-  end(piece?: string): unknown;
-  /** Breaks off: the client sees that something is missing. */
+  /** Returns false if the caller should wait for `drain` before writing more. */
+  write(chunk: string | Buffer): boolean;
+  end(chunk?: string): unknown;
+  /** Aborts the response, so that the client can tell it is incomplete. */
   destroy(): unknown;
   once(event: "close" | "drain", listener: () => void): unknown;
   off(event: "close" | "drain", listener: () => void): unknown;
 }
 
-/** Answers a request. */
+/** Handles an HTTP request. */
 export type GatewayHandler = (request: GatewayRequest, response: GatewayResponse) => void;

@@ -1,16 +1,19 @@
 import type { HttpBinding } from "@leaderlab/proto";
 
-/** The path pattern of a binding. */
+/** The compiled path template of an HTTP binding. */
 export interface PathPattern {
   /** Whether a decoded path matches. */
   matches(path: string): boolean;
-  /** The request fields in a path, by dotted name; undefined for a path that does not match. */
+  /** Returns the path parameters by dotted field name, or undefined if the path does not match. */
   parameters(path: string): readonly (readonly [name: string, text: string])[] | undefined;
   /** The dotted names of the fields in the path. */
   readonly names: readonly string[];
 }
 
-/** A binding's pattern: `{name}` matches one segment, which may be empty. Mirrors: grpc-gateway runtime.Pattern. */
+/**
+ * Compiles a binding's path template. `{name}` matches one segment, which may be empty. Mirrors:
+ * grpc-gateway runtime.Pattern.
+ */
 export function pathPattern({ path }: HttpBinding): PathPattern {
   const parts = path.split(/\{([\w.]+)\}/);
   const names = parts.filter((_part, index) => index % 2 === 1);
@@ -28,8 +31,10 @@ export function pathPattern({ path }: HttpBinding): PathPattern {
   };
 }
 
-/** The path of a request target; of an absolute form (`http://host/path`), its path. */
-export function pathOf(target: string): string {
+/**
+ * Returns the decoded path of a request target, which may be in absolute form (`http://host/path`).
+ */
+export function parsePath(target: string): string {
   const path = target.replace(/^https?:\/\/[^/]*/, "").replace(/\?.*$/s, "");
   try {
     return decodeURIComponent(path);
@@ -38,8 +43,8 @@ export function pathOf(target: string): string {
   }
 }
 
-/** The part after the first question mark of a request target. */
-export function queryOf(target: string): string {
+/** Returns the query string of a request target, without the question mark. */
+export function parseQueryString(target: string): string {
   const mark = target.indexOf("?");
   return mark < 0 ? "" : target.slice(mark + 1);
 }

@@ -18,7 +18,7 @@ function open() {
 test("a call is aborted at its deadline", () => {
   const { call } = open();
   call.expire();
-  assert.equal(call.isOverdue, true);
+  assert.equal(call.isExpired, true);
   assert.equal(call.signal.reason.code, "DEADLINE_EXCEEDED");
 });
 
@@ -27,5 +27,5 @@ test("a call whose client has left is aborted, and never becomes overdue", () =>
   response.emit("close");
   assert.equal(call.signal.aborted, true);
   call.expire();
-  assert.equal(call.isOverdue, false);
+  assert.equal(call.isExpired, false);
 });

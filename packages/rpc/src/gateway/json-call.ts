@@ -3,15 +3,18 @@ import { deadlineExceeded } from "../grpc/grpc-timeout.ts";
 import type { Call } from "../routing/handler.ts";
 import type { GatewayRequest, GatewayResponse } from "./http-exchange.ts";
 
-/** A JSON request as a handler sees it: its headers are the call's metadata, the end of its connection aborts it. */
+/**
+ * Adapts an HTTP request to `Call`. Headers become metadata, and a closed connection aborts the
+ * call.
+ */
 export class JsonCall implements Call {
   readonly transport = "json";
   readonly method: MethodDefinition;
   readonly peer: string;
   readonly signal: AbortSignal;
   readonly #metadata = new Map<string, string[]>();
-  readonly #over = new AbortController();
-  #isOverdue = false;
+  readonly #controller = new AbortController();
+  #isExpired = false;
 
   constructor(
     method: MethodDefinition,
@@ -21,8 +24,8 @@ export class JsonCall implements Call {
   ) {
     this.method = method;
     this.peer = `${request.socket.remoteAddress ?? ""}:${request.socket.remotePort ?? ""}`;
-    this.signal = this.#over.signal;
-    response.once("close", () => this.#over.abort());
+    this.signal = this.#controller.signal;
+    response.once("close", () => this.#controller.abort());
     for (let at = 0; at + 1 < request.rawHeaders.length; at += 2) {
       const key = metadataKey((request.rawHeaders[at] ?? "").toLowerCase());
       if (key === undefined) continue;
@@ -30,16 +33,16 @@ export class JsonCall implements Call {
     }
   }
 
-  /** Whether the call has exceeded its client's deadline. */
-  get isOverdue(): boolean {
-    return this.#isOverdue;
+  /** Whether the client's deadline has passed. */
+  get isExpired(): boolean {
+    return this.#isExpired;
   }
 
-  /** Ends the call at its deadline. */
+  /** Aborts the call because its deadline has passed. */
   expire(): void {
     if (this.signal.aborted) return;
-    this.#isOverdue = true;
-    this.#over.abort(deadlineExceeded());
+    this.#isExpired = true;
+    this.#controller.abort(deadlineExceeded());
   }
 
   metadataKeys(): readonly string[] {

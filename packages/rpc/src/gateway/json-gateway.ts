@@ -1,4 +1,5 @@
 import { settle } from "@leaderlab/clock";
+import { BodyTooLargeError, readBody } from "@leaderlab/files/streams";
 import type { HttpBinding } from "@leaderlab/proto";
 import { deadlineExceeded, parseGrpcTimeout } from "../grpc/grpc-timeout.ts";
 import { JsonStreamSplitter } from "../json/json-stream-splitter.ts";
@@ -10,34 +11,34 @@ import type { Router } from "../routing/router.ts";
 import { httpStatus, RpcError, statusCodes, toRpcError } from "../routing/status.ts";
 import { readGatewayRequest } from "./gateway-request.ts";
 import type { GatewayRequest, GatewayResponse } from "./http-exchange.ts";
-import { type PathPattern, pathOf, pathPattern, queryOf } from "./http-rule.ts";
+import { type PathPattern, parsePath, parseQueryString, pathPattern } from "./http-rule.ts";
 import { JsonCall } from "./json-call.ts";
 
-/** The differences in JSON between products that use the same gateway library. */
+/** The ways in which the JSON gateways of etcd and lnd differ. */
 export interface JsonDialect {
-  /** For responses of unary calls. */
+  /** The JSON format of unary responses. */
   readonly unary: JsonStyle;
-  /** For each line of a stream. */
+  /** The JSON format of each line in a streaming response. */
   readonly stream: JsonStyle;
-  /** See JsonReadOptions. */
+  /** Whether unknown request fields are ignored instead of rejected. */
   readonly ignoreUnknown: boolean;
   readonly errorSpace: JsonReadOptions["errorSpace"];
   /** Whether error bodies contain `"details":[]`. */
   readonly errorDetails: boolean;
-  /** The largest request body in bytes; a larger one is refused with RESOURCE_EXHAUSTED. */
+  /** The maximum size of a request body. Larger ones fail with RESOURCE_EXHAUSTED. */
   readonly maxBodyBytes: number;
   /**
-   * The largest request message in bytes, as encoded by gRPC; a larger one is refused as the gRPC server behind a
-   * gateway does. Default: only the body is limited.
+   * The maximum size of the protobuf-encoded request, which the gRPC server behind a real gateway
+   * enforces. By default only the body is limited.
    */
   readonly maxMessageBytes?: number;
-  /** The metadata key for a request header (a lower-case name), or undefined for one that is not forwarded. */
+  /** Maps a lower-case header name to a metadata key, or to undefined if it is not forwarded. */
   readonly metadataKey: (header: string) => string | undefined;
-  /** Sets the timer of a request with a Grpc-Timeout; if absent, the header has no effect. */
+  /** Schedules the deadline from a `Grpc-Timeout` header. Without it, the header is ignored. */
   readonly setTimer?: (delayMs: number, callback: () => void) => { cancel(): void };
 }
 
-/** Answers a request and returns true, or returns false for an unknown path. */
+/** Handles a request and returns true, or returns false if no route matches the path. */
 export type JsonGateway = (request: GatewayRequest, response: GatewayResponse) => boolean;
 
 interface Route {
@@ -46,7 +47,7 @@ interface Route {
   readonly endpoint: Endpoint;
 }
 
-function routesOf(endpoint: Endpoint): Route[] {
+function compileRoutes(endpoint: Endpoint): Route[] {
   const { bindings } = endpoint.method;
   return bindings.map((binding) => ({ binding, pattern: pathPattern(binding), endpoint }));
 }
@@ -55,9 +56,9 @@ function routesOf(endpoint: Endpoint): Route[] {
 export function createJsonGateway(router: Router, dialect: JsonDialect): JsonGateway {
   let routes: readonly Route[] | undefined;
   return (request, response) => {
-    // Not before there is a request: most clients speak gRPC only, and patterns take their part of a server's start.
-    routes ??= router.endpoints.flatMap(routesOf);
-    const path = pathOf(request.url ?? "/");
+    // Compile routes lazily: most clients only use gRPC, and compiling slows down startup.
+    routes ??= router.endpoints.flatMap(compileRoutes);
+    const path = parsePath(request.url ?? "/");
     const onPath = routes.filter((route) => route.pattern.matches(path));
     const route = onPath.find((candidate) => candidate.binding.verb === request.method);
     if (route === undefined) {
@@ -65,13 +66,13 @@ export function createJsonGateway(router: Router, dialect: JsonDialect): JsonGat
       if (onPath.length === 0) return false;
       sendError(response, new RpcError("UNIMPLEMENTED", "Method Not Allowed"), dialect);
     } else {
-      void answer({ router, dialect, route, path, request, response });
+      void handleRequest({ router, dialect, route, path, request, response });
     }
     return true;
   };
 }
 
-/** The error body of a gateway, also for unknown paths: `NOT_FOUND` "Not Found". */
+/** Sends an error in the gateway's JSON format. Also use it for unknown paths, with `NOT_FOUND`. */
 export function sendError(response: GatewayResponse, error: RpcError, dialect: JsonDialect): void {
   const body = errorBody(error, dialect, dialect.unary.separator);
   response.removeHeader("Connection");
@@ -91,8 +92,8 @@ interface Exchange {
   readonly response: GatewayResponse;
 }
 
-/** Answers one request. Never rejects. */
-async function answer(exchange: Exchange): Promise<void> {
+/** Handles one request. Never rejects. */
+async function handleRequest(exchange: Exchange): Promise<void> {
   const { router, dialect, route, request, response } = exchange;
   const { endpoint } = route;
   const { method } = endpoint;
@@ -121,58 +122,59 @@ async function answer(exchange: Exchange): Promise<void> {
         await sendStream(exchange, router.answerServerStream(endpoint, decoded, call), call.signal);
       }
     }
-    if (call.isOverdue && !response.writableEnded) throw deadlineExceeded();
+    if (call.isExpired && !response.writableEnded) throw deadlineExceeded();
   } catch (thrown) {
-    const error = call.isOverdue ? deadlineExceeded() : toRpcError(thrown);
+    const error = call.isExpired ? deadlineExceeded() : toRpcError(thrown);
     if (response.destroyed) return;
-    const streams = method.kind === "serverStream" || method.kind === "bidi";
-    // Of a long message the client has a part, and no way to learn of the error but its end.
-    if (!streams && response.headersSent) response.destroy();
-    else if (isRead && streams) endStream(response, error, dialect);
+    const isStreaming = method.kind === "serverStream" || method.kind === "bidi";
+    // Part of the message has been sent, so closing the connection is the only way to signal the
+    // error.
+    if (!isStreaming && response.headersSent) response.destroy();
+    else if (isRead && isStreaming) endStream(response, error, dialect);
     else sendError(response, error, dialect);
   } finally {
     timer?.cancel();
   }
 }
 
-/** Starts the client's timeout; throws when it has already passed or is invalid. */
+/** Starts the timer for `Grpc-Timeout`. Throws if the timeout is invalid or has already expired. */
 function startTimeout({ request, dialect }: Exchange, call: JsonCall) {
   const { setTimer } = dialect;
   const timeoutMs = setTimer && parseGrpcTimeout(String(request.headers["grpc-timeout"] ?? ""));
   if (setTimer === undefined || timeoutMs === undefined) return undefined;
-  if (timeoutMs >= 1) return setTimer(Math.min(timeoutMs, longestTimerMs), () => call.expire());
+  if (timeoutMs >= 1) return setTimer(Math.min(timeoutMs, maxTimerMs), () => call.expire());
   call.expire();
   throw deadlineExceeded();
 }
 
-/** The longest delay of a system timer; some 24 days. */
-const longestTimerMs = 2 ** 31 - 1;
+/** The longest delay that Node's timers support, about 24 days. */
+const maxTimerMs = 2 ** 31 - 1;
 
 async function readRequest(exchange: Exchange): Promise<unknown> {
   const { dialect, route, request } = exchange;
   const { hasBody } = route.binding;
-  const body = hasBody ? await readBody(request, dialect.maxBodyBytes) : undefined;
-  return requestOf(exchange, body);
+  const body = hasBody ? await readRequestBody(request, dialect.maxBodyBytes) : undefined;
+  return decodeRequest(exchange, body);
 }
 
 /**
- * Each JSON value of a body as it arrives. An invalid one ends them silently, as in grpc-gateway, which then sends the
- * server that no request follows.
+ * Yields each JSON value in the body as it arrives. An invalid value silently ends the request
+ * stream, as in grpc-gateway, which then half-closes the gRPC call.
  */
 async function* readRequests(exchange: Exchange): AsyncIterable<unknown> {
   const { request, dialect } = exchange;
   const splitter = new JsonStreamSplitter();
   const values = async function* () {
-    for await (const chunk of chunksOf(request)) {
+    for await (const chunk of readChunks(request)) {
       yield* splitter.push(chunk);
-      if (splitter.waitingBytes > dialect.maxBodyBytes) throw bodyTooLarge(dialect.maxBodyBytes);
+      if (splitter.bufferedBytes > dialect.maxBodyBytes) throw bodyTooLarge(dialect.maxBodyBytes);
     }
     const last = splitter.finish();
     if (last !== undefined) yield last;
   };
   for await (const value of values()) {
     try {
-      yield requestOf(exchange, value);
+      yield decodeRequest(exchange, value);
     } catch (error) {
       if (error instanceof RpcError && error.code === "INVALID_ARGUMENT") return;
       throw error;
@@ -180,7 +182,7 @@ async function* readRequests(exchange: Exchange): AsyncIterable<unknown> {
   }
 }
 
-function requestOf(exchange: Exchange, body: Buffer | undefined): unknown {
+function decodeRequest(exchange: Exchange, body: Buffer | undefined): unknown {
   const { router, dialect, route, path, request } = exchange;
   const { endpoint, pattern } = route;
   const { maxMessageBytes } = dialect;
@@ -188,7 +190,7 @@ function requestOf(exchange: Exchange, body: Buffer | undefined): unknown {
     endpoint,
     pattern,
     path,
-    query: queryOf(request.url ?? ""),
+    query: parseQueryString(request.url ?? ""),
     body,
     options: { ...dialect, ...router.view },
     ...(maxMessageBytes !== undefined && { maxMessageBytes }),
@@ -196,21 +198,16 @@ function requestOf(exchange: Exchange, body: Buffer | undefined): unknown {
   return endpoint.method.decodeRequest(message);
 }
 
-async function readBody(request: GatewayRequest, maxBytes: number): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of chunksOf(request)) {
-    size += chunk.length;
-    if (size > maxBytes) {
-      throw bodyTooLarge(maxBytes);
-    }
-    chunks.push(chunk);
+async function readRequestBody(request: GatewayRequest, maxBytes: number): Promise<Buffer> {
+  try {
+    return await readBody(request, maxBytes);
+  } catch (error) {
+    throw error instanceof BodyTooLargeError ? bodyTooLarge(maxBytes) : canceled();
   }
-  return Buffer.concat(chunks);
 }
 
-/** The chunks of a body; if it breaks off, the client is gone. */
-async function* chunksOf(request: GatewayRequest): AsyncIterable<Buffer> {
+/** Yields the body's chunks, and reports a truncated body as a cancelled call. */
+async function* readChunks(request: GatewayRequest): AsyncIterable<Buffer> {
   try {
     yield* request;
   } catch {
@@ -222,7 +219,7 @@ function bodyTooLarge(maxBytes: number): RpcError {
   return new RpcError("RESOURCE_EXHAUSTED", `request body larger than max (${maxBytes} bytes)`);
 }
 
-/** Go's net/http sends the length of a body that fits its buffer; a longer one is chunked. */
+/** Go's net/http sets Content-Length for bodies that fit this buffer, and chunks larger ones. */
 const maxBufferedBytes = 2048;
 
 async function sendMessage(
@@ -250,21 +247,21 @@ const successHeaders = {
   "Grpc-Metadata-Content-Type": "application/grpc",
 };
 
-/** How much text is collected before it is sent. */
-const maxWaitingText = 64 * 1024;
+/** The number of characters to buffer before writing to the response. */
+const batchLength = 64 * 1024;
 
 /**
- * Sends long text no faster than the client reads it, with a turn of the event loop between its parts, and returns what
- * is left of it: most often all.
+ * Writes a long response in batches, respecting backpressure and yielding to the event loop.
+ * Returns the unwritten remainder, which for most responses is the whole text.
  */
 async function writePieces(
   response: GatewayResponse,
   pieces: Iterable<() => string>,
   signal: AbortSignal,
 ): Promise<string> {
-  const left = pieces[Symbol.iterator]();
+  const remaining = pieces[Symbol.iterator]();
   for (;;) {
-    const text = collectText(left);
+    const text = nextBatch(remaining);
     if (typeof text === "string") return text;
     if (!response.headersSent) response.writeHead(200, successHeaders);
     if (response.write(text)) await settle();
@@ -273,17 +270,20 @@ async function writePieces(
   }
 }
 
-/** The next pieces as one. Long text is a Buffer: while the client is slow, it waits outside of V8's heap. */
-function collectText(pieces: Iterator<() => string>): string | Buffer {
+/**
+ * Joins the next pieces into a batch. A full batch is returned as a Buffer, which keeps it off V8's
+ * heap while a slow client reads. A string means that no pieces remain.
+ */
+function nextBatch(pieces: Iterator<() => string>): string | Buffer {
   let text = "";
   for (let next = pieces.next(); !next.done; next = pieces.next()) {
     text += next.value();
-    if (text.length >= maxWaitingText) return Buffer.from(text);
+    if (text.length >= batchLength) return Buffer.from(text);
   }
   return text;
 }
 
-/** One `{"result":…}` line per message, no faster than the client reads them. */
+/** Sends one `{"result":…}` line per message, respecting backpressure. */
 async function sendStream(
   { router, dialect, route, response }: Exchange,
   messages: AsyncIterable<unknown>,
@@ -300,7 +300,7 @@ async function sendStream(
     if (!response.write(rest)) await drained(response, signal);
   }
   if (signal.aborted) return;
-  // An empty stream has no Connection header either.
+  // Omit the Connection header for an empty stream too.
   if (!response.headersSent) response.removeHeader("Connection");
   response.end();
 }
@@ -318,7 +318,7 @@ function startStream(response: GatewayResponse): void {
   response.flushHeaders();
 }
 
-/** A stream's error is its last line; if nothing was sent before, it also decides the status. */
+/** Sends the error as the stream's last line. If it is also the first, it sets the HTTP status. */
 function endStream(response: GatewayResponse, error: RpcError, dialect: JsonDialect): void {
   if (!response.headersSent) {
     response.removeHeader("Connection");
@@ -327,7 +327,7 @@ function endStream(response: GatewayResponse, error: RpcError, dialect: JsonDial
   response.end(`{"error":${escapeHtml(errorBody(error, dialect, dialect.stream.separator))}}\n`);
 }
 
-/** Waits until the client has taken what was written, or is gone. */
+/** Waits until the response has drained or the client has disconnected. */
 function drained(response: GatewayResponse, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = () => {
@@ -350,7 +350,9 @@ function errorBody(error: RpcError, dialect: JsonDialect, separator: string): st
   return `{${members.join(separator)}}`;
 }
 
-/** Lines of a stream pass through Go's encoding/json again, which escapes these three characters. */
+/**
+ * Escapes `<`, `>` and `&`, as Go's encoding/json does when it re-encodes each line of a stream.
+ */
 function escapeHtml(json: string): string {
   return json.replace(/[<>&]/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
 }

@@ -6,7 +6,7 @@ import { type Call, type Handlers, implement } from "../routing/handler.ts";
 import { untilAborted } from "../routing/interceptor.ts";
 import { createRouter } from "../routing/router.ts";
 import { RpcError, type StatusCode } from "../routing/status.ts";
-import { quiet } from "../testing/memory-socket.ts";
+import { flushEventLoop } from "../testing/memory-socket.ts";
 import {
   deferred,
   echoes,
@@ -14,7 +14,7 @@ import {
   type TextMethods,
   texts,
 } from "../testing/text-service.ts";
-import { pathOf, queryOf } from "./http-rule.ts";
+import { parsePath, parseQueryString } from "./http-rule.ts";
 import { createJsonGateway, type JsonDialect } from "./json-gateway.ts";
 import { answerInMemory, type MemoryRequest, MemoryResponse } from "./memory-exchange.ts";
 
@@ -59,7 +59,7 @@ function serve(handlers: Handlers<TextMethods> = {}, changes: Partial<JsonDialec
       },
       { method, path, headers, body },
     );
-    await quiet();
+    await flushEventLoop();
     return response;
   };
   /** Posts a body that arrives in these chunks. */
@@ -70,7 +70,7 @@ function serve(handlers: Handlers<TextMethods> = {}, changes: Partial<JsonDialec
   ) => {
     const request = { method: "POST", url, headers: {}, rawHeaders: [], socket: {} };
     gateway({ ...request, [Symbol.asyncIterator]: chunks }, response);
-    await quiet();
+    await flushEventLoop();
     return response;
   };
   return { clock, calls, unknown, ask, post };
@@ -186,7 +186,7 @@ test("Grpc-Timeout ends a call at its deadline, whether its handler then throws 
   const patient = await ask("GET /say", "", timeout("9999H"));
   assert.deepEqual(outcome(unary), [0, "", false]);
   await clock.advance(1);
-  await quiet();
+  await flushEventLoop();
   assert.deepEqual(outcome(unary), exceeded);
   assert.equal(
     stream.body,
@@ -195,7 +195,7 @@ test("Grpc-Timeout ends a call at its deadline, whether its handler then throws 
   await clock.advance(2 ** 31 - 3);
   assert.equal(patient.status, 0);
   await clock.advance(1);
-  await quiet();
+  await flushEventLoop();
   assert.equal(patient.status, 504, "no system timer is longer");
   await ask("POST /join", "", timeout("1S"));
   assert.equal(clock.pending, 0);
@@ -214,7 +214,7 @@ test("nothing more is written to a client that has left", async () => {
   unary.close();
   stream.destroy();
   await stream.completed;
-  await quiet();
+  await flushEventLoop();
   assert.deepEqual(
     [outcome(unary), outcome(stream)],
     [
@@ -244,7 +244,7 @@ test("a long message is written in parts, each when the client has taken the one
   for (const parts of [1, 2, 3]) {
     assert.equal(slow.body.split("value").length - 1, parts);
     drains.pop()?.();
-    await quiet();
+    await flushEventLoop();
   }
   assert.ok(slow.writableEnded && slow.body === whole.body);
 });
@@ -284,6 +284,6 @@ test("a request target is split at its first question mark, and only valid escap
     ["/a%zz", "/a%zz", ""],
     ["?a", "", "a"],
   ] as const) {
-    assert.deepEqual([pathOf(target), queryOf(target)], [path, query]);
+    assert.deepEqual([parsePath(target), parseQueryString(target)], [path, query]);
   }
 });

@@ -1,15 +1,15 @@
 import type { GatewayHandler, GatewayRequest, GatewayResponse } from "./http-exchange.ts";
 
-/** A request that needs no connection. */
+/** An HTTP request that is delivered without a socket. */
 export interface MemoryRequest {
   readonly method: string;
-  /** With its query. */
+  /** The path and query string. */
   readonly path: string;
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
 }
 
-/** Passes a request to a handler in this process, and returns its response, which may still be growing. */
+/** Passes a request to an in-process handler. The returned response may still be streaming. */
 export function answerInMemory(handle: GatewayHandler, request: MemoryRequest): MemoryResponse {
   const response = new MemoryResponse(request.method);
   handle(incoming(request), response);
@@ -29,10 +29,10 @@ function incoming({ method, path, headers, body }: MemoryRequest): GatewayReques
   };
 }
 
-/** What a client has received of a response. */
+/** A response that accumulates in memory. */
 export class MemoryResponse implements GatewayResponse {
   readonly req: { readonly method: string };
-  /** 0 until the response has begun. */
+  /** The HTTP status, or 0 until the headers are sent. */
   status = 0;
   body = "";
   writableEnded = false;
@@ -76,15 +76,15 @@ export class MemoryResponse implements GatewayResponse {
     if (!this.headersSent) this.writeHead(200, {});
   }
 
-  /** The client reads everything at once. */
-  write(piece: string | Buffer): true {
+  /** Appends to the body. There is never backpressure. */
+  write(chunk: string | Buffer): true {
     this.flushHeaders();
-    this.body += piece.toString();
+    this.body += chunk.toString();
     return true;
   }
 
-  end(piece = ""): void {
-    this.write(piece);
+  end(chunk = ""): void {
+    this.write(chunk);
     this.writableEnded = true;
     this.#complete();
   }
@@ -102,7 +102,7 @@ export class MemoryResponse implements GatewayResponse {
     this.#complete();
   }
 
-  /** The client closes its connection, which cancels the call. */
+  /** Simulates the client closing its connection, which cancels the call. */
   close(): void {
     this.destroyed = !this.writableEnded;
     for (const listener of this.#onClose) listener();

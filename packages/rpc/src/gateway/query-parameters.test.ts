@@ -3,7 +3,7 @@ import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
 import { implement } from "../routing/handler.ts";
 import { readGatewayRequest } from "./gateway-request.ts";
-import { pathOf, pathPattern, queryOf } from "./http-rule.ts";
+import { parsePath, parseQueryString, pathPattern } from "./http-rule.ts";
 
 const endpoints = [
   implement(lnd.lightning, {}),
@@ -13,13 +13,20 @@ const endpoints = [
 
 /** The request for a target without a body, as its handler gets it. */
 function read(verb: string, target: string): Record<string, unknown> {
-  const path = pathOf(target);
+  const path = parsePath(target);
   for (const endpoint of endpoints) {
     for (const binding of endpoint.method.bindings) {
       const pattern = pathPattern(binding);
       if (binding.verb !== verb || !pattern.matches(path)) continue;
       const options = { ignoreUnknown: false, errorSpace: " " } as const;
-      const parts = { endpoint, pattern, path, query: queryOf(target), body: undefined, options };
+      const parts = {
+        endpoint,
+        pattern,
+        path,
+        query: parseQueryString(target),
+        body: undefined,
+        options,
+      };
       const message = readGatewayRequest(parts);
       return endpoint.method.decodeRequest(message) as Record<string, unknown>;
     }

@@ -10,14 +10,14 @@ import type { FieldSchema } from "@leaderlab/proto";
 import { schema } from "@leaderlab/proto/schema";
 import { jsonName } from "../json/json-name.ts";
 
-/** A query or path parameter that does not fit its field; the text is grpc-gateway's. */
+/** A query or path parameter that is invalid for its field. The message matches grpc-gateway's. */
 export class ParameterError extends Error {
   override readonly name = "ParameterError";
 }
 
 type Fields = Record<string, unknown>;
 
-/** The parameters of a URL's query, each with all its values, in the order of first appearance. */
+/** Parses a query string into each parameter's values, in order of first appearance. */
 export function readQuery(query: string): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   for (const pair of query.split("&")) {
@@ -26,7 +26,9 @@ export function readQuery(query: string): ReadonlyMap<string, readonly string[]>
     const equals = pair.indexOf("=");
     const key = unescapeQuery(equals < 0 ? pair : pair.slice(0, equals));
     const value = equals < 0 ? "" : unescapeQuery(pair.slice(equals + 1));
-    found.set(key, [...(found.get(key) ?? []), value]);
+    const values = found.get(key) ?? [];
+    values.push(value);
+    found.set(key, values);
   }
   return found;
 }
@@ -45,20 +47,21 @@ function unescapeQuery(text: string): string {
 }
 
 /**
- * Puts query parameters into a message's fields: `num_max_invoices=5`, `chan_point.output_index=1`, `records[7]=AA`.
- * Unknown parameters are ignored, and so are those that the path has already set. Throws ParameterError. Mirrors:
- * grpc-gateway runtime.PopulateQueryParameters.
+ * Copies query parameters into a message: `num_max_invoices=5`, `chan_point.output_index=1`,
+ * `records[7]=AA`. Ignores unknown parameters and those that the path has already set. Throws
+ * ParameterError. Mirrors: grpc-gateway runtime.PopulateQueryParameters.
  */
 export function populateQuery(
   message: Fields,
   typeName: string,
   query: ReadonlyMap<string, readonly string[]>,
-  given: readonly string[],
+  pathFields: readonly string[],
 ): void {
   for (const [name, list] of query) {
-    const [, mapName, mapKey] = /^(.*)\[(.*)\]$/s.exec(name) ?? [];
-    const path = (mapName ?? name).split(".");
-    if (given.some((other) => isPrefix(other.split("."), path))) continue;
+    const bracket = name.endsWith("]") ? name.lastIndexOf("[") : -1;
+    const mapKey = bracket < 0 ? undefined : name.slice(bracket + 1, -1);
+    const path = (bracket < 0 ? name : name.slice(0, bracket)).split(".");
+    if (pathFields.some((other) => isPrefix(other.split("."), path))) continue;
     populate(message, typeName, path, mapKey === undefined ? list : [mapKey, ...list]);
   }
 }
@@ -74,18 +77,18 @@ export function populate(
   path: readonly string[],
   values: readonly string[],
 ): void {
-  const [name = "", ...deeper] = path;
+  const [name = "", ...subpath] = path;
   const field = (schema.messages[typeName] ?? []).find(
     (candidate) => candidate.name === name || jsonName(candidate.name) === name,
   );
   if (field === undefined) return;
-  if (deeper.length > 0) {
+  if (subpath.length > 0) {
     if (field.kind !== "message" || field.label !== undefined) {
       throw new ParameterError(`invalid path: ${goQuote(name)} is not a message`);
     }
     const inner = (message[field.name] ?? {}) as Fields;
     message[field.name] = inner;
-    populate(inner, field.type, deeper, values);
+    populate(inner, field.type, subpath, values);
     return;
   }
   if (field.oneof !== undefined && isOneofSet(message, typeName, field.oneof)) {
@@ -103,13 +106,13 @@ function isOneofSet(message: Fields, typeName: string, oneof: string): boolean {
 function fieldValue(
   field: FieldSchema,
   values: readonly string[],
-  before: unknown,
+  previous: unknown,
   typeName: string,
 ): unknown {
   const quoted = goQuote(field.name);
   if (field.label === "repeated") {
     const list = values.map((value) => parse(field, value, `parsing list ${quoted}`));
-    return [...((before ?? []) as readonly unknown[]), ...list];
+    return [...((previous ?? []) as readonly unknown[]), ...list];
   }
   if (field.label === "map") {
     const [key = "", value = "", ...more] = values;
@@ -120,7 +123,7 @@ function fieldValue(
       );
     }
     return {
-      ...((before ?? {}) as Fields),
+      ...((previous ?? {}) as Fields),
       [key]: parse(field, value, `parsing map value ${quoted}`),
     };
   }
@@ -139,12 +142,12 @@ function parse(field: FieldSchema, text: string, context: string): unknown {
   }
 }
 
-/** Whether an error is about an invalid value, with Go's text. */
+/** Whether an error reports an invalid value, with Go's message. */
 export function isValueError(error: unknown): error is Error {
   return error instanceof GoValueError || error instanceof ParameterError;
 }
 
-const bitsOf = (type: string): 32 | 64 => (type.endsWith("64") ? 64 : 32);
+const bitSize = (type: string): 32 | 64 => (type.endsWith("64") ? 64 : 32);
 
 /** Parses one value as its field's type. Throws an error that `isValueError` recognises. */
 export function parseValue(field: FieldSchema, text: string): unknown {
@@ -164,14 +167,14 @@ export function parseValue(field: FieldSchema, text: string): unknown {
       return parseGoFloat(text);
     default: {
       const isSigned = !/^u|^fixed/.test(field.type);
-      const bits = bitsOf(field.type);
+      const bits = bitSize(field.type);
       const value = parseGoInteger(text, { bits, isSigned, anyBase: false });
       return bits === 64 ? value.toString() : Number(value);
     }
   }
 }
 
-/** In the standard or the URL-safe alphabet. Mirrors: grpc-gateway runtime.Bytes. */
+/** Decodes standard or URL-safe base64. Mirrors: grpc-gateway runtime.Bytes. */
 function parseBytes(text: string): Buffer {
   try {
     return parseGoBase64(text);

@@ -3,9 +3,9 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { FrameResponse } from "../grpc/frame-response.ts";
-import { createHttpListener, type UpgradeHandler } from "../http-listener.ts";
-import { MemorySocket, quiet } from "../testing/memory-socket.ts";
+import { flushEventLoop, MemorySocket } from "../testing/memory-socket.ts";
+import { createHttpListener, type UpgradeHandler } from "./http-listener.ts";
+import { LineResponse } from "./line-response.ts";
 import { createWebSocketGateway, type WebSocketOptions } from "./web-socket-gateway.ts";
 
 type Handle = WebSocketOptions["handle"];
@@ -20,7 +20,7 @@ async function request(lines: readonly string[], handle: Handle, upgrade?: Upgra
   socket.arrive(Buffer.from(`${lines.join("\r\n")}\r\n\r\n`));
   let reply = "";
   while (reply === "" && !socket.destroyed) {
-    await quiet();
+    await flushEventLoop();
     reply = socket.takeWritten().toString();
   }
   return { socket, faults, reply };
@@ -29,7 +29,7 @@ async function request(lines: readonly string[], handle: Handle, upgrade?: Upgra
 /** A short frame of a client, masked with zeros (RFC 6455, section 5.2). */
 const frame = (opcode: number, text = "") =>
   Buffer.concat([Buffer.from([0x80 | opcode, 0x80 | text.length, 0, 0, 0, 0]), Buffer.from(text)]);
-const [textCode, pongCode] = [1, 10];
+const [textCode, pingCode, pongCode] = [1, 9, 10];
 
 async function open(
   target: string,
@@ -65,7 +65,7 @@ async function open(
   /** Sends frames, and returns those of the server as `opcode payload`. */
   const exchange = async (...frames: readonly Buffer[]) => {
     if (frames.length > 0) socket.arrive(...frames);
-    await quiet();
+    await flushEventLoop();
     const received: string[] = [];
     for (let bytes = socket.takeWritten(); bytes.length > 0; ) {
       const end = 2 + bytes.readUInt8(1);
@@ -157,7 +157,7 @@ test("a client that leaves, or announces a message above 64 MiB, ends its reques
     await exchange(announce(bytes));
     assert.equal(socket.destroyed, isRefused);
     socket.destroy();
-    await quiet();
+    await flushEventLoop();
     assert.deepEqual([inner.destroyed, response.destroyed], [true, true]);
   }
 });
@@ -171,7 +171,7 @@ test("a socket is pinged at each interval, and dropped when a pong is overdue", 
   await clock.advance(34);
   assert.deepEqual([await exchange(), socket.destroyed], [["9 there?"], false]);
   await clock.advance(1);
-  await quiet();
+  await flushEventLoop();
   assert.deepEqual([socket.destroyed, clock.pending], [true, 0]);
 });
 
@@ -184,16 +184,41 @@ test("pings need both an interval and a wait, and their timers end with the sock
     const { clock, socket } = await open("/a", [], { pingIntervalMs, pongWaitMs });
     assert.equal(clock.pending, timers);
     socket.destroy();
-    await quiet();
+    await flushEventLoop();
     assert.equal(clock.pending, 0);
   }
 });
 
 test("an unfinished line may have 4 MiB", async () => {
-  const response = new FrameResponse(async () => {}).on("error", () => {});
+  const response = new LineResponse(async () => {}).on("error", () => {});
   const write = (text: string) => new Promise((resolve) => response.write(text, resolve));
   assert.ifError(await write("x".repeat(4 << 20)));
-  assert.match(String(await write("x")), /a line is too long/);
+  assert.match(String(await write("x")), /response line exceeds/);
+});
+
+test("a response line over the limit closes the socket instead of throwing", async () => {
+  const { response, socket } = await open("/a");
+  response.write("x".repeat((4 << 20) + 1));
+  await flushEventLoop();
+  assert.equal(socket.destroyed, true);
+});
+
+test("a request stream is paused while its handler does not read", async () => {
+  const { inner, socket, exchange } = await open("/stream?method=POST");
+  const burst = Buffer.concat(Array(2000).fill(frame(textCode, "x".repeat(99))));
+  await exchange(burst);
+  assert.equal(socket.isPaused(), true);
+  let received = 0;
+  inner.on("data", (chunk: Buffer) => (received += chunk.length));
+  await exchange(burst);
+  assert.deepEqual([received, socket.isPaused()], [400_000, false]);
+});
+
+test("a client that pings without reading the pongs is disconnected", async () => {
+  const { socket, exchange } = await open("/a");
+  socket.setFull(true);
+  await exchange(Buffer.concat(Array(1000).fill(frame(pingCode, "x".repeat(125)))));
+  assert.equal(socket.destroyed, true);
 });
 
 const hello: Handle = (_request, response) => void response.end("hello");

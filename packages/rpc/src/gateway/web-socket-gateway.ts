@@ -1,41 +1,44 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type Duplex, PassThrough } from "node:stream";
 import type { WebSocket, WebSocketServer } from "ws";
-import { FrameResponse } from "../grpc/frame-response.ts";
-import type { UpgradeHandler } from "../http-listener.ts";
-import { queryOf } from "./http-rule.ts";
+import type { UpgradeHandler } from "./http-listener.ts";
+import { parseQueryString } from "./http-rule.ts";
+import { LineResponse } from "./line-response.ts";
 
-/** A product's gateway over WebSockets. */
+/** Options for `createWebSocketGateway`. */
 export interface WebSocketOptions {
-  /** Answers the request that a socket represents, as over HTTP. */
+  /** The HTTP handler that serves the request tunnelled through each WebSocket. */
   readonly handle: (request: IncomingMessage, response: ServerResponse) => void;
-  /** Request headers, in lower case, that are forwarded; all others are dropped. */
+  /** Lower-case names of the request headers to forward. All others are dropped. */
   readonly forwardedHeaders: readonly string[];
-  /** Headers, in lower case, that a browser may send as a protocol: `Name+value`. */
+  /** Lower-case names of headers that a browser may send as a subprotocol: `Name+value`. */
   readonly protocolHeaders: readonly string[];
-  /** The HTTP method of every request; default: the one in the URL. */
+  /** The HTTP method of every request. Defaults to the `method` query parameter. */
   readonly method?: string;
-  /** Whether a browser may send a token as the protocols `Bearer` and the token itself. */
+  /** Whether a browser may authenticate with the subprotocols `Bearer, TOKEN`. */
   readonly takesBearer?: boolean;
-  /** Paths whose method accepts a stream of requests: every message is another line of the body. */
+  /**
+   * Paths of client-streaming methods. Each WebSocket message becomes a line of the request body.
+   */
   readonly requestStreams: readonly RegExp[];
-  /** If either is 0, sockets are not pinged. */
+  /** The ping interval. Pings are disabled if this or `pongWaitMs` is 0. */
   readonly pingIntervalMs: number;
   readonly pongWaitMs: number;
   readonly pingContent: string;
   readonly setTimer: (delayMs: number, callback: () => void) => { cancel(): void };
 }
 
-/** The protocol that announces a token. */
+/** The subprotocol that precedes a token. */
 const bearer = "Bearer";
 
-/** The largest accepted message, in bytes. */
+/** The maximum size of an incoming WebSocket message. */
 const maxMessageBytes = 64 * 1024 * 1024;
 
 /**
- * Accepts WebSockets on any path: the socket represents one request, each line of its response is a text message, and
- * the end of the response cuts the connection. `?method=POST` in the URL sets the method; a method with a body waits
- * for the first message, which is the body. Mirrors: lnd lnrpc/websocket_proxy.go.
+ * Creates an upgrade handler that tunnels one HTTP request through each WebSocket. Each line of the
+ * response becomes a text message, and the connection closes when the response ends. `?method=POST`
+ * sets the HTTP method. For methods with a body, the first message is the body. Mirrors: lnd
+ * lnrpc/websocket_proxy.go.
  */
 export function createWebSocketGateway(options: WebSocketOptions): UpgradeHandler {
   let server: Promise<WebSocketServer> | undefined;
@@ -52,7 +55,7 @@ export function createWebSocketGateway(options: WebSocketOptions): UpgradeHandle
   };
 }
 
-/** `ws` is loaded with the first socket: most servers never see one. */
+/** Loads `ws` on first use, because most servers never receive a WebSocket. */
 async function openServer({ takesBearer }: WebSocketOptions): Promise<WebSocketServer> {
   const { WebSocketServer } = await import("ws");
   return new WebSocketServer({
@@ -60,7 +63,7 @@ async function openServer({ takesBearer }: WebSocketOptions): Promise<WebSocketS
     clientTracking: false,
     perMessageDeflate: false,
     maxPayload: maxMessageBytes,
-    handleProtocols: (asked) => takesBearer === true && asked.has(bearer) && bearer,
+    handleProtocols: (offered) => takesBearer === true && offered.has(bearer) && bearer,
   });
 }
 
@@ -70,22 +73,24 @@ function isWebSocket(request: IncomingMessage): boolean {
 
 interface Sockets {
   readonly webSocket: WebSocket;
-  /** The connection below the WebSocket. */
+  /** The underlying connection. */
   readonly socket: Duplex;
 }
 
 function serve(options: WebSocketOptions, request: IncomingMessage, sockets: Sockets): void {
   const { webSocket, socket } = sockets;
   const body = new PassThrough();
-  const response = new FrameResponse(
+  const response = new LineResponse(
     (line) =>
       new Promise((resolve) => {
-        // A closed socket accepts nothing more; its close event reports its end.
+        // Ignore send errors: they mean that the socket has closed, which the close handler deals
+        // with.
         webSocket.send(line, () => resolve());
       }),
   );
   const inner = innerRequest(options, request, body);
   response.once("finish", () => socket.end());
+  response.on("error", () => webSocket.terminate());
   webSocket.on("error", () => webSocket.terminate());
   webSocket.on("close", () => {
     response.destroy();
@@ -96,13 +101,13 @@ function serve(options: WebSocketOptions, request: IncomingMessage, sockets: Soc
   options.handle(inner, response as unknown as ServerResponse);
 }
 
-/** The request that the socket represents. */
+/** Builds the HTTP request that is tunnelled through the WebSocket. */
 function innerRequest(
   options: WebSocketOptions,
   request: IncomingMessage,
   body: PassThrough,
 ): IncomingMessage {
-  const method = new URLSearchParams(queryOf(request.url ?? "")).get("method");
+  const method = new URLSearchParams(parseQueryString(request.url ?? "")).get("method");
   const forwarded = options.forwardedHeaders.flatMap((name) => {
     const value = request.headers[name];
     return typeof value === "string" ? [name, value] : [];
@@ -125,7 +130,10 @@ function innerRequest(
   }) as unknown as IncomingMessage;
 }
 
-/** The first message is the body; for a stream of requests each one is another line. A second body ends the socket. */
+/**
+ * Writes incoming messages to the request body, one per line. Unless the method is
+ * client-streaming, a second message closes the socket.
+ */
 function forwardMessages(
   { requestStreams }: WebSocketOptions,
   inner: IncomingMessage,
@@ -141,13 +149,18 @@ function forwardMessages(
       webSocket.terminate();
       return;
     }
+    if (body.destroyed) return;
     body.write(message);
-    if (isStream) body.write("\n");
-    else body.end("\n");
+    if (!isStream) body.end("\n");
+    else if (!body.write("\n")) webSocket.pause();
   });
+  body.on("drain", () => webSocket.resume());
+  body.on("close", () => webSocket.resume());
+  // Leaving a `for await` loop early destroys the body with an AbortError.
+  body.on("error", () => {});
 }
 
-/** Pings, and drops a peer that has not answered when the next ping and its timeout have passed. */
+/** Sends pings, and disconnects a client that sends no pong for one interval plus `pongWaitMs`. */
 function keepAlive(options: WebSocketOptions, webSocket: WebSocket): void {
   const { pingIntervalMs, pongWaitMs, pingContent, setTimer } = options;
   if (pingIntervalMs <= 0 || pongWaitMs <= 0) return;

@@ -85,3 +85,11 @@ test("an aborted signal cancels the call", async () => {
     { code: "CANCELLED" },
   );
 });
+
+test("a response over the client's size limit fails the call", async (t) => {
+  const limited = createRpcClient(mux.address, undefined, { maxResponseBytes: 3 });
+  t.after(() => limited.close());
+  const call = limited.bidi(LeaseKeepAlive);
+  call.send({ ID: 1 });
+  await assert.rejects(call[Symbol.asyncIterator]().next(), { code: "RESOURCE_EXHAUSTED" });
+});

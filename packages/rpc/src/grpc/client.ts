@@ -22,43 +22,57 @@ import { codeName, RpcError } from "../routing/status.ts";
 
 export { RpcError, type StatusCode } from "../routing/status.ts";
 
-/** How a client verifies the server, and identifies itself. */
+/** How a client verifies the server and authenticates itself. */
 export interface ClientTls {
-  /** PEM; default: the system's certificate authorities. */
+  /** PEM-encoded certificate authorities. Defaults to the system's. */
   readonly ca?: Buffer;
   readonly cert?: Buffer;
   readonly key?: Buffer;
-  /** Accepts any certificate: for self-signed ones on a trusted machine. */
+  /** Accepts any server certificate. Meant for self-signed certificates on a trusted machine. */
   readonly insecureSkipVerify?: boolean;
 }
 
-/** Options of a single call. */
+/** Options for `createRpcClient`. */
+export interface RpcClientOptions {
+  /** Larger responses fail with RESOURCE_EXHAUSTED. Default: 200 MiB, as in lncli. */
+  readonly maxResponseBytes?: number;
+}
+
+const defaultMaxResponseBytes = 200 * 1024 * 1024;
+
+/** Mirrors: etcd clientv3 defaultMaxCallRecvMsgSize. */
+const etcdMaxResponseBytes = 2 ** 31 - 1;
+
+/** Options for a single call. */
 export interface CallSettings {
   /**
-   * The value of a key that ends in `-bin` is sent as bytes. A key or a value that HTTP/2 does not allow makes the call
-   * fail with an Error that is not an RpcError.
+   * Request metadata. Values of keys that end in `-bin` are sent as bytes. A key or value that
+   * HTTP/2 forbids fails the call with a plain Error instead of an RpcError.
    */
   readonly metadata?: { readonly [key: string]: string };
-  /** Unix milliseconds; default: no deadline. */
+  /** The deadline in Unix milliseconds. Default: none. */
   readonly deadline?: number;
   readonly signal?: AbortSignal;
 }
 
-/** Calls methods of a gRPC server by their definitions. */
+/** A gRPC client that calls methods by their definitions. */
 export interface RpcClient {
-  /** Rejects with an RpcError. */
+  /** Makes a unary call. Rejects with an RpcError. */
   unary<T extends MethodTypes & { kind: "unary" }>(
     method: MethodDefinition<T>,
     request: T["requestInput"],
     settings?: CallSettings,
   ): Promise<T["response"]>;
-  /** Throws an RpcError when the stream breaks; leaving the loop cancels the call. */
+  /**
+   * Makes a server-streaming call. Iteration throws an RpcError on failure, and leaving the loop
+   * cancels the call.
+   */
   serverStream<T extends MethodTypes & { kind: "serverStream" }>(
     method: MethodDefinition<T>,
     request: T["requestInput"],
     settings?: CallSettings,
   ): AsyncIterable<T["response"]>;
-  /** Opens a bidirectional stream. Any failure is thrown by the iteration of the responses. */
+  /** Opens a bidirectional stream. Failures are thrown while iterating the responses. */
   bidi<T extends MethodTypes & { kind: "bidi" }>(
     method: MethodDefinition<T>,
     settings?: CallSettings,
@@ -67,26 +81,37 @@ export interface RpcClient {
 }
 
 /**
- * A bidirectional stream: `send` sends requests, responses are iterated by one reader. The iteration throws an RpcError
- * when the call breaks, and leaving it cancels the call.
+ * A bidirectional call. A single consumer iterates the responses. Iteration throws an RpcError if
+ * the call fails, and leaving the loop cancels the call.
  */
 export interface BidiCall<Request, Response> extends AsyncIterable<Response> {
   /**
-   * Requests that the server has not accepted yet are kept in memory, without a limit: the caller knows how much it
-   * sends.
+   * Sends a request. There is no backpressure: requests are buffered in memory until the server
+   * reads them.
    */
   send(request: Request): void;
-  /** Ends the requests; responses may still follow. */
+  /** Half-closes the call. Responses may still arrive. */
   end(): void;
   cancel(): void;
 }
 
-/** A client for `host:port`; without `tls` it uses plain text. It connects at the first call. */
-export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
+/**
+ * Creates a client for `host:port` that connects on the first call. Without `tls` it uses
+ * plaintext.
+ *
+ * @example
+ * const client = createRpcClient("127.0.0.1:10009", { ca });
+ * const { state } = await client.unary(lnd.state.methods.GetState, {});
+ */
+export function createRpcClient(
+  address: string,
+  tls?: ClientTls,
+  { maxResponseBytes = defaultMaxResponseBytes }: RpcClientOptions = {},
+): RpcClient {
   const client = new (grpc().Client)(
     address,
     channelCredentials(address, tls),
-    channelOptions(address, tls),
+    channelOptions(address, tls, maxResponseBytes),
   );
   return {
     unary: (method, request, settings = {}) =>
@@ -96,7 +121,7 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
           method.encodeRequest,
           method.decodeResponse,
           request,
-          metadataOf(settings),
+          toMetadata(settings),
           callOptions(settings),
           (error, response) => (error ? reject(rpcError(error)) : resolve(response)),
         );
@@ -108,7 +133,7 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
         method.encodeRequest,
         method.decodeResponse,
         request,
-        metadataOf(settings),
+        toMetadata(settings),
         callOptions(settings),
       );
       cancelOnAbort(call, settings);
@@ -125,7 +150,7 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
         method.path,
         method.encodeRequest,
         method.decodeResponse,
-        metadataOf(settings),
+        toMetadata(settings),
         callOptions(settings),
       );
       cancelOnAbort(call, settings);
@@ -135,7 +160,10 @@ export function createRpcClient(address: string, tls?: ClientTls): RpcClient {
   };
 }
 
-/** The signal may have aborted already, and may outlive many calls. */
+/**
+ * Cancels the call when the signal aborts. The signal may already be aborted, or outlive many
+ * calls.
+ */
 function cancelOnAbort(call: ClientUnaryCall, { signal }: CallSettings): void {
   if (signal === undefined) return;
   const cancel = () => call.cancel();
@@ -144,7 +172,7 @@ function cancelOnAbort(call: ClientUnaryCall, { signal }: CallSettings): void {
   if (signal.aborted) cancel();
 }
 
-/** grpc-js reports a failure by one event, which may come before the stream is read: so it is kept. */
+/** Wraps a grpc-js stream. Stores its error event, which may fire before anyone starts reading. */
 function bidiCall<Request, Response>(
   call: ClientDuplexStream<Request, Response>,
 ): BidiCall<Request, Response> {
@@ -170,26 +198,26 @@ function bidiCall<Request, Response>(
 }
 
 /**
- * Options for a client of another library that is based on grpc-js (npm etcd3) and passes options on: its channels then
- * use this TLS, which can skip verification where the library itself cannot.
+ * Returns options that make another grpc-js-based library, such as etcd3, use these TLS settings.
+ * This allows skipping verification, which etcd3 itself does not support.
  */
 export function channelOptionsFor(tls: ClientTls | undefined): ClientOptions {
   return {
     channelFactoryOverride: (
       address: string,
-      _given: ChannelCredentials,
+      _credentials: ChannelCredentials,
       options: ChannelOptions,
     ) =>
       new (grpc().Channel)(address, channelCredentials(address, tls), {
         ...options,
-        ...channelOptions(address, tls),
+        ...channelOptions(address, tls, etcdMaxResponseBytes),
       }),
   };
 }
 
 let loaded: typeof grpcJs | undefined;
 
-/** grpc-js, loaded with the first client: many processes never have one. */
+/** Loads grpc-js on first use, because many processes never create a client. */
 function grpc(): typeof grpcJs {
   loaded ??= createRequire(import.meta.url)("@grpc/grpc-js") as typeof grpcJs;
   return loaded;
@@ -199,47 +227,56 @@ function channelCredentials(address: string, tls: ClientTls | undefined): Channe
   const { credentials } = grpc();
   if (tls === undefined) return credentials.createInsecure();
   const { ca = null, key = null, cert = null, insecureSkipVerify = false } = tls;
-  const host = hostOf(address);
+  const host = parseHost(address);
   const verification = {
     rejectUnauthorized: !insecureSkipVerify,
     checkServerIdentity: (_name: string, certificate: PeerCertificate) =>
       insecureSkipVerify ? undefined : checkServerIdentity(host, certificate),
   };
   if (insecureSkipVerify && ca === null && key === null && cert === null) {
-    trustless ??= createSecureContext({ ca: [] });
-    return credentials.createFromSecureContext(trustless, verification);
+    insecureContext ??= createSecureContext({ ca: [] });
+    return credentials.createFromSecureContext(insecureContext, verification);
   }
   return credentials.createSsl(ca, key, cert, verification);
 }
 
 /**
- * For clients that check no certificate: reading the system's authorities again for each client takes Node some 5 ms.
+ * A shared context for clients that skip verification. It saves loading the system's certificate
+ * authorities, which takes about 5 ms per client.
  */
-let trustless: SecureContext | undefined;
+let insecureContext: SecureContext | undefined;
 
 /**
- * TLS does not allow an IP address as the server name, and Node warns about each; so for such an address the name is
- * `localhost`, while the certificate is still checked against the address. An HTTP proxy from the environment is not
- * used, as in lncli: the address is that of the server itself. Each client has its own connection, so that one that
- * does not read its responses blocks no other.
+ * Returns the channel options for an address.
+ * - TLS forbids IP addresses in SNI, so `localhost` is sent instead. The certificate is still
+ * verified against the IP address.
+ * - HTTP proxies from the environment are ignored, as in lncli.
+ * - Each client gets its own connection, so that a slow reader cannot block other clients.
  */
-function channelOptions(address: string, tls: ClientTls | undefined): ChannelOptions {
+function channelOptions(
+  address: string,
+  tls: ClientTls | undefined,
+  maxResponseBytes: number,
+): ChannelOptions {
   return {
-    "grpc.max_receive_message_length": -1,
+    "grpc.max_receive_message_length": maxResponseBytes,
     "grpc.enable_http_proxy": 0,
     "grpc.use_local_subchannel_pool": 1,
     ...(tls !== undefined &&
-      isIP(hostOf(address)) !== 0 && { "grpc.ssl_target_name_override": "localhost" }),
+      isIP(parseHost(address)) !== 0 && { "grpc.ssl_target_name_override": "localhost" }),
   };
 }
 
-/** The host of `host:port` or `[::1]:port`; a unix socket (`unix:/path`) counts as localhost, as in grpc-go. */
-function hostOf(address: string): string {
+/**
+ * Returns the host of `host:port` or `[::1]:port`. A Unix socket counts as localhost, as in
+ * grpc-go.
+ */
+function parseHost(address: string): string {
   if (address.startsWith("unix:")) return "localhost";
   return address.replace(/:\d+$/, "").replace(/^\[(.*)\]$/, "$1");
 }
 
-function metadataOf(settings: CallSettings): Metadata {
+function toMetadata(settings: CallSettings): Metadata {
   const metadata = new (grpc().Metadata)();
   for (const [key, value] of Object.entries(settings.metadata ?? {})) {
     metadata.set(key, key.endsWith("-bin") ? Buffer.from(value) : value);

@@ -1,10 +1,10 @@
 import type { MethodDefinition } from "@leaderlab/proto";
+import type { CallStream } from "../http2/call-stream.ts";
 import type { Call } from "../routing/handler.ts";
 import type { StatusCode } from "../routing/status.ts";
-import type { CallStream } from "./call-stream.ts";
 import type { Client } from "./grpc-connection.ts";
 
-/** A gRPC call as a handler sees it. Expensive parts are created on demand. */
+/** Implements `Call` for gRPC. Expensive properties are computed lazily. */
 export class GrpcCall implements Call {
   readonly transport = "grpc";
   readonly method: MethodDefinition;
@@ -12,7 +12,7 @@ export class GrpcCall implements Call {
   readonly #stream: CallStream;
   readonly #rawHeaders: readonly string[];
   #controller: AbortController | undefined;
-  #cut: StatusCode | undefined;
+  #abortCode: StatusCode | undefined;
 
   constructor(
     method: MethodDefinition,
@@ -37,26 +37,26 @@ export class GrpcCall implements Call {
   get signal(): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
-      if (this.cut !== undefined) this.#controller.abort();
+      if (this.abortCode !== undefined) this.#controller.abort();
       else this.#stream.onClose(() => this.abort("CANCELLED"));
     }
     return this.#controller.signal;
   }
 
-  /** Why the call ended for its client without an answer; undefined while it has not. */
-  get cut(): StatusCode | undefined {
-    return this.#cut ?? (this.#stream.isGone ? "CANCELLED" : undefined);
+  /** The status with which the call was aborted, or undefined if it was not. */
+  get abortCode(): StatusCode | undefined {
+    return this.#abortCode ?? (this.#stream.isClosed ? "CANCELLED" : undefined);
   }
 
-  /** Marks the call as ended for its client. */
+  /** Aborts the call with this status. */
   abort(code: StatusCode): void {
-    this.#cut ??= code;
+    this.#abortCode ??= code;
     this.#controller?.abort();
   }
 
   metadataKeys(): readonly string[] {
     const names = this.#rawHeaders.filter((_, at) => at % 2 === 0);
-    // grpc-go keeps these from handlers.
+    // grpc-go hides these reserved headers from handlers.
     return names.filter(
       (name) => !/^(:method|:path|:scheme|te|grpc-timeout|grpc-encoding)$/.test(name),
     );

@@ -4,19 +4,19 @@ import type { TLSSocket } from "node:tls";
 
 /** The client of a connection. */
 export interface Client {
-  /** `host:port`; empty when the socket is closed or has no address. */
+  /** The client's `host:port`. Empty if the socket is closed or has no address. */
   readonly peer: string;
-  /** From the client's verified certificate; undefined without one. */
+  /** The common name in the client's verified certificate, if it presented one. */
   readonly commonName: string | undefined;
 }
 
-/** The client of this connection; each field is determined on demand. */
+/** Returns the connection's client. Its properties are computed lazily. */
 export function clientOf(connection: Duplex): Client {
   let peer: string | undefined;
   let name: string | undefined | null = null;
   return {
     get peer() {
-      peer ??= peerOf(connection);
+      peer ??= formatPeer(connection);
       return peer;
     },
     get commonName() {
@@ -26,19 +26,22 @@ export function clientOf(connection: Duplex): Client {
   };
 }
 
-/** Whether a connection uses TLS. `instanceof` would load Node's TLS for servers that have none. */
+/**
+ * Whether a connection uses TLS. Avoids `instanceof`, which would load `node:tls` in plaintext
+ * servers.
+ */
 export function isTls(connection: Duplex): connection is TLSSocket {
   return (connection as Partial<TLSSocket>).encrypted === true;
 }
 
-function peerOf(connection: Duplex): string {
+function formatPeer(connection: Duplex): string {
   const { remoteAddress, remotePort } = connection as Partial<Socket>;
   return remoteAddress === undefined ? "" : `${remoteAddress}:${remotePort}`;
 }
 
 function verifiedName(socket: TLSSocket): string | undefined {
   if (!socket.authorized) return undefined;
-  // If there are several, the last one counts, as in Go.
+  // If there are several common names, Go uses the last.
   const { CN = "" } = socket.getPeerCertificate().subject ?? {};
   return Array.isArray(CN) ? CN.at(-1) : CN;
 }

@@ -43,7 +43,7 @@ test("each kind of call is answered with headers, its messages and the status OK
     );
     const bodies = responses.map((text) => `DATA 1 ${5 + text.length} bytes`);
     assert.deepEqual(sent, [head, ...bodies, success], method);
-    assert.deepEqual(client.bodyOf(1), messages(...responses));
+    assert.deepEqual(client.receivedBody(1), messages(...responses));
     assert.deepEqual([ends, clock.pending], [["OK"], timers]);
   }
 });
@@ -135,7 +135,7 @@ test("a response has the codec and the compression of its request", async () => 
       const headers = { "content-type": `application/grpc${codec}`, "grpc-encoding": "gzip" };
       const [first] = await client.send(begin(1, method, headers), request);
       assert.equal(first, `${head}${codec} grpc-encoding=gzip`);
-      const body = client.bodyOf(1);
+      const body = client.receivedBody(1);
       assert.deepEqual([body[0], gunzipSync(body.subarray(5)).toString()], [1, "a"]);
     }
   }
@@ -260,7 +260,7 @@ test("a client has to wait once more than 64 KiB of its requests are unread, and
       assert.equal((await client.send(bodyFrames(3, messages("a"), true))).some(isCredit), isRead);
       verdict.resolve();
       await client.send();
-      assert.ok(client.bodyOf(3).equals(messages(first, "a")));
+      assert.ok(client.receivedBody(3).equals(messages(first, "a")));
     }
   }
 });
@@ -276,7 +276,7 @@ test("a large request behind a small one arrives, although the handler was busy 
     await client.send(...openWindows, begin(1, "Chat"), sendLast(...requests));
     verdict.resolve();
     assert.equal((await client.send()).at(-1), success);
-    assert.ok(client.bodyOf(1).equals(messages(...requests)));
+    assert.ok(client.receivedBody(1).equals(messages(...requests)));
   }
 });
 
@@ -337,7 +337,7 @@ test("single answers keep their order when an interceptor delays or loses some",
     begin(1, "Chat"),
     sendLast("late", "in", "in late", "out", "out late", "a"),
   );
-  assert.deepEqual([client.bodyOf(1), sent.at(-1)], [messages("late", "a"), success]);
+  assert.deepEqual([client.receivedBody(1), sent.at(-1)], [messages("late", "a"), success]);
 });
 
 test("a silent client is pinged, and cut when it does not answer in time", async () => {

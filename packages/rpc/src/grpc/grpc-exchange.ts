@@ -1,15 +1,15 @@
 import type { Clock, Timer } from "@leaderlab/clock";
+import type { CallStream } from "../http2/call-stream.ts";
 import type { Endpoint } from "../routing/handler.ts";
 import type { Router } from "../routing/router.ts";
-import { RpcError } from "../routing/status.ts";
-import type { CallStream } from "./call-stream.ts";
 import { GrpcCall } from "./grpc-call.ts";
 import type { Client } from "./grpc-connection.ts";
 import { GrpcReply, type ReplyStyle } from "./grpc-reply.ts";
 import type { GrpcRequest } from "./grpc-request.ts";
+import { deadlineExceeded } from "./grpc-timeout.ts";
 import { MessageReader } from "./message-reader.ts";
 
-/** What all calls of a connection share. */
+/** State shared by all calls on a connection. */
 export interface ConnectionContext {
   readonly router: Router;
   readonly clock: Pick<Clock, "setTimer">;
@@ -20,14 +20,14 @@ export interface ConnectionContext {
   readonly client: Client;
 }
 
-export interface ExchangeParts {
+export interface ExchangeOptions {
   readonly stream: CallStream;
   readonly rawHeaders: readonly string[];
   readonly request: GrpcRequest;
   readonly endpoint: Endpoint;
 }
 
-/** One call on its stream, with everything that is needed to answer it. */
+/** The state of one call: its stream, request reader and reply. */
 export class Exchange {
   readonly router: Router;
   readonly endpoint: Endpoint;
@@ -35,19 +35,21 @@ export class Exchange {
   readonly call: GrpcCall;
   readonly reader: MessageReader;
   readonly reply: GrpcReply;
-  /** How much of a request is read before the guards have decided; undefined: all of it. */
+  /**
+   * How many request bytes may be read before the guards run. Undefined means the whole request.
+   */
   readonly maxUngatedBytes: number | undefined;
   readonly #connection: ConnectionContext;
   readonly #timeoutMs: number | undefined;
 
-  constructor(connection: ConnectionContext, parts: ExchangeParts) {
+  constructor(connection: ConnectionContext, options: ExchangeOptions) {
     const { router, client, style, maxRequestBytes } = connection;
-    const { endpoint, stream, request } = parts;
+    const { endpoint, stream, request } = options;
     this.router = router;
     this.maxUngatedBytes = connection.maxUngatedBytes;
     this.endpoint = endpoint;
     this.stream = stream;
-    this.call = new GrpcCall(endpoint.method, client, stream, parts.rawHeaders);
+    this.call = new GrpcCall(endpoint.method, client, stream, options.rawHeaders);
     this.reader = new MessageReader({ maxBytes: maxRequestBytes, encoding: request.encoding });
     this.reply = new GrpcReply(stream, request, style);
     this.#connection = connection;
@@ -55,8 +57,8 @@ export class Exchange {
   }
 
   /**
-   * Ends the call at its deadline. grpc-go's own transport then resets the stream; behind net/http the handler's status
-   * is sent.
+   * Starts the timer for the call's deadline. When it fires, grpc-go's own transport resets the
+   * stream, whereas grpc-go behind net/http sends a status.
    */
   startDeadline(): Timer | undefined {
     if (this.#timeoutMs === undefined) return undefined;
@@ -66,9 +68,4 @@ export class Exchange {
       this.call.abort("DEADLINE_EXCEEDED");
     });
   }
-}
-
-/** Mirrors: Go context.DeadlineExceeded. */
-export function deadlineExceeded(): RpcError {
-  return new RpcError("DEADLINE_EXCEEDED", "context deadline exceeded");
 }

@@ -3,17 +3,18 @@ import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
+import type { CallStream } from "../http2/call-stream.ts";
 import { errorCodes } from "../http2/frames.ts";
 import { Http2Connection } from "../http2/http2-connection.ts";
 import type { Endpoint } from "../routing/handler.ts";
 import type { Router } from "../routing/router.ts";
 import { RpcError } from "../routing/status.ts";
-import type { CallStream } from "./call-stream.ts";
 import { clientOf, isTls } from "./grpc-connection.ts";
-import { type ConnectionContext, deadlineExceeded, Exchange } from "./grpc-exchange.ts";
-import { GrpcReply, refuseHeaders } from "./grpc-reply.ts";
+import { type ConnectionContext, Exchange } from "./grpc-exchange.ts";
+import { GrpcReply, rejectHeaders } from "./grpc-reply.ts";
 import { type GrpcRequest, readGrpcRequest } from "./grpc-request.ts";
 import { serveStreaming } from "./grpc-streaming.ts";
+import { deadlineExceeded } from "./grpc-timeout.ts";
 import { serveUnary } from "./grpc-unary.ts";
 import { type KeepaliveOptions, keepAlive } from "./keepalive.ts";
 import { NodeCallStream } from "./node-call-stream.ts";
@@ -21,33 +22,39 @@ import { openNodeHttp2 } from "./node-http2.ts";
 import { PingPolicy, type PingPolicyOptions } from "./ping-policy.ts";
 
 export interface GrpcListenerOptions {
-  /** The largest request message in bytes; a larger one is refused with RESOURCE_EXHAUSTED. Default 4 MiB. */
+  /**
+   * The maximum size of a request message. Larger ones fail with RESOURCE_EXHAUSTED. Default: 4
+   * MiB.
+   */
   readonly maxRequestBytes?: number;
   /**
-   * How much of a request message is read before the router's guards have let its call pass. Default: all of it, like
-   * grpc-go for calls that do not stream.
+   * How many bytes of a request may be read before the router's guards have accepted the call. By
+   * default the whole request is read first, as grpc-go does for unary calls.
    */
   readonly maxUngatedBytes?: number;
-  /** The maximum number of open calls of one connection; further ones are refused. Default: no limit. */
+  /** The maximum number of concurrent calls per connection. Default: unlimited. */
   readonly maxConcurrentStreams?: number;
-  /** Default: clients may ping as often as they like. */
+  /** The keepalive enforcement policy. By default clients may ping as often as they like. */
   readonly pings?: PingPolicyOptions;
-  /** Default: silent clients are not pinged. */
+  /** Server-side keepalive. By default idle clients are not pinged. */
   readonly keepalive?: KeepaliveOptions;
   /**
-   * Answers HTTP/2 requests other than gRPC on TLS connections, like a Go server with grpc-go behind net/http. Default:
-   * grpc-go's own transport, which refuses them with 415, as it does on plain connections.
+   * Serves non-gRPC HTTP/2 requests on TLS connections, like a Go server that mounts grpc-go behind
+   * net/http. Without it they get status 415, as they always do on plaintext connections.
    */
   readonly http?: BehindHttp;
-  /** For clients' deadlines and the time between pings. Default: the machine's clock, which clients use, too. */
+  /**
+   * The clock for call deadlines and ping intervals. Defaults to the real clock, which clients use
+   * too.
+   */
   readonly clock?: Pick<Clock, "now" | "setTimer">;
 }
 
 /** The HTTP handlers in front of a gRPC server. */
 export interface BehindHttp {
-  /** Headers of every response, also of gRPC, to a request with these headers. */
+  /** Returns the headers to add to every response to this request, including gRPC responses. */
   headers(request: IncomingHttpHeaders): OutgoingHttpHeaders;
-  /** Answers a request that is not gRPC. */
+  /** Serves a non-gRPC request. */
   serve(
     stream: ServerHttp2Stream,
     headers: IncomingHttpHeaders,
@@ -55,37 +62,37 @@ export interface BehindHttp {
   ): void;
 }
 
-/** Answers gRPC on connections that it is given; accepting and decrypting them happens elsewhere. */
+/** Serves gRPC on connections that were accepted, and if necessary decrypted, elsewhere. */
 export interface GrpcListener {
   accept(connection: Duplex): void;
   /**
-   * Asks clients to leave by a GOAWAY, lets open calls finish for `graceMs`, then cuts the rest. Resolves when every
-   * connection has ended.
+   * Shuts down gracefully: sends GOAWAY, gives open calls `graceMs` to finish, then closes the
+   * remaining connections. Resolves when all are closed.
    */
   drain(graceMs: number): Promise<void>;
-  /** Cuts every connection. */
+  /** Closes every connection immediately. */
   destroy(): void;
 }
 
-/** The largest headers of a call. Mirrors: grpc-go defaultServerMaxHeaderListSize. */
+/** The maximum size of a call's headers. Mirrors: grpc-go defaultServerMaxHeaderListSize. */
 const maxHeaderBytes = 16 * 1024 * 1024;
-/** How much a client may send per call, and in total, before it has to wait: like Go's HTTP/2 server. */
+/** The flow-control window of each stream and each connection, as in Go's HTTP/2 server. */
 const windowBytes = 1024 * 1024;
 
 /**
- * A listener for the router's endpoints: on our own HTTP/2, which behaves like grpc-go's own transport, or on Node's
- * for connections where gRPC is behind HTTP.
+ * Creates a gRPC listener for the router's endpoints. It uses our own HTTP/2 server, which behaves
+ * like grpc-go's transport, except for TLS connections with `options.http`, which use Node's.
  */
 export function createGrpcListener(
   router: Router,
   options: GrpcListenerOptions = {},
 ): GrpcListener {
   const { clock = createRealClock(), maxRequestBytes = 4 * 1024 * 1024 } = options;
-  const served = new Map(router.endpoints.map((endpoint) => [endpoint.method.path, endpoint]));
-  const parts: ServedParts = { ...options, clock, maxRequestBytes, router, served };
+  const endpoints = new Map(router.endpoints.map((endpoint) => [endpoint.method.path, endpoint]));
+  const context: ListenerContext = { ...options, clock, maxRequestBytes, router, endpoints };
   const connections = new Set<Closable>();
   let onLastClose: (() => void) | undefined;
-  const begin = (connection: Duplex) => {
+  const acceptConnection = (connection: Duplex) => {
     const { http } = options;
     const onClose = () => {
       connections.delete(opened);
@@ -93,15 +100,15 @@ export function createGrpcListener(
     };
     const opened: Closable =
       http !== undefined && isTls(connection)
-        ? serveBehindHttp(connection, http, { ...parts, onClose })
-        : serveNative(connection, { ...parts, onClose });
+        ? serveBehindHttp(connection, http, { ...context, onClose })
+        : serveNative(connection, { ...context, onClose });
     connections.add(opened);
   };
   const destroy = () => {
     for (const connection of [...connections]) connection.destroy();
   };
   return {
-    accept: begin,
+    accept: acceptConnection,
     async drain(graceMs) {
       if (connections.size === 0) return;
       const closed = new Promise<void>((resolve) => {
@@ -116,32 +123,31 @@ export function createGrpcListener(
   };
 }
 
-/** A connection that can be closed. */
 interface Closable {
   drain(): void;
   destroy(): void;
 }
 
-interface ServedParts extends GrpcListenerOptions {
+interface ListenerContext extends GrpcListenerOptions {
   readonly clock: Pick<Clock, "now" | "setTimer">;
   readonly maxRequestBytes: number;
   readonly router: Router;
-  /** By path. */
-  readonly served: ReadonlyMap<string, Endpoint>;
+  /** Endpoints by method path. */
+  readonly endpoints: ReadonlyMap<string, Endpoint>;
 }
 
-type ConnectionParts = ServedParts & { readonly onClose: () => void };
+type ConnectionOptions = ListenerContext & { readonly onClose: () => void };
 
-/** Serves like grpc-go's own transport. */
-function serveNative(transport: Duplex, parts: ConnectionParts): Closable {
-  const { router, clock, served, maxRequestBytes, maxConcurrentStreams, onClose } = parts;
-  const strikes = parts.pings && new PingPolicy(parts.pings);
-  const onSend = () => strikes?.forgive();
+/** Serves a connection the way grpc-go's own transport does. */
+function serveNative(transport: Duplex, context: ConnectionOptions): Closable {
+  const { router, clock, endpoints, maxRequestBytes, maxConcurrentStreams, onClose } = context;
+  const pingPolicy = context.pings && new PingPolicy(context.pings);
+  const onSend = () => pingPolicy?.resetStrikes();
   const shared: ConnectionContext = {
     router,
     clock,
     maxRequestBytes,
-    maxUngatedBytes: parts.maxUngatedBytes,
+    maxUngatedBytes: context.maxUngatedBytes,
     client: clientOf(transport),
     style: { onSend },
   };
@@ -152,26 +158,27 @@ function serveNative(transport: Duplex, parts: ConnectionParts): Closable {
     clock,
     onSend,
     onCall: (stream, headers, rawHeaders) =>
-      startCall(stream, { headers, rawHeaders }, served, shared),
+      startCall(stream, { headers, rawHeaders }, endpoints, shared),
     onPing() {
-      if (strikes?.isTooMany(clock.now(), connection.openStreams > 0) === true) {
+      if (pingPolicy?.recordPing(clock.now(), connection.openStreams > 0) === true) {
         connection.closeWithError(errorCodes.enhanceYourCalm, "too_many_pings");
       }
     },
     onClose() {
-      stopAsking?.();
+      stopKeepalive?.();
       onClose();
     },
   });
-  const stopAsking = parts.keepalive && keepAlive(connection, transport, parts.keepalive, clock);
+  const stopKeepalive =
+    context.keepalive && keepAlive(connection, transport, context.keepalive, clock);
   return connection;
 }
 
-/** Serves like a grpc-go server behind net/http: whatever comes over HTTP/2, gRPC or not. */
+/** Serves a connection the way grpc-go behind net/http does, including non-gRPC requests. */
 function serveBehindHttp(
   transport: TLSSocket,
   http: BehindHttp,
-  { router, clock, served, maxRequestBytes, maxConcurrentStreams, onClose }: ConnectionParts,
+  { router, clock, endpoints, maxRequestBytes, maxConcurrentStreams, onClose }: ConnectionOptions,
 ): Closable {
   const client = clientOf(transport);
   const common = { router, clock, maxRequestBytes, client };
@@ -189,13 +196,13 @@ function serveBehindHttp(
       }
       const style = { headers: http.headers(headers) };
       const received = { headers: asNetHttp(headers), rawHeaders };
-      startCall(new NodeCallStream(stream), received, served, { ...common, style });
+      startCall(new NodeCallStream(stream), received, endpoints, { ...common, style });
     },
     onClose,
   });
 }
 
-/** Headers as net/http passes them to grpc-go: without the query of the path, and without an empty timeout. */
+/** Normalizes headers as net/http does for grpc-go: drops the query string and an empty timeout. */
 function asNetHttp(headers: IncomingHttpHeaders): IncomingHttpHeaders {
   const { ":path": path = "", "grpc-timeout": timeout, ...others } = headers;
   if (!path.includes("?") && timeout !== "") return headers;
@@ -208,35 +215,35 @@ interface ReceivedHeaders {
   readonly rawHeaders: readonly string[];
 }
 
-/** The results of parsing headers; a client's calls often share the same ones. */
-const knownRequests = new WeakMap<IncomingHttpHeaders, ReturnType<typeof readGrpcRequest>>();
+/** Caches parsed headers, because a client's calls often share the same header object. */
+const requestCache = new WeakMap<IncomingHttpHeaders, ReturnType<typeof readGrpcRequest>>();
 
-function requestOf(headers: IncomingHttpHeaders, rawHeaders: readonly string[]) {
-  const known = knownRequests.get(headers);
-  if (known !== undefined) return known;
+function parseRequestCached(headers: IncomingHttpHeaders, rawHeaders: readonly string[]) {
+  const cached = requestCache.get(headers);
+  if (cached !== undefined) return cached;
   const request = readGrpcRequest(headers, rawHeaders);
-  knownRequests.set(headers, request);
+  requestCache.set(headers, request);
   return request;
 }
 
-/** Starts to answer a call. Mirrors: grpc-go server.handleStream. */
+/** Dispatches a new call. Mirrors: grpc-go server.handleStream. */
 function startCall(
   stream: CallStream,
   { headers, rawHeaders }: ReceivedHeaders,
-  served: ReadonlyMap<string, Endpoint>,
+  endpoints: ReadonlyMap<string, Endpoint>,
   shared: ConnectionContext,
 ): void {
   const { router, style } = shared;
-  const request = requestOf(headers, rawHeaders);
+  const request = parseRequestCached(headers, rawHeaders);
   if ("error" in request) {
     stream.discard();
-    refuseHeaders(stream, request, style);
+    rejectHeaders(stream, request, style);
     return;
   }
   const path = headers[":path"] ?? "";
-  const endpoint = served.get(path);
+  const endpoint = endpoints.get(path);
   if (endpoint === undefined) router.view?.onUnknown?.("method", path);
-  const error = refusalOf(request) ?? (endpoint === undefined && router.refuseUnknown(path));
+  const error = validateRequest(request) ?? (endpoint === undefined && router.refuseUnknown(path));
   if (error || endpoint === undefined) {
     stream.discard();
     new GrpcReply(stream, { ...request, encoding: "" }, style).finish(error || undefined);
@@ -247,13 +254,13 @@ function startCall(
   else serveStreaming(exchange);
 }
 
-/** Checks that need no method. */
-function refusalOf({ timeoutMs, encoding }: GrpcRequest): RpcError | undefined {
-  if (timeoutMs !== undefined && timeoutMs < shortestTimeoutMs) return deadlineExceeded();
+/** Runs the checks that do not depend on the method, and returns the first error. */
+function validateRequest({ timeoutMs, encoding }: GrpcRequest): RpcError | undefined {
+  if (timeoutMs !== undefined && timeoutMs < minTimeoutMs) return deadlineExceeded();
   if (encoding === "" || encoding === "identity" || encoding === "gzip") return undefined;
   const text = `grpc: Decompressor is not installed for grpc-encoding "${encoding}"`;
   return new RpcError("UNIMPLEMENTED", text);
 }
 
-/** A timeout that has already passed. */
-const shortestTimeoutMs = 1e-3;
+/** Timeouts below this have expired by the time they arrive. */
+const minTimeoutMs = 1e-3;

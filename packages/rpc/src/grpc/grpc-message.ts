@@ -1,9 +1,9 @@
-/** The ASCII characters that need no escape: all printable ones except `%`. */
+/** Matches strings that need no escaping: printable ASCII except `%`. */
 const plain = /^[ -$&-~]*$/;
 
 /**
- * Encodes a status text for the wire: everything except printable ASCII, and `%`, becomes `%` and two digits for each
- * byte of UTF-8. Mirrors: grpc-go encodeGrpcMessage.
+ * Percent-encodes a status message for the `grpc-message` header. Mirrors: grpc-go
+ * encodeGrpcMessage.
  */
 export function encodeGrpcMessage(text: string): string {
   if (plain.test(text)) return text;

@@ -1,17 +1,17 @@
 import type { OutgoingHttpHeaders } from "node:http2";
 import { gzipSync } from "node:zlib";
+import type { CallStream } from "../http2/call-stream.ts";
 import { errorCodes } from "../http2/frames.ts";
 import { type RpcError, statusCodes } from "../routing/status.ts";
-import type { CallStream } from "./call-stream.ts";
 import { encodeGrpcMessage } from "./grpc-message.ts";
-import type { GrpcRequest, HeaderRefusal } from "./grpc-request.ts";
+import type { GrpcRequest, HeaderError } from "./grpc-request.ts";
 import { frameMessage } from "./message-reader.ts";
 import { NodeCallStream } from "./node-call-stream.ts";
 
 /**
- * The form of a reply apart from its messages: like that of grpc-go's own transport, or, with `headers`, like that of a
- * grpc-go server behind net/http (etcd's under TLS): these headers come first, a status is always in trailers, and
- * invalid headers are refused in plain text.
+ * Selects which Go server a reply imitates. By default it is grpc-go's own transport. With
+ * `headers` it is grpc-go behind net/http, like etcd under TLS: those headers are sent first, the
+ * status always goes in trailers, and invalid request headers get a plain-text error.
  */
 export interface ReplyStyle {
   readonly headers?: OutgoingHttpHeaders;
@@ -19,14 +19,17 @@ export interface ReplyStyle {
   readonly onSend?: () => void;
 }
 
-/** Each is a header of its own, which Node's types do not know of this one. */
+/**
+ * The values of the `trailer` header. Node sends one header per array element, but its types only
+ * allow a string here.
+ */
 const announcedTrailers = [
   "Grpc-Status",
   "Grpc-Message",
   "Grpc-Status-Details-Bin",
 ] as unknown as string;
-const plainHead: OutgoingHttpHeaders = { ":status": 200, "content-type": "application/grpc" };
-const gzipHead: OutgoingHttpHeaders = { ...plainHead, "grpc-encoding": "gzip" };
+const plainHeaders: OutgoingHttpHeaders = { ":status": 200, "content-type": "application/grpc" };
+const gzipHeaders: OutgoingHttpHeaders = { ...plainHeaders, "grpc-encoding": "gzip" };
 const okTrailers = {
   native: { "grpc-status": "0", "grpc-message": "" },
   http: { "grpc-status": "0" },
@@ -38,8 +41,8 @@ export class GrpcReply {
   readonly #request: GrpcRequest;
   readonly #style: ReplyStyle;
   readonly #isGzip: boolean;
-  #hasHead = false;
-  #isOver = false;
+  #headersSent = false;
+  #isFinished = false;
 
   constructor(stream: CallStream, request: GrpcRequest, style: ReplyStyle) {
     this.#stream = stream;
@@ -48,65 +51,68 @@ export class GrpcReply {
     this.#isGzip = request.encoding === "gzip";
   }
 
-  /** Whether the status was sent, or the client is gone. */
-  get isOver(): boolean {
-    return this.#isOver || this.#stream.isGone;
+  /** Whether the status has been sent or the client has disconnected. */
+  get isFinished(): boolean {
+    return this.#isFinished || this.#stream.isClosed;
   }
 
-  /** Sends the only message and the status OK. */
+  /** Sends a single message, followed by status OK. */
   answer(message: Uint8Array): void {
-    if (this.isOver) return;
-    this.#isOver = true;
+    if (this.isFinished) return;
+    this.#isFinished = true;
     this.#style.onSend?.();
     const trailers = this.#style.headers === undefined ? okTrailers.native : okTrailers.http;
-    this.#stream.answer(this.#head(this.#isGzip), this.#framed(message), trailers);
+    this.#stream.answer(this.#responseHeaders(this.#isGzip), this.#framed(message), trailers);
   }
 
-  /** Sends a message; false asks the caller to wait for `drained`. Messages of one turn are sent together. */
+  /**
+   * Sends a message. Returns false if the caller should wait for `drained`. Messages sent in the
+   * same tick are batched.
+   */
   send(message: Uint8Array): boolean {
-    if (this.isOver) return true;
+    if (this.isFinished) return true;
     this.#style.onSend?.();
-    if (!this.#hasHead) this.#sendHead();
+    if (!this.#headersSent) this.#sendHeaders();
     return this.#stream.data(this.#framed(message));
   }
 
-  /** Resolves when the client has received what was sent, or has gone away. */
+  /** Resolves when the send buffer has drained or the client has disconnected. */
   drained(): Promise<void> {
     return this.#stream.drained();
   }
 
-  /** Sends the status: OK, or the error. Everything after it is ignored. */
+  /** Sends the status, which is OK if there is no error. Later calls have no effect. */
   finish(error: RpcError | undefined): void {
-    if (this.isOver) return;
-    this.#isOver = true;
+    if (this.isFinished) return;
+    this.#isFinished = true;
     this.#style.onSend?.();
     const { headers } = this.#style;
-    const trailers = trailersOf(error, headers !== undefined);
-    if (headers === undefined && !this.#hasHead) {
-      this.#stream.head({ ...this.#head(false), ...trailers }, true);
+    const trailers = statusTrailers(error, headers !== undefined);
+    if (headers === undefined && !this.#headersSent) {
+      this.#stream.head({ ...this.#responseHeaders(false), ...trailers }, true);
     } else {
-      if (!this.#hasHead) this.#sendHead();
+      if (!this.#headersSent) this.#sendHeaders();
       this.#stream.trailers(trailers);
     }
   }
 
-  /** Ends the call at its deadline, as grpc-go's own transport does. */
+  /** Resets the stream, as grpc-go's own transport does when the deadline passes. */
   cancel(): void {
-    if (this.isOver) return;
-    this.#isOver = true;
+    if (this.isFinished) return;
+    this.#isFinished = true;
     this.#stream.reset(errorCodes.cancel);
   }
 
-  #sendHead(): void {
-    this.#hasHead = true;
-    this.#stream.head(this.#head(this.#isGzip), false);
+  #sendHeaders(): void {
+    this.#headersSent = true;
+    this.#stream.head(this.#responseHeaders(this.#isGzip), false);
   }
 
-  #head(isCompressed: boolean): OutgoingHttpHeaders {
+  #responseHeaders(isCompressed: boolean): OutgoingHttpHeaders {
     const { contentSubtype, contentType } = this.#request;
     const { headers } = this.#style;
     if (headers === undefined && contentSubtype === "") {
-      return isCompressed ? gzipHead : plainHead;
+      return isCompressed ? gzipHeaders : plainHeaders;
     }
     return {
       ":status": 200,
@@ -122,7 +128,7 @@ export class GrpcReply {
   }
 }
 
-function trailersOf(error: RpcError | undefined, isBehindHttp: boolean): OutgoingHttpHeaders {
+function statusTrailers(error: RpcError | undefined, isBehindHttp: boolean): OutgoingHttpHeaders {
   const ok = isBehindHttp ? okTrailers.http : okTrailers.native;
   if (error === undefined) return ok;
   const status = { "grpc-status": String(statusCodes[error.code]) };
@@ -130,15 +136,16 @@ function trailersOf(error: RpcError | undefined, isBehindHttp: boolean): Outgoin
   return isBehindHttp ? { ...message, ...status } : { ...status, ...message };
 }
 
-/** Answers a request with headers that gRPC does not accept. */
-export function refuseHeaders(
+/** Rejects a request whose headers are not valid for gRPC. */
+export function rejectHeaders(
   stream: CallStream,
-  { status, error }: HeaderRefusal,
+  { status, error }: HeaderError,
   { headers }: ReplyStyle,
 ): void {
+  if (stream.isClosed) return;
   if (headers === undefined || !(stream instanceof NodeCallStream)) {
     const head = { ":status": status, "content-type": "application/grpc" };
-    stream.head({ ...head, ...trailersOf(error, false) }, true);
+    stream.head({ ...head, ...statusTrailers(error, false) }, true);
     return;
   }
   const verb = /:method (".*") which/.exec(error.message)?.[1];

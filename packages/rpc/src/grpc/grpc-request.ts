@@ -2,39 +2,42 @@ import { GoNumberError, goQuote, parseGoInteger } from "@leaderlab/golang";
 import { RpcError } from "../routing/status.ts";
 import { timeoutUnitsMs } from "./grpc-timeout.ts";
 
-/** The headers of a call, apart from its metadata. */
+/** The parsed gRPC headers of a call, excluding metadata. */
 export interface GrpcRequest {
   readonly contentType: string;
-  /** The part after `application/grpc` and `+` or `;`; empty without one. */
+  /** The part after `application/grpc+` or `application/grpc;`, or an empty string. */
   readonly contentSubtype: string;
-  /** The compression of messages; empty for none. */
+  /** The message compression, or an empty string for none. */
   readonly encoding: string;
-  /** How long the client waits; undefined: no limit. */
+  /** The client's timeout, if it set one. */
   readonly timeoutMs: number | undefined;
 }
 
-/** Headers that gRPC does not accept, with the HTTP status that grpc-go returns. */
-export interface HeaderRefusal {
+/** The error for invalid gRPC headers, with the HTTP status that grpc-go returns. */
+export interface HeaderError {
   readonly status: 400 | 405 | 415;
   readonly error: RpcError;
 }
 
-/** A request's headers by name, as Node gives them. */
+/** Request headers in Node's representation. */
 type Headers = Readonly<Record<string, string | readonly string[] | undefined>>;
 
 const grpcContentType = "application/grpc";
-const malformed = (reason: string): HeaderRefusal => ({
+const malformed = (reason: string): HeaderError => ({
   status: 400,
   error: new RpcError("INTERNAL", reason),
 });
 
-/** Parses a call's headers, in grpc-go's order. Mirrors: grpc-go http2Server.operateHeaders. */
+/**
+ * Parses and validates a call's headers in the same order as grpc-go. Mirrors: grpc-go
+ * http2Server.operateHeaders.
+ */
 export function readGrpcRequest(
   headers: Headers,
   rawHeaders: readonly string[],
-): GrpcRequest | HeaderRefusal {
+): GrpcRequest | HeaderError {
   const contentType = String(headers["content-type"] ?? "");
-  const contentSubtype = contentSubtypeOf(contentType);
+  const contentSubtype = parseContentSubtype(contentType);
   if (contentSubtype === undefined) {
     const text = `invalid gRPC request content-type ${goQuote(contentType)}`;
     return { status: 415, error: new RpcError("INVALID_ARGUMENT", text) };
@@ -42,8 +45,8 @@ export function readGrpcRequest(
   const timeout = headers["grpc-timeout"];
   const timeoutMs = timeout === undefined ? undefined : readTimeout(String(timeout));
   if (typeof timeoutMs === "string") return malformed(`malformed grpc-timeout: ${timeoutMs}`);
-  const binaryProblem = firstBinaryProblem(rawHeaders);
-  if (binaryProblem !== undefined) return malformed(binaryProblem);
+  const binaryError = validateBinaryHeaders(rawHeaders);
+  if (binaryError !== undefined) return malformed(binaryError);
   const verb = headers[":method"];
   if (verb !== "POST") {
     const text = `Received a HEADERS frame with :method ${goQuote(String(verb))} which should be POST`;
@@ -53,8 +56,8 @@ export function readGrpcRequest(
   return { contentType, contentSubtype, encoding, timeoutMs };
 }
 
-/** Mirrors: grpc-go grpcutil.ContentSubtype. Undefined for what is not gRPC. */
-function contentSubtypeOf(contentType: string): string | undefined {
+/** Returns undefined for a non-gRPC content type. Mirrors: grpc-go grpcutil.ContentSubtype. */
+function parseContentSubtype(contentType: string): string | undefined {
   if (contentType === grpcContentType) return "";
   if (!contentType.startsWith(grpcContentType)) return undefined;
   const separator = contentType[grpcContentType.length];
@@ -62,7 +65,7 @@ function contentSubtypeOf(contentType: string): string | undefined {
   return contentType.slice(grpcContentType.length + 1);
 }
 
-/** Milliseconds, or why the timeout is invalid. Mirrors: grpc-go decodeTimeout. */
+/** Returns the timeout in milliseconds, or an error message. Mirrors: grpc-go decodeTimeout. */
 function readTimeout(text: string): number | string {
   if (text.length < 2) return `transport: timeout string is too short: ${goQuote(text)}`;
   if (text.length > 9) return `transport: timeout string is too long: ${goQuote(text)}`;
@@ -77,25 +80,31 @@ function readTimeout(text: string): number | string {
   }
 }
 
-/** Why a binary header is invalid, if one is. Base64 with and without padding is accepted. */
-function firstBinaryProblem(rawHeaders: readonly string[]): string | undefined {
+/**
+ * Returns the error message for the first binary header that is not valid base64. Padding is
+ * optional.
+ */
+function validateBinaryHeaders(rawHeaders: readonly string[]): string | undefined {
   for (let at = 0; at + 1 < rawHeaders.length; at += 2) {
     const name = rawHeaders[at] ?? "";
     if (!name.endsWith("-bin")) continue;
     const value = rawHeaders[at + 1] ?? "";
-    const wrongAt = base64ProblemAt(value);
-    if (wrongAt === undefined) continue;
-    const reason = `illegal base64 data at input byte ${wrongAt}`;
+    const invalidAt = findInvalidBase64(value);
+    if (invalidAt === undefined) continue;
+    const reason = `illegal base64 data at input byte ${invalidAt}`;
     return `malformed binary metadata ${goQuote(value)} in header ${goQuote(name)}: ${reason}`;
   }
   return undefined;
 }
 
-/** Where Go's base64 decoder stops, if it does. Mirrors: Go encoding/base64, as grpc-go's decodeBinHeader uses it. */
-function base64ProblemAt(value: string): number | undefined {
+/**
+ * Returns the offset at which Go's base64 decoder would fail, if any. Mirrors: grpc-go
+ * decodeBinHeader.
+ */
+function findInvalidBase64(value: string): number | undefined {
   const isPadded = value.length % 4 === 0;
   const digits = isPadded ? value.replace(/={1,2}$/, "") : value;
-  const wrong = digits.search(/[^A-Za-z0-9+/]/);
-  if (wrong >= 0) return wrong;
+  const invalidAt = digits.search(/[^A-Za-z0-9+/]/);
+  if (invalidAt >= 0) return invalidAt;
   return digits.length % 4 === 1 ? digits.length - 1 : undefined;
 }

@@ -1,26 +1,26 @@
 import { RpcError } from "../routing/status.ts";
-import { serveEach } from "./grpc-each.ts";
 import type { Exchange } from "./grpc-exchange.ts";
+import { servePerRequest } from "./grpc-per-request.ts";
 import { RequestStream } from "./request-stream.ts";
 
-/** Answers a call on which the client, the server or both stream. */
+/** Serves a client-streaming, server-streaming or bidirectional call. */
 export function serveStreaming(exchange: Exchange): void {
   const { router, endpoint, call } = exchange;
   const conversation = router.converse(endpoint, call);
-  if (conversation !== undefined) serveEach(exchange, conversation);
+  if (conversation !== undefined) servePerRequest(exchange, conversation);
   else serveIterated(exchange);
 }
 
-/** Its handler iterates the requests, and yields the responses. */
+/** Serves a call whose handler consumes or produces an async iterable. */
 function serveIterated(exchange: Exchange): void {
   const { router, endpoint, call } = exchange;
   const requests = new RequestStream(exchange);
   const deadline = exchange.startDeadline();
   const responses = {
     bidi: () => router.answerBidi(endpoint, requests, call),
-    clientStream: () => onlyOne(router.answerClientStream(endpoint, requests, call)),
-    serverStream: () => afterOnlyRequest(exchange, requests),
-    unary: () => nothing(),
+    clientStream: () => singleResponse(router.answerClientStream(endpoint, requests, call)),
+    serverStream: () => serverStreamResponses(exchange, requests),
+    unary: () => emptyStream(),
   }[endpoint.method.kind]();
   void sendAll(exchange, responses).finally(() => {
     deadline?.cancel();
@@ -28,14 +28,14 @@ function serveIterated(exchange: Exchange): void {
   });
 }
 
-async function* nothing(): AsyncIterable<unknown> {}
+async function* emptyStream(): AsyncIterable<unknown> {}
 
-async function* onlyOne(response: Promise<unknown>): AsyncIterable<unknown> {
+async function* singleResponse(response: Promise<unknown>): AsyncIterable<unknown> {
   yield await response;
 }
 
-/** Mirrors: grpc-go serverStream.RecvMsg of a method to which the client sends one request. */
-async function* afterOnlyRequest(
+/** Reads exactly one request, then yields the responses. Mirrors: grpc-go serverStream.RecvMsg. */
+async function* serverStreamResponses(
   { router, endpoint, call, maxUngatedBytes }: Exchange,
   requests: RequestStream,
 ): AsyncIterable<unknown> {
@@ -49,7 +49,7 @@ async function* afterOnlyRequest(
   yield* router.answerServerStream(endpoint, first.value, call);
 }
 
-/** Sends what a handler yields, no faster than the client reads. Never rejects. */
+/** Sends the handler's responses, respecting backpressure. Never rejects. */
 async function sendAll(
   { router, endpoint, call, reply }: Exchange,
   responses: AsyncIterable<unknown>,
@@ -57,7 +57,7 @@ async function sendAll(
   const { encodeResponse } = endpoint.method;
   try {
     for await (const response of responses) {
-      if (reply.isOver) break;
+      if (reply.isFinished) break;
       const encoded = encodeResponse(response as never);
       if (!reply.send(encoded)) await reply.drained();
     }

@@ -1,6 +1,6 @@
 import { RpcError } from "../routing/status.ts";
 
-/** The units of gRPC's timeouts, in milliseconds. */
+/** The length of each `grpc-timeout` unit in milliseconds. */
 export const timeoutUnitsMs: Readonly<Record<string, number>> = {
   H: 3_600_000,
   M: 60_000,
@@ -11,8 +11,9 @@ export const timeoutUnitsMs: Readonly<Record<string, number>> = {
 };
 
 /**
- * A `Grpc-Timeout` header in milliseconds: `300m`, `5S`. Undefined for none, which includes 0; negative for a deadline
- * in the past. Throws INVALID_ARGUMENT. Mirrors: grpc-gateway runtime timeoutDecode.
+ * Parses a `Grpc-Timeout` header such as `300m` or `5S` into milliseconds, which may be negative.
+ * Returns undefined for an empty or zero timeout. Throws INVALID_ARGUMENT. Mirrors: grpc-gateway
+ * runtime timeoutDecode.
  */
 export function parseGrpcTimeout(text: string): number | undefined {
   if (text === "") return undefined;
@@ -21,7 +22,7 @@ export function parseGrpcTimeout(text: string): number | undefined {
   return Number(digits) * (timeoutUnitsMs[unit] ?? 0) || undefined;
 }
 
-/** The error of a call that exceeded its deadline, with Go's text. */
+/** Returns the error for a missed deadline. Mirrors: Go context.DeadlineExceeded. */
 export function deadlineExceeded(): RpcError {
   return new RpcError("DEADLINE_EXCEEDED", "context deadline exceeded");
 }

@@ -1,38 +1,38 @@
 import { RpcError } from "../routing/status.ts";
-import { encodeInTurns } from "./encode-in-turns.ts";
+import { encodeInBatches } from "./encode-in-batches.ts";
 import type { Exchange } from "./grpc-exchange.ts";
 
 /**
- * Answers a unary call, when all that arrived with it has been read: for a Go server a call takes a moment, so that a
- * watch that a client creates in the same packet sees the call's write. Nothing else here waits unless the handler
- * does.
+ * Serves a unary call. The handler runs only after the rest of the socket read has been processed.
+ * A Go server handles calls concurrently, so a watch created in the same packet as a put sees that
+ * put, and this ordering reproduces it.
  */
 export function serveUnary(exchange: Exchange): void {
   const { stream, reader, reply, maxUngatedBytes = Number.POSITIVE_INFINITY } = exchange;
-  let isAsked = false;
+  let isDispatched = false;
   let isAdmitted = false;
   stream.read({
     data(chunk) {
-      if (isAsked) return;
+      if (isDispatched) return;
       reader.push(chunk);
       if (reader.isReady) {
-        isAsked = true;
-        if (stream.isAlone && complete.length === 0) answer(exchange);
-        else answerNext(exchange);
-      } else if (!isAdmitted && reader.heldBytes > maxUngatedBytes) {
+        isDispatched = true;
+        if (stream.isOnlyStreamInRead && pending.length === 0) answer(exchange);
+        else enqueue(exchange);
+      } else if (!isAdmitted && reader.bufferedBytes > maxUngatedBytes) {
         isAdmitted = true;
         void admit(exchange);
       }
     },
     end() {
-      if (isAsked) return;
-      isAsked = true;
-      reply.finish(new RpcError("UNKNOWN", reader.isInside ? "unexpected EOF" : "EOF"));
+      if (isDispatched) return;
+      isDispatched = true;
+      reply.finish(new RpcError("UNKNOWN", reader.hasPartialMessage ? "unexpected EOF" : "EOF"));
     },
   });
 }
 
-/** Lets the client wait until the guards have let its call pass; refuses the call when they do not. Never rejects. */
+/** Pauses the stream while the guards run, and fails the call if one rejects it. Never rejects. */
 async function admit({ stream, router, call, reply }: Exchange): Promise<void> {
   stream.pause();
   try {
@@ -44,16 +44,16 @@ async function admit({ stream, router, call, reply }: Exchange): Promise<void> {
   }
 }
 
-/** Complete requests of this turn of the event loop, in the order of their arrival. */
-let complete: Exchange[] = [];
+/** Requests that completed in this event loop iteration, in arrival order. */
+let pending: Exchange[] = [];
 
-function answerNext(exchange: Exchange): void {
-  if (complete.push(exchange) === 1) setImmediate(answerComplete);
+function enqueue(exchange: Exchange): void {
+  if (pending.push(exchange) === 1) setImmediate(flushPending);
 }
 
-function answerComplete(): void {
-  const exchanges = complete;
-  complete = [];
+function flushPending(): void {
+  const exchanges = pending;
+  pending = [];
   for (const exchange of exchanges) answer(exchange);
 }
 
@@ -62,7 +62,7 @@ function answer(exchange: Exchange): void {
   try {
     const request = decode(exchange, reader.next() as Buffer);
     const response = router.answerUnary(endpoint, request, call);
-    if (response instanceof Promise) void answerLater(exchange, response);
+    if (response instanceof Promise) void answerAsync(exchange, response);
     else reply.answer(endpoint.method.encodeResponse(response as never));
   } catch (thrown) {
     reply.finish(router.refusalOf(thrown, call));
@@ -78,12 +78,12 @@ function decode({ endpoint }: Exchange, message: Buffer): unknown {
   }
 }
 
-/** Waits for a handler, no longer than the client does. Never rejects. */
-async function answerLater(exchange: Exchange, response: Promise<unknown>): Promise<void> {
+/** Waits for an asynchronous handler, up to the call's deadline. Never rejects. */
+async function answerAsync(exchange: Exchange, response: Promise<unknown>): Promise<void> {
   const { router, endpoint, call, reply } = exchange;
   const deadline = exchange.startDeadline();
   try {
-    reply.answer(await encodeInTurns(endpoint.method.encodeResponse, (await response) as object));
+    reply.answer(await encodeInBatches(endpoint.method.encodeResponse, (await response) as object));
   } catch (thrown) {
     reply.finish(router.refusalOf(thrown, call));
   } finally {

@@ -2,11 +2,11 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Clock, Timer } from "@leaderlab/clock";
 
-/** When a silent client is pinged. */
+/** Server-side keepalive settings. */
 export interface KeepaliveOptions {
-  /** A connection that is silent for this long is pinged. */
+  /** How long a connection may be idle before it is pinged. */
   readonly intervalMs: number;
-  /** It is cut when it stays silent for this long after that. */
+  /** How long to wait for any data after the ping before closing the connection. */
   readonly timeoutMs: number;
 }
 
@@ -17,8 +17,8 @@ export interface Pingable {
 }
 
 /**
- * Pings a silent connection and cuts one that does not answer, until the returned function is called. Mirrors: grpc-go
- * http2Server.keepalive.
+ * Pings an idle connection and closes it if the client does not respond. Returns a function that
+ * stops the pings. Mirrors: grpc-go http2Server.keepalive.
  */
 export function keepAlive(
   session: Pingable,
@@ -29,20 +29,20 @@ export function keepAlive(
   let timer: Timer;
   let seenBytes = -1;
   const bytesRead = () => (connection as Partial<Socket>).bytesRead ?? 0;
-  const look = () => {
-    const isSilent = bytesRead() === seenBytes;
+  const checkIdle = () => {
+    const isIdle = bytesRead() === seenBytes;
     seenBytes = bytesRead();
-    if (isSilent) ask();
-    else timer = clock.setTimer(intervalMs, look);
+    if (isIdle) sendPing();
+    else timer = clock.setTimer(intervalMs, checkIdle);
   };
-  const ask = () => {
+  const sendPing = () => {
     session.ping();
     timer = clock.setTimer(timeoutMs, () => {
       if (bytesRead() === seenBytes) session.destroy();
-      else look();
+      else checkIdle();
     });
   };
   seenBytes = bytesRead();
-  timer = clock.setTimer(intervalMs, look);
+  timer = clock.setTimer(intervalMs, checkIdle);
   return () => timer.cancel();
 }

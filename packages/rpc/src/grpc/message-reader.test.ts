@@ -30,7 +30,7 @@ test("messages arrive as sent, however their bytes are split", () => {
         read.map((message) => message.toString("hex")),
         sent.map((message) => Buffer.from(message).toString("hex")),
       );
-      assert.equal(reader.heldBytes, 0);
+      assert.equal(reader.bufferedBytes, 0);
     }),
   );
 });
@@ -80,4 +80,14 @@ test("a flag that is neither 0 nor 1 is refused", () => {
   framed[0] = 2;
   const text = "grpc: received unexpected payload format 2";
   assert.throws(() => readerOf(framed).next(), refusal("INTERNAL", text));
+});
+
+test("a message that arrives byte by byte does not keep every chunk alive", () => {
+  const message = Buffer.alloc(10_000, "ab");
+  const framed = frameMessage(message, false);
+  const reader = new MessageReader({ maxBytes: message.length, encoding: "" });
+  for (let at = 0; at < framed.length; at++) reader.push(framed.subarray(at, at + 1));
+  // Overwriting the source is only harmless if the reader has copied the early chunks.
+  framed.fill(0, 0, 8000);
+  assert.deepEqual(reader.next(), message);
 });

@@ -3,85 +3,97 @@ import { withHeader } from "@leaderlab/proto/wire";
 import { messageTooLarge, RpcError } from "../routing/status.ts";
 
 export interface MessageReaderOptions {
-  /** The largest message in bytes, both compressed and decompressed. */
+  /** The maximum message size, both before and after decompression. */
   readonly maxBytes: number;
   /** The call's `grpc-encoding`: empty, `identity`, or `gzip`. */
   readonly encoding: string;
 }
 
-const headBytes = 5;
-const nothing: Buffer = Buffer.alloc(0);
+const prefixBytes = 5;
+/** Chunks are merged in groups of this many, so that tiny DATA frames cannot exhaust the heap. */
+const maxLooseChunks = 4096;
+const emptyBuffer: Buffer = Buffer.alloc(0);
 
 /**
- * Splits a stream's bytes into messages: each follows a flag (compressed or not) and a length of four bytes. Its errors
- * are grpc-go's. Mirrors: grpc-go recvAndDecompress.
- *
- * It buffers what was pushed and not yet read; the caller limits `heldBytes`.
+ * Splits a byte stream into gRPC messages, each prefixed with a compression flag and a 4-byte
+ * length. The caller must limit `bufferedBytes`. Error messages match grpc-go's. Mirrors: grpc-go
+ * recvAndDecompress.
  */
 export class MessageReader {
   readonly #options: MessageReaderOptions;
-  /** In order; joined only when a message spans several, so that a large one is copied once. */
+  /**
+   * Unread chunks. They are only joined when a message spans several, so a large message is copied
+   * once.
+   */
   #chunks: Buffer[] = [];
-  #heldBytes = 0;
+  #bufferedBytes = 0;
+  /** How many chunks at the end of `#chunks` have not been merged yet. */
+  #looseChunks = 0;
 
   constructor(options: MessageReaderOptions) {
     this.#options = options;
   }
 
-  get heldBytes(): number {
-    return this.#heldBytes;
+  get bufferedBytes(): number {
+    return this.#bufferedBytes;
   }
 
   push(chunk: Buffer): void {
     this.#chunks.push(chunk);
-    this.#heldBytes += chunk.length;
+    this.#bufferedBytes += chunk.length;
+    this.#looseChunks = Math.min(this.#looseChunks + 1, this.#chunks.length);
+    if (this.#looseChunks < maxLooseChunks) return;
+    this.#chunks.push(Buffer.concat(this.#chunks.splice(-maxLooseChunks)));
+    this.#looseChunks = 0;
   }
 
   /** Whether `next` would return a message or throw. */
   get isReady(): boolean {
-    const size = this.#nextBytes();
-    return size !== undefined && (size > this.#options.maxBytes || this.#has(headBytes + size));
+    const size = this.#peekLength();
+    return size !== undefined && (size > this.#options.maxBytes || this.#has(prefixBytes + size));
   }
 
-  /** Whether the bytes so far end inside a message. */
-  get isInside(): boolean {
-    return this.#heldBytes >= headBytes;
+  /** Whether the buffer ends in the middle of a message. */
+  get hasPartialMessage(): boolean {
+    return this.#bufferedBytes >= prefixBytes;
   }
 
-  /** The next message; undefined when it has not arrived yet. Throws RpcError for a refused one. */
+  /**
+   * Returns the next message, or undefined if it is incomplete. Throws RpcError for an invalid one.
+   */
   next(): Buffer | undefined {
-    const size = this.#nextBytes();
+    const size = this.#peekLength();
     if (size === undefined) return undefined;
     if (size > this.#options.maxBytes) throw messageTooLarge(size, this.#options.maxBytes);
-    if (!this.#has(headBytes + size)) return undefined;
-    const framed = this.#take(headBytes + size);
+    if (!this.#has(prefixBytes + size)) return undefined;
+    const framed = this.#take(prefixBytes + size);
     const flag = framed[0] ?? 0;
-    const message = framed.subarray(headBytes);
-    return flag === 0 ? message : decompressed(message, flag, this.#options);
+    const message = framed.subarray(prefixBytes);
+    return flag === 0 ? message : decompress(message, flag, this.#options);
   }
 
   #has(bytes: number): boolean {
-    return this.#heldBytes >= bytes;
+    return this.#bufferedBytes >= bytes;
   }
 
-  /** The length of the next message, if its header has arrived. */
-  #nextBytes(): number | undefined {
-    if (!this.#has(headBytes)) return undefined;
-    const first = this.#chunks[0] ?? nothing;
-    return (first.length >= headBytes ? first : this.#joined(headBytes)).readUInt32BE(1);
+  /** Returns the length of the next message, if its prefix has arrived. */
+  #peekLength(): number | undefined {
+    if (!this.#has(prefixBytes)) return undefined;
+    const first = this.#chunks[0] ?? emptyBuffer;
+    return (first.length >= prefixBytes ? first : this.#coalesce(prefixBytes)).readUInt32BE(1);
   }
 
   #take(bytes: number): Buffer {
-    const first = this.#joined(bytes);
-    this.#heldBytes -= bytes;
+    const first = this.#coalesce(bytes);
+    this.#bufferedBytes -= bytes;
     if (first.length === bytes) this.#chunks.shift();
     else this.#chunks[0] = first.subarray(bytes);
     return first.subarray(0, bytes);
   }
 
-  /** The first chunk, extended to at least this length. */
-  #joined(bytes: number): Buffer {
-    const first = this.#chunks[0] ?? nothing;
+  /** Returns the first chunk, after joining the chunks if it is shorter than `bytes`. */
+  #coalesce(bytes: number): Buffer {
+    const first = this.#chunks[0] ?? emptyBuffer;
     if (first.length >= bytes) return first;
     const all = Buffer.concat(this.#chunks);
     this.#chunks = [all];
@@ -89,9 +101,9 @@ export class MessageReader {
   }
 }
 
-const gzipHeadBytes = 10;
+const gzipHeaderBytes = 10;
 
-function decompressed(message: Buffer, flag: number, options: MessageReaderOptions): Buffer {
+function decompress(message: Buffer, flag: number, options: MessageReaderOptions): Buffer {
   const { encoding, maxBytes } = options;
   if (flag !== 1) {
     throw new RpcError("INTERNAL", `grpc: received unexpected payload format ${flag}`);
@@ -100,9 +112,9 @@ function decompressed(message: Buffer, flag: number, options: MessageReaderOptio
     const text = "grpc: compressed flag set with identity or empty encoding";
     throw new RpcError("INTERNAL", text);
   }
-  const headProblem = gzipHeadProblem(message);
-  if (headProblem !== undefined) {
-    throw new RpcError("INTERNAL", `grpc: failed to decompress the message: ${headProblem}`);
+  const headerError = validateGzipHeader(message);
+  if (headerError !== undefined) {
+    throw new RpcError("INTERNAL", `grpc: failed to decompress the message: ${headerError}`);
   }
   try {
     return gunzipSync(message, { maxOutputLength: maxBytes });
@@ -118,18 +130,18 @@ function decompressed(message: Buffer, flag: number, options: MessageReaderOptio
 }
 
 /** Mirrors: Go gzip.Reader.readHeader. */
-function gzipHeadProblem(message: Buffer): string | undefined {
-  if (message.length < gzipHeadBytes) return message.length === 0 ? "EOF" : "unexpected EOF";
+function validateGzipHeader(message: Buffer): string | undefined {
+  if (message.length < gzipHeaderBytes) return message.length === 0 ? "EOF" : "unexpected EOF";
   const isGzip = message[0] === 0x1f && message[1] === 0x8b && message[2] === 8;
   return isGzip ? undefined : "gzip: invalid header";
 }
 
-/** A message with its header, ready to be sent. */
+/** Adds the gRPC length prefix to a message. */
 export function frameMessage(message: Uint8Array, isCompressed: boolean): Buffer {
-  const roomy = withHeader(message);
-  const framed = roomy ?? Buffer.allocUnsafe(headBytes + message.length);
+  const inPlace = withHeader(message);
+  const framed = inPlace ?? Buffer.allocUnsafe(prefixBytes + message.length);
   framed[0] = isCompressed ? 1 : 0;
   framed.writeUInt32BE(message.length, 1);
-  if (roomy === undefined) framed.set(message, headBytes);
+  if (inPlace === undefined) framed.set(message, prefixBytes);
   return framed;
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createHttpListener } from "../http-listener.ts";
+import { createHttpListener } from "../gateway/http-listener.ts";
 import { answerEach } from "../routing/conversation.ts";
 import { bodyFrames, frame, settingFrame, word } from "../testing/frame-client.ts";
 import { MemorySocket } from "../testing/memory-socket.ts";
@@ -40,7 +40,7 @@ test("a reply has the headers of the HTTP handlers, no date, and its status in a
       head,
       success,
     ]);
-    assert.deepEqual(client.bodyOf(1), messages(...responses));
+    assert.deepEqual(client.receivedBody(1), messages(...responses));
   }
   const { client } = await connectToTexts({ http });
   const sent = await client.send(begin(1, "Say", { "grpc-timeout": "" }), sendLast(""));
@@ -70,7 +70,7 @@ test("a call ends with a status at its deadline, and its signal aborts", async (
     head,
     "HEADERS 1 END grpc-message=context deadline exceeded grpc-status=4",
   ]);
-  assert.deepEqual([signal?.aborted, client.bodyOf(1).length], [true, 0]);
+  assert.deepEqual([signal?.aborted, client.receivedBody(1).length], [true, 0]);
 });
 
 test("malformed gRPC is refused in plain text", async () => {
@@ -89,7 +89,10 @@ test("malformed gRPC is refused in plain text", async () => {
       sent[0]?.replace(/ date=.*/, ""),
       `HEADERS 1 :status=${start} ${type} content-length=${text.length}`,
     );
-    assert.deepEqual([client.bodyOf(1).toString(), sent.at(-1)], [text, "RST_STREAM 1 code=0"]);
+    assert.deepEqual(
+      [client.receivedBody(1).toString(), sent.at(-1)],
+      [text, "RST_STREAM 1 code=0"],
+    );
   }
 });
 
@@ -99,7 +102,7 @@ test("a request that is not gRPC goes to the HTTP handlers", async () => {
     begin(1, "Say", { ":path": "/health", "content-type": "text/plain" }),
     sendLast(),
   );
-  assert.equal(client.bodyOf(1).toString(), "page /health");
+  assert.equal(client.receivedBody(1).toString(), "page /health");
 });
 
 test("a stream's handler waits for a client that does not read, and ends when it cancels", async () => {
@@ -166,4 +169,15 @@ test("a client's name is the last common name of its certificate, if that was ve
   assert.equal(nameOf(true, undefined), "");
   assert.equal(nameOf(false, { CN: "root" }), undefined);
   assert.equal(clientOf(new MemorySocket()).peer, "");
+});
+
+test("a stream that the client resets with NO_ERROR before its request is dropped", async () => {
+  for (const method of ["Say", "Spell", "Join", "Chat"]) {
+    const { client, clock } = await connectToTexts({ http });
+    await client.send(begin(1, method, { "grpc-timeout": "1S" }));
+    await client.send(frame("RST_STREAM", 1, word(0)));
+    await clock.advance(1000);
+    const next = await client.send(begin(3, "Say"), bodyFrames(3, messages("a"), true));
+    assert.equal(next.at(-1), "HEADERS 3 END grpc-status=0", method);
+  }
 });

@@ -4,17 +4,20 @@ import {
   type ServerHttp2Stream,
   type ServerStreamResponseOptions,
 } from "node:http2";
-import type { CallStream, StreamReader } from "./call-stream.ts";
+import type { CallStream, StreamReader } from "../http2/call-stream.ts";
 
-/** Like grpc-go behind net/http. Node's types lack this option, which its own ServerResponse uses. */
+/**
+ * Omits the Date header, as grpc-go behind net/http does. Node supports this option, but its types
+ * lack it.
+ */
 const withoutDate: ServerStreamResponseOptions & { readonly sendDate: boolean } = {
   sendDate: false,
 };
 
-/** A call's stream on Node's HTTP/2, which is used for TLS. */
+/** Implements `CallStream` on Node's HTTP/2 server, which serves TLS connections. */
 export class NodeCallStream implements CallStream {
-  /** Node does not tell. */
-  readonly isAlone = false;
+  /** Always false, because Node does not expose socket reads. */
+  readonly isOnlyStreamInRead = false;
   readonly #stream: ServerHttp2Stream;
   #trailers: OutgoingHttpHeaders | undefined;
   #isCorked = false;
@@ -24,8 +27,9 @@ export class NodeCallStream implements CallStream {
     stream.on("error", () => {});
   }
 
-  get isGone(): boolean {
-    return this.#stream.destroyed;
+  get isClosed(): boolean {
+    // After RST_STREAM with NO_ERROR, Node closes the stream but destroys it only once it is read.
+    return this.#stream.destroyed || this.#stream.closed;
   }
 
   get isPaused(): boolean {
@@ -57,18 +61,18 @@ export class NodeCallStream implements CallStream {
     const stream = this.#stream;
     if (isLast) {
       stream.respond(headers, { ...withoutDate, endStream: true });
-      releaseClient(stream);
+      resetIfUnfinished(stream);
       return;
     }
     stream.respond(headers, { ...withoutDate, waitForTrailers: true });
     stream.once("wantTrailers", () => {
-      if (stream.destroyed || this.#trailers === undefined) return;
+      if (this.isClosed || this.#trailers === undefined) return;
       stream.sendTrailers(this.#trailers);
-      releaseClient(stream);
+      resetIfUnfinished(stream);
     });
   }
 
-  /** Data of one turn is sent together. */
+  /** Corks the stream, so that data written in the same tick is sent together. */
   data(bytes: Buffer): boolean {
     if (!this.#isCorked) {
       this.#isCorked = true;
@@ -110,16 +114,16 @@ export class NodeCallStream implements CallStream {
     this.#stream.close(code);
   }
 
-  /** Answers with a plain body, and its length in the headers. */
+  /** Sends a non-gRPC response with a text body. */
   plain(headers: OutgoingHttpHeaders, text: string): void {
     this.#stream.respond(headers);
     this.#stream.end(text);
-    releaseClient(this.#stream);
+    resetIfUnfinished(this.#stream);
   }
 }
 
-/** Asks a client that is still sending to stop. */
-function releaseClient(stream: ServerHttp2Stream): void {
+/** Resets the stream if the client is still sending. */
+function resetIfUnfinished(stream: ServerHttp2Stream): void {
   if (stream.readableEnded) return;
   setImmediate(() => {
     if (!stream.readableEnded && !stream.destroyed) stream.close(constants.NGHTTP2_NO_ERROR);

@@ -6,10 +6,10 @@ import {
 import type { TLSSocket } from "node:tls";
 import type { Clock, Timer } from "@leaderlab/clock";
 
-/** Limits of a connection. */
+/** Options for `openNodeHttp2`. */
 export interface NodeHttp2Options {
   readonly clock: Pick<Clock, "setTimer">;
-  /** How much a client may send per call, and in total, before it has to wait. */
+  /** The flow-control window of each stream and of the connection. */
   readonly windowBytes: number;
   readonly maxConcurrentStreams?: number;
 }
@@ -25,16 +25,17 @@ export interface NodeHttp2Listener {
 }
 
 /** The arguments of Node's `stream` event: stream, headers, flags, raw headers. */
-type Opening = [ServerHttp2Stream, IncomingHttpHeaders, number, readonly string[]];
+type StreamEventArgs = [ServerHttp2Stream, IncomingHttpHeaders, number, readonly string[]];
 
-/** Node's memory limit for a connection, in MB; it includes messages that wait for a slow client. */
+/** Node's memory limit per connection. It includes responses buffered for a slow client. */
 const sessionMemoryMb = 1024;
 const maxHeaders = 1000;
-/** How long a client may make calls after its own GOAWAY. */
-const partingMs = 1000;
+/** How long a client may still start calls after sending GOAWAY. */
+const goAwayGraceMs = 1000;
 
 /**
- * Serves HTTP/2 on a connection with Node's implementation, which supports everything that a browser or curl may use.
+ * Serves a connection with Node's HTTP/2 server, which supports everything that browsers and curl
+ * use.
  */
 export function openNodeHttp2(
   transport: TLSSocket,
@@ -50,23 +51,23 @@ export function openNodeHttp2(
     maxSessionMemory: sessionMemoryMb,
     maxHeaderListPairs: maxHeaders,
   });
-  let parting: Timer | undefined;
+  let closeTimer: Timer | undefined;
   session.once("close", () => {
-    parting?.cancel();
+    closeTimer?.cancel();
     listener.onClose();
   });
   session.on("error", () => {});
-  // Node's client sends its GOAWAY before calls that it has already accepted, and Node's server closes the session after
-  // this event, which would refuse them.
+  // Node's client can send GOAWAY ahead of calls it has already queued. Node's server would then
+  // close the session and reject those calls, so delay the close.
   session.once("goaway", () => {
     const close = session.close.bind(session);
     session.close = () => {
       session.close = close;
-      parting = clock.setTimer(partingMs, () => close());
+      closeTimer = clock.setTimer(goAwayGraceMs, () => close());
     };
   });
   session.setLocalWindowSize(windowBytes);
-  session.on("stream", (...[stream, headers, , rawHeaders]: Opening) =>
+  session.on("stream", (...[stream, headers, , rawHeaders]: StreamEventArgs) =>
     listener.onStream(stream, headers, rawHeaders),
   );
   return { drain: () => session.close(), destroy: () => session.destroy() };

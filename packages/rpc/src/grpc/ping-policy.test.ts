@@ -4,7 +4,7 @@ import { PingPolicy } from "./ping-policy.ts";
 
 const policy = () => new PingPolicy({ minIntervalMs: 5000 });
 const pings = (own: PingPolicy, times: readonly number[], hasCalls = true) =>
-  times.map((time) => own.isTooMany(time, hasCalls));
+  times.map((time) => own.recordPing(time, hasCalls));
 
 test("a client with open calls may ping every five seconds, forever", () => {
   assert.deepEqual(pings(policy(), [0, 5000, 10_000, 15_000, 20_000]).includes(true), false);
@@ -31,6 +31,6 @@ test("a client without open calls may ping like one with calls if the policy per
 test("early pings are forgiven when the server sends something", () => {
   const own = policy();
   assert.deepEqual(pings(own, [0, 10, 20]), [false, false, false]);
-  own.forgive();
+  own.resetStrikes();
   assert.deepEqual(pings(own, [30, 40, 50, 60]), [false, false, false, true]);
 });

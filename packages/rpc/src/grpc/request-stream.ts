@@ -1,21 +1,22 @@
+import { Wakeup } from "@leaderlab/clock";
 import type { Endpoint } from "../routing/handler.ts";
 import { RpcError } from "../routing/status.ts";
 import type { Exchange } from "./grpc-exchange.ts";
 
-/** How many bytes are buffered before the handler asks for them; then the client has to wait. */
-export const heldBytesLimit = 64 * 1024;
+/** How many request bytes are buffered for a handler before the stream is paused. */
+export const maxBufferedBytes = 64 * 1024;
 
 type Result = IteratorResult<unknown, undefined>;
 const done: Result = { done: true, value: undefined };
 
 /**
- * A call's requests, iterated by its handler. They end when the client has finished, and also when it has gone away; an
- * invalid message ends the call, and the iteration throws its error.
+ * The async iterator over a call's requests. It ends when the client half-closes or disconnects. An
+ * invalid message fails the call, and the iterator throws the same error.
  */
 export class RequestStream implements AsyncIterableIterator<unknown> {
   readonly #exchange: Exchange;
   #hasEnded = false;
-  #wake: (() => void) | undefined;
+  readonly #wakeup = new Wakeup();
 
   constructor(exchange: Exchange) {
     this.#exchange = exchange;
@@ -24,45 +25,46 @@ export class RequestStream implements AsyncIterableIterator<unknown> {
       data: (chunk) => {
         if (this.#hasEnded) return;
         reader.push(chunk);
-        if (reader.heldBytes > heldBytesLimit && reader.isReady) stream.pause();
-        if (reader.isReady) this.#wakeReader();
+        if (reader.bufferedBytes > maxBufferedBytes && reader.isReady) stream.pause();
+        if (reader.isReady) this.#wakeup.wake();
       },
       end: () => this.end(),
     });
     stream.onClose(() => this.end());
   }
 
-  /** Accepts no more bytes; earlier ones can still be read. */
+  /** Stops accepting data. Buffered messages can still be read. */
   end(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     this.#exchange.stream.discard();
-    this.#wakeReader();
+    this.#wakeup.wake();
   }
 
   async next(): Promise<Result> {
     const { endpoint, stream, reader, call } = this.#exchange;
     for (;;) {
-      if (call.cut !== undefined) return done;
-      const message = this.#refusing(() => reader.next());
+      if (call.abortCode !== undefined) return done;
+      const message = this.#failCallOnError(() => reader.next());
       if (message !== undefined) {
-        if (stream.isPaused && reader.heldBytes <= heldBytesLimit) stream.resume();
-        return { done: false, value: this.#refusing(() => decodeStreamed(endpoint, message)) };
+        if (stream.isPaused && reader.bufferedBytes <= maxBufferedBytes) stream.resume();
+        return {
+          done: false,
+          value: this.#failCallOnError(() => decodeStreamed(endpoint, message)),
+        };
       }
       if (this.#hasEnded) {
-        if (!reader.isInside) return done;
-        this.#refusing(() => {
+        if (!reader.hasPartialMessage) return done;
+        this.#failCallOnError(() => {
           throw new RpcError("INTERNAL", "unexpected EOF");
         });
       }
-      // What is held is only the start of a message, however long: its rest has to be read.
+      // The buffer holds only part of a message, so keep reading even if it is over the limit.
       if (stream.isPaused) {
         stream.resume();
         continue;
       }
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
+      await this.#wakeup.wait();
     }
   }
 
@@ -75,8 +77,11 @@ export class RequestStream implements AsyncIterableIterator<unknown> {
     return this;
   }
 
-  /** An error here ends the call at once, whatever its handler does. Mirrors: grpc-go RecvMsg. */
-  #refusing<T>(read: () => T): T {
+  /**
+   * Runs `read`, and fails the call immediately if it throws, even if the handler catches the
+   * error. Mirrors: grpc-go RecvMsg.
+   */
+  #failCallOnError<T>(read: () => T): T {
     try {
       return read();
     } catch (error) {
@@ -84,14 +89,9 @@ export class RequestStream implements AsyncIterableIterator<unknown> {
       throw error;
     }
   }
-
-  #wakeReader(): void {
-    this.#wake?.();
-    this.#wake = undefined;
-  }
 }
 
-/** Decodes a message of a stream. */
+/** Decodes a request of a streaming call. Throws RpcError with grpc-go's message. */
 export function decodeStreamed({ method }: Endpoint, message: Buffer): unknown {
   try {
     return method.decodeRequest(message);

@@ -2,32 +2,39 @@ import type { MethodTypes } from "@leaderlab/proto";
 import type { Call } from "../routing/handler.ts";
 import type { StatusCode } from "../routing/status.ts";
 
-/** A decoded message, without passwords and tokens. */
+/** A decoded message, with passwords and tokens redacted. */
 export type RecordedMessage<T extends MethodTypes = MethodTypes> =
   | { readonly direction: "request"; readonly time: number; readonly message: T["request"] }
   | { readonly direction: "response"; readonly time: number; readonly message: T["response"] };
 
-/** A call as the client saw it, including the effects of faults and errors. */
+/** A call as the client saw it, including the effects of injected faults. */
 export interface CallRecord<T extends MethodTypes = MethodTypes> {
-  /** 1 for the first call since the start. */
+  /** The sequence number, starting at 1. */
   readonly seq: number;
-  /** When it began and ended, by the server's clock, in milliseconds since 1970; no end while it is open. */
+  /**
+   * When the call started, in Unix milliseconds on the server's clock. `endTime` is undefined while
+   * it is open.
+   */
   readonly time: number;
   readonly endTime: number | undefined;
-  /** Such as `Put`. */
+  /** The method name, such as `Put`. */
   readonly method: string;
-  /** Such as `/etcdserverpb.KV/Put`. */
+  /** The method path, such as `/etcdserverpb.KV/Put`. */
   readonly path: string;
   readonly transport: Call["transport"];
-  /** `127.0.0.1:50000` */
+  /** The client's address, such as `127.0.0.1:50000`. */
   readonly peer: string;
-  /** The first request and the first response; undefined when there was none, or it was dropped. */
+  /**
+   * The first request. Like `response`, it is undefined if there was none or it has been evicted.
+   */
   readonly request: T["request"] | undefined;
   readonly response: T["response"] | undefined;
-  /** The error, if it ended with one. A stream that its client left ended with CANCELLED. */
+  /**
+   * The error that ended the call, if any. A stream that the client abandoned ends with CANCELLED.
+   */
   readonly error: { readonly code: StatusCode; readonly text: string } | undefined;
-  /** Every message that is still stored, in both directions, in order. */
+  /** The retained messages in both directions, in order. */
   readonly messages: readonly RecordedMessage<T>[];
-  /** How many messages were dropped. */
+  /** The number of evicted messages. */
   readonly droppedMessages: number;
 }

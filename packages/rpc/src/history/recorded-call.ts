@@ -27,7 +27,7 @@ export class RecordedCall {
     this.#peer = call.peer; // read now: it is lost with the connection
   }
 
-  get isOver(): boolean {
+  get isFinished(): boolean {
     return this.#endTime !== undefined;
   }
 
@@ -38,20 +38,20 @@ export class RecordedCall {
   /** Stores a message and returns its approximate size. */
   add(direction: Recorded["direction"], message: object, time: number): number {
     this.#messages.push({ direction, time, message });
-    return sizeOf(message);
+    return estimateSize(message);
   }
 
-  forgetOldest(): void {
+  evictOldest(): void {
     this.#messages.shift();
     this.#droppedMessages += 1;
   }
 
-  end(time: number, refusal: RpcError | undefined): void {
+  end(time: number, error: RpcError | undefined): void {
     this.#endTime = time;
-    if (refusal !== undefined) this.#error = { code: refusal.code, text: refusal.message };
+    if (error !== undefined) this.#error = { code: error.code, text: error.message };
   }
 
-  /** The current state of the call. */
+  /** Returns a snapshot of the call. */
   record<T extends MethodTypes>(): CallRecord<T> {
     const { method, transport } = this.call;
     const messages = this.#messages.map((recorded) => this.#decoded<T>(recorded));
@@ -73,7 +73,9 @@ export class RecordedCall {
     };
   }
 
-  /** Handlers return what encoders accept; tests want what a client gets. */
+  /**
+   * Round-trips a response through its codec, so that it has the default values a client would see.
+   */
   #decoded<T extends MethodTypes>({ direction, time, message }: Recorded): RecordedMessage<T> {
     if (direction === "request") return { direction, time, message };
     const { encodeResponse, decodeResponse } = this.call.method;
@@ -81,14 +83,14 @@ export class RecordedCall {
   }
 }
 
-/** The overhead of a field besides its bytes. */
+/** The estimated overhead of a field, in addition to its content. */
 const fieldBytes = 16;
 
-function sizeOf(value: unknown): number {
+function estimateSize(value: unknown): number {
   if (typeof value === "string") return value.length;
   if (value instanceof Uint8Array) return value.length;
   if (typeof value !== "object" || value === null) return 0;
   let bytes = 0;
-  for (const part of Object.values(value)) bytes += fieldBytes + sizeOf(part);
+  for (const part of Object.values(value)) bytes += fieldBytes + estimateSize(part);
   return bytes;
 }

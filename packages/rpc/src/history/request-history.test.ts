@@ -4,8 +4,8 @@ import { createVirtualClock } from "@leaderlab/clock";
 import type { MethodDefinition } from "@leaderlab/proto";
 import { kv } from "@leaderlab/proto/etcd";
 import { RpcError } from "../routing/status.ts";
+import { redactSecrets } from "./redact-secrets.ts";
 import { createRequestHistory, type HistoryLimits } from "./request-history.ts";
-import { withoutSecrets } from "./without-secrets.ts";
 
 function record(limits?: HistoryLimits | false) {
   const clock = createVirtualClock(1000);
@@ -171,7 +171,7 @@ test("a secret is replaced by a value of its type, unless it is empty", () => {
     [null, null],
     [7, 7],
   ]) {
-    assert.deepEqual(withoutSecrets({ name: "n", secret }, new Set(["secret"])), {
+    assert.deepEqual(redactSecrets({ name: "n", secret }, new Set(["secret"])), {
       name: "n",
       secret: kept,
     });

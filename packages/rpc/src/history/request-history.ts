@@ -3,50 +3,53 @@ import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import type { CreateInterceptor } from "../routing/interceptor.ts";
 import type { CallRecord } from "./call-record.ts";
 import { RecordedCall } from "./recorded-call.ts";
-import { withoutSecrets } from "./without-secrets.ts";
+import { redactSecrets } from "./redact-secrets.ts";
 
-/** The requests of clients and the responses, the oldest call first. */
+/** A log of recent calls with their requests and responses, oldest first. */
 export interface RequestHistory {
-  /** The stored calls; of one method (its definition, or a name like `Put`) or all. */
+  /**
+   * Returns the retained calls, optionally filtered by method definition or by a name such as
+   * `Put`.
+   */
   calls<T extends MethodTypes>(method: MethodDefinition<T>): readonly CallRecord<T>[];
   calls(method?: string): readonly CallRecord[];
-  /** How many calls were dropped since the start because of the limits. */
+  /** The number of calls evicted because of the limits. */
   readonly dropped: number;
-  /** Removes everything; open calls are recorded from their next message on. */
+  /** Clears the history. Open calls continue to be recorded from their next message. */
   clear(): void;
 }
 
-/** Limits of a history. */
+/** Size limits for a request history. */
 export interface HistoryLimits {
   /**
-   * The maximum number of messages; the oldest is dropped first, and a finished call is dropped with its last message.
-   * Default 10,000.
+   * The maximum number of messages. The oldest is evicted first, and a finished call is evicted
+   * with its last message. Default: 10,000.
    */
   readonly maxMessages?: number;
-  /** The approximate maximum size of keys, values and texts. Default 16 MiB. */
+  /** The approximate maximum size of all keys, values and strings. Default: 16 MiB. */
   readonly maxBytes?: number;
 }
 
 export interface HistoryOptions {
   readonly clock: Clock;
-  /** false: nothing is stored, and calls have no overhead. */
+  /** `false` disables the history, so that it adds no overhead to calls. */
   readonly limits: HistoryLimits | false | undefined;
-  /** The names of fields with passwords and the like, whose values are not kept. */
+  /** The names of fields to redact, such as passwords. */
   readonly secrets: ReadonlySet<string>;
 }
 
-/** A history and the interceptors that fill it. */
+/** A history, together with the interceptors that record it. */
 export interface HistoryRecorder extends RequestHistory {
-  /** The outermost ones of the router, so that they see what clients see. */
+  /** Install these as the router's outermost interceptors, so that they see what clients see. */
   readonly interceptors: readonly CreateInterceptor[];
 }
 
-interface Kept {
+interface Entry {
   readonly call: RecordedCall;
   readonly bytes: number;
 }
 
-/** An empty history; a disabled one throws when it is read. */
+/** Creates an empty history. If it is disabled, `calls` throws. */
 export function createRequestHistory(options: HistoryOptions): HistoryRecorder {
   const { limits = {} } = options;
   if (limits === false) return noHistory;
@@ -68,8 +71,8 @@ class BoundedHistory implements HistoryRecorder {
   readonly #secrets: ReadonlySet<string>;
   readonly #limits: Required<HistoryLimits>;
   readonly #calls = new Set<RecordedCall>();
-  /** One entry for each stored message, the oldest at `#first`. */
-  #kept: Kept[] = [];
+  /** A queue with one entry per retained message. The oldest is at index `#first`. */
+  #entries: Entry[] = [];
   #first = 0;
   #bytes = 0;
   #seq = 0;
@@ -99,9 +102,9 @@ class BoundedHistory implements HistoryRecorder {
   }
 
   clear(): void {
-    for (const { call } of this.#kept.slice(this.#first)) call.forgetOldest();
-    for (const call of this.#calls) if (call.isOver) this.#calls.delete(call);
-    this.#kept = [];
+    for (const { call } of this.#entries.slice(this.#first)) call.evictOldest();
+    for (const call of this.#calls) if (call.isFinished) this.#calls.delete(call);
+    this.#entries = [];
     this.#first = 0;
     this.#bytes = 0;
   }
@@ -110,41 +113,41 @@ class BoundedHistory implements HistoryRecorder {
     const now = () => this.#clock.unixNow();
     const recorded = new RecordedCall(++this.#seq, call, now());
     this.#calls.add(recorded);
-    const keep = (direction: "request" | "response") => (message: unknown) => {
-      const kept = withoutSecrets(message as object, this.#secrets);
-      this.#keep(recorded, recorded.add(direction, kept, now()));
+    const recorder = (direction: "request" | "response") => (message: unknown) => {
+      const redacted = redactSecrets(message as object, this.#secrets);
+      this.#retain(recorded, recorded.add(direction, redacted, now()));
       return "pass" as const;
     };
     return {
-      request: keep("request"),
-      response: keep("response"),
-      end: (refusal) => {
-        recorded.end(now(), refusal);
-        this.#forgetIfEmpty(recorded);
+      request: recorder("request"),
+      response: recorder("response"),
+      end: (error) => {
+        recorded.end(now(), error);
+        this.#evictIfEmpty(recorded);
       },
     };
   };
 
-  #keep(call: RecordedCall, bytes: number): void {
-    this.#kept.push({ call, bytes });
+  #retain(call: RecordedCall, bytes: number): void {
+    this.#entries.push({ call, bytes });
     this.#bytes += bytes;
     const { maxMessages, maxBytes } = this.#limits;
-    while (this.#kept.length - this.#first > maxMessages || this.#bytes > maxBytes) {
-      const oldest = this.#kept[this.#first];
+    while (this.#entries.length - this.#first > maxMessages || this.#bytes > maxBytes) {
+      const oldest = this.#entries[this.#first];
       if (oldest === undefined) break;
       this.#first += 1;
       this.#bytes -= oldest.bytes;
-      oldest.call.forgetOldest();
-      this.#forgetIfEmpty(oldest.call);
+      oldest.call.evictOldest();
+      this.#evictIfEmpty(oldest.call);
     }
     if (this.#first <= maxMessages) return;
-    this.#kept = this.#kept.slice(this.#first);
+    this.#entries = this.#entries.slice(this.#first);
     this.#first = 0;
   }
 
-  /** A finished call without messages is dropped; an open one stays. */
-  #forgetIfEmpty(call: RecordedCall): void {
-    if (!call.isOver || !call.isEmpty) return;
+  /** Evicts a finished call that has no messages left. */
+  #evictIfEmpty(call: RecordedCall): void {
+    if (!call.isFinished || !call.isEmpty) return;
     if (this.#calls.delete(call)) this.#dropped += 1;
   }
 }

@@ -7,7 +7,7 @@ import {
   readFrameHead,
 } from "./frames.ts";
 
-/** A received frame; its payload is a view on the socket's data. */
+/** A received frame. Its payload is a view of the socket's buffer. */
 export interface Frame {
   readonly type: number;
   readonly flag: number;
@@ -15,13 +15,16 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-/** Splits a connection's bytes into frames, after the preface. Buffers at most one incomplete frame. */
+/**
+ * Checks the connection preface, then splits the byte stream into frames. Buffers at most one
+ * incomplete frame.
+ */
 export class FrameReader {
   #bytes: Buffer = Buffer.alloc(0);
   #at = 0;
-  #isOpened = false;
+  #hasPreface = false;
 
-  /** Whether everything was read. */
+  /** Whether all buffered bytes have been consumed. */
   get isEmpty(): boolean {
     return this.#at === this.#bytes.length;
   }
@@ -32,45 +35,47 @@ export class FrameReader {
     this.#at = 0;
   }
 
-  /** The next frame, if it is complete. Throws ConnectionError for invalid HTTP/2. */
+  /** Returns the next frame if it is complete. Throws ConnectionError for invalid HTTP/2. */
   next(): Frame | undefined {
-    if (!this.#isOpened && !this.#open()) return undefined;
+    if (!this.#hasPreface && !this.#readPreface()) return undefined;
     const [bytes, at] = [this.#bytes, this.#at];
     if (bytes.length - at < frameHeadBytes) return undefined;
     const { type, flag, stream, length } = readFrameHead(bytes, at);
-    if (length > defaultFrameBytes) throw new ConnectionError("a frame that is too large");
+    if (length > defaultFrameBytes) throw new ConnectionError("frame too large");
     const from = at + frameHeadBytes;
     if (bytes.length - from < length) return undefined;
     this.#at = from + length;
-    // No spread, here and in the header reader: V8 copies properties slowly, and every call passes here.
+    // Avoid object spread here and in the header reader: this is a hot path, and V8 spreads slowly.
     return { type, flag, stream, payload: bytes.subarray(from, this.#at) };
   }
 
-  #open(): boolean {
+  #readPreface(): boolean {
     const seen = this.#bytes.subarray(0, preface.length);
     if (!preface.subarray(0, seen.length).equals(seen))
-      throw new ConnectionError("no preface of HTTP/2");
+      throw new ConnectionError("invalid connection preface");
     if (seen.length < preface.length) return false;
     this.#at = preface.length;
-    this.#isOpened = true;
+    this.#hasPreface = true;
     return true;
   }
 }
 
 const priorityBytes = 5;
 
-/** The part of a header block in a frame, without padding and priority. Throws ConnectionError. */
+/**
+ * Returns a frame's header block fragment, without padding and priority. Throws ConnectionError.
+ */
 export function headerBlockPart(frame: Pick<Frame, "flag" | "payload">): Buffer {
   const payload = withoutPadding(frame);
   if ((frame.flag & flags.priority) === 0) return payload;
-  if (payload.length < priorityBytes) throw new ConnectionError("a priority that breaks off");
+  if (payload.length < priorityBytes) throw new ConnectionError("truncated priority field");
   return payload.subarray(priorityBytes);
 }
 
-/** A frame's payload without padding. Throws ConnectionError. */
+/** Returns a frame's payload without padding. Throws ConnectionError. */
 export function withoutPadding({ flag, payload }: Pick<Frame, "flag" | "payload">): Buffer {
   if ((flag & flags.padded) === 0) return payload;
   const padding = payload[0] ?? payload.length;
-  if (padding >= payload.length) throw new ConnectionError("more padding than bytes");
+  if (padding >= payload.length) throw new ConnectionError("padding exceeds the payload");
   return payload.subarray(1, payload.length - padding);
 }

@@ -13,23 +13,23 @@ const pong = (payload: Buffer) =>
 function openWriter() {
   const clock = createVirtualClock();
   const transport = new PassThrough();
-  const writer = new FrameWriter(transport, clock, { onSend() {}, onTaken() {} });
+  const writer = new FrameWriter(transport, clock, { onSend() {}, onWritten() {} });
   const stream = { id: 1, sendWindow: 100, send() {} };
   return { clock, transport, writer, stream };
 }
 
 test("the answer to a ping that measures goes after the next reply, in the same write", () => {
   const { transport, writer, stream } = openWriter();
-  writer.together(() => writer.pong(measuring));
+  writer.batch(() => writer.pong(measuring));
   assert.equal(transport.read(), null);
-  writer.together(() => writer.data(stream, Buffer.from("reply")));
+  writer.batch(() => writer.data(stream, Buffer.from("reply")));
   const reply = frameOf({ type: frameTypes.data, stream: 1 }, Buffer.from("reply"));
   assert.deepEqual(transport.read(), Buffer.concat([reply, pong(measuring)]));
 });
 
 test("the answer to a ping that measures waits no longer than 50 ms for a reply", async () => {
   const { clock, transport, writer } = openWriter();
-  writer.together(() => writer.pong(measuring));
+  writer.batch(() => writer.pong(measuring));
   await clock.advance(49);
   assert.equal(transport.read(), null);
   await clock.advance(1);
@@ -38,7 +38,7 @@ test("the answer to a ping that measures waits no longer than 50 ms for a reply"
 
 test("any other ping is answered without waiting for a reply", async () => {
   const { transport, writer } = openWriter();
-  writer.together(() => writer.pong(Buffer.alloc(8)));
+  writer.batch(() => writer.pong(Buffer.alloc(8)));
   await new Promise((resolve) => transport.once("readable", resolve));
   assert.deepEqual(transport.read(), pong(Buffer.alloc(8)));
 });

@@ -9,44 +9,47 @@ import {
   frameHeadBytes,
   frameOf,
   frameTypes,
-  putFrameHead,
   uint32,
+  writeFrameHead,
 } from "./frames.ts";
 import { encodeHeaders, encodeTableSize } from "./hpack-encoder.ts";
 
-/** A socket that is full gets no more than this, and one frame. */
-const socketBytes = 64 * 1024;
-/** Data from this size on is passed to the socket as it is, without a copy. */
-const copiedBytes = 4 * 1024;
+/** Streams stop sending once this much is queued on the socket. The last frame may exceed it. */
+const socketHighWaterMark = 64 * 1024;
+/** Payloads of at least this size are written to the socket without copying. */
+const zeroCopyMinBytes = 4 * 1024;
 
 /**
- * The payload of grpc-go's pings that measure the connection; all its others are zeros. It sends one whenever data
- * arrives and the previous one is answered. Mirrors: grpc-go bdpPing.
+ * The payload of the pings with which grpc-go estimates the bandwidth-delay product (BDP). It sends
+ * one whenever data arrives and the previous one has been acknowledged. Mirrors: grpc-go bdpPing.
  */
-const measuringPing = Buffer.from([2, 4, 16, 16, 9, 14, 7, 7]);
-/** How long the answer to such a ping waits for a reply to go with, which saves both sides a write and a read. */
-const measuringMs = 50;
+const bdpPing = Buffer.from([2, 4, 16, 16, 9, 14, 7, 7]);
+/**
+ * How long the ack of a BDP ping may wait to be batched with a response, which saves both sides a
+ * system call.
+ */
+const bdpAckDelayMs = 50;
 
-/** Observes a connection's writes. */
+/** Callbacks that report a connection's writes. */
 export interface FrameWriterListener {
-  /** A HEADERS or DATA frame is sent. */
+  /** Called when a HEADERS or DATA frame is sent. */
   onSend(): void;
-  /** The socket has accepted its data. */
-  onTaken(): void;
+  /** Called when the socket has completed a write. */
+  onWritten(): void;
 }
 
-/** A stream, as the writer sees it. */
+/** The part of a stream that the writer needs. */
 export interface SendingStream {
   readonly id: number;
-  /** What may still be sent; negative when the client has reduced its window. */
+  /** The remaining flow-control window. It is negative if the client has shrunk it. */
   sendWindow: number;
-  /** Sends pending data, as far as windows and socket allow. */
+  /** Sends as much pending data as flow control and the socket allow. */
   send(): void;
 }
 
 /**
- * Writes one connection's frames, those of one turn together, and knows how much the client and the socket accept: data
- * beyond that waits in its stream.
+ * Writes a connection's frames, batching those of the same tick. It tracks flow control and socket
+ * backpressure. Data that cannot be sent yet stays queued in its stream.
  */
 export class FrameWriter {
   readonly #transport: Duplex;
@@ -55,21 +58,23 @@ export class FrameWriter {
   #parts: Buffer[] = [];
   #bytes = 0;
   #isScheduled = false;
-  /** Answers to pings and the like wait for a reply to go with. */
+  /** Whether control frames are waiting to be batched with a response. */
   #isPostponed = false;
-  /** The answer to a ping that measures; it goes after the next reply. */
-  #measured: Buffer | undefined;
-  #measuringTimer: Timer | undefined;
-  /** Whether what is to be written includes a part of a reply. */
+  /** The pending ack of a BDP ping. It is sent after the next response. */
+  #bdpAck: Buffer | undefined;
+  #bdpAckTimer: Timer | undefined;
+  /** Whether the pending frames include part of a response. */
   #hasReply = false;
-  /** The caller is going to flush. */
-  #isHeld = false;
-  /** Streams whose own window is open, the one that has waited longest first. */
+  /** Whether a `batch` call is in progress, which flushes when it ends. */
+  #isBatching = false;
+  /**
+   * Streams that are blocked only by the connection window or the socket, longest-waiting first.
+   */
   readonly #waiting = new Set<SendingStream>();
   #tableBytes = defaultTableBytes;
-  /** Whether the next header block must announce the size of the header table. */
-  #isTableChange = false;
-  /** What may still be sent on the connection. */
+  /** Whether the next header block must start with a dynamic table size update. */
+  #needsTableSizeUpdate = false;
+  /** The connection's remaining flow-control window. */
   window = defaultWindowBytes;
   #isClosed = false;
 
@@ -79,102 +84,105 @@ export class FrameWriter {
     this.#listener = listener;
   }
 
-  /** The bytes that wait in the socket and before it. */
+  /** The number of bytes buffered here and in the socket. */
   get queuedBytes(): number {
     return this.#bytes + this.#transport.writableLength;
   }
 
-  /** How much a stream may send in its next frame. Like grpc-go's, none is larger, even if the client takes more. */
+  /**
+   * Returns how many bytes the stream may send in its next frame. Like grpc-go, it never exceeds
+   * the default frame size.
+   */
   roomFor({ sendWindow }: SendingStream): number {
     if (!this.#hasRoom) return 0;
     return Math.max(0, Math.min(sendWindow, this.window, defaultFrameBytes));
   }
 
-  /** Whether connection and socket accept more. */
+  /** Whether the connection window and the socket both have room. */
   get #hasRoom(): boolean {
-    return this.window > 0 && this.queuedBytes < socketBytes;
+    return this.window > 0 && this.queuedBytes < socketHighWaterMark;
   }
 
-  /** Calls `send` when connection and socket accept more. A stream whose own window is closed is not called. */
-  waits(stream: SendingStream): void {
+  /** Calls the stream's `send` once there is room, unless the stream's own window is exhausted. */
+  enqueue(stream: SendingStream): void {
     if (stream.sendWindow > 0) this.#waiting.add(stream);
   }
 
-  forget(stream: SendingStream): void {
+  removeStream(stream: SendingStream): void {
     this.#waiting.delete(stream);
   }
 
-  /** Lets waiting streams send, in turn, until there is no more room. */
+  /** Lets blocked streams send, round-robin, until there is no more room. */
   sendWaiting(): void {
     for (let left = this.#waiting.size; left > 0 && this.#hasRoom; left -= 1) {
-      const [longest] = this.#waiting;
-      if (longest === undefined) return;
-      this.#waiting.delete(longest);
-      longest.send();
+      const [oldest] = this.#waiting;
+      if (oldest === undefined) return;
+      this.#waiting.delete(oldest);
+      oldest.send();
     }
   }
 
   /**
-   * The client's header table has this size. We never refer to entries in it, but a client that reduces its table
-   * expects an acknowledgement (RFC 7541, section 4.2). Mirrors: Go hpack Encoder.SetMaxDynamicTableSizeLimit, which
-   * never increases it again.
+   * Applies the client's HPACK table size. We never use the dynamic table, but a client that
+   * shrinks it expects a size update (RFC 7541, section 4.2). Mirrors: Go hpack
+   * Encoder.SetMaxDynamicTableSizeLimit, which never grows the table again.
    */
   limitTable(bytes: number): void {
     if (bytes >= this.#tableBytes) return;
     this.#tableBytes = bytes;
-    this.#isTableChange = true;
+    this.#needsTableSizeUpdate = true;
   }
 
   headers(stream: number, headers: OutgoingHttpHeaders, isLast: boolean): void {
-    this.#noteReply();
-    const block = this.#blockOf(headers);
+    this.#markReply();
+    const block = this.#encodeBlock(headers);
     const end = isLast ? flags.endStream : 0;
     for (let at = 0; at === 0 || at < block.length; at += defaultFrameBytes) {
       const part = block.subarray(at, at + defaultFrameBytes);
-      const isWhole = at + part.length === block.length;
+      const isLastFragment = at + part.length === block.length;
       const type = at === 0 ? frameTypes.headers : frameTypes.continuation;
-      const flag = (at === 0 ? end : 0) | (isWhole ? flags.endHeaders : 0);
+      const flag = (at === 0 ? end : 0) | (isLastFragment ? flags.endHeaders : 0);
       this.write(frameOf({ type, flag, stream }, part));
     }
   }
 
-  /** A DATA frame, for which there is room. */
+  /** Writes a DATA frame. The caller must have checked `roomFor`. */
   data(stream: SendingStream, bytes: Buffer): void {
-    this.#noteReply();
-    this.#spend(stream, bytes.length);
+    this.#markReply();
+    this.#consumeWindow(stream, bytes.length);
     const head = { type: frameTypes.data, stream: stream.id };
-    if (bytes.length < copiedBytes) {
+    if (bytes.length < zeroCopyMinBytes) {
       this.write(frameOf(head, bytes));
       return;
     }
-    const begin = Buffer.allocUnsafe(frameHeadBytes);
-    putFrameHead(begin, 0, head, bytes.length);
-    this.write(begin);
+    const frameHeader = Buffer.allocUnsafe(frameHeadBytes);
+    writeFrameHead(frameHeader, 0, head, bytes.length);
+    this.write(frameHeader);
     this.write(bytes);
   }
 
-  /** Headers, data for which there is room, and trailers, in one write. */
+  /** Writes headers, data and trailers in one buffer. The caller must have checked `roomFor`. */
   answer(
     stream: SendingStream,
     head: OutgoingHttpHeaders,
     bytes: Buffer,
     trailers: OutgoingHttpHeaders,
   ): void {
-    const [headBlock, trailerBlock] = [this.#blockOf(head), encodeHeaders(trailers)];
+    const [headBlock, trailerBlock] = [this.#encodeBlock(head), encodeHeaders(trailers)];
     if (Math.max(headBlock.length, trailerBlock.length) > defaultFrameBytes) {
       this.headers(stream.id, head, false);
       this.data(stream, bytes);
       this.headers(stream.id, trailers, true);
       return;
     }
-    this.#noteReply();
-    this.#spend(stream, bytes.length);
+    this.#markReply();
+    this.#consumeWindow(stream, bytes.length);
     const { id } = stream;
     const length = headBlock.length + bytes.length + trailerBlock.length;
     const frames = Buffer.allocUnsafe(3 * frameHeadBytes + length);
     const { headers, data } = frameTypes;
     const headFlag = flags.endHeaders;
-    let at = putFrameHead(
+    let at = writeFrameHead(
       frames,
       0,
       { type: headers, flag: headFlag, stream: id },
@@ -182,11 +190,11 @@ export class FrameWriter {
     );
     frames.set(headBlock, at);
     at += headBlock.length;
-    at = putFrameHead(frames, at, { type: data, stream: id }, bytes.length);
+    at = writeFrameHead(frames, at, { type: data, stream: id }, bytes.length);
     frames.set(bytes, at);
     at += bytes.length;
     const lastFlag = headFlag | flags.endStream;
-    at = putFrameHead(
+    at = writeFrameHead(
       frames,
       at,
       { type: headers, flag: lastFlag, stream: id },
@@ -204,51 +212,52 @@ export class FrameWriter {
     this.write(frameOf({ type: frameTypes.windowUpdate, stream }, uint32(bytes)));
   }
 
-  /** Answers a ping. */
+  /** Acknowledges a ping. */
   pong(payload: Buffer): void {
     const frame = frameOf({ type: frameTypes.ping, flag: flags.ack, stream: 0 }, payload);
-    if (this.#measured !== undefined || !payload.equals(measuringPing)) {
+    if (this.#bdpAck !== undefined || !payload.equals(bdpPing)) {
       this.write(frame);
       return;
     }
-    this.#measured = frame;
-    this.#measuringTimer ??= this.#clock.setTimer(measuringMs, () => {
-      this.#measuringTimer = undefined;
+    this.#bdpAck = frame;
+    this.#bdpAckTimer ??= this.#clock.setTimer(bdpAckDelayMs, () => {
+      this.#bdpAckTimer = undefined;
       this.flush();
     });
   }
 
-  /** Nothing more is written. */
+  /** Stops all further writes. */
   close(): void {
     this.#isClosed = true;
-    this.#measuringTimer?.cancel();
+    this.#bdpAckTimer?.cancel();
   }
 
-  /** Writes frames, together with all others of this turn. */
+  /** Queues frames to be flushed at the end of this tick. */
   write(frames: Buffer): void {
     this.#parts.push(frames);
     this.#bytes += frames.length;
-    if (this.#isHeld || this.#isScheduled) return;
+    if (this.#isBatching || this.#isScheduled) return;
     this.#isScheduled = true;
     process.nextTick(this.#flushScheduled);
   }
 
   /**
-   * Runs some work and then writes everything that it sent at once. What is no reply, such as the answer to a ping,
-   * waits a moment for one to go with: gRPC's clients send a ping for almost every reply.
+   * Runs `work`, then flushes everything it wrote at once. If it wrote only control frames, they
+   * wait briefly for a response to share the write, because gRPC clients ping after almost every
+   * response.
    */
-  together(work: () => void): void {
-    this.#isHeld = true;
+  batch(work: () => void): void {
+    this.#isBatching = true;
     try {
       work();
     } finally {
-      this.#isHeld = false;
+      this.#isBatching = false;
       if (this.#hasReply) this.flush();
       else if (this.#parts.length > 0) this.#postpone();
     }
   }
 
-  /** Until the sockets were read once more. */
+  /** Flushes after the event loop has polled the sockets once more. */
   #postpone(): void {
     if (this.#isPostponed) return;
     this.#isPostponed = true;
@@ -266,9 +275,9 @@ export class FrameWriter {
   };
 
   flush(): void {
-    if (this.#measured !== undefined) {
-      this.#parts.push(this.#measured);
-      this.#measured = undefined;
+    if (this.#bdpAck !== undefined) {
+      this.#parts.push(this.#bdpAck);
+      this.#bdpAck = undefined;
     }
     if (this.#parts.length === 0) return;
     const parts = this.#parts.length === 1 ? this.#parts : joinSmall(this.#parts);
@@ -288,31 +297,34 @@ export class FrameWriter {
     transport.uncork();
   }
 
-  /** The socket has accepted a write. It emits no `drain` when it accepted all of it immediately. */
+  /**
+   * Resumes blocked streams after a write. `drain` cannot be used, because it does not fire after a
+   * write that the socket accepted at once.
+   */
   readonly #onWritten = (): void => {
     this.sendWaiting();
-    this.#listener.onTaken();
+    this.#listener.onWritten();
   };
 
-  #noteReply(): void {
+  #markReply(): void {
     this.#hasReply = true;
     this.#listener.onSend();
   }
 
-  #blockOf(headers: OutgoingHttpHeaders): Buffer {
+  #encodeBlock(headers: OutgoingHttpHeaders): Buffer {
     const block = encodeHeaders(headers);
-    if (!this.#isTableChange) return block;
-    this.#isTableChange = false;
+    if (!this.#needsTableSizeUpdate) return block;
+    this.#needsTableSizeUpdate = false;
     return Buffer.concat([encodeTableSize(this.#tableBytes), block]);
   }
 
-  #spend(stream: SendingStream, bytes: number): void {
+  #consumeWindow(stream: SendingStream, bytes: number): void {
     stream.sendWindow -= bytes;
     this.window -= bytes;
   }
 }
 
-/** Neighbours that are small become one: each piece has its cost in the socket. */
+/** Joins adjacent small buffers, because each socket write has a fixed cost. */
 function joinSmall(parts: readonly Buffer[]): Buffer[] {
   const joined: Buffer[] = [];
   let small: Buffer[] = [];
@@ -322,7 +334,7 @@ function joinSmall(parts: readonly Buffer[]): Buffer[] {
     small = [];
   };
   for (const part of parts) {
-    if (part.length < copiedBytes) small.push(part);
+    if (part.length < zeroCopyMinBytes) small.push(part);
     else {
       close();
       joined.push(part);

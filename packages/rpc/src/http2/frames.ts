@@ -15,7 +15,7 @@ export const frameTypes = {
 /** Frame flags; the meaning of a bit depends on the frame type. */
 export const flags = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 } as const;
 
-/** Why a stream or a connection ends (section 7). */
+/** Error codes for RST_STREAM and GOAWAY (section 7). */
 export const errorCodes = {
   noError: 0,
   protocol: 1,
@@ -27,7 +27,7 @@ export const errorCodes = {
   enhanceYourCalm: 11,
 } as const;
 
-/** Settings by number (section 6.5.2). */
+/** Setting identifiers (section 6.5.2). */
 export const settingIds = {
   headerTableSize: 1,
   maxConcurrentStreams: 3,
@@ -35,23 +35,26 @@ export const settingIds = {
   maxFrameSize: 5,
 } as const;
 
-/** The first bytes of every client. */
+/** The connection preface, which every client sends first. */
 export const preface = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
 /** The size of a frame header. */
 export const frameHeadBytes = 9;
-/** The default limit for a frame's payload; we never change ours. */
+/** The default maximum size of a frame payload. We never raise it. */
 export const defaultFrameBytes = 16_384;
 /** The initial flow-control window. */
 export const defaultWindowBytes = 65_535;
 /** The default size of the HPACK tables. */
 export const defaultTableBytes = 4096;
-/** The largest allowed window. */
-export const largestWindowBytes = 0x7fff_ffff;
+/** The maximum flow-control window. */
+export const maxWindowBytes = 0x7fff_ffff;
 
-/** The largest number of a stream. */
-export const largestStream = 0x7fff_ffff;
+/** The maximum stream ID. */
+export const maxStreamId = 0x7fff_ffff;
 
-/** Invalid HTTP/2, after which the connection is closed without a GOAWAY. Mirrors: grpc-go http2Server.HandleStreams. */
+/**
+ * A protocol violation that closes the connection without a GOAWAY. Mirrors: grpc-go
+ * http2Server.HandleStreams.
+ */
 export class ConnectionError extends Error {
   override readonly name = "ConnectionError";
 }
@@ -74,7 +77,7 @@ export function readFrameHead(bytes: Buffer, at: number) {
 }
 
 /** Writes a frame header at an offset and returns the offset of its payload. */
-export function putFrameHead(
+export function writeFrameHead(
   into: Buffer,
   at: number,
   { type, flag = 0, stream }: FrameHead,
@@ -92,14 +95,14 @@ export function putFrameHead(
   return at + frameHeadBytes;
 }
 
-/** A complete frame. */
+/** Builds a complete frame from its header and payload. */
 export function frameOf(head: FrameHead, payload: Uint8Array): Buffer {
   const frame = Buffer.allocUnsafe(frameHeadBytes + payload.length);
-  frame.set(payload, putFrameHead(frame, 0, head, payload.length));
+  frame.set(payload, writeFrameHead(frame, 0, head, payload.length));
   return frame;
 }
 
-/** A 32-bit number, as settings, windows and error codes are encoded. */
+/** Encodes a big-endian 32-bit integer, as used for settings, windows and error codes. */
 export function uint32(value: number): Buffer {
   const bytes = Buffer.allocUnsafe(4);
   bytes.writeUInt32BE(value >>> 0);

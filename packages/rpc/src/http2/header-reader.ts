@@ -3,25 +3,28 @@ import { type Frame, headerBlockPart } from "./frame-reader.ts";
 import { ConnectionError, errorCodes, flags, frameTypes } from "./frames.ts";
 import { type HeaderList, HpackDecoder, HpackError } from "./hpack-decoder.ts";
 
-/** The headers that open a stream, or end it. */
-export interface CallHead {
+/** A decoded header block. */
+export interface HeaderBlock {
   readonly stream: number;
-  /** Whether the client sends nothing more. */
+  /** Whether the END_STREAM flag was set. */
   readonly isLast: boolean;
-  /** For a repeated name, the first value. */
+  /** Headers by name. A repeated header keeps its first value. */
   readonly headers: IncomingHttpHeaders;
   /** Alternating names and values. */
   readonly raw: readonly string[];
   /** The error code for resetting the stream, if the headers are invalid. */
-  readonly problem: number | undefined;
+  readonly errorCode: number | undefined;
 }
 
-type Understood = Pick<CallHead, "headers" | "raw" | "problem">;
+type ParsedHeaders = Pick<HeaderBlock, "headers" | "raw" | "errorCode">;
 
 const nameCharacters = /^[!#$%&'*+\-.^_`|~0-9a-z]+$/;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
-const wrongInValue = /[\x00-\x08\x0a-\x1f\x7f]/;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: this pattern detects control characters.
+const invalidValueCharacter = /[\x00-\x08\x0a-\x1f\x7f]/;
 const pseudoHeaders: ReadonlySet<string> = new Set([":method", ":path", ":scheme", ":authority"]);
+
+/** Limits the frames per header block, because even an empty fragment takes memory. */
+const maxFragments = 65_536;
 
 const flagNames: Readonly<Record<number, string>> = {
   [flags.endStream]: "END_STREAM",
@@ -30,29 +33,35 @@ const flagNames: Readonly<Record<number, string>> = {
   [flags.priority]: "PRIORITY",
 };
 
-/** Assembles header blocks and decodes them. Mirrors: Go x/net/http2 Framer.readMetaFrame, grpc-go operateHeaders. */
+/**
+ * Reassembles and decodes header blocks. Mirrors: Go x/net/http2 Framer.readMetaFrame, grpc-go
+ * operateHeaders.
+ */
 export class HeaderReader {
   readonly #decoder: HpackDecoder;
   readonly #maxBlockBytes: number;
   #open: { readonly stream: number; readonly isLast: boolean } | undefined;
-  #parts: Buffer[] = [];
-  #partBytes = 0;
+  #fragments: Buffer[] = [];
+  #fragmentBytes = 0;
   #lastFlag = 0;
   #lastBytes = 0;
-  /** The results for header lists that may be repeated. */
-  readonly #understood = new WeakMap<HeaderList, Understood>();
+  /** Caches validation results, because the decoder returns the same list for a repeated block. */
+  readonly #cache = new WeakMap<HeaderList, ParsedHeaders>();
 
   constructor(maxHeaderBytes: number) {
     this.#decoder = new HpackDecoder({ maxListBytes: maxHeaderBytes });
     this.#maxBlockBytes = maxHeaderBytes;
   }
 
-  /** Whether only a CONTINUATION frame may follow. */
-  get isInside(): boolean {
+  /** Whether a header block is incomplete, so that only a CONTINUATION frame may follow. */
+  get expectsContinuation(): boolean {
     return this.#open !== undefined;
   }
 
-  /** The last HEADERS frame, which was of this stream. Mirrors: Go x/net/http2 FrameHeader.String. */
+  /**
+   * Describes the last HEADERS frame, which belonged to `stream`. Mirrors: Go x/net/http2
+   * FrameHeader.String.
+   */
   describeLast(stream: number): string {
     const names = Array.from({ length: 8 }, (_, bit) => 1 << bit)
       .filter((flag) => (this.#lastFlag & flag) !== 0)
@@ -61,8 +70,11 @@ export class HeaderReader {
     return `[FrameHeader HEADERS${flagText} stream=${stream} len=${this.#lastBytes}]`;
   }
 
-  /** Accepts a HEADERS or CONTINUATION frame; returns the headers when they are complete. Throws ConnectionError. */
-  take(frame: Frame): CallHead | undefined {
+  /**
+   * Adds a HEADERS or CONTINUATION frame, and returns the headers once they are complete. Throws
+   * ConnectionError.
+   */
+  push(frame: Frame): HeaderBlock | undefined {
     const { stream, flag } = frame;
     if (frame.type === frameTypes.headers) {
       this.#open = { stream, isLast: (flag & flags.endStream) !== 0 };
@@ -70,37 +82,38 @@ export class HeaderReader {
       this.#lastBytes = frame.payload.length;
       this.#add(headerBlockPart(frame));
     } else {
-      if (this.#open?.stream !== stream) throw new ConnectionError("a continuation of nothing");
+      if (this.#open?.stream !== stream) throw new ConnectionError("unexpected CONTINUATION frame");
       this.#add(frame.payload);
     }
     if ((flag & flags.endHeaders) === 0) return undefined;
     const block =
-      this.#parts.length === 1 ? (this.#parts[0] as Buffer) : Buffer.concat(this.#parts);
+      this.#fragments.length === 1
+        ? (this.#fragments[0] as Buffer)
+        : Buffer.concat(this.#fragments);
     const { isLast } = this.#open;
     this.#open = undefined;
-    this.#parts = [];
-    this.#partBytes = 0;
-    const { headers, raw, problem } = this.#read(block);
-    return { stream, isLast, headers, raw, problem };
+    this.#fragments = [];
+    this.#fragmentBytes = 0;
+    const { headers, raw, errorCode } = this.#read(block);
+    return { stream, isLast, headers, raw, errorCode };
   }
 
-  #add(part: Buffer): void {
-    this.#parts.push(part);
-    // A part may be empty, and there may be many of those.
-    this.#partBytes += part.length + 1;
-    if (this.#partBytes > this.#maxBlockBytes) {
-      throw new ConnectionError("headers without an end");
+  #add(fragment: Buffer): void {
+    this.#fragments.push(fragment);
+    this.#fragmentBytes += Math.max(1, fragment.length);
+    if (this.#fragmentBytes > this.#maxBlockBytes || this.#fragments.length > maxFragments) {
+      throw new ConnectionError("header block too large");
     }
   }
 
-  #read(block: Buffer): Understood {
+  #read(block: Buffer): ParsedHeaders {
     const list = this.#decode(block);
-    let understood = this.#understood.get(list);
-    if (understood === undefined) {
-      understood = understand(list);
-      this.#understood.set(list, understood);
+    let parsed = this.#cache.get(list);
+    if (parsed === undefined) {
+      parsed = parseHeaders(list);
+      this.#cache.set(list, parsed);
     }
-    return understood;
+    return parsed;
   }
 
   #decode(block: Buffer): HeaderList {
@@ -113,19 +126,19 @@ export class HeaderReader {
   }
 }
 
-function understand({ raw, isTruncated }: HeaderList): Understood {
+function parseHeaders({ raw, isTruncated }: HeaderList): ParsedHeaders {
   const headers: Record<string, string> = {};
-  let problem: number | undefined = isTruncated ? errorCodes.frameSize : undefined;
+  let errorCode: number | undefined = isTruncated ? errorCodes.frameSize : undefined;
   let hasRegular = false;
   for (let at = 0; at < raw.length; at += 2) {
     const [name, value] = [raw[at] as string, raw[at + 1] as string];
     const isPseudo = name.startsWith(":");
-    const isWrong = isPseudo
+    const isInvalid = isPseudo
       ? hasRegular || !pseudoHeaders.has(name) || Object.hasOwn(headers, name)
       : !nameCharacters.test(name) || name === "connection";
-    if (isWrong || wrongInValue.test(value)) problem ??= errorCodes.protocol;
+    if (isInvalid || invalidValueCharacter.test(value)) errorCode ??= errorCodes.protocol;
     hasRegular ||= !isPseudo;
     if (!Object.hasOwn(headers, name)) headers[name] = value;
   }
-  return { headers, raw, problem };
+  return { headers, raw, errorCode };
 }

@@ -2,73 +2,79 @@ import { defaultTableBytes } from "./frames.ts";
 import { decodeHuffman } from "./huffman.ts";
 import { staticTable } from "./static-table.ts";
 
-/** An invalid header block: the connection can no longer be used. */
+/** An invalid header block. The connection cannot be used afterwards. */
 export class HpackError extends Error {
   override readonly name = "HpackError";
 }
 
-/** The headers of a block as sent: alternating names and values. */
+/** A decoded header block, as alternating names and values. */
 export interface HeaderList {
   readonly raw: readonly string[];
-  /** Whether there were more than the limit allows; the rest is left out. */
+  /** Whether headers were dropped because the list exceeded the size limit. */
   readonly isTruncated: boolean;
 }
 
 type Entry = readonly [name: string, value: string];
 
-/** What RFC 7541 adds for each header. */
+/** The per-header overhead that RFC 7541 counts towards size limits. */
 const entryOverheadBytes = 32;
 
-/** Limits of a decoder. */
+/** Size limits for `HpackDecoder`. */
 export interface HpackBounds {
-  /** The most bytes of the headers of one block, plus 32 for each; the rest is left out. No text may be longer. */
+  /**
+   * The maximum size of a header list, counting 32 extra bytes per header. Further headers are
+   * dropped. A single string above this size is an error.
+   */
   readonly maxListBytes: number;
   /**
-   * The largest table that a block may request. Default 4096, for the endpoint of a connection; an observer does not
-   * know what the two sides agreed on.
+   * The largest dynamic table that a block may request. Default: 4096. Raise it when observing
+   * someone else's connection, whose negotiated size is unknown.
    */
   readonly maxTableBytes?: number;
 }
-/** How many blocks are cached; a client repeats only a few. */
-const maxKnownBlocks = 32;
-/** Longer blocks are rarely repeated. */
-const maxKnownBytes = 512;
+/** The number of blocks to cache. Clients only repeat a few. */
+const maxCachedBlocks = 32;
+/** The size of the largest block to cache. Longer blocks are rarely repeated. */
+const maxCachedBlockBytes = 512;
 
-/** Decodes the header blocks of one connection, in their order. Mirrors: Go x/net/http2/hpack. */
+/**
+ * Decodes one connection's header blocks, which must be passed in order. Mirrors: Go
+ * x/net/http2/hpack.
+ */
 export class HpackDecoder {
   readonly #maxListBytes: number;
-  readonly #largestTableBytes: number;
-  /** The newest last. */
+  readonly #tableSizeLimit: number;
+  /** The dynamic table, newest entry last. */
   #table: Entry[] = [];
   #tableBytes = 0;
   #maxTableBytes = defaultTableBytes;
-  /** Blocks decoded since the last change of the table that do not change it: their bytes determine the result. */
-  readonly #known = new Map<string, HeaderList>();
+  /** Caches blocks that do not modify the dynamic table. Cleared whenever the table changes. */
+  readonly #cache = new Map<string, HeaderList>();
   #block: Buffer = Buffer.alloc(0);
   #at = 0;
 
   constructor({ maxListBytes, maxTableBytes = defaultTableBytes }: HpackBounds) {
     this.#maxListBytes = maxListBytes;
-    this.#largestTableBytes = maxTableBytes;
+    this.#tableSizeLimit = maxTableBytes;
   }
 
-  /** Throws HpackError. */
+  /** Decodes a header block. Throws HpackError. */
   decode(block: Buffer): HeaderList {
-    const key = block.length <= maxKnownBytes ? block.toString("latin1") : undefined;
-    const known = key === undefined ? undefined : this.#known.get(key);
-    if (known !== undefined) return known;
+    const key = block.length <= maxCachedBlockBytes ? block.toString("latin1") : undefined;
+    const cached = key === undefined ? undefined : this.#cache.get(key);
+    if (cached !== undefined) return cached;
     this.#block = block;
     this.#at = 0;
     const raw: string[] = [];
     let isTruncated = false;
     let bytes = 0;
-    let changes = false;
+    let modifiesTable = false;
     while (this.#at < block.length) {
       const first = block[this.#at] as number;
       if ((first & 0xe0) === 0x20) {
-        if (raw.length > 0) throw new HpackError("a table size that does not come first");
+        if (raw.length > 0) throw new HpackError("table size update after a header field");
         this.#resize(this.#integer(5));
-        changes = true;
+        modifiesTable = true;
         continue;
       }
       const isIndexed = (first & 0x80) !== 0;
@@ -76,15 +82,15 @@ export class HpackDecoder {
       const entry = isIndexed ? this.#entryAt(this.#integer(7)) : this.#literal(isAdded ? 6 : 4);
       if (isAdded) {
         this.#add(entry);
-        changes = true;
+        modifiesTable = true;
       }
       bytes += entry[0].length + entry[1].length + entryOverheadBytes;
       if (bytes > this.#maxListBytes) isTruncated = true;
       else raw.push(entry[0], entry[1]);
     }
     const list = { raw, isTruncated };
-    if (changes) this.#known.clear();
-    else if (key !== undefined && this.#known.size < maxKnownBlocks) this.#known.set(key, list);
+    if (modifiesTable) this.#cache.clear();
+    else if (key !== undefined && this.#cache.size < maxCachedBlocks) this.#cache.set(key, list);
     return list;
   }
 
@@ -99,7 +105,7 @@ export class HpackDecoder {
       index <= staticTable.length
         ? staticTable[index - 1]
         : this.#table[this.#table.length - (index - staticTable.length)];
-    if (entry === undefined) throw new HpackError(`there is no header ${index}`);
+    if (entry === undefined) throw new HpackError(`invalid header index ${index}`);
     return entry;
   }
 
@@ -111,22 +117,22 @@ export class HpackDecoder {
   }
 
   #resize(bytes: number): void {
-    if (bytes > this.#largestTableBytes) throw new HpackError("a table that is too large");
+    if (bytes > this.#tableSizeLimit) throw new HpackError("table size too large");
     this.#maxTableBytes = bytes;
     this.#evict();
   }
 
   #evict(): void {
-    let gone = 0;
+    let evicted = 0;
     while (this.#tableBytes > this.#maxTableBytes) {
-      const [name, value] = this.#table[gone] as Entry;
+      const [name, value] = this.#table[evicted] as Entry;
       this.#tableBytes -= name.length + value.length + entryOverheadBytes;
-      gone += 1;
+      evicted += 1;
     }
-    if (gone > 0) this.#table = this.#table.slice(gone);
+    if (evicted > 0) this.#table = this.#table.slice(evicted);
   }
 
-  /** An integer with a prefix of this many bits (section 5.1). */
+  /** Reads an integer with an N-bit prefix (section 5.1). */
   #integer(prefixBits: number): number {
     const mask = 2 ** prefixBits - 1;
     let value = this.#byte() & mask;
@@ -134,9 +140,9 @@ export class HpackDecoder {
     for (let factor = 1; ; factor *= 0x80) {
       const byte = this.#byte();
       value += (byte & 0x7f) * factor;
-      if (value > 0xffff_ffff) throw new HpackError("an integer that is too large");
+      if (value > 0xffff_ffff) throw new HpackError("integer too large");
       if (byte < 0x80) return value;
-      if (factor > 0xffff_ffff) throw new HpackError("an integer that is too long");
+      if (factor > 0xffff_ffff) throw new HpackError("integer encoding too long");
     }
   }
 
@@ -145,18 +151,18 @@ export class HpackDecoder {
     const length = this.#integer(7);
     const from = this.#at;
     this.#at += length;
-    if (this.#at > this.#block.length) throw new HpackError("a text that breaks off");
+    if (this.#at > this.#block.length) throw new HpackError("truncated string");
     const text = isHuffman
       ? decodeHuffman(this.#block.subarray(from, this.#at))
       : this.#block.toString("latin1", from, this.#at);
-    if (text === undefined) throw new HpackError("a text in no Huffman code");
-    if (text.length > this.#maxListBytes) throw new HpackError("a text that is too long");
+    if (text === undefined) throw new HpackError("invalid Huffman encoding");
+    if (text.length > this.#maxListBytes) throw new HpackError("string too long");
     return text;
   }
 
   #byte(): number {
     const byte = this.#block[this.#at++];
-    if (byte === undefined) throw new HpackError("a block that breaks off");
+    if (byte === undefined) throw new HpackError("truncated header block");
     return byte;
   }
 }

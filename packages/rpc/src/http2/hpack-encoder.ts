@@ -2,23 +2,23 @@ import type { OutgoingHttpHeaders } from "node:http2";
 import { staticTable } from "./static-table.ts";
 
 /**
- * A header block for any connection: it neither uses nor changes the peer's table. Most responses use one of a few
- * header objects, so the result is cached for as long as the object exists; it must not change.
+ * Encodes headers without the dynamic table, so that the block is valid on any connection. Results
+ * are cached by object identity, so `headers` must not be modified afterwards.
  */
 export function encodeHeaders(headers: OutgoingHttpHeaders): Buffer {
-  const known = blocks.get(headers);
-  if (known !== undefined) return known;
+  const cached = blocks.get(headers);
+  if (cached !== undefined) return cached;
   const parts: Buffer[] = [];
   for (const [name, value] of Object.entries(headers)) {
     const values = Array.isArray(value) ? value : [value];
-    for (const one of values) if (one !== undefined) parts.push(encodeField(name, String(one)));
+    for (const item of values) if (item !== undefined) parts.push(encodeField(name, String(item)));
   }
   const block = Buffer.concat(parts);
   blocks.set(headers, block);
   return block;
 }
 
-/** The start of a header block that announces a smaller table (section 6.3). */
+/** Encodes a dynamic table size update (section 6.3). */
 export function encodeTableSize(bytes: number): Buffer {
   const size = integer(bytes, 5);
   size[0] = 0x20 | (size[0] as number);
@@ -26,7 +26,7 @@ export function encodeTableSize(bytes: number): Buffer {
 }
 
 const blocks = new WeakMap<OutgoingHttpHeaders, Buffer>();
-/** Indexes of names, and of complete headers. */
+/** Static table indexes, by name and by name plus value. */
 const nameIndexes = new Map<string, number>();
 const fieldIndexes = new Map<string, number>();
 for (const [at, [name, value]] of staticTable.entries()) {
@@ -46,7 +46,7 @@ function text(value: string): Buffer {
   return Buffer.concat([integer(value.length, 7), Buffer.from(value, "latin1")]);
 }
 
-/** An integer after a prefix of this many bits, the bits before it 0. */
+/** Encodes an integer with an N-bit prefix, leaving the higher bits of the first byte 0. */
 function integer(value: number, prefixBits: number): Buffer {
   const mask = 2 ** prefixBits - 1;
   if (value < mask) return Buffer.from([value]);

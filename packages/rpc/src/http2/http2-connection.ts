@@ -2,7 +2,6 @@ import type { IncomingHttpHeaders } from "node:http2";
 import type { Duplex } from "node:stream";
 import type { Clock, Timer } from "@leaderlab/clock";
 import { type Frame, FrameReader, withoutPadding } from "./frame-reader.ts";
-import { checkShape } from "./frame-shape.ts";
 import { FrameWriter } from "./frame-writer.ts";
 import {
   ConnectionError,
@@ -11,53 +10,57 @@ import {
   flags,
   frameOf,
   frameTypes,
-  largestStream,
-  largestWindowBytes,
+  maxStreamId,
+  maxWindowBytes,
   settingIds,
   uint32,
 } from "./frames.ts";
-import { greetingOf } from "./greeting.ts";
 import { HeaderReader } from "./header-reader.ts";
 import { Http2Stream, type ReceiveWindow, type StreamHost } from "./http2-stream.ts";
+import { buildServerPreface } from "./server-preface.ts";
+import { validateFrame } from "./validate-frame.ts";
 
-/** Limits and callbacks of a connection. */
+/** Options for `Http2Connection`. */
 export interface Http2ConnectionOptions {
-  /** How much a client may send per call, and in total, before it has to wait. */
+  /** The flow-control window of each stream and of the connection. */
   readonly windowBytes: number;
-  /** The largest headers of a call, including HTTP/2's overhead. */
+  /** The maximum size of a header list, including HPACK's per-header overhead. */
   readonly maxHeaderBytes: number;
   /** Default: no limit. */
   readonly maxConcurrentStreams?: number;
   readonly clock: Pick<Clock, "setTimer">;
-  /** A call begins. */
+  /** Called when the client opens a stream. */
   readonly onCall: (
     stream: Http2Stream,
     headers: IncomingHttpHeaders,
     rawHeaders: readonly string[],
   ) => void;
   readonly onPing: () => void;
-  /** A HEADERS or DATA frame is sent. */
+  /** Called when a HEADERS or DATA frame is sent. */
   readonly onSend: () => void;
   readonly onClose: () => void;
 }
 
-/** A client that sends nothing for this long after connecting is cut. Mirrors: grpc-go's ConnectionTimeout. */
-const handshakeMs = 120_000;
+/** How long a new client may take to send its SETTINGS. Mirrors: grpc-go ConnectionTimeout. */
+const handshakeTimeoutMs = 120_000;
 /**
- * How long a client may take to close a connection after the reason why it ends. Mirrors: grpc-go NewServerTransport,
- * which so avoids that unread data resets the connection before the client has read the reason.
+ * How long to keep a connection open after a GOAWAY with an error. Closing it with unread data
+ * would send a TCP reset before the client has read the error. Mirrors: grpc-go NewServerTransport.
  */
-const partingMs = 1000;
-/** Why clients are asked to leave. Mirrors: grpc-go Server.GracefulStop. */
-const leaveText = "graceful_stop";
-/** Its answer shows that the client has read the GOAWAY before it. Mirrors: grpc-go goAwayPing. */
-const leavePing = Buffer.from([1, 6, 1, 8, 0, 3, 3, 9]);
-/** When a client leaves this much unread, nothing is read from it either. */
-const unreadBytes = 256 * 1024;
+const lingerMs = 1000;
+/** The debug data in the GOAWAY of a graceful shutdown. Mirrors: grpc-go Server.GracefulStop. */
+const gracefulStopText = "graceful_stop";
+/**
+ * The ping sent after that GOAWAY. Its ack proves that the client has read the GOAWAY. Mirrors:
+ * grpc-go goAwayPing.
+ */
+const goAwayPing = Buffer.from([1, 6, 1, 8, 0, 3, 3, 9]);
+/** Reading from a client pauses while more than this much output is queued for it. */
+const maxQueuedBytes = 256 * 1024;
 
 /**
- * The server side of one HTTP/2 connection without TLS, as far as gRPC needs it: no push, no priorities. It is as
- * lenient as grpc-go's server: an `:authority` may be anything.
+ * The server side of a plaintext HTTP/2 connection. It implements what gRPC needs, so no server
+ * push or priorities. Like grpc-go, it accepts any `:authority`.
  */
 export class Http2Connection implements StreamHost {
   readonly writer: FrameWriter;
@@ -67,19 +70,21 @@ export class Http2Connection implements StreamHost {
   readonly #headers: HeaderReader;
   readonly #streams = new Map<number, Http2Stream>();
   #lastStream = 0;
-  /** The stream of the frames that are being read; 0 for none yet, undefined for several. */
+  /**
+   * The stream that all frames in the current read belong to: 0 if none yet, undefined if several.
+   */
   #onlyStream: number | undefined = 0;
   /** The initial window of new streams. */
   #initialWindow = defaultWindowBytes;
-  readonly #window: ReceiveWindow = { held: 0, taken: 0 };
-  #isShaken = false;
-  /** The client was asked to leave. */
-  #isAskedToLeave = false;
-  /** New calls are ignored. */
+  readonly #window: ReceiveWindow = { inFlight: 0, consumed: 0 };
+  #hasSettings = false;
+  /** Whether the first GOAWAY of a graceful shutdown has been sent. */
+  #goAwaySent = false;
+  /** Whether new calls are ignored. */
   #isDraining = false;
-  /** Set when the client was told the reason: nothing more is sent. */
-  #parting: Timer | undefined;
-  #isGone = false;
+  /** Set after a GOAWAY with an error, when nothing more is sent. */
+  #lingerTimer: Timer | undefined;
+  #isClosed = false;
 
   constructor(transport: Duplex, options: Http2ConnectionOptions) {
     this.#transport = transport;
@@ -87,14 +92,14 @@ export class Http2Connection implements StreamHost {
     this.#headers = new HeaderReader(options.maxHeaderBytes);
     this.writer = new FrameWriter(transport, options.clock, {
       onSend: options.onSend,
-      onTaken: () => this.#readOn(),
+      onWritten: () => this.#resumeReading(),
     });
-    this.writer.write(greetingOf(options));
-    const timer = options.clock.setTimer(handshakeMs, () => {
-      if (!this.#isShaken) this.destroy();
+    this.writer.write(buildServerPreface(options));
+    const timer = options.clock.setTimer(handshakeTimeoutMs, () => {
+      if (!this.#hasSettings) this.destroy();
     });
-    transport.on("data", (bytes: Buffer) => this.writer.together(() => this.#take(bytes)));
-    // As in grpc-go, a client that has finished sending counts as gone.
+    transport.on("data", (bytes: Buffer) => this.writer.batch(() => this.#onData(bytes)));
+    // Like grpc-go, treat a half-closed connection as disconnected.
     transport.on("end", () => this.destroy());
     transport.on("error", () => this.destroy());
     transport.on("close", () => {
@@ -111,71 +116,75 @@ export class Http2Connection implements StreamHost {
     return this.#streams.size;
   }
 
-  /** Checks whether the client is alive. */
+  /** Sends a keepalive ping. */
   ping(): void {
     this.writer.write(frameOf({ type: frameTypes.ping, stream: 0 }, Buffer.alloc(8)));
   }
 
   /**
-   * Asks the client to make no further calls, and closes when the open ones have finished. Calls that it made before it
-   * knew are answered, too. Mirrors: grpc-go http2Server.Drain.
+   * Starts a graceful shutdown: sends GOAWAY, and closes once the open calls have finished. Calls
+   * that the client started before it saw the GOAWAY are still served. Mirrors: grpc-go
+   * http2Server.Drain.
    */
   drain(): void {
-    if (this.#isGone) return;
-    if (this.#parting !== undefined) {
+    if (this.#isClosed) return;
+    if (this.#lingerTimer !== undefined) {
       this.destroy();
       return;
     }
-    this.#isAskedToLeave = true;
-    this.#sendGoaway(errorCodes.noError, leaveText, largestStream);
-    this.writer.write(frameOf({ type: frameTypes.ping, stream: 0 }, leavePing));
+    this.#goAwaySent = true;
+    this.#sendGoaway(errorCodes.noError, gracefulStopText, maxStreamId);
+    this.writer.write(frameOf({ type: frameTypes.ping, stream: 0 }, goAwayPing));
     this.writer.flush();
   }
 
-  /** The client knows that it should leave: what it sends from now on is ignored. */
+  /** Sends the final GOAWAY once the client has seen the first. Later calls are ignored. */
   #endDrain(): void {
     if (this.#isDraining) return;
     this.#isDraining = true;
-    this.#sendGoaway(errorCodes.noError, leaveText);
+    this.#sendGoaway(errorCodes.noError, gracefulStopText);
     this.#endIfIdle();
   }
 
-  /** Sends the client the reason, and nothing more. The connection ends when the client closes it, or after a second. */
+  /**
+   * Sends a GOAWAY with an error and stops writing. The connection closes when the client closes
+   * it, or after `lingerMs`.
+   */
   closeWithError(code: number, text: string): void {
-    if (this.#isGone || this.#parting !== undefined) return;
+    if (this.#isClosed || this.#lingerTimer !== undefined) return;
     this.#isDraining = true;
     this.#sendGoaway(code, text);
     this.writer.flush();
     this.writer.close();
-    this.#parting = this.#options.clock.setTimer(partingMs, () => this.destroy());
+    this.#lingerTimer = this.#options.clock.setTimer(lingerMs, () => this.destroy());
   }
 
   destroy(): void {
     this.#transport.destroy();
-    this.#letGo();
+    this.#cleanUp();
   }
 
   consumed(stream: Http2Stream, bytes: number): void {
     const half = this.#options.windowBytes / 2;
-    this.#window.taken += bytes;
-    stream.window.taken += bytes;
-    if (this.#window.taken >= half) this.writer.windowUpdate(0, giveBack(this.#window));
-    if (stream.window.taken < half || stream.hasClientEnded || stream.isGone) return;
-    this.writer.windowUpdate(stream.id, giveBack(stream.window));
+    this.#window.consumed += bytes;
+    stream.window.consumed += bytes;
+    if (this.#window.consumed >= half) this.writer.windowUpdate(0, releaseWindow(this.#window));
+    if (stream.window.consumed < half || stream.hasClientEnded || stream.isClosed) return;
+    this.writer.windowUpdate(stream.id, releaseWindow(stream.window));
   }
 
-  forget(stream: Http2Stream): void {
+  removeStream(stream: Http2Stream): void {
     this.#streams.delete(stream.id);
-    this.writer.forget(stream);
+    this.writer.removeStream(stream);
     this.#endIfIdle();
   }
 
-  #take(bytes: Buffer): void {
+  #onData(bytes: Buffer): void {
     try {
       this.#frames.push(bytes);
       this.#onlyStream = 0;
       for (let frame = this.#frames.next(); frame !== undefined; frame = this.#frames.next()) {
-        if (this.#isGone) return;
+        if (this.#isClosed) return;
         this.#receive(frame);
       }
     } catch (error) {
@@ -183,24 +192,24 @@ export class Http2Connection implements StreamHost {
       this.writer.flush();
       this.destroy();
     }
-    if (this.writer.queuedBytes > unreadBytes) this.#transport.pause();
+    if (this.writer.queuedBytes > maxQueuedBytes) this.#transport.pause();
   }
 
-  #readOn(): void {
-    if (this.#transport.isPaused() && this.writer.queuedBytes <= unreadBytes) {
+  #resumeReading(): void {
+    if (this.#transport.isPaused() && this.writer.queuedBytes <= maxQueuedBytes) {
       this.#transport.resume();
     }
   }
 
   #receive(frame: Frame): void {
     const { type } = frame;
-    if (!this.#isShaken && type !== frameTypes.settings) {
-      throw new ConnectionError("settings must come first");
+    if (!this.#hasSettings && type !== frameTypes.settings) {
+      throw new ConnectionError("the first frame must be SETTINGS");
     }
-    if (this.#headers.isInside && type !== frameTypes.continuation) {
-      throw new ConnectionError("headers that break off");
+    if (this.#headers.expectsContinuation && type !== frameTypes.continuation) {
+      throw new ConnectionError("expected a CONTINUATION frame");
     }
-    checkShape(frame);
+    validateFrame(frame);
     if (frame.stream !== 0 && frame.stream !== this.#onlyStream) {
       this.#onlyStream = this.#onlyStream === 0 ? frame.stream : undefined;
     }
@@ -231,19 +240,19 @@ export class Http2Connection implements StreamHost {
   #receiveData(frame: Frame): void {
     const { stream: id, payload } = frame;
     const size = payload.length;
-    this.#window.held += size;
-    if (this.#window.held > this.#options.windowBytes) {
-      throw new ConnectionError("more than the window lets through");
+    this.#window.inFlight += size;
+    if (this.#window.inFlight > this.#options.windowBytes) {
+      throw new ConnectionError("flow-control window exceeded");
     }
     const bytes = withoutPadding(frame);
     const stream = this.#streams.get(id);
     const code =
       stream === undefined || stream.hasClientEnded
         ? errorCodes.streamClosed
-        : stream.window.held + size > this.#options.windowBytes && errorCodes.flowControl;
+        : stream.window.inFlight + size > this.#options.windowBytes && errorCodes.flowControl;
     if (stream === undefined || code !== false) {
-      this.#window.taken += size;
-      if (size > 0) this.writer.windowUpdate(0, giveBack(this.#window));
+      this.#window.consumed += size;
+      if (size > 0) this.writer.windowUpdate(0, releaseWindow(this.#window));
       stream?.reset(code || errorCodes.noError);
       return;
     }
@@ -251,14 +260,14 @@ export class Http2Connection implements StreamHost {
   }
 
   #receiveHeaders(frame: Frame): void {
-    const call = this.#headers.take(frame);
+    const call = this.#headers.push(frame);
     if (call === undefined) return;
     const { stream: id, isLast } = call;
-    if (call.problem !== undefined) {
-      this.#reset(id, call.problem);
+    if (call.errorCode !== undefined) {
+      this.#reset(id, call.errorCode);
       return;
     }
-    // Trailers are illegal, too: grpc-go knows none of a client's.
+    // This also rejects client trailers, which grpc-go does not support.
     if (id % 2 !== 1 || id <= this.#lastStream) {
       const frameText = this.#headers.describeLast(id);
       const reason = `received an illegal stream id: ${id}. headers frame: ${frameText}`;
@@ -285,10 +294,10 @@ export class Http2Connection implements StreamHost {
   }
 
   #receiveSettings({ flag, payload }: Frame): void {
-    this.#isShaken = true;
+    this.#hasSettings = true;
     const isAck = (flag & flags.ack) !== 0;
     if (isAck ? payload.length > 0 : payload.length % 6 !== 0) {
-      throw new ConnectionError("settings of a wrong size");
+      throw new ConnectionError("invalid SETTINGS length");
     }
     if (isAck) return;
     for (let at = 0; at < payload.length; at += 6) {
@@ -303,14 +312,14 @@ export class Http2Connection implements StreamHost {
   #set(id: number, value: number): void {
     if (id === settingIds.headerTableSize) this.writer.limitTable(value);
     if (id !== settingIds.initialWindowSize) return;
-    if (value > largestWindowBytes) throw new ConnectionError("a window that is too large");
+    if (value > maxWindowBytes) throw new ConnectionError("initial window size too large");
     for (const stream of this.#streams.values()) stream.sendWindow += value - this.#initialWindow;
     this.#initialWindow = value;
   }
 
   #receivePing({ flag, payload }: Frame): void {
     if ((flag & flags.ack) !== 0) {
-      if (this.#isAskedToLeave && payload.equals(leavePing)) this.#endDrain();
+      if (this.#goAwaySent && payload.equals(goAwayPing)) this.#endDrain();
       return;
     }
     this.writer.pong(payload);
@@ -318,9 +327,9 @@ export class Http2Connection implements StreamHost {
   }
 
   #receiveWindow({ stream: id, payload }: Frame): void {
-    const bytes = payload.readUInt32BE(0) & largestWindowBytes;
+    const bytes = payload.readUInt32BE(0) & maxWindowBytes;
     if (id === 0) {
-      if (bytes === 0) throw new ConnectionError("a window that does not grow");
+      if (bytes === 0) throw new ConnectionError("window increment of 0");
       this.writer.window += bytes;
       this.writer.sendWaiting();
       return;
@@ -341,26 +350,26 @@ export class Http2Connection implements StreamHost {
   }
 
   #endIfIdle(): void {
-    if (!this.#isDraining || this.#parting !== undefined) return;
-    if (this.#streams.size > 0 || this.#isGone) return;
+    if (!this.#isDraining || this.#lingerTimer !== undefined) return;
+    if (this.#streams.size > 0 || this.#isClosed) return;
     this.writer.flush();
     this.#transport.end();
   }
 
-  #letGo(): void {
-    if (this.#isGone) return;
-    this.#isGone = true;
-    this.#parting?.cancel();
+  #cleanUp(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#lingerTimer?.cancel();
     this.writer.close();
     for (const stream of [...this.#streams.values()]) stream.close();
     this.#options.onClose();
   }
 }
 
-/** The part of a window that was read and can be returned to the client. */
-function giveBack(window: ReceiveWindow): number {
-  const { taken } = window;
-  window.held -= taken;
-  window.taken = 0;
-  return taken;
+/** Releases the consumed part of a window, and returns its size for a WINDOW_UPDATE. */
+function releaseWindow(window: ReceiveWindow): number {
+  const { consumed } = window;
+  window.inFlight -= consumed;
+  window.consumed = 0;
+  return consumed;
 }

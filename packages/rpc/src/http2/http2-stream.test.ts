@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import {
   bodyFrames,
-  clientOpening,
+  clientPreface,
   FrameClient,
   type FrameName,
   frame,
@@ -26,7 +26,7 @@ const leavePing = "0106010800030309";
 const pong = (hex: string) => frame("PING", 0, Buffer.from(hex, "hex"), 1);
 
 /** A connection with windows of 100 bytes, whose streams the test reads and answers. */
-async function connect(options: Partial<Http2ConnectionOptions> = {}, opening = clientOpening) {
+async function connect(options: Partial<Http2ConnectionOptions> = {}, opening = clientPreface) {
   const [clock, client] = [createVirtualClock(), new FrameClient()];
   const streams = new Map<number, Http2Stream>();
   const events: string[] = [];
@@ -285,7 +285,7 @@ test("streams that wait for the connection's window take turns", async () => {
   const [first, second, third] = [await open(1), await open(3), await open(5)];
   for (const stream of [first, second, third]) stream.data(zeros(70_000));
   await client.send(cancel(3));
-  assert.equal(client.bodyOf(1).length, 65_535);
+  assert.equal(client.receivedBody(1).length, 65_535);
   const sent: string[] = [];
   for (let count = 0; count < 3; count += 1) sent.push(...(await client.send(grant(0, 1))));
   assert.deepEqual(sent, ["DATA 1 1 bytes", "DATA 5 1 bytes", "DATA 1 1 bytes"]);
@@ -324,7 +324,7 @@ test("a client that leaves more than 256 KiB unread is not read until it catches
 
 test("a call is alone only if its packet has frames of no other stream", async () => {
   const alone: boolean[] = [];
-  const { client } = await connect({ onCall: (stream) => alone.push(stream.isAlone) });
+  const { client } = await connect({ onCall: (stream) => alone.push(stream.isOnlyStreamInRead) });
   await client.send(frame("PING", 0, zeros(8)), headersFrame(1, post));
   await client.send(headersFrame(3, post), headersFrame(5, post));
   await client.send(headersFrame(7, post));
@@ -380,7 +380,7 @@ test("a socket that ends, fails or closes ends its streams and leaves no timer",
 });
 
 test("only a client without settings is cut after two minutes", async () => {
-  const [greeted, silent] = [await connect(), await connect({}, clientOpening.subarray(0, 24))];
+  const [greeted, silent] = [await connect(), await connect({}, clientPreface.subarray(0, 24))];
   await silent.clock.advance(119_999);
   assert.deepEqual(silent.events, []);
   await silent.clock.advance(1);

@@ -1,47 +1,47 @@
 import type { OutgoingHttpHeaders } from "node:http2";
-import type { CallStream, StreamReader } from "../grpc/call-stream.ts";
+import type { CallStream, StreamReader } from "./call-stream.ts";
 import type { FrameWriter, SendingStream } from "./frame-writer.ts";
 import { errorCodes } from "./frames.ts";
 
-/** When a client leaves this much unread, the caller is asked to wait. */
-const queueBytes = 16 * 1024;
+/** `data` reports backpressure once this much is queued. */
+const highWaterMark = 16 * 1024;
 
-/** The used part of a client's window. */
+/** Tracks how much of a receive window the client has used. */
 export interface ReceiveWindow {
-  /** What it has sent and not got back as credit. */
-  held: number;
-  /** The part of that which was read. */
-  taken: number;
+  /** Bytes received and not yet returned in a WINDOW_UPDATE. */
+  inFlight: number;
+  /** The part of `inFlight` that the application has read. */
+  consumed: number;
 }
 
-/** What a stream needs of its connection. */
+/** The part of the connection that a stream needs. */
 export interface StreamHost {
   readonly writer: FrameWriter;
-  /** Whether what is being read has frames of one stream only. */
+  /** Whether the current socket read contains frames for only one stream. */
   readonly hasOneStream: boolean;
-  /** Returns credit to the client, on the stream and on the connection. */
+  /** Returns flow-control credit to the client, for both the stream and the connection. */
   consumed(stream: Http2Stream, bytes: number): void;
-  /** The stream has ended. */
-  forget(stream: Http2Stream): void;
+  /** Removes a closed stream from the connection. */
+  removeStream(stream: Http2Stream): void;
 }
 
-/** One stream of our own HTTP/2. */
+/** Implements `CallStream` on our own HTTP/2 server. */
 export class Http2Stream implements CallStream, SendingStream {
   readonly id: number;
   readonly #host: StreamHost;
-  /** What may still be sent; negative when the client has reduced its window. */
+  /** The remaining flow-control window. It is negative if the client has shrunk it. */
   sendWindow: number;
-  readonly window: ReceiveWindow = { held: 0, taken: 0 };
+  readonly window: ReceiveWindow = { inFlight: 0, consumed: 0 };
   #reader: StreamReader | undefined;
   #isDiscarded = false;
   #isPaused = false;
-  /** Arrived while it was paused, or before it had a reader. */
-  #held: Buffer[] = [];
+  /** Data that arrived while the stream was paused or had no reader. */
+  #unread: Buffer[] = [];
   #hasClientEnded = false;
   #isEndReported = false;
-  #isGone = false;
+  #isClosed = false;
   #closeListeners: (() => void)[] = [];
-  /** Waits until the client accepts more. */
+  /** Outgoing data that is blocked by flow control or the socket. */
   #queue: Buffer[] = [];
   #queuedBytes = 0;
   #trailers: OutgoingHttpHeaders | undefined;
@@ -54,26 +54,26 @@ export class Http2Stream implements CallStream, SendingStream {
     this.#host = host;
   }
 
-  get isGone(): boolean {
-    return this.#isGone;
+  get isClosed(): boolean {
+    return this.#isClosed;
   }
 
   get isPaused(): boolean {
     return this.#isPaused;
   }
 
-  get isAlone(): boolean {
+  get isOnlyStreamInRead(): boolean {
     return this.#host.hasOneStream;
   }
 
-  /** Whether the client has sent its last byte. */
+  /** Whether the client has half-closed the stream. */
   get hasClientEnded(): boolean {
     return this.#hasClientEnded;
   }
 
   read(reader: StreamReader): void {
     this.#reader = reader;
-    this.#handOn();
+    this.#deliver();
   }
 
   discard(): void {
@@ -86,23 +86,23 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   resume(): void {
-    if (!this.#isPaused && this.#held.length === 0) return;
+    if (!this.#isPaused && this.#unread.length === 0) return;
     this.#isPaused = false;
-    this.#handOn();
+    this.#deliver();
   }
 
   onClose(listener: () => void): void {
     this.#closeListeners.push(listener);
   }
 
-  /** The client has sent data, which used `size` of its windows, and possibly its last. */
+  /** Handles a DATA frame. `size` is its flow-controlled length, including padding. */
   receive(bytes: Buffer, size: number, isLast: boolean): void {
-    this.window.held += size;
+    this.window.inFlight += size;
     if (isLast) this.#hasClientEnded = true;
     const padding = size - bytes.length;
     if (padding > 0) this.#host.consumed(this, padding);
     if (bytes.length > 0) {
-      if (this.#isHeldBack()) this.#held.push(bytes);
+      if (this.#isBlocked()) this.#unread.push(bytes);
       else {
         this.#host.consumed(this, bytes.length);
         if (!this.#isDiscarded) this.#reader?.data(bytes);
@@ -111,15 +111,15 @@ export class Http2Stream implements CallStream, SendingStream {
     this.#reportEnd();
   }
 
-  /** The stream has ended without an error of ours. */
+  /** Closes the stream without sending RST_STREAM. */
   close(): void {
-    if (this.#isGone) return;
-    this.#isGone = true;
-    const held = this.#held.reduce((sum, bytes) => sum + bytes.length, 0);
-    if (held > 0) this.#host.consumed(this, held);
-    this.#held = [];
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    const unreadBytes = this.#unread.reduce((sum, bytes) => sum + bytes.length, 0);
+    if (unreadBytes > 0) this.#host.consumed(this, unreadBytes);
+    this.#unread = [];
     this.#queue = [];
-    this.#host.forget(this);
+    this.#host.removeStream(this);
     this.#reportDrained();
     const listeners = this.#closeListeners;
     this.#closeListeners = [];
@@ -127,21 +127,21 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   head(headers: OutgoingHttpHeaders, isLast: boolean): void {
-    if (this.#isGone || this.#hasEnded) return;
+    if (this.#isClosed || this.#hasEnded) return;
     this.#host.writer.headers(this.id, headers, isLast);
     if (isLast) this.#end();
   }
 
   data(bytes: Buffer): boolean {
-    if (this.#isGone || this.#hasEnded) return true;
+    if (this.#isClosed || this.#hasEnded) return true;
     this.#queue.push(bytes);
     this.#queuedBytes += bytes.length;
     this.send();
-    return this.#queuedBytes < queueBytes;
+    return this.#queuedBytes < highWaterMark;
   }
 
   drained(): Promise<void> {
-    if (this.#isGone || this.#queuedBytes < queueBytes) return Promise.resolve();
+    if (this.#isClosed || this.#queuedBytes < highWaterMark) return Promise.resolve();
     return new Promise((resolve) => this.#drainListeners.push(resolve));
   }
 
@@ -151,7 +151,7 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   answer(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void {
-    if (this.#isGone || this.#hasEnded) return;
+    if (this.#isClosed || this.#hasEnded) return;
     const { writer } = this.#host;
     if (bytes.length <= writer.roomFor(this)) {
       writer.answer(this, head, bytes, trailers);
@@ -164,14 +164,14 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   reset(code: number): void {
-    if (this.#isGone) return;
+    if (this.#isClosed) return;
     this.#host.writer.reset(this.id, code);
     this.close();
   }
 
-  /** Sends pending data, as far as windows and socket allow. */
+  /** Sends as much pending data as flow control and the socket allow. */
   send(): void {
-    if (this.#isGone || this.#hasEnded) return;
+    if (this.#isClosed || this.#hasEnded) return;
     const { writer } = this.#host;
     while (this.#queue.length > 0) {
       const first = this.#queue[0] as Buffer;
@@ -182,15 +182,18 @@ export class Http2Stream implements CallStream, SendingStream {
       if (size === first.length) this.#queue.shift();
       else this.#queue[0] = first.subarray(size);
     }
-    if (this.#queue.length > 0) writer.waits(this);
+    if (this.#queue.length > 0) writer.enqueue(this);
     else if (this.#trailers !== undefined) {
       writer.headers(this.id, this.#trailers, true);
       this.#end();
     }
-    if (this.#queuedBytes < queueBytes) this.#reportDrained();
+    if (this.#queuedBytes < highWaterMark) this.#reportDrained();
   }
 
-  /** Nothing more is sent. A client that is still sending is asked to stop, unless it ends in this turn. */
+  /**
+   * Ends the response. Resets the stream unless the client half-closes in this event loop
+   * iteration.
+   */
   #end(): void {
     this.#hasEnded = true;
     if (this.#hasClientEnded) {
@@ -203,13 +206,13 @@ export class Http2Stream implements CallStream, SendingStream {
     });
   }
 
-  #isHeldBack(): boolean {
+  #isBlocked(): boolean {
     return this.#isPaused || (this.#reader === undefined && !this.#isDiscarded);
   }
 
-  #handOn(): void {
-    while (this.#held.length > 0 && !this.#isHeldBack()) {
-      const bytes = this.#held.shift() as Buffer;
+  #deliver(): void {
+    while (this.#unread.length > 0 && !this.#isBlocked()) {
+      const bytes = this.#unread.shift() as Buffer;
       this.#host.consumed(this, bytes.length);
       if (!this.#isDiscarded) this.#reader?.data(bytes);
     }
@@ -217,7 +220,7 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   #reportEnd(): void {
-    if (!this.#hasClientEnded || this.#isEndReported || this.#held.length > 0) return;
+    if (!this.#hasClientEnded || this.#isEndReported || this.#unread.length > 0) return;
     if (this.#reader === undefined && !this.#isDiscarded) return;
     this.#isEndReported = true;
     if (this.#hasEnded) this.close();

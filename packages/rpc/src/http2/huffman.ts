@@ -1,4 +1,7 @@
-/** The length of each byte's code, and at the end that of the end-of-string symbol (RFC 7541, appendix B). */
+/**
+ * The code length of each byte, followed by that of the end-of-string symbol (RFC 7541, appendix
+ * B).
+ */
 const codeLengths: readonly number[] = [
   "13 23 28 28 28 28 28 28 28 24 30 28 28 30 28 28 28 28 28 28 28 28 30 28 28 28 28 28 28 28 28 28",
   "6 10 10 12 13 6 8 11 10 10 8 11 8 6 6 6 5 5 5 6 6 6 6 6 6 6 7 8 15 6 12 10",
@@ -11,12 +14,17 @@ const codeLengths: readonly number[] = [
   "30",
 ].flatMap((row) => row.split(" ").map(Number));
 
-const endOfText = 256;
-/** Two entries per node: where 0 and 1 lead. Negative: a symbol, -1 - symbol. */
-const tree = growTree();
+const endOfString = 256;
+/**
+ * The decoding tree, with two entries per node: the targets for bits 0 and 1. A leaf is stored as
+ * `-1 - symbol`.
+ */
+const tree = buildTree();
 
-/** The code is canonical: symbols of one length are consecutive, and so are the lengths. */
-function growTree(): readonly number[] {
+/**
+ * Builds the tree from the code lengths alone, which works because the Huffman code is canonical.
+ */
+function buildTree(): readonly number[] {
   const nodes = [0, 0];
   const symbols = codeLengths.map((length, symbol) => ({ length, symbol }));
   let code = 0;
@@ -24,30 +32,32 @@ function growTree(): readonly number[] {
   for (const { length, symbol } of symbols.sort((a, b) => a.length - b.length)) {
     code *= 2 ** (length - codeLength);
     codeLength = length;
-    plant(nodes, code, { length, symbol });
+    insertLeaf(nodes, code, { length, symbol });
     code += 1;
   }
   return nodes;
 }
 
-function plant(nodes: number[], code: number, leaf: { length: number; symbol: number }): void {
+function insertLeaf(nodes: number[], code: number, leaf: { length: number; symbol: number }): void {
   let node = 0;
   for (let bit = leaf.length - 1; bit > 0; bit -= 1) {
-    const place = node + ((code >>> bit) & 1);
-    if (nodes[place] === 0) {
-      nodes[place] = nodes.length;
+    const slot = node + ((code >>> bit) & 1);
+    if (nodes[slot] === 0) {
+      nodes[slot] = nodes.length;
       nodes.push(0, 0);
     }
-    node = nodes[place] as number;
+    node = nodes[slot] as number;
   }
   nodes[node + (code & 1)] = -1 - leaf.symbol;
 }
 
-/** Decodes HPACK's Huffman code, one character per byte; undefined for invalid bits. */
+/** Decodes HPACK's Huffman code into a latin1 string. Returns undefined for invalid input. */
 export function decodeHuffman(bytes: Uint8Array): string | undefined {
-  const text: number[] = [];
+  // The shortest code has five bits.
+  const text = Buffer.allocUnsafe(Math.ceil((bytes.length * 8) / 5));
+  let length = 0;
   let node = 0;
-  /** Bits of the current, incomplete code. */
+  /** The number of bits read of the current code. */
   let bits = 0;
   let isAllOnes = true;
   for (const byte of bytes) {
@@ -61,12 +71,12 @@ export function decodeHuffman(bytes: Uint8Array): string | undefined {
         continue;
       }
       const symbol = -1 - next;
-      if (symbol === endOfText) return undefined;
-      text.push(symbol);
+      if (symbol === endOfString) return undefined;
+      text[length++] = symbol;
       [node, bits, isAllOnes] = [0, 0, true];
     }
   }
-  // The rest is the beginning of the end-of-string symbol, shorter than a byte.
+  // Padding must be a prefix of the end-of-string symbol, and shorter than a byte.
   if (bits > 7 || !isAllOnes) return undefined;
-  return Buffer.from(text).toString("latin1");
+  return text.toString("latin1", 0, length);
 }

@@ -1,5 +1,9 @@
-/*
- * HTTP/2's frames and header blocks, for code that reads along on a connection of others.
+/**
+ * HTTP/2 framing and HPACK decoding, for proxies that inspect or rewrite traffic.
+ *
+ * @example
+ * const { type, stream, length } = readFrameHead(bytes, 0);
+ * @module
  */
 export { headerBlockPart, withoutPadding } from "./frame-reader.ts";
 export {

@@ -1,4 +1,4 @@
-/** The headers with a fixed index, from 1 on (RFC 7541, appendix A). */
+/** The HPACK static table, whose indexes start at 1 (RFC 7541, appendix A). */
 export const staticTable: readonly (readonly [name: string, value: string])[] = [
   [":authority", ""],
   [":method", "GET"],

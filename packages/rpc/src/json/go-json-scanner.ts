@@ -1,15 +1,15 @@
-/** A body that is not JSON; the message is Go's. */
+/** A JSON syntax error, with the message that Go would report. */
 export class GoJsonError extends Error {
   override readonly name = "GoJsonError";
 }
 
-/** A value without children, as written, with the offset of its first byte. */
+/** A scalar in its source form, with the offset of its first byte. */
 export type GoJsonScalar =
   | { readonly kind: "string"; readonly at: number; readonly raw: string }
   | { readonly kind: "number"; readonly at: number; readonly raw: string }
   | { readonly kind: "literal"; readonly at: number; readonly raw: "true" | "false" | "null" };
 
-/** Scans a text with one character per byte, token by token. */
+/** Tokenizes JSON held in a latin1 string, so that offsets count bytes. */
 export class GoJsonScanner {
   readonly #text: string;
   #at = 0;
@@ -35,14 +35,14 @@ export class GoJsonScanner {
     this.#at += 1;
   }
 
-  /** Whether this character is next; if so, it is consumed. */
-  takes(character: string): boolean {
+  /** Consumes the next character if it equals `character`, and returns whether it did. */
+  accept(character: string): boolean {
     if (this.peek() !== character) return false;
     this.#at += 1;
     return true;
   }
 
-  /** The next character; throws at the end of the text. */
+  /** Returns the next character without consuming it. Throws at the end of the input. */
   peek(): string {
     const character = this.#text[this.#at];
     if (character === undefined) throw new GoJsonError("unexpected EOF");
@@ -53,7 +53,7 @@ export class GoJsonScanner {
     return new GoJsonError(`invalid character ${quoteCharacter(this.peek())} ${context}`);
   }
 
-  /** A string, a number, true, false or null. */
+  /** Reads a string, a number, true, false or null. */
   scalar(): GoJsonScalar {
     const at = this.#at;
     const first = this.peek();
@@ -65,7 +65,7 @@ export class GoJsonScanner {
     throw this.unexpected("looking for beginning of value");
   }
 
-  /** A string, including its quotes. */
+  /** Reads a string, including its quotes. */
   string(): string {
     const start = this.#at;
     this.#at += 1;
@@ -94,7 +94,7 @@ export class GoJsonScanner {
   #literal<T extends "true" | "false" | "null">(word: T): T {
     this.#at += 1;
     for (const expected of word.slice(1)) {
-      if (!this.takes(expected)) {
+      if (!this.accept(expected)) {
         throw this.unexpected(`in literal ${word} (expecting '${expected}')`);
       }
     }
@@ -129,7 +129,7 @@ function isDigit(character: string): boolean {
 }
 
 /** Characters that Go escapes differently from JSON. */
-const ownEscapes: Readonly<Record<string, string>> = {
+const goEscapes: Readonly<Record<string, string>> = {
   "'": "\\'",
   '"': '"',
   "\u0007": "\\a",
@@ -139,9 +139,10 @@ const ownEscapes: Readonly<Record<string, string>> = {
 
 /** Mirrors: encoding/json quoteChar. */
 function quoteCharacter(character: string): string {
-  const own = ownEscapes[character];
-  if (own !== undefined) return `'${own}'`;
-  // Not printable, according to Go: control characters, the no-break space and the soft hyphen.
+  const escaped = goEscapes[character];
+  if (escaped !== undefined) return `'${escaped}'`;
+  // Go escapes what it considers unprintable: control characters, the no-break space and the soft
+  // hyphen.
   if (/[\u0080-\u00a0\u00ad]/.test(character)) {
     return `'\\u00${character.charCodeAt(0).toString(16)}'`;
   }

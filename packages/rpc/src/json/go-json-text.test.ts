@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { goJsonText } from "./go-json-text.ts";
+import { decodeGoJsonString } from "./go-json-text.ts";
 
 const escaped = (...codes: readonly string[]) => `"${codes.map((code) => `\\u${code}`).join("")}"`;
 
@@ -12,7 +12,7 @@ test("escapes are decoded as JSON.parse does, up to the edges of the surrogates"
     escaped("dbff", "dfff"),
     String.raw`"a\"\\\/\b\f\n\r\tz"`,
   ];
-  for (const text of texts) assert.equal(goJsonText(text, 0), JSON.parse(text), text);
+  for (const text of texts) assert.equal(decodeGoJsonString(text, 0), JSON.parse(text), text);
 });
 
 test("a surrogate without its other half is refused", () => {
@@ -22,15 +22,18 @@ test("a surrogate without its other half is refused", () => {
     ["d800", "dbff"],
     ["dbff", "e000"],
   ]) {
-    assert.throws(() => goJsonText(escaped(...codes), 0), {
+    assert.throws(() => decodeGoJsonString(escaped(...codes), 0), {
       message: /^invalid escape code/,
       isEof: false,
     });
   }
-  assert.throws(() => goJsonText(escaped("d800"), 0), { message: "unexpected EOF", isEof: true });
+  assert.throws(() => decodeGoJsonString(escaped("d800"), 0), {
+    message: "unexpected EOF",
+    isEof: true,
+  });
 });
 
 test("bytes must be UTF-8, and a byte order mark is kept", () => {
-  assert.equal(goJsonText('["\xef\xbb\xbf\xc3\xa9"]', 1), "\ufeffé");
-  assert.throws(() => goJsonText('"\xc3"', 0), /invalid UTF-8/);
+  assert.equal(decodeGoJsonString('["\xef\xbb\xbf\xc3\xa9"]', 1), "\ufeffé");
+  assert.throws(() => decodeGoJsonString('"\xc3"', 0), /invalid UTF-8/);
 });

@@ -1,7 +1,7 @@
-/** A JSON string that protojson refuses; `reason` is Go's, without the position. */
+/** A JSON string that protojson rejects. The message is Go's, without the position. */
 export class GoJsonTextError extends Error {
   override readonly name = "GoJsonTextError";
-  /** Whether the text ended inside an escape: Go then gives no position. */
+  /** Whether the input ended inside an escape sequence, in which case Go reports no position. */
   readonly isEof: boolean;
 
   constructor(reason: string, isEof = false) {
@@ -10,45 +10,26 @@ export class GoJsonTextError extends Error {
   }
 }
 
-const escapes: { readonly [letter: string]: string } = {
-  '"': '"',
-  "\\": "\\",
-  "/": "/",
-  b: "\b",
-  f: "\f",
-  n: "\n",
-  r: "\r",
-  t: "\t",
-};
-
 /**
- * Decodes the JSON string at `at` in a value with one character per byte, which encoding/json has accepted: its bytes
- * must be UTF-8, and a high surrogate must be followed by a low one. Throws GoJsonTextError.
+ * Decodes the JSON string at offset `at` of syntactically valid, latin1-encoded JSON. Throws
+ * GoJsonTextError for invalid UTF-8 or an unpaired surrogate.
  *
  * Mirrors: google.golang.org/protobuf/internal/encoding/json, decode_string.go.
  */
-export function goJsonText(value: string, at: number): string {
-  let text = "";
-  let from = at + 1;
-  for (let next = from; ; ) {
-    const character = value[next];
-    if (character === undefined || character === '"') return text + utf8(value.slice(from, next));
-    if (character !== "\\") {
-      next += 1;
-      continue;
+export function decodeGoJsonString(value: string, at: number): string {
+  let end = at + 1;
+  try {
+    while (end < value.length && value[end] !== '"') {
+      if (value[end] !== "\\") end += 1;
+      else end = value[end + 1] === "u" ? skipUnicodeEscape(value, end) : end + 2;
     }
-    text += utf8(value.slice(from, next));
-    const letter = value[next + 1] ?? "";
-    if (letter === "u") {
-      const escaped = codePoint(value, next);
-      text += escaped.text;
-      next = escaped.end;
-    } else {
-      text += escapes[letter] ?? "";
-      next += 2;
-    }
-    from = next;
+  } catch (error) {
+    // Go reports whichever error comes first in the string.
+    utf8(value.slice(at + 1, end));
+    throw error;
   }
+  const text = utf8(value.slice(at + 1, end));
+  return text.includes("\\") ? JSON.parse(`"${text}"`) : text;
 }
 
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
@@ -63,10 +44,11 @@ function utf8(bytes: string): string {
 
 const escapeLength = 6;
 
-function codePoint(value: string, at: number): { text: string; end: number } {
+/** Returns the offset after a `\u` escape, or after both halves of a surrogate pair. */
+function skipUnicodeEscape(value: string, at: number): number {
   const code = Number.parseInt(value.slice(at + 2, at + escapeLength), 16);
   const end = at + escapeLength;
-  if (code < 0xd800 || code > 0xdfff) return { text: String.fromCharCode(code), end };
+  if (code < 0xd800 || code > 0xdfff) return end;
   const following = value.slice(end, end + escapeLength);
   if (following.length < escapeLength) throw new GoJsonTextError("unexpected EOF", true);
   const [, digits] = /^\\u([0-9a-fA-F]{4})$/.exec(following) ?? [];
@@ -74,5 +56,5 @@ function codePoint(value: string, at: number): { text: string; end: number } {
   if (code > 0xdbff || low < 0xdc00 || low > 0xdfff) {
     throw new GoJsonTextError(`invalid escape code ${JSON.stringify(following)} in string`);
   }
-  return { text: String.fromCharCode(code, low), end: end + escapeLength };
+  return end + escapeLength;
 }

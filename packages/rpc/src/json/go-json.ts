@@ -1,48 +1,53 @@
 /**
- * Parses JSON as Go's encoding/json does, with Go's error texts and all positions, which JSON.parse does not provide.
- * Like Go it works on bytes: an error names the first byte of an unexpected character, and strings may contain
- * anything. Mirrors: encoding/json scanner, as grpc-gateway uses it to read one value from a body.
+ * A JSON parser that reports Go's error messages and the position of every value, which JSON.parse
+ * cannot do. Like Go, it works on bytes: errors name the first byte of an unexpected character, and
+ * strings are not validated. Mirrors: the encoding/json scanner, as grpc-gateway uses it to read
+ * one value from a body.
  */
-import { type GoJsonScalar, GoJsonScanner } from "./go-json-scanner.ts";
+import { GoJsonError, type GoJsonScalar, GoJsonScanner } from "./go-json-scanner.ts";
 
-/** A JSON value with the offset of its first byte. Raw parts are as written, one character per byte. */
+/** A JSON value with the offset of its first byte. `raw` fields hold the source bytes as latin1. */
 export type GoJson =
   | { readonly kind: "object"; readonly at: number; readonly members: readonly GoJsonMember[] }
   | { readonly kind: "array"; readonly at: number; readonly items: readonly GoJson[] }
   | GoJsonScalar;
 
-/** One member of an object, in the order of the text. */
+/** A member of a JSON object. */
 export interface GoJsonMember {
-  /** Including its quotes. */
+  /** The name in its source form, including the quotes. */
   readonly rawName: string;
   readonly nameAt: number;
   readonly value: GoJson;
 }
 
-/** The first value of a text. */
+/** The first value in the input. */
 export interface LeadingGoJson {
   readonly value: GoJson;
   /** The offset after its last byte. */
   readonly end: number;
 }
 
-/** Deeper nesting is refused, as in Go's encoding/json. */
+/** The maximum nesting depth, as in Go's encoding/json. */
 const maxDepth = 10_000;
+
+/** The maximum number of values. Go has no such limit, but each value here costs a heap object. */
+const maxValues = 1_000_000;
 
 type Frame =
   | { kind: "object"; at: number; members: GoJsonMember[]; rawName: string; nameAt: number }
   | { kind: "array"; at: number; items: GoJson[] };
 
 /**
- * The first JSON value of a text with one character per byte, or undefined if there is only white space. What follows
- * the value is ignored, as Go's decoder does. Throws GoJsonError.
+ * Parses the first JSON value in a latin1 string, or returns undefined if there is only whitespace.
+ * Like Go's decoder, it ignores whatever follows. Throws GoJsonError.
  */
 export function readLeadingGoJson(bytes: string): LeadingGoJson | undefined {
   const scanner = new GoJsonScanner(bytes);
   scanner.skipSpace();
   if (scanner.isAtEnd) return undefined;
   const open: Frame[] = [];
-  for (;;) {
+  for (let count = 1; ; count++) {
+    if (count > maxValues) throw new GoJsonError(`the JSON has more than ${maxValues} values`);
     let value = beginValue(scanner, open);
     while (value !== undefined) {
       const frame = open.at(-1);
@@ -52,7 +57,7 @@ export function readLeadingGoJson(bytes: string): LeadingGoJson | undefined {
   }
 }
 
-/** A complete value, or undefined when an object or array was opened. */
+/** Returns a complete value, or undefined after opening an object or array. */
 function beginValue(scanner: GoJsonScanner, open: Frame[]): GoJson | undefined {
   const { at } = scanner;
   const first = scanner.peek();
@@ -61,16 +66,16 @@ function beginValue(scanner: GoJsonScanner, open: Frame[]): GoJson | undefined {
   scanner.skip();
   scanner.skipSpace();
   if (first === "{") {
-    if (scanner.takes("}")) return { kind: "object", at, members: [] };
+    if (scanner.accept("}")) return { kind: "object", at, members: [] };
     open.push({ kind: "object", at, members: [], ...readName(scanner) });
   } else {
-    if (scanner.takes("]")) return { kind: "array", at, items: [] };
+    if (scanner.accept("]")) return { kind: "array", at, items: [] };
     open.push({ kind: "array", at, items: [] });
   }
   return undefined;
 }
 
-/** Adds a value to its parent; returns the parent if this completes it. */
+/** Adds a value to its parent, and returns the parent if that completes it. */
 function endValue(
   scanner: GoJsonScanner,
   open: Frame[],
@@ -80,15 +85,15 @@ function endValue(
   scanner.skipSpace();
   if (frame.kind === "array") {
     frame.items.push(value);
-    if (scanner.takes("]")) return open.pop();
-    if (!scanner.takes(",")) throw scanner.unexpected("after array element");
+    if (scanner.accept("]")) return open.pop();
+    if (!scanner.accept(",")) throw scanner.unexpected("after array element");
     scanner.skipSpace();
     return undefined;
   }
   const { rawName, nameAt } = frame;
   frame.members.push({ rawName, nameAt, value });
-  if (scanner.takes("}")) return open.pop();
-  if (!scanner.takes(",")) throw scanner.unexpected("after object key:value pair");
+  if (scanner.accept("}")) return open.pop();
+  if (!scanner.accept(",")) throw scanner.unexpected("after object key:value pair");
   Object.assign(frame, readName(scanner));
   return undefined;
 }
@@ -100,12 +105,15 @@ function readName(scanner: GoJsonScanner): { rawName: string; nameAt: number } {
     throw scanner.unexpected("looking for beginning of object key string");
   const rawName = scanner.string();
   scanner.skipSpace();
-  if (!scanner.takes(":")) throw scanner.unexpected("after object key");
+  if (!scanner.accept(":")) throw scanner.unexpected("after object key");
   scanner.skipSpace();
   return { rawName, nameAt };
 }
 
-/** The first value of a text; undefined if there is only white space. Throws GoJsonError. */
+/**
+ * Parses the first JSON value in `text`, or returns undefined if there is only whitespace. Throws
+ * GoJsonError.
+ */
 export function parseGoJson(text: string): GoJson | undefined {
   return readLeadingGoJson(Buffer.from(text).toString("latin1"))?.value;
 }

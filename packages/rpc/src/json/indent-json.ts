@@ -1,7 +1,7 @@
 /**
- * Formats JSON that has no white space, with one member or item per line and two spaces after each colon; an empty
- * array or object stays on its line. Mirrors: protojson with an indent, as lncli prints it (the number of spaces after
- * a colon differs between builds of protobuf for Go; two is what was observed on lnd's master).
+ * Indents compact JSON the way lncli prints it: one member or item per line, two spaces after each
+ * colon, and empty arrays and objects on one line. Go's protojson varies the spaces after a colon
+ * between builds. Two is what lnd's master printed.
  */
 export function indentJson(text: string, indent: string): string {
   let depth = 0;
@@ -26,5 +26,5 @@ export function indentJson(text: string, indent: string): string {
   });
 }
 
-/** A string or an empty array or object, which stay unchanged, or one punctuation character. */
-const token = /"(?:[^"\\]|\\.)*"|\{\}|\[\]|[{}[\],:]/g;
+/** Matches a string, an empty array or object, or one punctuation character. */
+const token = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]/g;

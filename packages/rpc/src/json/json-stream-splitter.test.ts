@@ -28,7 +28,7 @@ test("a value is returned as soon as it is complete, and a truncated one at the 
   assert.deepEqual(splitter.push(Buffer.from('{"a":"\\"')), []);
   assert.deepEqual(splitter.push(Buffer.from('}"}{')).map(String), ['{"a":"\\"}"}']);
   assert.equal(String(splitter.finish()), "{");
-  assert.equal(splitter.waitingBytes, 1);
+  assert.equal(splitter.bufferedBytes, 1);
 });
 
 test("the chunk boundaries make no difference", () => {

@@ -1,68 +1,65 @@
-/** Splits a stream of bytes into JSON values: `{"a":1}{"b":2} 3` are three. */
+const whitespace = " \t\r\n";
+
+/** Splits a byte stream into JSON values. For example, `{"a":1}{"b":2} 3` contains three. */
 export class JsonStreamSplitter {
-  #waiting: Buffer = Buffer.alloc(0);
-  /** How far the buffer has been scanned, and the state there. */
-  #at = 0;
+  /** The chunks of the incomplete value. Every byte in them has been scanned. */
+  #chunks: Buffer[] = [];
+  #bufferedBytes = 0;
+  /** Whether the incomplete value has anything other than whitespace so far. */
+  #hasContent = false;
   #depth = 0;
   #isInString = false;
   #isEscaped = false;
 
-  /** The size of the incomplete value in the buffer. */
-  get waitingBytes(): number {
-    return this.#waiting.length;
+  /** The size of the incomplete value. */
+  get bufferedBytes(): number {
+    return this.#bufferedBytes;
   }
 
-  /** The values that these bytes complete. Whether they are valid JSON is up to their parser. */
+  /** Returns the values that this chunk completes. They are not validated. */
   push(chunk: Buffer): Buffer[] {
-    this.#waiting = this.#waiting.length === 0 ? chunk : Buffer.concat([this.#waiting, chunk]);
     const values: Buffer[] = [];
-    for (let end = this.#nextEnd(); end !== undefined; end = this.#nextEnd()) {
-      values.push(this.#waiting.subarray(0, end));
-      this.#waiting = this.#waiting.subarray(end);
-      this.#at = 0;
+    let start = 0;
+    const endValue = (end: number) => {
+      values.push(Buffer.concat([...this.#chunks.splice(0), chunk.subarray(start, end)]));
+      this.#bufferedBytes = 0;
+      this.#hasContent = false;
+      start = end;
+    };
+    for (let at = 0; at < chunk.length; at++) {
+      const character = String.fromCharCode(chunk[at] as number);
+      if (this.#endsScalarBefore(character)) endValue(at);
+      if (this.#scan(character)) endValue(at + 1);
     }
+    if (start < chunk.length) this.#chunks.push(chunk.subarray(start));
+    this.#bufferedBytes += chunk.length - start;
     return values;
   }
 
-  /** The rest when no bytes follow: a complete or truncated value, or undefined for white space. */
+  /** Returns the last value, which may be truncated, or undefined if only whitespace remains. */
   finish(): Buffer | undefined {
-    return /^[ \t\r\n]*$/.test(this.#waiting.toString("latin1")) ? undefined : this.#waiting;
+    return this.#hasContent ? Buffer.concat(this.#chunks) : undefined;
   }
 
-  /** Where the first value ends; undefined when that is not known yet. */
-  #nextEnd(): number | undefined {
-    for (; this.#at < this.#waiting.length; this.#at++) {
-      const character = String.fromCharCode(this.#waiting[this.#at] ?? 0);
-      if (this.#isInString) {
-        if (this.#closesString(character)) return this.#at + 1;
-      } else if (this.#depth === 0 && this.#endsScalar(character)) {
-        return this.#at;
-      } else if (character === '"') {
-        this.#isInString = true;
-      } else if (character === "{" || character === "[") {
-        this.#depth += 1;
-      } else if (character === "}" || character === "]") {
-        this.#depth = Math.max(0, this.#depth - 1);
-        if (this.#depth === 0) return this.#at + 1;
-      }
-    }
-    return undefined;
+  /** Whether a top-level number or literal ends just before this character. */
+  #endsScalarBefore(character: string): boolean {
+    if (!this.#hasContent || this.#depth > 0 || this.#isInString) return false;
+    return whitespace.includes(character) || '{["'.includes(character);
   }
 
-  /** Whether a top-level string ends here. */
-  #closesString(character: string): boolean {
+  /** Consumes a character, and returns whether it closes a top-level string, object or array. */
+  #scan(character: string): boolean {
+    this.#hasContent ||= !whitespace.includes(character);
     if (this.#isEscaped) this.#isEscaped = false;
-    else if (character === "\\") this.#isEscaped = true;
     else if (character === '"') {
-      this.#isInString = false;
+      this.#isInString = !this.#isInString;
+      return !this.#isInString && this.#depth === 0;
+    } else if (this.#isInString) this.#isEscaped = character === "\\";
+    else if (character === "{" || character === "[") this.#depth += 1;
+    else if (character === "}" || character === "]") {
+      this.#depth = Math.max(0, this.#depth - 1);
       return this.#depth === 0;
     }
     return false;
-  }
-
-  /** Whether a number or a literal ends before this character. */
-  #endsScalar(character: string): boolean {
-    const before = this.#waiting.subarray(0, this.#at).toString("latin1");
-    return /[^ \t\r\n]/.test(before) && /[ \t\r\n{["]/.test(character);
   }
 }

@@ -2,21 +2,22 @@ import type { FieldSchema } from "@leaderlab/proto";
 import { schema } from "@leaderlab/proto/schema";
 import type { ApiView } from "../routing/api-view.ts";
 import { type GoJson, type GoJsonMember, readLeadingGoJson } from "./go-json.ts";
-import { GoJsonTextError, goJsonText } from "./go-json-text.ts";
+import { decodeGoJsonString, GoJsonTextError } from "./go-json-text.ts";
 import { jsonName } from "./json-name.ts";
 import { type JsonScalar, readScalar } from "./proto-json-scalars.ts";
 
-/** JSON that does not fit the message type; the text is that of Go's protojson. */
+/** JSON that is invalid for the message type. The message matches Go's protojson. */
 export class ProtoJsonError extends Error {
   override readonly name = "ProtoJsonError";
 }
 
 export interface JsonReadOptions extends ApiView {
-  /** Whether an unknown field is ignored (etcd) or refused (lnd). */
+  /** Whether unknown fields are ignored (etcd) or rejected (lnd). */
   readonly ignoreUnknown: boolean;
   /**
-   * The character after `proto:` in an error. Go's protobuf picks a space or a no-break space for each build, so that
-   * programs do not depend on it; this is what the recorded build of a product had.
+   * The character after `proto:` in error messages. Go's protobuf library picks a space or a
+   * no-break space per build, to discourage matching on messages. Use the one from the recorded
+   * build.
    */
   readonly errorSpace: " " | "\u00a0";
 }
@@ -24,9 +25,10 @@ export interface JsonReadOptions extends ApiView {
 type Fields = Record<string, unknown>;
 
 /**
- * Parses a message from proto3 JSON: field names as in the .proto file or in lowerCamelCase, 64-bit integers as strings
- * or numbers, bytes in standard or URL-safe base64, enums by name or number, null for unset. An empty text is an empty
- * message. Throws GoJsonError or ProtoJsonError. Mirrors: protojson.Unmarshal behind grpc-gateway.
+ * Parses a message from proto3 JSON. Accepts original or lowerCamelCase field names, 64-bit
+ * integers as strings or numbers, standard or URL-safe base64, enums by name or number, and null
+ * for unset fields. Empty input is an empty message. Throws GoJsonError or ProtoJsonError. Mirrors:
+ * protojson.Unmarshal behind grpc-gateway.
  */
 export function readProtoJson(
   source: string | Buffer,
@@ -34,14 +36,14 @@ export function readProtoJson(
   options: JsonReadOptions,
 ): Fields {
   const bytes = (typeof source === "string" ? Buffer.from(source) : source).toString("latin1");
-  const cut = readLeadingGoJson(bytes);
-  if (cut === undefined) return {};
-  const { value, end } = cut;
+  const parsed = readLeadingGoJson(bytes);
+  if (parsed === undefined) return {};
+  const { value, end } = parsed;
   return new MessageReader(bytes.slice(0, end), value.at, options).message(value, typeName);
 }
 
 /** The state of parsing one message. */
-interface Reading {
+interface MessageState {
   readonly typeName: string;
   /** Fields and oneofs that have been set. */
   readonly seen: Set<string>;
@@ -49,9 +51,9 @@ interface Reading {
 }
 
 class MessageReader {
-  /** Up to the end of the value, one character per byte. */
+  /** The input up to the end of the value, as latin1. */
   readonly #bytes: string;
-  /** Where the value begins: Go counts positions from there. */
+  /** The offset of the value, from which Go counts error positions. */
   readonly #start: number;
   readonly #options: JsonReadOptions;
 
@@ -67,30 +69,30 @@ class MessageReader {
     const message: Fields = {};
     const seen = new Set<string>();
     for (const member of value.members) {
-      const asked = this.#text(member.nameAt);
-      const field = fields.find(({ name }) => name === asked || jsonName(name) === asked);
-      if (field === undefined) this.#options.onUnknown?.("field", `${typeName}.${asked}`);
+      const memberName = this.#text(member.nameAt);
+      const field = fields.find(({ name }) => name === memberName || jsonName(name) === memberName);
+      if (field === undefined) this.#options.onUnknown?.("field", `${typeName}.${memberName}`);
       if (field !== undefined) this.#member(member, field, { typeName, seen, message });
-      else if (this.#options.ignoreUnknown) this.#passOver(member.value);
-      else throw this.#error(member.nameAt, `unknown field ${asWritten(member.rawName)}`);
+      else if (this.#options.ignoreUnknown) this.#skip(member.value);
+      else throw this.#error(member.nameAt, `unknown field ${excerpt(member.rawName)}`);
     }
     return message;
   }
 
-  #member(member: GoJsonMember, field: FieldSchema, reading: Reading): void {
+  #member(member: GoJsonMember, field: FieldSchema, state: MessageState): void {
     const { nameAt, value } = member;
-    const { typeName, seen, message } = reading;
-    const written = asWritten(member.rawName);
-    if (seen.has(field.name)) throw this.#error(nameAt, `duplicate field ${written}`);
+    const { typeName, seen, message } = state;
+    const quotedName = excerpt(member.rawName);
+    if (seen.has(field.name)) throw this.#error(nameAt, `duplicate field ${quotedName}`);
     seen.add(field.name);
     if (value.kind === "literal" && value.raw === "null") return;
     if (field.oneof !== undefined) {
-      const mark = `oneof ${field.oneof}`;
-      if (seen.has(mark)) {
+      const oneofKey = `oneof ${field.oneof}`;
+      if (seen.has(oneofKey)) {
         const oneof = `${typeName}.${field.oneof}`;
-        throw this.#error(nameAt, `error parsing ${written}, oneof ${oneof} is already set`);
+        throw this.#error(nameAt, `error parsing ${quotedName}, oneof ${oneof} is already set`);
       }
-      seen.add(mark);
+      seen.add(oneofKey);
     }
     message[field.name] = this.#value(value, field);
   }
@@ -131,15 +133,15 @@ class MessageReader {
     return this.#options.ignoreUnknown ? 0 : undefined;
   }
 
-  /** Even an ignored value must be valid JSON for Go. */
-  #passOver(value: GoJson): void {
-    const ahead: GoJson[] = [value];
-    for (let next = ahead.pop(); next !== undefined; next = ahead.pop()) {
+  /** Skips an unknown field. Go still validates the strings inside it. */
+  #skip(value: GoJson): void {
+    const stack: GoJson[] = [value];
+    for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
       if (next.kind === "string") this.#text(next.at);
-      if (next.kind === "array") ahead.push(...next.items.toReversed());
+      if (next.kind === "array") for (const item of next.items.toReversed()) stack.push(item);
       if (next.kind !== "object") continue;
       for (const { nameAt, value: inner } of next.members.toReversed()) {
-        ahead.push(inner, { kind: "string", at: nameAt, raw: "" });
+        stack.push(inner, { kind: "string", at: nameAt, raw: "" });
       }
     }
   }
@@ -147,7 +149,7 @@ class MessageReader {
   /** Decodes the string at this offset. */
   #text(at: number): string {
     try {
-      return goJsonText(this.#bytes, at);
+      return decodeGoJsonString(this.#bytes, at);
     } catch (error) {
       if (!(error instanceof GoJsonTextError)) throw error;
       if (error.isEof)
@@ -158,17 +160,17 @@ class MessageReader {
 
   #invalid(value: GoJson, field: FieldSchema): ProtoJsonError {
     const kind = field.kind === "enum" ? "enum" : field.type;
-    const raw = rawOf(value);
+    const raw = firstToken(value);
     return this.#error(value.at, `invalid value for ${kind} field ${jsonName(field.name)}: ${raw}`);
   }
 
   #unexpected(value: GoJson): ProtoJsonError {
-    return this.#syntaxError(value.at, `unexpected token ${rawOf(value)}`);
+    return this.#syntaxError(value.at, `unexpected token ${firstToken(value)}`);
   }
 
   #syntaxError(at: number, text: string): ProtoJsonError {
-    const place = `syntax error (${this.#position(at)})`;
-    return new ProtoJsonError(`proto:${this.#options.errorSpace}${place}: ${text}`);
+    const prefix = `syntax error (${this.#position(at)})`;
+    return new ProtoJsonError(`proto:${this.#options.errorSpace}${prefix}: ${text}`);
   }
 
   #error(at: number, text: string): ProtoJsonError {
@@ -176,18 +178,31 @@ class MessageReader {
   }
 
   #position(at: number): string {
-    const lines = asWritten(this.#bytes.slice(this.#start, at)).split("\n");
-    return `line ${lines.length}:${[...(lines.at(-1) ?? "")].length + 1}`;
+    let line = 1;
+    let column = 1;
+    for (const character of toUtf8(this.#bytes.slice(this.#start, at))) {
+      if (character === "\n") [line, column] = [line + 1, 1];
+      else column += 1;
+    }
+    return `line ${line}:${column}`;
   }
 }
 
-/** The first token of a value, as written. */
-function rawOf(value: GoJson): string {
+/** Returns the first token of a value in its source form. */
+function firstToken(value: GoJson): string {
   if (value.kind === "object") return "{";
-  return value.kind === "array" ? "[" : asWritten(value.raw);
+  return value.kind === "array" ? "[" : excerpt(value.raw);
 }
 
-/** Converts one character per byte to text. */
-function asWritten(bytes: string): string {
+/** Reinterprets a latin1 string as UTF-8. */
+function toUtf8(bytes: string): string {
   return Buffer.from(bytes, "latin1").toString();
+}
+
+/** The most source bytes that an error message quotes. */
+const maxExcerptBytes = 64 * 1024;
+
+/** Returns a token's source text for an error message, truncated if it is huge. */
+function excerpt(raw: string): string {
+  return raw.length > maxExcerptBytes ? `${toUtf8(raw.slice(0, maxExcerptBytes))}...` : toUtf8(raw);
 }

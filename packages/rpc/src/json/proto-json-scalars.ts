@@ -1,10 +1,12 @@
-/** A JSON value that is neither object nor array: the text of a string, or the value as written. */
+/**
+ * A JSON scalar. `text` is the decoded content of a string, or the source text of anything else.
+ */
 export interface JsonScalar {
   readonly kind: "string" | "number" | "literal";
   readonly text: string;
 }
 
-/** Converts it to a field's type; undefined when it does not fit. */
+/** Converts a scalar to a field's type. Returns undefined if it is invalid for that type. */
 export function readScalar({ kind, text }: JsonScalar, type: string): unknown {
   if (kind === "literal") {
     return type === "bool" && text !== "null" ? text === "true" : undefined;
@@ -14,7 +16,7 @@ export function readScalar({ kind, text }: JsonScalar, type: string): unknown {
   if (type === "double" || type === "float") return readFloat(kind, text);
   const bounds = integerBounds[type];
   if (bounds === undefined) return undefined;
-  const integer = integerOf(text, ...bounds);
+  const integer = parseInteger(text, ...bounds);
   if (integer === undefined) return undefined;
   return type.endsWith("64") ? integer.toString() : Number(integer);
 }
@@ -34,8 +36,11 @@ const integerBounds: { readonly [type: string]: readonly [bigint, bigint] } = {
   fixed64: [0n, 2n ** 64n - 1n],
 };
 
-/** A JSON number as an integer: `1e2` and `10.0` are integers too. Undefined for anything else or out of range. */
-function integerOf(text: string, least: bigint, most: bigint): bigint | undefined {
+/**
+ * Parses a JSON number as an integer, including forms like `1e2` and `10.0`. Returns undefined if
+ * it is fractional or out of range.
+ */
+function parseInteger(text: string, min: bigint, max: bigint): bigint | undefined {
   const parts = /^(-?)(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d{1,3}))?$/.exec(text);
   if (parts === null) return undefined;
   const [, sign = "", whole = "", fraction = "", exponent = "0"] = parts;
@@ -45,26 +50,32 @@ function integerOf(text: string, least: bigint, most: bigint): bigint | undefine
   const [integer, rest] =
     point <= 0 ? ["0", digits] : [padded.slice(0, point), padded.slice(point)];
   if (/[1-9]/.test(rest)) return undefined;
-  const value = BigInt(`${sign}${integer}`);
-  return value >= least && value <= most ? value : undefined;
+  // Twenty digits are the most that fit in 64 bits, and BigInt is slow on huge inputs.
+  if (/[1-9]/.test(integer.slice(0, -20))) return undefined;
+  const value = BigInt(`${sign}${integer.slice(-20)}`);
+  return value >= min && value <= max ? value : undefined;
 }
 
 function readFloat(kind: "string" | "number", text: string): number | undefined {
   if (kind === "number") return Number(text);
   if (/^(NaN|-?Infinity)$/.test(text)) return Number(text);
-  return text !== "" && text.trim() === text ? numberOrNone(text) : undefined;
+  return text !== "" && text.trim() === text ? parseNumber(text) : undefined;
 }
 
-function numberOrNone(text: string): number | undefined {
+function parseNumber(text: string): number | undefined {
   const number = Number(text);
   return Number.isNaN(number) ? undefined : number;
 }
 
-/** Go's decoder ignores line ends, but they count when it checks for padding. */
+/**
+ * Decodes base64 as protojson does: line breaks are ignored, but count when deciding whether to
+ * expect padding.
+ */
 function readBase64(text: string): Buffer | undefined {
-  const digits = /[-_]/.test(text) ? "[A-Za-z0-9_-]" : "[A-Za-z0-9+/]";
-  const rest = text.length % 4 === 0 ? `(?:${digits}{2}==|${digits}{3}=)?` : `${digits}{0,3}`;
+  const invalidDigit = /[-_]/.test(text) ? /[^A-Za-z0-9_-]/ : /[^A-Za-z0-9+/]/;
   const bare = text.replace(/[\r\n]/g, "");
-  if (!new RegExp(`^(?:${digits}{4})*${rest}$`).test(bare)) return undefined;
-  return bare.length % 4 === 1 ? undefined : Buffer.from(bare, "base64");
+  const isPadded = text.length % 4 === 0;
+  if (isPadded ? bare.length % 4 !== 0 : bare.length % 4 === 1) return undefined;
+  const digits = isPadded ? bare.replace(/={1,2}$/, "") : bare;
+  return invalidDigit.test(digits) ? undefined : Buffer.from(bare, "base64");
 }

@@ -3,25 +3,24 @@ import { schema } from "@leaderlab/proto/schema";
 import type { ApiView } from "../routing/api-view.ts";
 import { indentJson } from "./indent-json.ts";
 
-/** A product's JSON format; protobuf leaves these points open. */
+/** JSON formatting choices on which etcd, lnd and lncli differ. */
 export interface JsonStyle extends Pick<ApiView, "schema"> {
-  /** Whether fields with default values are written (lnd) or left out (etcd). */
+  /** Whether fields with default values are written (lnd) or omitted (etcd). */
   readonly emitUnset: boolean;
   /** The separator between two members: "," or ", ". */
   readonly separator: "," | ", ";
-  /**
-   * If given, one member per line, each level indented by this (lncli: four spaces). Default: everything on one line.
-   */
+  /** The indentation per level, such as lncli's four spaces. By default the output is one line. */
   readonly indent?: string;
-  /** Bytes as hexadecimal digits, as lncli prints them; default: base64. */
+  /** Writes bytes as hex, as lncli does. Default: base64. */
   readonly hexBytes?: true;
 }
 
 type Fields = { readonly [name: string]: unknown };
 
 /**
- * Writes a message as proto3 JSON: names as in the .proto file, fields in the order of their declaration, 64-bit
- * integers as strings, bytes as base64, enums by name. Mirrors: protojson.Marshal with UseProtoNames.
+ * Serializes a message as proto3 JSON, with original field names in declaration order, 64-bit
+ * integers as strings, bytes as base64 and enums by name. Mirrors: protojson.Marshal with
+ * UseProtoNames.
  */
 export function writeProtoJson(message: object, typeName: string, style: JsonStyle): string {
   if (style.indent === undefined) return writeMessage(message, typeName, style);
@@ -30,18 +29,19 @@ export function writeProtoJson(message: object, typeName: string, style: JsonSty
 }
 
 /**
- * The same text on one line, in pieces that are written when they are called: one for each message in a list. A
- * response with a whole database in it is never a single string, which would need room in V8's heap.
+ * Like `writeProtoJson` without indentation, but yields the output as lazily rendered pieces, one
+ * per element of a repeated message field. This keeps a very large response from becoming a single
+ * string on V8's heap.
  */
 export function* protoJsonPieces(
   message: object,
   typeName: string,
   style: JsonStyle,
 ): Iterable<() => string> {
-  let before = "{";
+  let prefix = "{";
   for (const field of (style.schema ?? schema).messages[typeName] ?? []) {
     const value = (message as Fields)[field.name];
-    const start = `${before}${JSON.stringify(field.name)}:`;
+    const start = `${prefix}${JSON.stringify(field.name)}:`;
     if (field.label === "repeated" && field.kind === "message" && Array.isArray(value)) {
       if (value.length === 0 && !style.emitUnset) continue;
       yield () => `${start}[`;
@@ -54,9 +54,9 @@ export function* protoJsonPieces(
       if (text === undefined) continue;
       yield () => start + text;
     }
-    before = style.separator;
+    prefix = style.separator;
   }
-  yield () => (before === "{" ? "{}" : "}");
+  yield () => (prefix === "{" ? "{}" : "}");
 }
 
 function writeMessage(message: object, typeName: string, style: JsonStyle): string {
@@ -68,7 +68,7 @@ function writeMessage(message: object, typeName: string, style: JsonStyle): stri
   return `{${members.join(style.separator)}}`;
 }
 
-/** A field with its name; undefined for one that is left out. */
+/** Serializes one field as `"name":value`. Returns undefined if the field is omitted. */
 export function writeMember(
   message: object,
   field: FieldSchema,
@@ -100,11 +100,13 @@ function writeField(value: unknown, field: FieldSchema, style: JsonStyle): strin
     if (value !== undefined && value !== null) return writeSingle(value, field, style);
     return emitUnset ? "null" : undefined;
   }
-  const text = writeSingle(value ?? defaultOf(field), field, style);
-  return emitUnset || text !== writeSingle(defaultOf(field), field, style) ? text : undefined;
+  const text = writeSingle(value ?? defaultValue(field), field, style);
+  return emitUnset || text !== writeSingle(defaultValue(field), field, style) ? text : undefined;
 }
 
-/** Numbers by size, texts by their bytes. Mirrors: protobuf-go order.GenericKeyOrder. */
+/**
+ * Orders numeric keys by value and other keys bytewise. Mirrors: protobuf-go order.GenericKeyOrder.
+ */
 function byKey([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
   const areNumbers = /^\d+$/.test(a) && /^\d+$/.test(b);
   return areNumbers
@@ -112,7 +114,7 @@ function byKey([a]: readonly [string, unknown], [b]: readonly [string, unknown])
     : Buffer.compare(Buffer.from(a), Buffer.from(b));
 }
 
-/** A field's value, or an item of its list. */
+/** Serializes a singular field's value, or one element of a repeated field. */
 export function writeSingle(value: unknown, field: FieldSchema, style: JsonStyle): string {
   if (field.kind === "message") return writeMessage(value as object, field.type, style);
   if (field.kind === "enum") return writeEnum(value as string | number, field.type);
@@ -148,7 +150,7 @@ function writeFloat(value: number): string {
   return Number.isNaN(value) ? '"NaN"' : value > 0 ? '"Infinity"' : '"-Infinity"';
 }
 
-function defaultOf(field: FieldSchema): unknown {
+function defaultValue(field: FieldSchema): unknown {
   if (field.kind === "enum") return 0;
   if (field.type === "bytes") return new Uint8Array();
   if (field.type === "string") return "";

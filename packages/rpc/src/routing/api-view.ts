@@ -1,12 +1,15 @@
 import type { Schema } from "@leaderlab/proto";
 
-/** For a server that has only a part of the API in the .proto files, such as an older version. */
+/**
+ * Restricts a server to a subset of the API in the .proto files, for example to imitate an older
+ * version.
+ */
 export interface ApiView {
-  /** The fields and enum values that its JSON has. Default: all. */
+  /** The fields and enum values that exist in the server's JSON. Default: all of them. */
   readonly schema?: Schema;
   /**
-   * Called with what a client asks for and the server lacks: `/pkg.Service/Method`, `GET /path`, or
-   * `pkg.Message.field` in JSON. The name is the client's text.
+   * Called when a client uses a method (`/pkg.Service/Method`), route (`GET /path`) or JSON field
+   * (`pkg.Message.field`) that the server lacks. `name` is untrusted client input.
    */
   readonly onUnknown?: (kind: "method" | "route" | "field", name: string) => void;
 }

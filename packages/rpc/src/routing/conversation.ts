@@ -1,24 +1,30 @@
 import type { Bidi, Call } from "./handler.ts";
 import type { RpcError } from "./status.ts";
 
-/** Answers a request of a stream at once. */
+/** Synchronously answers one request of a stream. */
 export type EachRequest<Request, Response> = (request: Request, call: Call) => Response;
 
-/** A stream in both directions in which each request has one response. */
+/** A bidirectional call with one response per request. */
 export interface Conversation {
-  /** Runs the guards; a promise when one of them waits. Throws or rejects when they refuse the call. */
+  /**
+   * Runs the guards, and returns a promise if one is asynchronous. Throws or rejects if a guard
+   * rejects the call.
+   */
   admit(): Promise<void> | undefined;
-  /** The response; undefined when an interceptor has lost it or its request. A promise only when one waits. */
+  /**
+   * Returns the response, or undefined if an interceptor dropped it or the request. Returns a
+   * promise only if an interceptor is asynchronous.
+   */
   answer(request: unknown): unknown;
-  /** The call has ended, with the error that the client sees, if any. */
-  end(refusal: RpcError | undefined): void;
+  /** Ends the call with the error that the client sees, if any. */
+  end(error: RpcError | undefined): void;
 }
 
 const eachRequest = Symbol("eachRequest");
 
 /**
- * A handler for streams in which each request has one response. gRPC's listener calls the function directly: on a busy
- * server, iterators between request and response would cost more than the work itself.
+ * Creates a bidirectional handler with one response per request. The gRPC listener calls `answer`
+ * directly, because on a busy server async iterators would cost more than the work itself.
  */
 export function answerEach<Request, Response>(
   answer: EachRequest<Request, Response>,
@@ -29,7 +35,7 @@ export function answerEach<Request, Response>(
   return Object.assign(handler, { [eachRequest]: answer });
 }
 
-/** The function that was given to `answerEach`; undefined for another handler. */
-export function eachOf(handler: unknown): EachRequest<unknown, unknown> | undefined {
+/** Returns the function that was passed to `answerEach`, or undefined for any other handler. */
+export function unwrapAnswerEach(handler: unknown): EachRequest<unknown, unknown> | undefined {
   return (handler as { [eachRequest]?: EachRequest<unknown, unknown> } | undefined)?.[eachRequest];
 }

@@ -5,49 +5,47 @@ import type {
   ServiceTypes,
 } from "@leaderlab/proto";
 
-/** What a handler can know about the call besides its request. */
+/** The context of a call, passed to handlers, guards and interceptors. */
 export interface Call {
   readonly method: MethodDefinition;
-  /**
-   * The listener that received the call. A handler whose answer depends on it breaks "one definition, many protocols".
-   */
+  /** The transport that received the call. Handlers should behave the same on both. */
   readonly transport: "grpc" | "json";
-  /** The client's address as `host:port`; empty when the socket is closed. */
+  /** The client's `host:port`. Empty if the socket is closed. */
   readonly peer: string;
-  /** From the client's verified TLS certificate; undefined without one. */
+  /** The common name in the client's verified TLS certificate, if it presented one. */
   readonly commonName?: string | undefined;
-  /** For a call that the server makes internally: the client's call that caused it. */
+  /** For a call that the server makes internally, the client call that caused it. */
   readonly origin?: Call;
   /** Aborted when the client disconnects, cancels or reaches its deadline. */
   readonly signal: AbortSignal;
-  /** Every value of a metadata key (a lower-case name); empty without one. */
+  /** Returns all values of a lower-case metadata key. */
   metadata(key: string): readonly string[];
-  /** The keys that have values; missing for calls in memory. */
+  /** Returns all metadata keys. In-memory calls do not implement it. */
   metadataKeys?(): readonly string[];
 }
 
-/** Answers one request with one response. */
+/** A handler for a unary method. */
 export type Unary<Request, Response> = (
   request: Request,
   call: Call,
 ) => Response | Promise<Response>;
-/** Answers one request with a stream; it must end when the call's signal aborts. */
+/** A handler for a server-streaming method. It must finish when `call.signal` aborts. */
 export type ServerStream<Request, Response> = (
   request: Request,
   call: Call,
 ) => AsyncIterable<Response>;
-/** Answers a stream of requests with one response. */
+/** A handler for a client-streaming method. */
 export type ClientStream<Request, Response> = (
   requests: AsyncIterable<Request>,
   call: Call,
 ) => Promise<Response>;
-/** Answers a stream with a stream; it must end when the call's signal aborts. */
+/** A handler for a bidirectional method. It must finish when `call.signal` aborts. */
 export type Bidi<Request, Response> = (
   requests: AsyncIterable<Request>,
   call: Call,
 ) => AsyncIterable<Response>;
 
-/** The type of the function that answers a method. */
+/** The handler type for a method of any kind. */
 export type Handler<T extends MethodTypes> = T["kind"] extends "unary"
   ? Unary<T["request"], T["responseInput"]>
   : T["kind"] extends "serverStream"
@@ -56,7 +54,7 @@ export type Handler<T extends MethodTypes> = T["kind"] extends "unary"
       ? ClientStream<T["request"], T["responseInput"]>
       : Bidi<T["request"], T["responseInput"]>;
 
-/** The functions that answer a service. A missing method answers UNIMPLEMENTED. */
+/** The handlers of a service. Methods without one fail with UNIMPLEMENTED. */
 export type Handlers<S extends ServiceTypes<S>> = {
   readonly [M in keyof S]?: Handler<NonNullable<S[M]>>;
 };
@@ -74,7 +72,7 @@ export interface Implementation {
   readonly endpoints: readonly Endpoint[];
 }
 
-/** Combines a definition with its handlers. */
+/** Binds handlers to a service definition. */
 export function implement<S extends ServiceTypes<S>>(
   definition: ServiceDefinition<S>,
   handlers: Handlers<S>,

@@ -1,31 +1,34 @@
 import type { Call } from "./handler.ts";
 import { RpcError } from "./status.ts";
 
-/** What happens to a message: it passes, or it is silently lost. */
+/** Whether an interceptor forwards a message or silently drops it. */
 export type MessageOutcome = "pass" | "lose";
 
 /**
- * Sees the messages of one call, on every listener, and may delay, lose or refuse them: by a promise, by "lose", by
- * throwing. Used for histories, metrics and faults.
+ * Observes the messages of one call on any transport. It can delay a message by returning a
+ * promise, drop it by returning "lose", or fail the call by throwing. Request history, metrics and
+ * fault injection are interceptors.
  *
- * A unary call whose request or response is lost is never answered: it ends when the client gives up.
+ * A unary call whose request or response is dropped hangs until the client gives up.
  */
 export interface Interceptor {
   request?(message: unknown): MessageOutcome | Promise<MessageOutcome>;
   response?(message: unknown): MessageOutcome | Promise<MessageOutcome>;
   /** Called once, when the call has ended, with the error that the client sees, if any. Must not throw. */
-  end?(refusal: RpcError | undefined): void;
+  end?(error: RpcError | undefined): void;
 }
 
-/** Called at the start of a call, before its guards; undefined for a call that it ignores. */
+/**
+ * Creates the interceptor for a call, before the guards run. Returns undefined to ignore the call.
+ */
 export type CreateInterceptor = (call: Call) => Interceptor | undefined;
 
-/** The result of a call whose client is gone. */
+/** Returns the error for a call that the client cancelled or abandoned. */
 export function canceled(): RpcError {
   return new RpcError("CANCELLED", "context canceled");
 }
 
-/** Resolves when the call has ended for its client. */
+/** Resolves when the signal aborts. */
 export function untilAborted(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();
@@ -34,104 +37,111 @@ export function untilAborted(signal: AbortSignal): Promise<void> {
 }
 
 /**
- * The interceptors of one call, the outermost first: a request passes them from the outside to the inside, a response
- * the other way round, so the first one sees what the client sees.
+ * The interceptor chain of one call, outermost first. Requests travel inwards and responses
+ * outwards, so the first interceptor sees what the client sees.
  */
 export class CallInterceptors {
   readonly #call: Call;
   readonly #interceptors: readonly Interceptor[];
-  readonly #outwards: readonly Interceptor[];
+  readonly #reversed: readonly Interceptor[];
 
   private constructor(call: Call, interceptors: readonly Interceptor[]) {
     this.#call = call;
     this.#interceptors = interceptors;
-    this.#outwards = interceptors.length < 2 ? interceptors : interceptors.toReversed();
+    this.#reversed = interceptors.length < 2 ? interceptors : interceptors.toReversed();
   }
 
-  /** Undefined when no interceptor observes this call, which then costs nothing. */
-  static open(openers: readonly CreateInterceptor[], call: Call): CallInterceptors | undefined {
+  /** Returns undefined if no interceptor wants this call, which then has no overhead. */
+  static open(factories: readonly CreateInterceptor[], call: Call): CallInterceptors | undefined {
     const interceptors: Interceptor[] = [];
-    for (const open of openers) {
+    for (const open of factories) {
       const interceptor = open(call);
       if (interceptor !== undefined) interceptors.push(interceptor);
     }
     return interceptors.length === 0 ? undefined : new CallInterceptors(call, interceptors);
   }
 
-  /** Whether the client is gone: a handler then ends silently. */
+  /** Whether the client has cancelled or disconnected. */
   get isAborted(): boolean {
     return this.#call.signal.aborted;
   }
 
-  /** Whether a request passes; a promise only when an interceptor waits. */
+  /**
+   * Returns whether a request is forwarded, as a promise only if an interceptor is asynchronous.
+   */
   request(message: unknown): boolean | Promise<boolean> {
-    return passAll(this.#interceptors, "request", message, 0);
+    return runInterceptors(this.#interceptors, "request", message, 0);
   }
 
-  /** Whether a response passes; a promise only when an interceptor waits. */
+  /**
+   * Returns whether a response is forwarded, as a promise only if an interceptor is asynchronous.
+   */
   response(message: unknown): boolean | Promise<boolean> {
-    return passAll(this.#outwards, "response", message, 0);
+    return runInterceptors(this.#reversed, "response", message, 0);
   }
 
-  /** A single request or response, which has to arrive; when it is lost, waits for the client to give up. */
+  /**
+   * Intercepts a call's only request or response. If it is dropped, waits for the client to give up
+   * and then rejects.
+   */
   single(direction: "request" | "response", message: unknown): undefined | Promise<undefined> {
     const passes = this[direction](message);
     if (passes === true) return undefined;
     return passes === false
-      ? this.#lost()
-      : passes.then((later) => (later ? undefined : this.#lost()));
+      ? this.#hangUntilAborted()
+      : passes.then((resolved) => (resolved ? undefined : this.#hangUntilAborted()));
   }
 
   /** Passes a single response through the interceptors and ends the call. */
   answer<T>(response: T): T | Promise<T> {
-    const waits = this.single("response", response);
+    const pending = this.single("response", response);
     const done = () => {
       this.end(undefined);
       return response;
     };
-    return waits === undefined ? done() : waits.then(done);
+    return pending === undefined ? done() : pending.then(done);
   }
 
-  /** The messages that pass. */
+  /** Filters a request stream through the interceptors. */
   requests(messages: AsyncIterable<unknown>): AsyncIterable<unknown> {
-    return passing(messages, (message) => this.request(message));
+    return filterMessages(messages, (message) => this.request(message));
   }
 
-  /** The messages that pass. */
+  /** Filters a response stream through the interceptors. */
   responses<T>(messages: AsyncIterable<T>): AsyncIterable<T> {
-    return passing(messages, (message) => this.response(message));
+    return filterMessages(messages, (message) => this.response(message));
   }
 
-  async #lost(): Promise<never> {
+  async #hangUntilAborted(): Promise<never> {
     await untilAborted(this.#call.signal);
     throw canceled();
   }
 
-  end(refusal: RpcError | undefined): void {
-    for (const interceptor of this.#outwards) interceptor.end?.(refusal);
+  end(error: RpcError | undefined): void {
+    for (const interceptor of this.#reversed) interceptor.end?.(error);
   }
 }
 
 /**
- * The messages that pass, for one reader. Written without a generator, which would wait three times for each, while
- * most pass at once.
+ * Filters a stream for a single consumer. It avoids an async generator, which would add three
+ * microtasks per message.
  */
-function passing<T>(
+function filterMessages<T>(
   messages: AsyncIterable<T>,
   passes: (message: T) => boolean | Promise<boolean>,
 ): AsyncIterable<T> {
   const source = messages[Symbol.asyncIterator]();
-  /** Refusing a message ends the call, including its source. */
-  const refuse = async (refusal: unknown): Promise<never> => {
+  /** Closes the source and rethrows, because an interceptor's error ends the call. */
+  const fail = async (error: unknown): Promise<never> => {
     await source.return?.();
-    throw refusal;
+    throw error;
   };
-  const passOn = (message: T): boolean | Promise<boolean> => {
+  const check = (message: T): boolean | Promise<boolean> => {
     try {
       const outcome = passes(message);
-      return typeof outcome === "boolean" ? outcome : outcome.catch(refuse);
-    } catch (refusal) {
-      return refuse(refusal);
+      return typeof outcome === "boolean" ? outcome : outcome.catch(fail);
+    } catch (error) {
+      return fail(error);
     }
   };
   const iterator: AsyncIterableIterator<T> = {
@@ -139,7 +149,7 @@ function passing<T>(
       for (;;) {
         const result = await source.next();
         if (result.done === true) return result;
-        const outcome = passOn(result.value);
+        const outcome = check(result.value);
         if (typeof outcome === "boolean" ? outcome : await outcome) return result;
       }
     },
@@ -152,19 +162,20 @@ function passing<T>(
   return iterator;
 }
 
-/** Runs the interceptors from this one on, and waits only for one that returns a promise. */
-function passAll(
+/** Runs the interceptors from index `from`, synchronously until one returns a promise. */
+function runInterceptors(
   interceptors: readonly Interceptor[],
   direction: "request" | "response",
   message: unknown,
   from: number,
 ): boolean | Promise<boolean> {
   for (let at = from; at < interceptors.length; at += 1) {
-    const one = interceptors[at] as Interceptor;
-    const outcome = direction === "request" ? one.request?.(message) : one.response?.(message);
+    const interceptor = interceptors[at] as Interceptor;
+    const outcome =
+      direction === "request" ? interceptor.request?.(message) : interceptor.response?.(message);
     if (outcome instanceof Promise) {
-      return outcome.then((later) =>
-        later === "lose" ? false : passAll(interceptors, direction, message, at + 1),
+      return outcome.then((resolved) =>
+        resolved === "lose" ? false : runInterceptors(interceptors, direction, message, at + 1),
       );
     }
     if (outcome === "lose") return false;

@@ -1,7 +1,10 @@
 import { itemsPerTurn } from "@leaderlab/clock";
 
-/** The fields of a response whose lists are encoded in several turns of the event loop, by name. */
-export function longListsOf(response: object): ReadonlyMap<string, readonly unknown[]> {
+/**
+ * Returns the repeated fields of a response that are too long to encode in one event loop
+ * iteration.
+ */
+export function findLongLists(response: object): ReadonlyMap<string, readonly unknown[]> {
   const lists = new Map<string, readonly unknown[]>();
   for (const [name, value] of Object.entries(response)) {
     if (Array.isArray(value) && value.length > itemsPerTurn) lists.set(name, value);

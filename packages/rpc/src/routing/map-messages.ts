@@ -1,11 +1,14 @@
 import type { Call, Endpoint } from "./handler.ts";
 import { isExpected } from "./status.ts";
 
-/** Replaces the messages of one call. Each function returns a message or a promise of one, or throws to end the call. */
+/**
+ * Transforms the messages of one call. Each function returns a message or a promise of one, or
+ * throws to fail the call.
+ */
 export interface MessageMapper {
   readonly request?: (message: unknown) => unknown;
   readonly response?: (message: unknown) => unknown;
-  /** Replaces an error that the handler meant for the client. */
+  /** Transforms an error that the handler intends for the client. */
   readonly error?: (error: Error) => Promise<Error>;
 }
 
@@ -13,8 +16,8 @@ type AnyHandler = (input: unknown, call: Call) => unknown;
 type Messages = AsyncIterable<unknown>;
 
 /**
- * The endpoint with a mapper around its handler. Unlike an interceptor, a mapper runs after the guards and can change
- * messages. `open` is called at the start of each call.
+ * Wraps an endpoint's handler in a mapper, which `open` creates at the start of each call. Unlike
+ * an interceptor, a mapper runs after the guards and can modify messages.
  */
 export function mapMessages(
   endpoint: Endpoint,
@@ -25,7 +28,7 @@ export function mapMessages(
   const { kind } = endpoint.method;
   const hasManyRequests = kind === "bidi" || kind === "clientStream";
   const hasManyResponses = kind === "bidi" || kind === "serverStream";
-  /** Maps the request, and returns the rest of the work. */
+  /** Maps the request, and returns the steps that remain. */
   const prepare = async (input: unknown, call: Call) => {
     const { request = unchanged, response = unchanged, error = unchanged } = await open(call);
     const mapped = hasManyRequests ? mapEach(input as Messages, request) : await request(input);

@@ -2,7 +2,7 @@ import { goQuote } from "@leaderlab/golang";
 import type { MethodTypes } from "@leaderlab/proto";
 import { after } from "./after.ts";
 import type { ApiView } from "./api-view.ts";
-import { type Conversation, eachOf } from "./conversation.ts";
+import { type Conversation, unwrapAnswerEach } from "./conversation.ts";
 import type {
   Bidi,
   Call,
@@ -15,128 +15,141 @@ import type {
 import { CallInterceptors, type CreateInterceptor, canceled } from "./interceptor.ts";
 import { isExpected, RpcError, toRpcError } from "./status.ts";
 
-/** Runs before a call's handler, on every listener alike; throws to refuse the call. */
+/** Runs before the handler on every transport, and throws to reject the call. */
 export type Guard = (call: Call) => void | Promise<void>;
 
 export interface RouterOptions {
   readonly implementations: readonly Implementation[];
   readonly view?: ApiView;
-  /** In this order; the first that throws decides. */
+  /** Guards run in order until one throws. */
   readonly guards?: readonly Guard[];
-  /** The outermost first; all of them are outside the guards. */
+  /** Interceptors, outermost first. They all wrap the guards. */
   readonly interceptors?: readonly CreateInterceptor[];
   /** @deprecated Use `guards`. */
   readonly gates?: readonly Guard[];
   /** @deprecated Use `interceptors`. */
   readonly taps?: readonly CreateInterceptor[];
-  /** Called with unexpected errors: the client only sees INTERNAL. */
+  /** Called with unexpected errors. The client only sees INTERNAL. */
   readonly onFault: (error: unknown, call: Call) => void;
 }
 
-/** Finds the handler for a method's path and calls it after the guards; shared by all listeners. */
+/** Runs a call's interceptors, guards and handler. All listeners of a server share one router. */
 export interface Router {
   readonly endpoints: readonly Endpoint[];
   readonly view?: ApiView | undefined;
   /**
-   * Returns the response directly when neither guards, interceptors nor the handler wait, else a promise; it throws or
-   * rejects. Every failure of this and the methods below is an RpcError.
+   * Handles a unary call. Returns or throws synchronously if the guards, interceptors and handler
+   * are all synchronous, and returns a promise otherwise. This and the other `answer` methods only
+   * fail with RpcError.
    */
   answerUnary(endpoint: Endpoint, request: unknown, call: Call): unknown;
   answerServerStream(endpoint: Endpoint, request: unknown, call: Call): AsyncIterable<unknown>;
   answerClientStream(endpoint: Endpoint, requests: Requests, call: Call): Promise<unknown>;
   answerBidi(endpoint: Endpoint, requests: Requests, call: Call): AsyncIterable<unknown>;
-  /** Begins a call whose handler comes from `answerEach`; undefined for others, which `answerBidi` answers. */
+  /**
+   * Starts a call whose handler was made by `answerEach`. Returns undefined for other handlers,
+   * which need `answerBidi`.
+   */
   converse(endpoint: Endpoint, call: Call): Conversation | undefined;
   /**
-   * Runs the guards before there is a request; the call itself does not run them again. Throws or rejects when they
-   * refuse.
+   * Runs the guards early, before the request has been read. They do not run again for this call.
+   * Throws or rejects if a guard rejects the call.
    */
   admit(call: Call): void | Promise<void>;
-  /** The error for an unknown path, with grpc-go's text. */
+  /** Returns grpc-go's error for an unknown method path. */
   refuseUnknown(path: string): RpcError;
-  /** Converts anything that was thrown during a call to the error for the client; unexpected ones go to `onFault`. */
+  /**
+   * Converts a thrown value into the error for the client, and reports unexpected ones to
+   * `onFault`.
+   */
   refusalOf(thrown: unknown, call: Call): RpcError;
 }
 
 type Requests = AsyncIterable<unknown>;
 type Request = MethodTypes["request"];
 type Response = MethodTypes["responseInput"];
-/** Passes the request through the interceptors, then returns the work to do after the guards. */
+/**
+ * Passes the request through the interceptors, then returns the function to run after the guards.
+ */
 type Answer<T> = (interceptors: CallInterceptors | undefined) => (() => T) | Promise<() => T>;
 
-/** A router over these implementations. A service or path must not be given twice. */
-export function createRouter(given: RouterOptions): Router {
-  const { gates, taps, guards = gates, interceptors = taps } = given;
-  const options = { ...given, ...(guards && { guards }), ...(interceptors && { interceptors }) };
+/** Creates a router. Each service and method path may appear only once. */
+export function createRouter(routerOptions: RouterOptions): Router {
+  const { gates, taps, guards = gates, interceptors = taps } = routerOptions;
+  const options = {
+    ...routerOptions,
+    ...(guards && { guards }),
+    ...(interceptors && { interceptors }),
+  };
   const { implementations } = options;
   const endpoints = implementations.flatMap((implementation) => implementation.endpoints);
   const services = new Set(implementations.map((implementation) => implementation.service));
-  const { single, stream, refusalOf, admit, pass } = createGuards(options);
-  const refuse = (path: string) => refuseUnknown(services, path);
-  const handlerOf = <H>(endpoint: Endpoint): H => {
-    if (endpoint.handler === undefined) throw refuse(endpoint.method.path);
+  const { single, stream, refusalOf, admit, guard } = createPipeline(options);
+  const unimplemented = (path: string) => refuseUnknown(services, path);
+  const getHandler = <H>(endpoint: Endpoint): H => {
+    if (endpoint.handler === undefined) throw unimplemented(endpoint.method.path);
     return endpoint.handler as H;
   };
-  const { interceptors: openers = [] } = options;
+  const { interceptors: factories = [] } = options;
 
   return {
     endpoints,
-    view: given.view,
+    view: routerOptions.view,
     answerUnary(endpoint, request, call) {
-      const interceptors = CallInterceptors.open(openers, call);
+      const interceptors = CallInterceptors.open(factories, call);
       const fail = (thrown: unknown): never => {
         const error = refusalOf(thrown, call);
         interceptors?.end(error);
         throw error;
       };
       try {
-        const asked = interceptors?.single("request", request);
-        const passed = after(asked, () => pass(call));
+        const intercepted = interceptors?.single("request", request);
+        const passed = after(intercepted, () => guard(call));
         const response = after(passed, () =>
-          handlerOf<Unary<Request, Response>>(endpoint)(request, call),
+          getHandler<Unary<Request, Response>>(endpoint)(request, call),
         );
         const reported =
           interceptors === undefined
             ? response
-            : after(response, (one) => interceptors.answer(one));
+            : after(response, (message) => interceptors.answer(message));
         return reported instanceof Promise ? reported.catch(fail) : reported;
       } catch (thrown) {
         return fail(thrown);
       }
     },
     answerClientStream: (endpoint, requests, call) =>
-      single(call, CallInterceptors.open(openers, call), (interceptors) => {
+      single(call, CallInterceptors.open(factories, call), (interceptors) => {
         const seen = interceptors?.requests(requests) ?? requests;
-        return () => handlerOf<ClientStream<Request, Response>>(endpoint)(seen as never, call);
+        return () => getHandler<ClientStream<Request, Response>>(endpoint)(seen as never, call);
       }),
     answerServerStream: (endpoint, request, call) =>
       stream(call, async (interceptors) => {
         await interceptors?.single("request", request);
-        return () => handlerOf<ServerStream<Request, Response>>(endpoint)(request, call);
+        return () => getHandler<ServerStream<Request, Response>>(endpoint)(request, call);
       }),
     answerBidi: (endpoint, requests, call) =>
       stream(call, (interceptors) => {
         const seen = interceptors?.requests(requests) ?? requests;
-        return () => handlerOf<Bidi<Request, Response>>(endpoint)(seen as never, call);
+        return () => getHandler<Bidi<Request, Response>>(endpoint)(seen as never, call);
       }),
     converse(endpoint, call) {
-      const each = eachOf(endpoint.handler);
+      const each = unwrapAnswerEach(endpoint.handler);
       if (each === undefined) return undefined;
-      const opened = CallInterceptors.open(openers, call);
-      return intercepted(
+      const opened = CallInterceptors.open(factories, call);
+      return createConversation(
         (request) => each(request, call),
-        () => pass(call),
+        () => guard(call),
         opened,
       );
     },
     admit,
-    refuseUnknown: refuse,
+    refuseUnknown: unimplemented,
     refusalOf,
   };
 }
 
-/** A conversation whose messages pass through the interceptors. */
-function intercepted(
+/** Creates a conversation whose messages pass through the interceptors. */
+function createConversation(
   each: (request: unknown) => unknown,
   admit: Conversation["admit"],
   interceptors: CallInterceptors | undefined,
@@ -152,23 +165,25 @@ function intercepted(
       after(interceptors?.request(request) ?? true, (isPassed) =>
         isPassed ? answer(request) : undefined,
       ),
-    end: (refusal) => interceptors?.end(refusal),
+    end: (error) => interceptors?.end(error),
   };
 }
 
-/** Wraps every call's work: interceptors, inside them guards, and the conversion of errors. */
-function createGuards({ interceptors: openers = [], guards = [], onFault }: RouterOptions) {
+/**
+ * Creates the wrappers that run interceptors, then guards, around a handler and convert its errors.
+ */
+function createPipeline({ interceptors: factories = [], guards = [], onFault }: RouterOptions) {
   const refusalOf: Router["refusalOf"] = (thrown, call) => {
-    // A handler rethrows why it was aborted: its client is gone.
+    // The handler rethrew the abort reason, so the client has disconnected.
     if (call.signal.aborted && thrown === call.signal.reason) return canceled();
     if (!isExpected(thrown)) onFault(thrown, call);
     return toRpcError(thrown);
   };
   const admitted = new WeakSet<Call>();
-  const pass = (call: Call) => (admitted.has(call) ? undefined : passGuards(guards, call, 0));
+  const guard = (call: Call) => (admitted.has(call) ? undefined : runGuards(guards, call, 0));
   const admit: Router["admit"] = (call) => {
     admitted.add(call);
-    return passGuards(guards, call, 0);
+    return runGuards(guards, call, 0);
   };
   const single = async <T>(
     call: Call,
@@ -177,7 +192,7 @@ function createGuards({ interceptors: openers = [], guards = [], onFault }: Rout
   ): Promise<T> => {
     try {
       const work = await answer(interceptors);
-      await pass(call);
+      await guard(call);
       const response = await work();
       if (interceptors === undefined) return response;
       return await interceptors.answer(response);
@@ -188,13 +203,14 @@ function createGuards({ interceptors: openers = [], guards = [], onFault }: Rout
     }
   };
   async function* stream<T>(call: Call, answer: Answer<AsyncIterable<T>>): AsyncIterable<T> {
-    const interceptors = CallInterceptors.open(openers, call);
+    const interceptors = CallInterceptors.open(factories, call);
     let outcome: RpcError | undefined = canceled();
     try {
       const open = await answer(interceptors);
-      await pass(call);
+      await guard(call);
       yield* interceptors === undefined ? open() : interceptors.responses(open());
-      // A handler may end normally when its client is gone; for observers the call was cancelled.
+      // A handler may return normally after its client disconnects. Report that to interceptors as
+      // a cancellation.
       if (interceptors === undefined || !call.signal.aborted) outcome = undefined;
     } catch (thrown) {
       outcome = refusalOf(thrown, call);
@@ -203,14 +219,14 @@ function createGuards({ interceptors: openers = [], guards = [], onFault }: Rout
       interceptors?.end(outcome);
     }
   }
-  return { single, stream, refusalOf, admit, pass };
+  return { single, stream, refusalOf, admit, guard };
 }
 
-/** Runs the guards from this one on, and waits only for one that returns a promise. */
-function passGuards(guards: readonly Guard[], call: Call, from: number): Promise<void> | undefined {
+/** Runs the guards from index `from`, synchronously until one returns a promise. */
+function runGuards(guards: readonly Guard[], call: Call, from: number): Promise<void> | undefined {
   for (let at = from; at < guards.length; at += 1) {
     const passed = guards[at]?.(call);
-    if (passed instanceof Promise) return passed.then(() => passGuards(guards, call, at + 1));
+    if (passed instanceof Promise) return passed.then(() => runGuards(guards, call, at + 1));
   }
   return undefined;
 }

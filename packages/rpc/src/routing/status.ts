@@ -26,7 +26,7 @@ const codeNames = new Map<number, StatusCode>(
   Object.entries(statusCodes).map(([name, number]) => [number, name as StatusCode]),
 );
 
-/** The name of a status code; an unknown one is UNKNOWN. */
+/** Returns the name of a status code, or UNKNOWN for an unknown number. */
 export function codeName(number: number): StatusCode {
   return codeNames.get(number) ?? "UNKNOWN";
 }
@@ -52,7 +52,7 @@ export const httpStatus: { readonly [C in StatusCode]: number } = {
   UNAUTHENTICATED: 401,
 };
 
-/** An error as the client sees it: a code and a text. Handlers throw it; client calls reject with it. */
+/** A gRPC status as an error. Handlers throw it, and client calls reject with it. */
 export class RpcError extends Error {
   override readonly name = "RpcError";
   readonly code: StatusCode;
@@ -63,15 +63,15 @@ export class RpcError extends Error {
   }
 }
 
-/** The error for a request message above the server's limit, with grpc-go's text. */
+/** Returns grpc-go's error for a request that exceeds the server's size limit. */
 export function messageTooLarge(bytes: number, maxBytes: number): RpcError {
   const text = `grpc: received message larger than max (${bytes} vs. ${maxBytes})`;
   return new RpcError("RESOURCE_EXHAUSTED", text);
 }
 
 /**
- * Converts anything thrown. An error with a status code's name (as in a product's own error class) keeps code and text;
- * anything else is a bug of ours: it becomes INTERNAL without its text.
+ * Converts a thrown value into an RpcError. An error whose `code` is a status name keeps its code
+ * and message. Anything else is a bug, and becomes INTERNAL with its message hidden.
  */
 export function toRpcError(thrown: unknown): RpcError {
   if (thrown instanceof RpcError) return thrown;
@@ -81,7 +81,7 @@ export function toRpcError(thrown: unknown): RpcError {
   return new RpcError("INTERNAL", "internal error");
 }
 
-/** Whether an error was intended: false for bugs, which `toRpcError` turns into INTERNAL. */
+/** Whether an error carries a gRPC status, as opposed to being a bug. */
 export function isExpected(thrown: unknown): boolean {
   if (thrown instanceof RpcError) return true;
   return thrown instanceof Error && "code" in thrown && isStatusCode(thrown.code);

@@ -1,7 +1,7 @@
 import type { OutgoingHttpHeaders } from "node:http2";
 import { HpackDecoder } from "../http2/hpack-decoder.ts";
 import { encodeHeaders } from "../http2/hpack-encoder.ts";
-import { MemorySocket, quiet } from "./memory-socket.ts";
+import { flushEventLoop, MemorySocket } from "./memory-socket.ts";
 
 /** Frame types in the order of their numbers (RFC 9113, section 6). */
 const typeNames = [
@@ -20,23 +20,23 @@ const typeNames = [
 /** A frame type as the RFC names it. */
 export type FrameName = (typeof typeNames)[number];
 
-/** Four bytes in network order. */
+/** Encodes a big-endian 32-bit integer. */
 export function word(value: number): Buffer {
   return Buffer.from(value.toString(16).padStart(8, "0"), "hex");
 }
 
-/** A frame, written independently of the server's code. */
+/** Builds a frame without using the server's code. */
 export function frame(name: FrameName, stream: number, payload: Buffer, flag = 0): Buffer {
   const kind = Buffer.from([typeNames.indexOf(name), flag]);
   return Buffer.concat([word(payload.length).subarray(1), kind, word(stream), payload]);
 }
 
-/** A whole header block in one frame. */
+/** Builds a HEADERS frame with a complete header block. */
 export function headersFrame(stream: number, headers: OutgoingHttpHeaders, isLast = false): Buffer {
   return frame("HEADERS", stream, encodeHeaders(headers), isLast ? 5 : 4);
 }
 
-/** These bytes in frames of the default size. */
+/** Splits bytes into DATA frames of the default size. */
 export function bodyFrames(stream: number, bytes: Buffer, isLast = false): Buffer {
   const frames: Buffer[] = [];
   for (let at = 0; at === 0 || at < bytes.length; at += 16_384) {
@@ -46,28 +46,31 @@ export function bodyFrames(stream: number, bytes: Buffer, isLast = false): Buffe
   return Buffer.concat(frames);
 }
 
-/** A frame with one setting. */
+/** Builds a SETTINGS frame with one setting. */
 export function settingFrame(id: number, value: number): Buffer {
   return frame("SETTINGS", 0, Buffer.concat([Buffer.from([0, id]), word(value)]));
 }
 
-/** The first bytes of a client. */
-export const clientOpening = Buffer.concat([
+/** The client's connection preface and SETTINGS frame. */
+export const clientPreface = Buffer.concat([
   Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"),
   frame("SETTINGS", 0, Buffer.alloc(0)),
 ]);
 
-/** An HTTP/2 client in memory that reports each frame of the server as a line of text. */
+/** An in-memory HTTP/2 client that describes each frame from the server as a line of text. */
 export class FrameClient {
   readonly socket = new MemorySocket();
   readonly #decoder = new HpackDecoder({ maxListBytes: 1 << 20 });
   readonly #bodies = new Map<number, Buffer[]>();
   #block: Buffer[] = [];
 
-  /** Sends these frames in one packet, if any, and returns what the server has sent since the last call. */
+  /**
+   * Sends the frames, if any, in one packet, and returns what the server has sent since the last
+   * call.
+   */
   async send(...frames: readonly Buffer[]): Promise<string[]> {
     if (frames.length > 0) this.socket.arrive(...frames);
-    await quiet();
+    await flushEventLoop();
     const lines: string[] = [];
     for (let bytes = this.socket.takeWritten(); bytes.length > 0; ) {
       const end = 9 + bytes.readUIntBE(0, 3);
@@ -84,8 +87,8 @@ export class FrameClient {
     return lines;
   }
 
-  /** The payloads of a stream's DATA frames so far. */
-  bodyOf(stream: number): Buffer {
+  /** Returns the DATA received on a stream so far. */
+  receivedBody(stream: number): Buffer {
     return Buffer.concat(this.#bodies.get(stream) ?? []);
   }
 
@@ -100,7 +103,7 @@ export class FrameClient {
         this.#block.push(payload);
         return [...last, ...(flag & 4 ? this.#fields() : [`${payload.length} bytes`])];
       case "SETTINGS":
-        return flag & 1 ? ["ACK"] : settingsOf(payload);
+        return flag & 1 ? ["ACK"] : describeSettings(payload);
       case "PING":
         return [...(flag & 1 ? ["ACK"] : []), payload.toString("hex")];
       case "GOAWAY": {
@@ -118,7 +121,7 @@ export class FrameClient {
   }
 }
 
-function settingsOf(payload: Buffer): string[] {
+function describeSettings(payload: Buffer): string[] {
   return Array.from(
     { length: payload.length / 6 },
     (_, at) => `${payload.readUInt16BE(6 * at)}=${payload.readUInt32BE(6 * at + 2)}`,

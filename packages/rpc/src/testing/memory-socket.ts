@@ -1,43 +1,43 @@
 import { Duplex } from "node:stream";
 import { settle } from "@leaderlab/clock";
 
-/** Lets everything happen that needs neither a timer nor a real socket. */
-export async function quiet(): Promise<void> {
+/** Runs all pending work that needs neither a timer nor a real socket. */
+export async function flushEventLoop(): Promise<void> {
   for (let count = 0; count < 8; count += 1) await settle();
 }
 
-/** The server's end of a connection without a network. */
+/** The server's end of an in-memory connection. */
 export class MemorySocket extends Duplex {
   bytesRead = 0;
-  /** Whether writes stay unconfirmed, as when the client does not read. */
+  /** Whether writes stay pending, as they do when the client stops reading. */
   #isFull = false;
-  #confirm: (() => void) | undefined;
+  #pendingCallback: (() => void) | undefined;
   #written: Buffer[] = [];
 
-  /** The client sends these bytes in one packet. */
+  /** Delivers bytes from the client in one packet. */
   arrive(...parts: readonly Buffer[]): void {
     const bytes = Buffer.concat(parts);
     this.bytesRead += bytes.length;
     this.push(bytes);
   }
 
-  /** What the server has written since the last call. */
+  /** Returns what the server has written since the last call. */
   takeWritten(): Buffer {
     return Buffer.concat(this.#written.splice(0));
   }
 
   setFull(isFull: boolean): void {
     this.#isFull = isFull;
-    const confirm = this.#confirm;
-    this.#confirm = undefined;
-    confirm?.();
+    const callback = this.#pendingCallback;
+    this.#pendingCallback = undefined;
+    callback?.();
   }
 
   override _read(): void {}
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
     this.#written.push(Buffer.from(chunk));
-    if (this.#isFull) this.#confirm = done;
+    if (this.#isFull) this.#pendingCallback = done;
     else done();
   }
 }

@@ -4,7 +4,7 @@ import { createVirtualClock } from "@leaderlab/clock";
 import { createGrpcListener, type GrpcListenerOptions } from "../grpc/grpc-listener.ts";
 import { type Call, type Handlers, implement } from "../routing/handler.ts";
 import { createRouter, type RouterOptions } from "../routing/router.ts";
-import { clientOpening, FrameClient, headersFrame, word } from "./frame-client.ts";
+import { clientPreface, FrameClient, headersFrame, word } from "./frame-client.ts";
 import { echoes, type TextMethods, texts } from "./text-service.ts";
 
 interface TextServerOptions extends GrpcListenerOptions {
@@ -12,7 +12,10 @@ interface TextServerOptions extends GrpcListenerOptions {
   readonly router?: Partial<RouterOptions>;
 }
 
-/** A gRPC listener for the service `texts` with one client; with `http`, the connection counts as encrypted. */
+/**
+ * Starts a gRPC listener for the `texts` service and connects one client. With `http`, the
+ * connection poses as TLS.
+ */
 export async function connectToTexts({ handlers, router, ...options }: TextServerOptions = {}) {
   const clock = createVirtualClock();
   const calls: Call[] = [];
@@ -34,11 +37,11 @@ export async function connectToTexts({ handlers, router, ...options }: TextServe
   const client = new FrameClient();
   if (options.http !== undefined) Object.assign(client.socket, { encrypted: true });
   listener.accept(client.socket);
-  const greeting = await client.send(clientOpening);
+  const greeting = await client.send(clientPreface);
   return { clock, calls, ends, listener, client, greeting };
 }
 
-/** The frame that begins a call of this method. */
+/** Builds the HEADERS frame that starts a call. */
 export function begin(stream: number, method: string, headers: OutgoingHttpHeaders = {}): Buffer {
   return headersFrame(stream, {
     ":method": "POST",
@@ -50,7 +53,7 @@ export function begin(stream: number, method: string, headers: OutgoingHttpHeade
   });
 }
 
-/** Uncompressed gRPC messages with these texts. */
+/** Encodes strings as uncompressed gRPC messages. */
 export function messages(...list: readonly string[]): Buffer {
   return Buffer.concat(
     list.flatMap((text) => [Buffer.alloc(1), word(text.length), Buffer.from(text)]),

@@ -1,7 +1,10 @@
 import type { FieldSchema, MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import { schema } from "@leaderlab/proto/schema";
 
-/** The only message of the service. On the wire it is its text; one that begins with `!` cannot be decoded. */
+/**
+ * The service's only message type, encoded as plain text. Decoding fails if the text starts with
+ * `!`.
+ */
 export interface TextMessage {
   readonly text: string;
 }
@@ -68,7 +71,7 @@ export interface TextMethods {
   Chat: TextTypes<"bidi">;
 }
 
-/** Handlers that repeat what they receive. */
+/** Handlers that echo their requests. */
 export const echoes = {
   Say: (request: TextMessage) => request,
   async *Spell({ text }: TextMessage) {
@@ -84,7 +87,7 @@ export const echoes = {
   },
 };
 
-/** A promise that a test settles. */
+/** Returns a promise together with its `resolve` and `reject` functions. */
 export function deferred<T = void>() {
   let resolve: (value: T) => void = () => {};
   let reject: (error: unknown) => void = () => {};

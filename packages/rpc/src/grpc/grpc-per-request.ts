@@ -2,29 +2,29 @@ import type { Conversation } from "../routing/conversation.ts";
 import { canceled } from "../routing/interceptor.ts";
 import { RpcError } from "../routing/status.ts";
 import type { Exchange } from "./grpc-exchange.ts";
-import { decodeStreamed, heldBytesLimit } from "./request-stream.ts";
+import { decodeStreamed, maxBufferedBytes } from "./request-stream.ts";
 
 /**
- * Answers a call with one response for each request. Nothing here waits unless a guard, an interceptor or the client
- * does: requests are answered in the turn in which they arrived.
+ * Serves a bidirectional call that has one response per request. Requests are answered
+ * synchronously unless a guard, an interceptor or backpressure causes a wait.
  */
-export function serveEach(exchange: Exchange, conversation: Conversation): void {
-  new EachExchange(exchange, conversation).begin();
+export function servePerRequest(exchange: Exchange, conversation: Conversation): void {
+  new PerRequestExchange(exchange, conversation).start();
 }
 
-class EachExchange {
+class PerRequestExchange {
   readonly #exchange: Exchange;
   readonly #conversation: Conversation;
   #isWaiting = false;
   #hasClientEnded = false;
-  #isOver = false;
+  #isFinished = false;
 
   constructor(exchange: Exchange, conversation: Conversation) {
     this.#exchange = exchange;
     this.#conversation = conversation;
   }
 
-  begin(): void {
+  start(): void {
     const { stream, reader } = this.#exchange;
     const deadline = this.#exchange.startDeadline();
     stream.onClose(() => {
@@ -35,36 +35,36 @@ class EachExchange {
       const admitted = this.#conversation.admit();
       if (admitted !== undefined) this.#wait(admitted);
     } catch (thrown) {
-      this.#refuse(thrown);
+      this.#fail(thrown);
     }
     stream.read({
       data: (chunk) => {
-        if (this.#isOver) return;
+        if (this.#isFinished) return;
         reader.push(chunk);
-        this.#goOn();
+        this.#process();
       },
       end: () => {
         this.#hasClientEnded = true;
-        this.#goOn();
+        this.#process();
       },
     });
   }
 
-  /** Answers the requests that have arrived. */
-  #goOn(): void {
+  /** Answers all buffered requests. */
+  #process(): void {
     const { stream, reader } = this.#exchange;
     try {
-      while (!this.#isWaiting && !this.#isOver && this.#answerNext());
+      while (!this.#isWaiting && !this.#isFinished && this.#answerNext());
       if (this.#hasClientEnded && !this.#isWaiting) this.#finish();
     } catch (thrown) {
-      this.#refuse(thrown);
+      this.#fail(thrown);
     }
-    if (this.#isOver) return;
-    if (reader.heldBytes > heldBytesLimit && this.#isWaiting) stream.pause();
+    if (this.#isFinished) return;
+    if (reader.bufferedBytes > maxBufferedBytes && this.#isWaiting) stream.pause();
     else if (stream.isPaused) stream.resume();
   }
 
-  /** Whether there was a whole request. */
+  /** Answers the next request. Returns false if no complete request is buffered. */
   #answerNext(): boolean {
     const { endpoint, reader } = this.#exchange;
     const message = reader.next();
@@ -72,49 +72,51 @@ class EachExchange {
     const response = this.#conversation.answer(decodeStreamed(endpoint, message));
     const sent =
       response instanceof Promise
-        ? response.then((later) => this.#send(later))
+        ? response.then((resolved) => this.#send(resolved))
         : this.#send(response);
     if (sent !== undefined) this.#wait(sent);
     return true;
   }
 
-  /** Sends a response, unless it was lost; a promise when the client has to read first. */
+  /**
+   * Sends a response unless an interceptor dropped it. Returns a promise if there is backpressure.
+   */
   #send(response: unknown): Promise<void> | undefined {
     const { endpoint, reply } = this.#exchange;
-    if (response === undefined || reply.isOver) return undefined;
-    const isTaken = reply.send(endpoint.method.encodeResponse(response as never));
-    return isTaken ? undefined : reply.drained();
+    if (response === undefined || reply.isFinished) return undefined;
+    const hasRoom = reply.send(endpoint.method.encodeResponse(response as never));
+    return hasRoom ? undefined : reply.drained();
   }
 
-  /** Answers nothing more until this has happened. */
-  #wait(what: Promise<unknown>): void {
+  /** Suspends processing until `pending` settles. */
+  #wait(pending: Promise<unknown>): void {
     this.#isWaiting = true;
-    what.then(
+    pending.then(
       () => {
         this.#isWaiting = false;
-        this.#goOn();
+        this.#process();
       },
-      (thrown) => this.#refuse(thrown),
+      (thrown) => this.#fail(thrown),
     );
   }
 
   #finish(): void {
-    if (this.#exchange.reader.isInside) throw new RpcError("INTERNAL", "unexpected EOF");
+    if (this.#exchange.reader.hasPartialMessage) throw new RpcError("INTERNAL", "unexpected EOF");
     this.#end(undefined);
     this.#exchange.reply.finish(undefined);
   }
 
-  #refuse(thrown: unknown): void {
+  #fail(thrown: unknown): void {
     const { router, call, reply, stream } = this.#exchange;
-    const refusal = router.refusalOf(thrown, call);
-    this.#end(refusal);
-    reply.finish(refusal);
+    const error = router.refusalOf(thrown, call);
+    this.#end(error);
+    reply.finish(error);
     stream.discard();
   }
 
-  #end(refusal: RpcError | undefined): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#conversation.end(refusal);
+  #end(error: RpcError | undefined): void {
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    this.#conversation.end(error);
   }
 }

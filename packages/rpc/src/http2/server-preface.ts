@@ -7,14 +7,17 @@ import {
   uint32,
 } from "./frames.ts";
 
-/** Limits that a server announces. */
-export interface GreetingLimits {
+/** The limits that a server advertises. */
+export interface PrefaceLimits {
   readonly windowBytes: number;
   readonly maxConcurrentStreams?: number;
 }
 
-/** The frames that a server begins a connection with: its settings, and the window of the connection. */
-export function greetingOf({ windowBytes, maxConcurrentStreams }: GreetingLimits): Buffer {
+/**
+ * Builds the server's connection preface: its SETTINGS, followed by a WINDOW_UPDATE for the
+ * connection.
+ */
+export function buildServerPreface({ windowBytes, maxConcurrentStreams }: PrefaceLimits): Buffer {
   const settings = [
     [settingIds.maxFrameSize, defaultFrameBytes],
     ...(maxConcurrentStreams === undefined
@@ -26,7 +29,8 @@ export function greetingOf({ windowBytes, maxConcurrentStreams }: GreetingLimits
     settings.map(([id = 0, value = 0]) => Buffer.concat([Buffer.from([0, id]), uint32(value)])),
   );
   const frames = [frameOf({ type: frameTypes.settings, stream: 0 }, payload)];
-  const more = windowBytes - defaultWindowBytes;
-  if (more > 0) frames.push(frameOf({ type: frameTypes.windowUpdate, stream: 0 }, uint32(more)));
+  const increment = windowBytes - defaultWindowBytes;
+  if (increment > 0)
+    frames.push(frameOf({ type: frameTypes.windowUpdate, stream: 0 }, uint32(increment)));
   return Buffer.concat(frames);
 }

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { StreamReader } from "./call-stream.ts";
-import { serveEach } from "./grpc-each.ts";
+import type { StreamReader } from "../http2/call-stream.ts";
 import type { Exchange } from "./grpc-exchange.ts";
+import { servePerRequest } from "./grpc-per-request.ts";
 
 /** Lets every promise that can settle do so. */
 const turn = () => new Promise((resolve) => setImmediate(resolve));
@@ -22,9 +22,9 @@ test("a client that does not read holds back the next request, also after a resp
         client = reader;
       },
     },
-    reader: { heldBytes: 0, push() {}, next: () => requests.shift() },
+    reader: { bufferedBytes: 0, push() {}, next: () => requests.shift() },
     reply: {
-      isOver: false,
+      isFinished: false,
       send(response: string) {
         sent.push(response);
         return false;
@@ -36,7 +36,7 @@ test("a client that does not read holds back the next request, also after a resp
     },
     startDeadline: () => undefined,
   };
-  serveEach(exchange as unknown as Exchange, {
+  servePerRequest(exchange as unknown as Exchange, {
     admit: () => undefined,
     answer(request) {
       answered.push(String(request));

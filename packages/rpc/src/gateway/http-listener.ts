@@ -14,10 +14,10 @@ import {
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 
-/** Answers HTTP on connections of HTTP/1.1, and on streams of HTTP/2, that it is given. */
+/** Serves HTTP on HTTP/1.1 connections and HTTP/2 streams that were accepted elsewhere. */
 export interface HttpListener {
   accept(connection: Socket): void;
-  /** Answers a request that came over HTTP/2. */
+  /** Serves a request that arrived over HTTP/2. */
   serve(
     stream: ServerHttp2Stream,
     headers: IncomingHttpHeaders,
@@ -25,15 +25,18 @@ export interface HttpListener {
   ): void;
 }
 
-/** Takes over a connection that asks for another protocol and returns true; false leaves it to be answered as HTTP. */
+/**
+ * Handles a protocol upgrade. Returns true if it took over the connection, or false to serve the
+ * request as plain HTTP.
+ */
 export type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) => boolean;
 
-/** The most bytes of a request line and headers together, as in Go's net/http. */
+/** The maximum size of the request line plus headers, as in Go's net/http. */
 const maxHeaderBytes = 1024 * 1024;
 
 /**
- * A listener that calls `handle` for each request, and `upgrade` for one that asks for another protocol. An error in
- * either ends only that connection.
+ * Creates a listener that calls `handle` for each request and `upgrade` for each protocol upgrade.
+ * If either throws, the error goes to `onFault` and only that connection is closed.
  */
 export function createHttpListener(
   handle: RequestListener,
@@ -76,12 +79,13 @@ export function createHttpListener(
   let server: Server | undefined;
   return {
     accept(connection) {
-      // Most clients of a server speak gRPC only, and Node's HTTP takes a part of the start.
+      // Create the server lazily: most clients only use gRPC, and creating it slows down startup.
       server ??= open();
       server.emit("connection", connection);
     },
     serve(stream, headers, rawHeaders) {
-      // Node's equivalents of the HTTP/1.1 classes: same methods, other types.
+      // Node's HTTP/2 compatibility classes have the same methods as the HTTP/1.1 ones, but
+      // different types.
       const request = new Http2ServerRequest(stream, headers, {}, rawHeaders);
       const response = new Http2ServerResponse(stream);
       guarded(request as never, response as never);
@@ -89,7 +93,10 @@ export function createHttpListener(
   };
 }
 
-/** For any requested upgrade Node detaches the connection from HTTP; this answers it as HTTP, and closes it. */
+/**
+ * Serves a declined upgrade as plain HTTP and closes the connection, which Node has already
+ * detached from its HTTP parser.
+ */
 function answerOnce(request: IncomingMessage, socket: Socket, handle: RequestListener): void {
   const response = new ServerResponse(request);
   response.shouldKeepAlive = false;

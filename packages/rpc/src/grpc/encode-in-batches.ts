@@ -1,15 +1,15 @@
 import { partsInTurns } from "@leaderlab/clock";
-import { longListsOf } from "../routing/long-lists.ts";
+import { findLongLists } from "../routing/long-lists.ts";
 
 /**
- * Encodes a response, with a turn of the event loop after each part of a long list. A message may be split between two
- * items of a list: a decoder joins them again.
+ * Encodes a response, yielding to the event loop between batches of a long repeated field. The
+ * batches can simply be concatenated, because protobuf decoders merge repeated fields.
  */
-export async function encodeInTurns(
+export async function encodeInBatches(
   encode: (response: object) => Buffer,
   response: object,
 ): Promise<Buffer> {
-  const lists = longListsOf(response);
+  const lists = findLongLists(response);
   if (lists.size === 0) return encode(response);
   const encoded: Buffer[] = [];
   const others: Record<string, unknown> = { ...response };

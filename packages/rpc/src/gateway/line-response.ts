@@ -1,17 +1,17 @@
 import { Writable } from "node:stream";
 
-/** The longest line, in bytes; a longer one ends the answer. */
+/** The maximum length of a response line, as in lnd. A longer line aborts the response. */
 const maxLineBytes = 4 * 1024 * 1024;
 
 /**
- * Looks like an HTTP response to a JSON gateway, and splits what is written into lines: each goes to `send`, in order,
- * and the next one waits until it has been sent. Status and headers are dropped.
+ * A stand-in for an HTTP response that passes each line of the body to `send`, one at a time. The
+ * status and headers are dropped.
  */
-export class FrameResponse extends Writable {
+export class LineResponse extends Writable {
   headersSent = false;
   readonly req = { method: "GET" };
   readonly #send: (line: string) => Promise<void>;
-  #rest = "";
+  #partialLine = "";
 
   constructor(send: (line: string) => Promise<void>) {
     super({ decodeStrings: false });
@@ -32,14 +32,15 @@ export class FrameResponse extends Writable {
   flushHeaders(): void {}
 
   override _write(chunk: Buffer | string, _encoding: string, done: (error?: Error) => void): void {
-    const lines = `${this.#rest}${chunk.toString()}`.split("\n");
-    this.#rest = lines.pop() ?? "";
-    if (this.#rest.length > maxLineBytes) done(new Error("a line is too long"));
+    const lines = `${this.#partialLine}${chunk.toString()}`.split("\n");
+    this.#partialLine = lines.pop() ?? "";
+    if (this.#partialLine.length > maxLineBytes)
+      done(new Error(`a response line exceeds ${maxLineBytes} bytes`));
     else this.#sendAll(lines).then(() => done(), done);
   }
 
   override _final(done: (error?: Error) => void): void {
-    this.#sendAll([this.#rest]).then(() => done(), done);
+    this.#sendAll([this.#partialLine]).then(() => done(), done);
   }
 
   async #sendAll(lines: readonly string[]): Promise<void> {
