@@ -33,7 +33,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   raft: [],
   "etcd-member": ["clock", "etcd-core", "raft"],
   proto: [],
-  "lnd-timing": ["golang"],
+  "lnd-timing": ["clock", "golang"],
   ledger: [],
   rpc: ["clock", "files", "golang", "proto"],
   election: ["clock", "options"],

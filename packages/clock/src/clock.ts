@@ -1,9 +1,9 @@
-/** A timer that has been set. Cancelling it twice, or after it fired, does nothing. */
+/** A handle to a timer. Cancelling it twice, or after it has fired, has no effect. */
 export interface Timer {
   cancel(): void;
   /**
-   * Restarts it with the same callback, `delayMs` from now, whether it is waiting, has fired or was cancelled. For a
-   * recurring timer this is cheaper than a new one each time. Mirrors: Go's Timer.Reset.
+   * Reschedules the callback for `delayMs` from now, even if the timer has fired or was cancelled.
+   * For recurring work this is cheaper than creating a new timer. Mirrors: Go's Timer.Reset.
    */
   reset(delayMs: number): void;
 }
@@ -13,26 +13,26 @@ export interface Timer {
  * can run on a clock that a test controls.
  */
 export interface Clock {
-  /** Milliseconds since some fixed moment; never goes back, and may be fractional. */
+  /** Returns monotonic time in milliseconds, which may be fractional. */
   now(): number;
-  /** The time of day in milliseconds since 1970, for what people read: logs, certificates, invoices. */
+  /** Returns wall-clock time in Unix milliseconds. Use it for logs, certificates and invoices. */
   unixNow(): number;
   /**
-   * Calls back once, `delayMs` from now at the earliest; a negative delay counts as 0. A callback that settled no
-   * promise may return `nothingSettled` to say so.
+   * Calls `callback` once, after at least `delayMs`. A negative delay counts as 0. The callback may
+   * return `nothingSettled`.
    */
   setTimer(delayMs: number, callback: () => unknown): Timer;
-  /** Resolves `delayMs` from now at the earliest; rejects with the signal's reason when it aborts first. */
+  /** Resolves after at least `delayMs`, or rejects with the signal's reason if it aborts first. */
   sleep(delayMs: number, signal?: AbortSignal): Promise<void>;
 }
 
 /**
- * What a timer's callback returns when it settled no promise: a virtual clock then moves to the next timer at once. The
- * keep-alives of thousands of nodes are such timers.
+ * A timer callback can return this to promise that it settled no promises. A virtual clock then
+ * skips draining the microtask queue, which matters when thousands of nodes send keep-alives.
  */
 export const nothingSettled: unique symbol = Symbol("nothingSettled");
 
-/** `Clock.sleep` in terms of `Clock.setTimer`, which every clock has. */
+/** Implements `Clock.sleep` on top of `Clock.setTimer`. */
 export function sleepWith(clock: Pick<Clock, "setTimer">, delayMs: number, signal?: AbortSignal) {
   return new Promise<void>((resolve, reject) => {
     if (signal?.aborted) return reject(signal.reason as Error);

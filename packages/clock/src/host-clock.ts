@@ -1,47 +1,49 @@
 import { type Clock, nothingSettled, sleepWith, type Timer } from "./clock.ts";
 
-/** The largest drift of a clock, in parts per million: half of its speed. */
+/** The maximum drift in parts per million, which is 50%. */
 const maxDrift = 500_000;
 
-/** Options of a host's clock. */
+/** Options for `createHostClock`. */
 export interface HostClockOptions {
-  /** How much faster than its base it runs, in parts per million (negative: slower). Default 0. */
+  /**
+   * How much faster than the base clock it runs, in parts per million. Negative is slower. Default:
+   * 0.
+   */
   readonly driftPartsPerMillion?: number;
-  /** How far its time of day is ahead. Default 0. */
+  /** How far its wall-clock time is ahead of the base clock's. Default: 0. */
   readonly skewMs?: number;
 }
 
 /**
- * The clock of one host or process on top of a shared clock: it can be frozen as SIGSTOP freezes a process, drift away
- * from the others, and end with its process.
+ * The clock of one simulated host or process, derived from a shared clock. It can be paused as by
+ * SIGSTOP, drift, and end with its process.
  *
- * While it is paused no timer fires, but `now` keeps advancing, as time does for a stopped process. When it resumes,
- * every timer that came due in between fires, in order, before any that comes due later; promises settle between two
- * timers as they do on the base clock.
+ * While it is paused no timers fire, but `now` keeps advancing. On resume, overdue timers fire in
+ * order before any later ones, and promises settle between them as they do on the base clock.
  */
 export interface HostClock extends Clock {
   readonly isPaused: boolean;
   readonly hasEnded: boolean;
   readonly driftPartsPerMillion: number;
-  /** How far its time of day (`unixNow`) is set ahead. `now` and timers are monotonic, and ignore it. */
+  /** The offset added to `unixNow`. It does not affect `now` or timers, which are monotonic. */
   skewMs?: number;
-  /** Holds every timer back, as SIGSTOP does. Has no effect on a paused clock. */
+  /** Suspends all timers, as SIGSTOP does. Has no effect if already paused. */
   pause(): void;
-  /** Lets timers fire again, as SIGCONT does. Has no effect on a running clock. */
+  /** Resumes timers, as SIGCONT does. Has no effect if not paused. */
   resume(): void;
   /**
-   * From now on the clock gains (or, if negative, loses) this much; the time it shows does not jump. Throws a
-   * RangeError beyond 500,000 parts per million.
+   * Changes the drift from now on, without making the time jump. Throws a RangeError beyond
+   * ±500,000 parts per million.
    */
   setDrift(partsPerMillion: number): void;
   /**
-   * The process is gone: every timer is dropped and no new one is set. A sleep no longer settles unless its signal
-   * aborts; what waits for it is left to the garbage collector, as a killed process leaves its work undone.
+   * Simulates the death of the process: cancels all timers and ignores new ones. Pending sleeps
+   * never settle unless their signal aborts, so the code awaiting them is simply garbage-collected.
    */
   end(): void;
 }
 
-/** A host's clock that follows `base`. */
+/** Creates a host clock that follows `base`. */
 export function createHostClock(
   base: Clock,
   options: HostClockOptions = {},
@@ -53,18 +55,19 @@ export function createHostClock(
 }
 
 /**
- * A timer of a host: waiting at the base clock, queued in the backlog, or idle. Those at the base clock form a linked
- * list in the order in which they were set, so that setting and cancelling are cheap.
+ * A host clock's timer, which is either scheduled on the base clock, in the backlog, or idle.
+ * Scheduled timers form a doubly linked list in insertion order, so that setting and cancelling
+ * them is cheap.
  */
 class HostTimer implements Timer {
   dueMs = 0;
   readonly callback: () => unknown;
-  /** Its timer at the base clock, set or not. */
+  /** The underlying timer on the base clock, once one has been created. */
   base: Timer | undefined = undefined;
-  /** Whether it is in the list of those that wait at the base clock. */
-  isWaiting = false;
-  before: HostTimer | undefined = undefined;
-  after: HostTimer | undefined = undefined;
+  /** Whether it is in the list of scheduled timers. */
+  isScheduled = false;
+  previous: HostTimer | undefined = undefined;
+  next: HostTimer | undefined = undefined;
   readonly #clock: DriftingClock;
 
   constructor(clock: DriftingClock, callback: () => unknown) {
@@ -86,11 +89,11 @@ class DriftingClock implements HostClock {
   readonly #base: Clock;
   #first: HostTimer | undefined;
   #last: HostTimer | undefined;
-  /** Timers that came due while the clock was paused, in order; fired one by one. */
+  /** Timers that became due while the clock was paused, in order. */
   readonly #backlog: HostTimer[] = [];
   #draining: Timer | undefined;
-  /** The readings of both clocks when the drift was last set; undefined until then. */
-  #since: { baseMs: number; nowMs: number } | undefined;
+  /** The readings of both clocks when the drift last changed. Undefined if it never has. */
+  #anchor: { baseMs: number; nowMs: number } | undefined;
   #drift = 0;
   #isPaused = false;
   #hasEnded = false;
@@ -116,12 +119,12 @@ class DriftingClock implements HostClock {
   }
 
   now(): number {
-    if (this.#since === undefined) return this.#base.now();
-    return this.#since.nowMs + (this.#base.now() - this.#since.baseMs) * this.#rate;
+    if (this.#anchor === undefined) return this.#base.now();
+    return this.#anchor.nowMs + (this.#base.now() - this.#anchor.baseMs) * this.#rate;
   }
 
   unixNow(): number {
-    if (this.#since === undefined) return this.#base.unixNow() + this.skewMs;
+    if (this.#anchor === undefined) return this.#base.unixNow() + this.skewMs;
     return this.#base.unixNow() + this.skewMs + (this.now() - this.#base.now());
   }
 
@@ -131,10 +134,10 @@ class DriftingClock implements HostClock {
     return timer;
   }
 
-  /** Called by timers: sets one, which may already be waiting. */
+  /** Schedules or reschedules a timer. Called by HostTimer. */
   set(timer: HostTimer, delayMs: number): void {
     if (this.#hasEnded) return;
-    if (timer.isWaiting) this.#unlink(timer);
+    if (timer.isScheduled) this.#unlink(timer);
     else this.#dropFromBacklog(timer);
     timer.dueMs = this.now() + Math.max(0, delayMs);
     this.#link(timer);
@@ -163,9 +166,9 @@ class DriftingClock implements HostClock {
     }
     if (partsPerMillion === this.#drift) return;
     const nowMs = this.now();
-    this.#since = { baseMs: this.#base.now(), nowMs };
+    this.#anchor = { baseMs: this.#base.now(), nowMs };
     this.#drift = partsPerMillion;
-    for (let timer = this.#first; timer !== undefined; timer = timer.after) {
+    for (let timer = this.#first; timer !== undefined; timer = timer.next) {
       this.#setAtBase(timer, (timer.dueMs - nowMs) / this.#rate);
     }
   }
@@ -180,9 +183,9 @@ class DriftingClock implements HostClock {
     this.#draining?.cancel();
   }
 
-  /** Called by timers: removes one, wherever it is waiting. */
+  /** Cancels a timer, whether it is scheduled or in the backlog. Called by HostTimer. */
   drop(timer: HostTimer): void {
-    if (!timer.isWaiting) {
+    if (!timer.isScheduled) {
       this.#dropFromBacklog(timer);
       return;
     }
@@ -198,32 +201,32 @@ class DriftingClock implements HostClock {
 
   #setAtBase(timer: HostTimer, delayMs: number): void {
     if (timer.base === undefined) {
-      timer.base = this.#base.setTimer(delayMs, () => this.#come(timer));
+      timer.base = this.#base.setTimer(delayMs, () => this.#onDue(timer));
     } else timer.base.reset(delayMs);
   }
 
   #link(timer: HostTimer): void {
-    timer.isWaiting = true;
-    timer.before = this.#last;
+    timer.isScheduled = true;
+    timer.previous = this.#last;
     if (this.#last === undefined) this.#first = timer;
-    else this.#last.after = timer;
+    else this.#last.next = timer;
     this.#last = timer;
   }
 
-  /** Removes a timer from the list: it no longer waits at the base clock. */
+  /** Removes a timer from the list of scheduled timers. */
   #unlink(timer: HostTimer): void {
-    const { before, after } = timer;
-    if (before === undefined) this.#first = after;
-    else before.after = after;
-    if (after === undefined) this.#last = before;
-    else after.before = before;
-    timer.before = undefined;
-    timer.after = undefined;
-    timer.isWaiting = false;
+    const { previous, next } = timer;
+    if (previous === undefined) this.#first = next;
+    else previous.next = next;
+    if (next === undefined) this.#last = previous;
+    else next.previous = previous;
+    timer.previous = undefined;
+    timer.next = undefined;
+    timer.isScheduled = false;
   }
 
-  /** The base clock reports that a timer is due. */
-  #come(timer: HostTimer): unknown {
+  /** Fires a timer that is due on the base clock, or adds it to the backlog. */
+  #onDue(timer: HostTimer): unknown {
     this.#unlink(timer);
     if (this.#isPaused || this.#backlog.length > 0) {
       this.#backlog.push(timer);
@@ -233,9 +236,10 @@ class DriftingClock implements HostClock {
   }
 
   #fire({ dueMs, callback }: HostTimer): unknown {
-    // Rounding must not let a timer fire early: a caller that then waits for the remainder would never finish.
-    if (this.#since !== undefined && this.now() < dueMs) {
-      this.#since = { baseMs: this.#base.now(), nowMs: dueMs };
+    // Do not let rounding fire a timer early. A caller that then waited for the remainder would
+    // loop forever.
+    if (this.#anchor !== undefined && this.now() < dueMs) {
+      this.#anchor = { baseMs: this.#base.now(), nowMs: dueMs };
     }
     return callback();
   }

@@ -1,3 +1,12 @@
+/**
+ * Injectable time and randomness, with a few helpers for asynchronous code.
+ *
+ * @example
+ * const clock = createVirtualClock();
+ * clock.setTimer(1000, () => console.log("a second has passed"));
+ * await clock.advance(1000);
+ * @module
+ */
 export { AsyncQueue, type AsyncQueueOptions } from "./async-queue.ts";
 export { type Clock, nothingSettled, type Timer } from "./clock.ts";
 export { formatRoundedSeconds, formatSeconds } from "./format-duration.ts";

@@ -1,17 +1,17 @@
-/** The source of randomness in leaderlab, so that a seed repeats a run. */
+/** The source of all randomness in leaderlab, so that a seed can reproduce a run. */
 export interface Random {
-  /** A whole number from 0 up to, but not including, 2^32. */
+  /** Returns an integer in [0, 2^32). */
   nextUint32(): number;
-  /** A number from 0 up to, but not including, 1. */
+  /** Returns a number in [0, 1). */
   nextFloat(): number;
-  /** That many random bytes. */
+  /** Returns `length` random bytes. */
   nextBytes(length: number): Uint8Array;
 }
 
 /** Fills an array with random numbers. */
 type Fill = (into: Uint32Array<ArrayBuffer>) => unknown;
 
-/** Randomness from the operating system, suitable for ids and keys. */
+/** Creates a cryptographically secure generator, suitable for IDs and keys. */
 export function createSystemRandom(fill: Fill = (into) => crypto.getRandomValues(into)): Random {
   const word = new Uint32Array(1);
   return fromUint32(() => {
@@ -20,9 +20,10 @@ export function createSystemRandom(fill: Fill = (into) => crypto.getRandomValues
   });
 }
 
-/** A repeatable sequence for a seed (any number): sfc32, not suitable for secrets. */
+/** Creates a deterministic sfc32 generator from any numeric seed. Do not use it for secrets. */
 export function createSeededRandom(seed: number): Random {
-  // As closure variables, numbers above 31 bits would create garbage at every change.
+  // Keep the state in a typed array. In closure variables, V8 would heap-allocate every value above
+  // 31 bits.
   const state = Int32Array.of(seed, Math.floor(seed / 2 ** 32), 0x9e3779b9, 1);
   const next = () => {
     const a = state[0] as number;

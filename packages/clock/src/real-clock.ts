@@ -1,9 +1,12 @@
 import { type Clock, sleepWith, type Timer } from "./clock.ts";
 
-/** The longest delay that Node's timers support; a longer one is split. */
-const longestDelayMs = 2 ** 31 - 1;
+/** The longest delay that Node's timers support. Longer delays are chained. */
+const maxDelayMs = 2 ** 31 - 1;
 
-/** The clock of the machine. The workspace imports it by its own subpath, so that these imports are easy to find. */
+/**
+ * Creates a clock backed by the system's time. Packages import it from `@leaderlab/clock/real`, so
+ * that its uses are easy to find.
+ */
 export function createRealClock(): Clock {
   const clock: Clock = {
     now: () => performance.now(),
@@ -18,7 +21,7 @@ function setLongTimer(delayMs: number, callback: () => unknown): Timer {
   let remainingMs = delayMs;
   let handle: NodeJS.Timeout;
   const arm = () => {
-    const partMs = Math.min(remainingMs, longestDelayMs);
+    const partMs = Math.min(remainingMs, maxDelayMs);
     remainingMs -= partMs;
     handle = setTimeout(() => (remainingMs > 0 ? arm() : callback()), partMs);
   };

@@ -1,40 +1,45 @@
 import { type Clock, sleepWith, type Timer } from "./clock.ts";
-import { SuspensionDetector } from "./standstill.ts";
-import { type Pending, settle, TimerQueue } from "./timer-queue.ts";
+import { SuspensionDetector } from "./suspension-detector.ts";
+import { type PendingTimer, settle, TimerQueue } from "./timer-queue.ts";
 
-/** The fastest that time may go. */
+/** The maximum speed, as a multiple of the base clock's. */
 const maxSpeed = 1000;
 
-/** The most timers that one `advance` fires, so that a timer that sets itself again cannot hang it. */
+/**
+ * Limits the timers fired by one `advance`, so that a timer that keeps rescheduling itself cannot
+ * hang it.
+ */
 const maxTimersPerAdvance = 10_000_000;
 
-/** A clock that follows another one at its own speed, and can be stopped. */
+/** A clock that follows a base clock at an adjustable speed, and can be paused. */
 export interface ScaledClock extends Clock {
-  /** 1: as the other clock; 0: time is stopped. */
+  /** The speed relative to the base clock. 0 means paused. */
   readonly speed: number;
-  /** From 0 to 1000; time that has already passed is not changed. Throws a RangeError. */
+  /** Changes the speed from now on. Throws a RangeError unless it is between 0 and 1000. */
   setSpeed(speed: number): void;
   /**
-   * Advances a stopped clock and fires what is due on the way, like a virtual clock's `advance`; before each timer, and
-   * at the end, it waits for `untilQuiet` (default: until every promise that can settle has). Rejects with an Error
-   * while time runs.
+   * Advances a paused clock and fires due timers, like `VirtualClock.advance`. Awaits `untilQuiet`
+   * at the start and after each timer. By default that waits for pending promises to settle.
+   * Rejects if the clock is running.
    */
   advance(ms: number, untilQuiet?: () => Promise<void>): Promise<void>;
   /**
-   * Advances a stopped clock to its next timer and fires that one; resolves with false when none is waiting. Rejects
-   * with an Error while time runs.
+   * Advances a paused clock to its next timer and fires it. Resolves to false if there is none.
+   * Rejects if the clock is running.
    */
   step(): Promise<boolean>;
   /**
-   * From now on, time in which this process does not run at all is not counted, so that nothing expires in it: a
-   * stopped process, a machine that slept. A delay of up to a second (on a faster clock, up to a second of its time,
-   * but at least 0.1 s) is ordinary scheduling and counts. Afterwards the listener gets its length in real
-   * milliseconds, once for each standstill, before the next timer fires. The time of day is then correct again.
+   * Stops counting time during which this process is suspended, for example by SIGSTOP or system
+   * sleep, so that no leases expire meanwhile. Delays of up to 1 s count as ordinary scheduling. On
+   * a faster clock that threshold shrinks in proportion, down to 0.1 s.
+   *
+   * After each suspension, and before the next timer fires, the wall-clock time is corrected and
+   * `listener` receives the duration in real milliseconds.
    */
   skipStandstills(listener: (durationMs: number) => void): void;
 }
 
-/** A clock that runs like `base` until its speed is set. While it is stopped, none of its timers fires. */
+/** Creates a clock that runs at the same speed as `base` until `setSpeed` is called. */
 export function createScaledClock(base: Clock): ScaledClock {
   return new FollowingClock(base);
 }
@@ -43,17 +48,17 @@ class FollowingClock implements ScaledClock {
   readonly #base: Clock;
   readonly #timers = new TimerQueue(() => this.now());
   #unixOffsetMs: number;
-  /** The readings of both clocks when the speed was last set. */
-  #since: { readonly baseMs: number; readonly nowMs: number };
+  /** The readings of both clocks when the speed last changed. */
+  #anchor: { readonly baseMs: number; readonly nowMs: number };
   #speed = 1;
   #armed: { readonly dueMs: number; readonly timer: Timer } | undefined;
-  #standstills: SuspensionDetector | undefined;
-  #onStandstill: (durationMs: number) => void = () => {};
+  #suspensions: SuspensionDetector | undefined;
+  #onSuspension: (durationMs: number) => void = () => {};
 
   constructor(base: Clock) {
     this.#base = base;
     const baseMs = base.now();
-    this.#since = { baseMs, nowMs: baseMs };
+    this.#anchor = { baseMs, nowMs: baseMs };
     this.#unixOffsetMs = base.unixNow() - baseMs;
   }
 
@@ -62,13 +67,13 @@ class FollowingClock implements ScaledClock {
   }
 
   now(): number {
-    if (this.#speed === 0) return this.#since.nowMs;
+    if (this.#speed === 0) return this.#anchor.nowMs;
     const baseMs = this.#base.now();
-    const missedMs = this.#standstills?.read(baseMs) ?? 0;
+    const missedMs = this.#suspensions?.read(baseMs) ?? 0;
     if (missedMs > 0) {
-      this.#since = { baseMs: this.#since.baseMs + missedMs, nowMs: this.#since.nowMs };
+      this.#anchor = { baseMs: this.#anchor.baseMs + missedMs, nowMs: this.#anchor.nowMs };
     }
-    return this.#since.nowMs + (baseMs - this.#since.baseMs) * this.#speed;
+    return this.#anchor.nowMs + (baseMs - this.#anchor.baseMs) * this.#speed;
   }
 
   unixNow(): number {
@@ -100,7 +105,7 @@ class FollowingClock implements ScaledClock {
     }
     this.#moveTo(this.now());
     this.#speed = speed;
-    this.#standstills?.setSpeed(speed);
+    this.#suspensions?.setSpeed(speed);
     this.#disarm();
     this.#arm();
   }
@@ -113,7 +118,7 @@ class FollowingClock implements ScaledClock {
       const next = this.#timers.first;
       if (next === undefined || next.dueMs > untilMs) break;
       if (fired >= maxTimersPerAdvance) throw new Error("advance: timers keep setting timers");
-      await this.#fireAtItsMoment(next, untilQuiet);
+      await this.#jumpToAndFire(next, untilQuiet);
     }
     if (this.#speed === 0) this.#moveTo(untilMs);
   }
@@ -123,70 +128,73 @@ class FollowingClock implements ScaledClock {
     await settle();
     const next = this.#timers.first;
     if (next === undefined || this.#speed !== 0) return false;
-    await this.#fireAtItsMoment(next);
+    await this.#jumpToAndFire(next);
     return true;
   }
 
   skipStandstills(listener: (durationMs: number) => void): void {
-    this.#onStandstill = listener;
-    this.#standstills = new SuspensionDetector(this.#base.now(), this.#base.unixNow());
-    this.#standstills.setSpeed(this.#speed);
+    this.#onSuspension = listener;
+    this.#suspensions = new SuspensionDetector(this.#base.now(), this.#base.unixNow());
+    this.#suspensions.setSpeed(this.#speed);
     this.#disarm();
     this.#arm();
   }
 
-  #requireStopped(verb: string): void {
-    if (this.#speed !== 0) throw new Error(`${verb}: time runs automatically; stop it first`);
+  #requireStopped(method: string): void {
+    if (this.#speed !== 0) throw new Error(`${method}: time runs automatically; stop it first`);
   }
 
-  async #fireAtItsMoment(next: Pending, untilQuiet = settle): Promise<void> {
+  async #jumpToAndFire(next: PendingTimer, untilQuiet = settle): Promise<void> {
     this.#moveTo(Math.max(this.now(), next.dueMs));
     this.#fire(next);
     await untilQuiet();
   }
 
   #moveTo(nowMs: number): void {
-    this.#since = { baseMs: this.#base.now(), nowMs };
+    this.#anchor = { baseMs: this.#base.now(), nowMs };
   }
 
-  #fire(pending: Pending): void {
+  #fire(pending: PendingTimer): void {
     this.#timers.remove(pending);
     pending.callback();
   }
 
-  /** Sets a timer at the base clock for this clock's next timer. */
+  /** Schedules this clock's next timer on the base clock. */
   #arm(): void {
     const dueMs = this.#speed === 0 ? undefined : this.#timers.first?.dueMs;
     if (dueMs === this.#armed?.dueMs) return;
     this.#disarm();
     if (dueMs === undefined) return;
     const dueInMs = (dueMs - this.now()) / this.#speed;
-    const delayMs = Math.min(dueInMs, this.#standstills?.longestTimerMs ?? dueInMs);
+    const delayMs = Math.min(dueInMs, this.#suspensions?.maxTimerMs ?? dueInMs);
     this.#armed = { dueMs, timer: this.#base.setTimer(delayMs, () => this.#wake()) };
     const baseMs = this.#base.now();
-    this.#standstills?.expect(baseMs, baseMs + Math.max(0, delayMs));
+    this.#suspensions?.expect(baseMs, baseMs + Math.max(0, delayMs));
   }
 
   #disarm(): void {
     this.#armed?.timer.cancel();
     this.#armed = undefined;
-    this.#standstills?.expect(this.#base.now(), undefined);
+    this.#suspensions?.expect(this.#base.now(), undefined);
   }
 
-  #reportStandstill(): void {
-    const durationMs = this.#standstills?.take(this.#base.now(), this.#base.unixNow()) ?? 0;
+  #reportSuspension(): void {
+    const durationMs = this.#suspensions?.take(this.#base.now(), this.#base.unixNow()) ?? 0;
     if (durationMs === 0) return;
     this.#unixOffsetMs += durationMs;
-    this.#onStandstill(durationMs);
+    this.#onSuspension(durationMs);
   }
 
-  /** Fires what is due; timers that these set wait for the next turn, so that time passes in between. */
+  /**
+   * Fires due timers. Timers that their callbacks set wait for the next wake-up, so that time can
+   * pass in between.
+   */
   #wake(): void {
     this.#armed = undefined;
     const nowMs = this.now();
-    this.#standstills?.expect(this.#base.now(), undefined);
+    this.#suspensions?.expect(this.#base.now(), undefined);
     try {
-      this.#reportStandstill();
+      this.#reportSuspension();
       const { nextOrder } = this.#timers;
       for (let next = this.#timers.first; next !== undefined; next = this.#timers.first) {
         if (next.dueMs > nowMs || next.order >= nextOrder) break;

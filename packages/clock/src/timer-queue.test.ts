@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type Pending, TimerQueue } from "./timer-queue.ts";
+import { type PendingTimer, TimerQueue } from "./timer-queue.ts";
 
 /** Times within a few seconds, and some far away. */
 const momentMs = fc.oneof(fc.nat(20), fc.nat(5000), fc.nat(1e9), fc.constant(Infinity));
@@ -30,7 +30,7 @@ test("a timer that is set while others are being fired still comes out in its pl
   fc.assert(
     fc.property(steps, (timers) => {
       const queue = new TimerQueue(() => 0);
-      const waiting = new Set<Pending>();
+      const waiting = new Set<PendingTimer>();
       for (const { dueMs, takes } of timers) {
         waiting.add(queue.add(dueMs, () => {}));
         for (let taken = 0; taken < takes; taken++) {
@@ -47,12 +47,12 @@ test("a timer that is set while others are being fired still comes out in its pl
 });
 
 /** Also where both are at the end of time. */
-function compare(a: Pending, b: Pending): number {
+function compare(a: PendingTimer, b: PendingTimer): number {
   return a.dueMs === b.dueMs ? a.order - b.order : a.dueMs - b.dueMs;
 }
 
-function drained(queue: TimerQueue): Pending[] {
-  const out: Pending[] = [];
+function drained(queue: TimerQueue): PendingTimer[] {
+  const out: PendingTimer[] = [];
   for (let next = queue.first; next !== undefined; next = queue.first) {
     queue.remove(next);
     out.push(next);

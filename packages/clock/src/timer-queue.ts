@@ -1,22 +1,24 @@
 import type { Timer } from "./clock.ts";
 
-/** A timer that is waiting in a queue, or has left it. */
-export interface Pending extends Timer {
+/** A timer that belongs to a `TimerQueue`. */
+export interface PendingTimer extends Timer {
   readonly dueMs: number;
-  /** A counter: of timers for the same time, the one that was set first fires first. */
+  /**
+   * A sequence number that breaks ties: timers with the same due time fire in the order they were
+   * set.
+   */
   readonly order: number;
   readonly callback: () => unknown;
 }
 
-/** The time that one slot covers: about as long as one exchange of messages, so that few timers are in the near heap. */
+/** The width of a slot. It is about one message round trip, which keeps the near heap small. */
 const slotMs = 16;
 
 /**
- * Timers in the order (time, insertion). Those of the current 16 ms and earlier are in a heap; later ones wait,
- * unsorted, in a slot for each 16 ms, and the slots form a heap as well. So the heaps stay small however many
- * keep-alive timers wait, and most timers that are cancelled were never in one.
- *
- *     near  [5, 7.5]   far  [slot 2: 47, 32.5] [slot 30: 481]
+ * A priority queue of timers, ordered by due time and then insertion. Timers in the current 16 ms
+ * slot or earlier are in the near heap. Later ones wait unsorted in one slot per 16 ms, and the
+ * slots form the far heap. Both heaps stay small no matter how many keep-alive timers are pending,
+ * and most cancelled timers never enter a heap.
  */
 export class TimerQueue {
   readonly #near: Entry[] = [];
@@ -28,7 +30,7 @@ export class TimerQueue {
   #order = 0;
   #size = 0;
 
-  /** `now` is the current time, for timers that are reset. */
+  /** `now` supplies the current time when a timer is reset. */
   constructor(now: () => number) {
     this.#now = now;
   }
@@ -37,25 +39,25 @@ export class TimerQueue {
     return this.#size;
   }
 
-  /** The order that the next timer will have. */
+  /** The sequence number that the next timer will get. */
   get nextOrder(): number {
     return this.#order;
   }
 
   /** The next timer to fire. */
-  get first(): Pending | undefined {
-    while (this.#near.length === 0 && this.#far.length > 0) this.#bringNear();
+  get first(): PendingTimer | undefined {
+    while (this.#near.length === 0 && this.#far.length > 0) this.#promoteSlot();
     return this.#near[0];
   }
 
-  add(dueMs: number, callback: () => unknown): Pending {
+  add(dueMs: number, callback: () => unknown): PendingTimer {
     const entry = new Entry(this, dueMs, this.#order++, callback);
     this.#insert(entry);
     return entry;
   }
 
-  /** Moves a timer to another time, ordered as if it were set now; one that has left the queue enters it again. */
-  reset(pending: Pending, delayMs: number): void {
+  /** Reschedules a timer as if it were set now, even if it has already left the queue. */
+  reset(pending: PendingTimer, delayMs: number): void {
     this.remove(pending);
     const entry = pending as Entry;
     entry.dueMs = this.#now() + Math.max(0, delayMs);
@@ -63,12 +65,12 @@ export class TimerQueue {
     this.#insert(entry);
   }
 
-  /** Removes a timer; one that is no longer in the queue is left alone. */
-  remove(pending: Pending): void {
+  /** Removes a timer if it is still queued. */
+  remove(pending: PendingTimer): void {
     const entry = pending as Entry;
     const { slot } = entry;
     if (slot !== undefined) slot.remove(entry);
-    else if (this.#near[entry.at] === entry) pull(this.#near, entry);
+    else if (this.#near[entry.at] === entry) removeFromHeap(this.#near, entry);
     else return;
     this.#size -= 1;
   }
@@ -77,22 +79,22 @@ export class TimerQueue {
     const slot = Math.floor(entry.dueMs / slotMs);
     this.#size += 1;
     if (slot <= this.#nearSlot) push(this.#near, entry);
-    else this.#slotOf(slot).add(entry);
+    else this.#getSlot(slot).add(entry);
   }
 
-  #slotOf(number: number): Slot {
-    const known = this.#slots.get(number);
-    if (known !== undefined) return known;
+  #getSlot(number: number): Slot {
+    const existing = this.#slots.get(number);
+    if (existing !== undefined) return existing;
     const slot = new Slot(number);
     this.#slots.set(number, slot);
     push(this.#far, slot);
     return slot;
   }
 
-  /** The next slot begins. */
-  #bringNear(): void {
+  /** Moves the timers of the earliest slot into the near heap. */
+  #promoteSlot(): void {
     const slot = this.#far[0] as Slot;
-    pull(this.#far, slot);
+    removeFromHeap(this.#far, slot);
     this.#slots.delete(slot.dueMs);
     this.#nearSlot = slot.dueMs;
     for (const entry of slot.entries) {
@@ -102,20 +104,20 @@ export class TimerQueue {
   }
 }
 
-/** An element of a heap that knows its position there. */
-interface Place {
+/** A heap element that tracks its own index. */
+interface HeapNode {
   readonly dueMs: number;
   readonly order: number;
   at: number;
 }
 
-class Entry implements Pending, Place {
+class Entry implements PendingTimer, HeapNode {
   dueMs: number;
   order: number;
   readonly callback: () => unknown;
-  /** Its position in the heap, or in the slot. */
+  /** Its index in the heap or the slot. */
   at = -1;
-  /** Its slot while it is not in the near heap. */
+  /** The slot that holds it, unless it is in the near heap. */
   slot: Slot | undefined = undefined;
   readonly #queue: TimerQueue;
 
@@ -135,8 +137,8 @@ class Entry implements Pending, Place {
   }
 }
 
-/** The timers of one slot. Its `dueMs` is its number: slots are ordered by it. */
-class Slot implements Place {
+/** The timers of one slot. `dueMs` holds the slot number, by which the far heap is ordered. */
+class Slot implements HeapNode {
   readonly dueMs: number;
   readonly order = 0;
   at = -1;
@@ -152,7 +154,7 @@ class Slot implements Place {
     this.entries.push(entry);
   }
 
-  /** The last one takes its place. */
+  /** Removes an entry by moving the last one into its position. */
   remove(entry: Entry): void {
     const last = this.entries.pop() as Entry;
     if (last !== entry) {
@@ -164,83 +166,77 @@ class Slot implements Place {
   }
 }
 
-/*
- * A binary heap in an array: the children of place i are at 2i+1 and 2i+2, and no child is before its parent.
- */
+/** An array-backed binary min-heap. The children of index i are at 2i+1 and 2i+2. */
 
-function push<T extends Place>(heap: T[], item: T): void {
+function push<T extends HeapNode>(heap: T[], item: T): void {
   item.at = heap.length;
   heap.push(item);
-  rise(heap, item);
+  siftUp(heap, item);
 }
 
-function pull<T extends Place>(heap: T[], item: T): void {
+function removeFromHeap<T extends HeapNode>(heap: T[], item: T): void {
   const last = heap.pop();
   if (last !== undefined && last !== item) {
     heap[item.at] = last;
     last.at = item.at;
-    rise(heap, last);
-    sink(heap, last);
+    siftUp(heap, last);
+    siftDown(heap, last);
   }
   item.at = -1;
 }
 
-function rise<T extends Place>(heap: T[], item: T): void {
+function siftUp<T extends HeapNode>(heap: T[], item: T): void {
   let { at } = item;
   while (at > 0) {
-    const up = (at - 1) >> 1;
-    const parent = heap[up] as T;
+    const parentIndex = (at - 1) >> 1;
+    const parent = heap[parentIndex] as T;
     if (isBefore(parent, item)) break;
     heap[at] = parent;
     parent.at = at;
-    at = up;
+    at = parentIndex;
   }
   heap[at] = item;
   item.at = at;
 }
 
-function sink<T extends Place>(heap: T[], item: T): void {
+function siftDown<T extends HeapNode>(heap: T[], item: T): void {
   const { length } = heap;
   let { at } = item;
-  for (let down = 2 * at + 1; down < length; down = 2 * at + 1) {
-    if (down + 1 < length && isBefore(heap[down + 1] as T, heap[down] as T)) down += 1;
-    const child = heap[down] as T;
+  for (let childIndex = 2 * at + 1; childIndex < length; childIndex = 2 * at + 1) {
+    if (childIndex + 1 < length && isBefore(heap[childIndex + 1] as T, heap[childIndex] as T))
+      childIndex += 1;
+    const child = heap[childIndex] as T;
     if (isBefore(item, child)) break;
     heap[at] = child;
     child.at = at;
-    at = down;
+    at = childIndex;
   }
   heap[at] = item;
   item.at = at;
 }
 
-function isBefore(a: Place, b: Place): boolean {
+function isBefore(a: HeapNode, b: HeapNode): boolean {
   return a.dueMs === b.dueMs ? a.order < b.order : a.dueMs < b.dueMs;
 }
 
-let awaitedTurns = 0;
+let pendingYields = 0;
 
-/** Waits for a turn of the event loop, in the middle of some work. A virtual clock does not move meanwhile. */
+/** Yields to the event loop in the middle of some work. Virtual clocks do not advance meanwhile. */
 export async function nextTurn(): Promise<void> {
-  awaitedTurns += 1;
+  pendingYields += 1;
   await new Promise((resolve) => setImmediate(resolve));
-  awaitedTurns -= 1;
+  pendingYields -= 1;
 }
 
-/**
- * Lets every promise that can settle do so, also of work that waits for its next turn: a turn of the event loop begins
- * when the microtasks are done.
- */
+/** Waits until all microtasks have run, and until no work is suspended in `nextTurn`. */
 export async function settle(): Promise<void> {
   do await new Promise((resolve) => setImmediate(resolve));
-  while (awaitedTurns > 0);
+  while (pendingYields > 0);
 }
 
-/**
- * Lets every promise that can settle do so, without a turn of the event loop: Node runs its ticks after the microtasks.
- */
+/** Like `settle`, but avoids an event loop iteration unless work is suspended in `nextTurn`. */
 export function settleMicrotasks(): Promise<void> {
   return new Promise((resolve) =>
-    process.nextTick(() => (awaitedTurns > 0 ? void settle().then(resolve) : resolve())),
+    process.nextTick(() => (pendingYields > 0 ? void settle().then(resolve) : resolve())),
   );
 }

@@ -1,24 +1,27 @@
 import { nextTurn } from "./timer-queue.ts";
 
-/** How many items are worked on before timers and sockets have their turn: a few milliseconds of work. */
+/**
+ * How many items to process before yielding to the event loop. It amounts to a few milliseconds of
+ * work.
+ */
 export const itemsPerTurn = 25;
 
 /**
- * Takes the steps of a long piece of work, with a turn of the event loop after each `stepsPerTurn` of them, so that the
- * process goes on renewing its lease; resolves with the result.
+ * Runs an iterator to completion and resolves with its return value. Yields to the event loop every
+ * `stepsPerTurn` steps, so that the process can keep renewing its lease.
  */
 export async function workInTurns<T>(
   steps: Iterator<unknown, T>,
   stepsPerTurn = itemsPerTurn,
 ): Promise<T> {
-  for (let taken = 1; ; taken += 1) {
+  for (let count = 1; ; count += 1) {
     const step = steps.next();
     if (step.done === true) return step.value;
-    if (taken % stepsPerTurn === 0) await nextTurn();
+    if (count % stepsPerTurn === 0) await nextTurn();
   }
 }
 
-/** A list in parts, with a turn of the event loop between two. */
+/** Splits a list into batches, yielding to the event loop between them. */
 export async function* partsInTurns<T>(items: readonly T[]): AsyncGenerator<readonly T[]> {
   for (let from = 0; from < items.length; from += itemsPerTurn) {
     if (from > 0) await nextTurn();
@@ -26,7 +29,7 @@ export async function* partsInTurns<T>(items: readonly T[]): AsyncGenerator<read
   }
 }
 
-/** Maps a list, part by part. */
+/** Maps a list, yielding to the event loop between batches. */
 export async function mapInTurns<T, R>(items: readonly T[], map: (item: T) => R): Promise<R[]> {
   const mapped: R[] = [];
   for await (const part of partsInTurns(items)) for (const item of part) mapped.push(map(item));

@@ -2,40 +2,49 @@ import { type Clock, nothingSettled, sleepWith, type Timer } from "./clock.ts";
 import { settle, settleMicrotasks, TimerQueue } from "./timer-queue.ts";
 
 /**
- * The most timers that fire at one moment, so that a timer that keeps resetting itself without delay cannot hang a
- * test.
+ * Limits the timers that fire at one instant, so that a timer that keeps rescheduling itself
+ * without delay cannot hang a test.
  */
 const maxTimersAtOnce = 1_000_000;
 
-/** A clock that changes only when it is moved. */
+/** A clock that only moves when it is told to. */
 export interface VirtualClock extends Clock {
   /**
-   * Moves time forward and fires what is due on the way, in the order (time, insertion), each timer at its own time.
-   * Between two timers every promise that can settle does, so that awaiting code runs as it would on a real clock.
+   * Advances time by `ms` and fires due timers in order, each at its own due time. Promises settle
+   * between timers, so asynchronous code behaves as it would on a real clock.
    */
   advance(ms: number): Promise<void>;
-  /** Advances from timer to timer until the condition holds; throws when `limitMs` pass first or no timer is left. */
+  /**
+   * Advances from timer to timer until `condition` returns true. Throws if that takes more than
+   * `limitMs` or no timers remain.
+   */
   runUntil(condition: () => boolean, limitMs: number): Promise<void>;
-  /** Moves time to the next timer and fires that one; resolves to false when none is waiting. */
+  /** Advances to the next timer and fires it. Resolves to false if there is none. */
   step(): Promise<boolean>;
-  /** The number of waiting timers. */
+  /** The number of pending timers. */
   readonly pending: number;
 }
 
-/** How a virtual clock waits between two timers. */
+/** Options for `createVirtualClock`. */
 export interface VirtualClockOptions {
   /**
-   * "turn" (the default): one turn of the event loop, in which real I/O can happen too. "microtasks": until no promise
-   * can continue (skipped after a timer that returns `nothingSettled`); this is several times as fast, and enough where
-   * no real I/O is awaited.
+   * What to wait for between timers. "turn", the default, waits for one event loop iteration, so
+   * real I/O can progress. "microtasks" only drains the microtask queue, which is several times
+   * faster and sufficient without real I/O.
    */
   readonly settle?: "turn" | "microtasks";
 }
 
-/** With "microtasks", the event loop gets a turn after this many timers: for signals and progress on a terminal. */
+/**
+ * In "microtasks" mode, yield to the event loop after this many timers, for signals and progress
+ * output.
+ */
 const timersPerTurn = 10_000;
 
-/** A virtual clock; `unixStartMs` is its time of day at the start (default 2026-01-01T00:00:00Z). */
+/**
+ * Creates a virtual clock whose wall-clock time starts at `unixStartMs`. Default:
+ * 2026-01-01T00:00:00Z.
+ */
 export function createVirtualClock(
   unixStartMs = Date.UTC(2026, 0, 1),
   options: VirtualClockOptions = {},
@@ -44,15 +53,18 @@ export function createVirtualClock(
   let fired = 0;
   let firedAtOnce = 0;
   const timers = new TimerQueue(() => nowMs);
-  const isQuick = options.settle === "microtasks";
-  /** Whether the last timer settled no promise. */
-  let wasQuiet = false;
-  const afterTimer = () => (isQuick && fired % timersPerTurn !== 0 ? settleMicrotasks() : settle());
-  const canGoOn = () => isQuick && wasQuiet && fired % timersPerTurn !== 0;
+  const microtasksOnly = options.settle === "microtasks";
+  /** Whether the last timer returned `nothingSettled`. */
+  let settledNothing = false;
+  const afterTimer = () =>
+    microtasksOnly && fired % timersPerTurn !== 0 ? settleMicrotasks() : settle();
+  const canSkipSettling = () => microtasksOnly && settledNothing && fired % timersPerTurn !== 0;
 
   const setTimer = (delayMs: number, callback: () => unknown): Timer =>
     timers.add(nowMs + Math.max(0, delayMs), callback);
-  /** Fires the next timer if it is due by then; promises must settle after it. */
+  /**
+   * Fires the next timer if it is due by `untilMs`. The caller must let promises settle afterwards.
+   */
   const fireNext = (untilMs: number): boolean => {
     const next = timers.first;
     if (next === undefined || next.dueMs > untilMs) return false;
@@ -61,7 +73,7 @@ export function createVirtualClock(
     if (firedAtOnce >= maxTimersAtOnce) throw new Error("advance: timers keep setting timers");
     nowMs = Math.max(nowMs, next.dueMs);
     fired += 1;
-    wasQuiet = next.callback() === nothingSettled;
+    settledNothing = next.callback() === nothingSettled;
     return true;
   };
   const clock: VirtualClock = {
@@ -72,8 +84,8 @@ export function createVirtualClock(
     async advance(ms) {
       const untilMs = nowMs + ms;
       await settle();
-      while (fireNext(untilMs)) if (!canGoOn()) await afterTimer();
-      // Another caller may have moved it further.
+      while (fireNext(untilMs)) if (!canSkipSettling()) await afterTimer();
+      // A concurrent caller may have advanced the clock further.
       nowMs = Math.max(nowMs, untilMs);
     },
     async runUntil(condition, limitMs) {
@@ -83,7 +95,7 @@ export function createVirtualClock(
         if (!fireNext(untilMs)) {
           throw new Error(`runUntil: the condition did not hold within ${limitMs} ms`);
         }
-        if (!canGoOn()) await afterTimer();
+        if (!canSkipSettling()) await afterTimer();
       }
     },
     async step() {

@@ -85,3 +85,13 @@ test("a file that cannot be written is named, and keeps its old content", {
   assert.throws(() => replaceFile(folder, "text"), { code: "EISDIR" });
   assert.deepEqual(readdirSync(folder), before);
 });
+
+test("a file that is truncated while its content is staged in place fails instead of hanging", () => {
+  const path = join(folder, "truncated");
+  writeFileSync(path, "old");
+  linkSync(path, `${path}-link`);
+  const replacement = new FileReplacement(path);
+  replacement.append("new");
+  writeFileSync(path, "");
+  assert.throws(() => replacement.finish(), /another program truncated it/);
+});

@@ -8,120 +8,128 @@ import {
   rmSync,
   writeSync,
 } from "node:fs";
-import { openPlace, type Place } from "./open-place.ts";
+import { openStagingFile, type StagingFile } from "./staging-file.ts";
 
 const chunkBytes = 1024 * 1024;
 
 /**
- * New content for a file. The old content stays until the new one is complete, also when the disk is full. A pipe or
- * device is written directly, which may block. Every method throws Node's error with a message that names the file.
+ * Replaces a file's content so that the old content survives any failure, including a full disk.
+ * Pipes and devices are written directly, which may block. Every method throws Node's error, with
+ * the path added to its message.
  */
 export class FileReplacement {
   readonly #path: string;
-  readonly #place: Place;
+  readonly #staging: StagingFile;
   #bytes = 0;
-  #isOver = false;
+  #isDone = false;
 
-  /** `mode`: the permission bits of a file that did not exist; default: those of any new file. */
+  /**
+   * `mode` sets the permissions if the file does not exist yet. Default: 0o666, minus the umask.
+   */
   constructor(path: string, mode = 0o666) {
     this.#path = path;
     try {
-      this.#place = openPlace(path, mode);
+      this.#staging = openStagingFile(path, mode);
     } catch (error) {
-      throw notWritten(path, error);
+      throw writeError(path, error);
     }
   }
 
-  /** Whether there is a second file until the end, so that a process that ends early should call `discard`. */
+  /** Whether a temporary file exists. If so, a process that exits early should call `discard`. */
   get hasDraft(): boolean {
-    return this.#place.way === "draft" && !this.#isOver;
+    return this.#staging.strategy === "rename" && !this.#isDone;
   }
 
   append(content: string | Uint8Array): void {
     const bytes = typeof content === "string" ? Buffer.from(content) : content;
-    this.#do(() => this.#write(bytes, this.#start + this.#bytes));
+    this.#attempt(() => this.#write(bytes, this.#start + this.#bytes));
     this.#bytes += bytes.length;
   }
 
-  /** Replaces the old content by the new one; the file keeps its owner and permissions. */
+  /** Commits the new content. The file keeps its owner and permissions. */
   finish(): void {
     this.publish();
     this.#close();
   }
 
-  /** Like `finish`, but returns the file's open descriptor, which the caller closes. */
+  /** Like `finish`, but returns the open file descriptor, which the caller must close. */
   publish(): number {
-    const { way, path, target, old, descriptor } = this.#place;
-    this.#do(() => {
-      if (way === "behind") this.#moveToFront();
-      if (way !== "draft") return;
+    const { strategy, path, target, old, descriptor } = this.#staging;
+    this.#attempt(() => {
+      if (strategy === "append") this.#moveToFront();
+      if (strategy !== "rename") return;
       if (old !== undefined) {
         if (old.uid !== process.getuid?.()) chownSync(path, old.uid, old.gid);
         chmodSync(path, old.mode);
       }
       renameSync(path, target);
     });
-    this.#isOver = true;
+    this.#isDone = true;
     return descriptor;
   }
 
-  /** Drops the new content, and the old one stays. Has no effect after the end or a failure. */
+  /**
+   * Abandons the new content and keeps the old. Has no effect after `finish`, `publish` or a
+   * failure.
+   */
   discard(): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    const { way, path, descriptor } = this.#place;
-    if (way === "draft") rmSync(path, { force: true });
-    if (way === "behind") ftruncateSync(descriptor, this.#start);
+    if (this.#isDone) return;
+    this.#isDone = true;
+    const { strategy, path, descriptor } = this.#staging;
+    if (strategy === "rename") rmSync(path, { force: true });
+    if (strategy === "append") ftruncateSync(descriptor, this.#start);
     this.#close();
   }
 
-  /** Where the new content begins for now. */
+  /** The offset at which the new content is staged. */
   get #start(): number {
-    return this.#place.way === "behind" ? (this.#place.old?.size ?? 0) : 0;
+    return this.#staging.strategy === "append" ? (this.#staging.old?.size ?? 0) : 0;
   }
 
   #close(): void {
-    if (!this.#place.isBorrowed) closeSync(this.#place.descriptor);
+    if (!this.#staging.isBorrowed) closeSync(this.#staging.descriptor);
   }
 
   #write(bytes: Uint8Array, position: number): void {
-    const { way, descriptor } = this.#place;
+    const { strategy, descriptor } = this.#staging;
     for (let done = 0; done < bytes.length; ) {
-      const at = way === "direct" ? null : position + done;
+      const at = strategy === "direct" ? null : position + done;
       done += writeSync(descriptor, bytes, done, bytes.length - done, at);
     }
   }
 
-  /** The old content and the new one both fit on the disk, so it cannot be full now. */
+  /** Copies the staged content to the start of the file. This needs no additional disk space. */
   #moveToFront(): void {
-    const { descriptor } = this.#place;
+    const { descriptor } = this.#staging;
     const chunk = Buffer.allocUnsafe(chunkBytes);
     for (let moved = 0; moved < this.#bytes; ) {
       const read = readSync(descriptor, chunk, 0, chunkBytes, this.#start + moved);
+      if (read === 0) throw new Error("another program truncated it");
       this.#write(chunk.subarray(0, read), moved);
       moved += read;
     }
     ftruncateSync(descriptor, this.#bytes);
   }
 
-  /** Runs the step, and on failure drops the new content. */
-  #do(work: () => void): void {
-    if (this.#isOver) throw new Error(`${this.#path} is not written: it was given up before`);
+  /** Runs `work`, and discards the new content if it throws. */
+  #attempt(work: () => void): void {
+    if (this.#isDone)
+      throw new Error(`${this.#path} is not written: the replacement has already ended`);
     try {
       work();
     } catch (error) {
       this.discard();
-      throw notWritten(this.#path, error);
+      throw writeError(this.#path, error);
     }
   }
 }
 
-function notWritten(path: string, error: unknown): Error {
+function writeError(path: string, error: unknown): Error {
   const { message } = error as Error;
   return Object.assign(error as Error, { message: `${path} is not written: ${message}` });
 }
 
-/** Writes a file completely or not at all. Throws like `FileReplacement`. */
+/** Writes a file completely or not at all. Throws the same errors as `FileReplacement`. */
 export function replaceFile(path: string, content: string | Uint8Array, mode?: number): void {
   const replacement = new FileReplacement(path, mode);
   replacement.append(content);

@@ -2,8 +2,8 @@ import { type BigIntStats, fstatSync, ftruncateSync, statSync, writeSync } from 
 import { FileReplacement } from "./file-replacement.ts";
 
 /**
- * A file that gets more text over time. It notices when the file is no longer the one that it began: then everything
- * would be lost, or end up between another program's lines.
+ * An append-only file that detects when it has been removed, replaced or modified by someone else.
+ * Further writes would otherwise be lost, or interleaved with another program's.
  */
 export class GrowingFile {
   readonly #path: string;
@@ -11,7 +11,7 @@ export class GrowingFile {
   readonly #identity: BigIntStats;
   #bytes: number;
 
-  /** Replaces the old content by this text. Throws like `FileReplacement`. */
+  /** Replaces the file's content with `text`. Throws the same errors as `FileReplacement`. */
   constructor(path: string, text: string) {
     this.#path = path;
     const replacement = new FileReplacement(path);
@@ -21,7 +21,7 @@ export class GrowingFile {
     this.#bytes = Buffer.byteLength(text);
   }
 
-  /** Adds the text completely or not at all. Throws an Error that says what happened to the file. */
+  /** Appends all of `text` or none of it. Throws an Error that says what happened to the file. */
   append(text: string): void {
     this.#check();
     const bytes = Buffer.from(text);

@@ -5,36 +5,39 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 
-/** How often a taken lock is tried again, in milliseconds; as often as bbolt does. */
+/** The interval between attempts to take a held lock, as in bbolt. */
 const retryMs = 50;
-/** The shortest limit of any system for a socket's path, in bytes. */
+/** The maximum length of a Unix socket path on the most restrictive platform. */
 const maxPathBytes = 103;
-const unpublished = ".new";
+const pendingSuffix = ".new";
 
-/** How long to wait for a lock. */
+/** Options for `lockForOwner`. */
 export interface LockOptions {
   readonly clock: Pick<Clock, "now" | "sleep">;
-  /** 0: forever. */
+  /** How long to wait for the lock. 0 waits forever. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal;
 }
 
-/** The right to be the only one that uses a file. */
+/** An exclusive lock on a file. */
 export interface FileLock {
-  /** False after somebody removed the file's folder: then another owner may have the file. */
+  /**
+   * Returns false if the lock's socket has been deleted, in which case another process may hold the
+   * lock.
+   */
   isHeld(): boolean;
   release(): void;
 }
 
 /**
- * Makes the caller the only owner of a file on this machine; `path` is its real path, and its folder must exist.
- * Resolves with undefined when another owner keeps the file for the whole time, in this process or another one. An
- * ended process owns nothing, however it ended.
+ * Takes an exclusive, machine-wide lock on a file. `path` must be its real path, in an existing
+ * directory. Resolves to undefined if the lock stays held, by this or another process, until the
+ * timeout. The lock is released when its process exits for any reason.
  *
- * Node has no flock. Instead, an owner listens on a Unix socket next to the file, which the system closes with the
- * process: the socket of a dead process refuses connections and is removed. Each socket has its own name, so a live one
- * is never removed by mistake. A process first makes its socket visible and then looks for others: of two that start at
- * the same time, at least one sees the other and gives way.
+ * Node has no flock, so the owner listens on a Unix socket next to the file. A dead process's
+ * socket refuses connections and is removed. Every socket has a unique name, so a live one is never
+ * removed by mistake. A contender publishes its socket before checking for others, so if two start
+ * at once, at least one sees the other and backs off.
  */
 export async function lockForOwner(
   path: string,
@@ -42,93 +45,95 @@ export async function lockForOwner(
 ): Promise<FileLock | undefined> {
   const { clock, timeoutMs, signal } = options;
   const startMs = clock.now();
-  let place = placeBeside(path);
+  let directory = directoryNextTo(path);
   try {
     for (;;) {
       signal?.throwIfAborted();
-      const lock = await tryLock(place).catch((error) => {
-        if (!hasNoSockets(error) || place.isTemporary) throw error;
-        place.leave();
-        place = temporaryPlace(path);
-        return tryLock(place);
+      const lock = await tryLock(directory).catch((error) => {
+        if (!isSocketUnsupported(error) || directory.isTemporary) throw error;
+        directory.cleanUp();
+        directory = temporaryDirectory(path);
+        return tryLock(directory);
       });
       if (lock !== undefined) return lock;
       if (timeoutMs !== 0 && clock.now() - startMs > timeoutMs - retryMs) return undefined;
-      // A random time, so that two processes do not give way to each other repeatedly.
+      // Add jitter, so that two contenders do not keep backing off in lockstep.
       await clock.sleep(retryMs / 2 + (randomBytes(1)[0] ?? 0) * (retryMs / 256), signal);
     }
   } finally {
-    place.leave();
+    directory.cleanUp();
   }
 }
 
-/** The folder for the sockets of a file. */
-interface LockPlace {
+/** The directory that holds a file's lock sockets. */
+interface LockDirectory {
   readonly folder: string;
-  /** The same folder by a short path, which leaves room for a socket's name. */
+  /** A path to the same directory that is short enough for a socket address. */
   readonly shortFolder: string;
-  /** The prefix of the names of the file's sockets. */
+  /** The file name prefix of the lock sockets. */
   readonly prefix: string;
-  /** Whether this is the system's temporary folder. */
+  /** Whether this is the system's temporary directory. */
   readonly isTemporary: boolean;
-  /** Removes the short path. */
-  leave(): void;
+  /** Removes the symbolic link behind `shortFolder`, if one was created. */
+  cleanUp(): void;
 }
 
-function placeBeside(path: string): LockPlace {
+function directoryNextTo(path: string): LockDirectory {
   const [folder, prefix] = [dirname(path), `${basename(path)}.lock-`];
-  const nameBytes = Buffer.byteLength(join(folder, `${prefix}12345678${unpublished}`));
-  const place = { folder, prefix, isTemporary: false };
-  if (nameBytes <= maxPathBytes) return { ...place, shortFolder: folder, leave: () => {} };
+  const nameBytes = Buffer.byteLength(join(folder, `${prefix}12345678${pendingSuffix}`));
+  const directory = { folder, prefix, isTemporary: false };
+  if (nameBytes <= maxPathBytes) return { ...directory, shortFolder: folder, cleanUp: () => {} };
   const temporary = mkdtempSync(join(tmpdir(), "leaderlab-"));
   const shortFolder = join(temporary, "db");
   symlinkSync(folder, shortFolder);
-  const leave = () => rmSync(temporary, { recursive: true, force: true });
-  return { ...place, shortFolder, leave };
+  const cleanUp = () => rmSync(temporary, { recursive: true, force: true });
+  return { ...directory, shortFolder, cleanUp };
 }
 
-/** For a file system without sockets, such as a folder that a container shares with a Mac. */
-function temporaryPlace(path: string): LockPlace {
+/**
+ * Returns the fallback for file systems without Unix sockets, such as a Docker bind mount on macOS.
+ */
+function temporaryDirectory(path: string): LockDirectory {
   const digits = createHash("sha256").update(path).digest("hex").slice(0, 16);
   const folder = tmpdir();
   const prefix = `leaderlab-${digits}.lock-`;
-  return { folder, shortFolder: folder, prefix, isTemporary: true, leave: () => {} };
+  return { folder, shortFolder: folder, prefix, isTemporary: true, cleanUp: () => {} };
 }
 
-/** Whether the file system refuses a socket because it does not support them. */
-function hasNoSockets(error: unknown): boolean {
+/** Whether the error means that the file system does not support Unix sockets. */
+function isSocketUnsupported(error: unknown): boolean {
   const code = (error as NodeJS.ErrnoException).code ?? "";
   return ["EPERM", "ENOTSUP", "EOPNOTSUPP", "EINVAL", "ENOSYS"].includes(code);
 }
 
-async function tryLock(place: LockPlace): Promise<FileLock | undefined> {
-  if (await hasOwner(place)) return undefined;
-  const name = `${place.prefix}${randomBytes(4).toString("hex")}`;
-  const server = await publish(place, name);
+async function tryLock(directory: LockDirectory): Promise<FileLock | undefined> {
+  if (await hasOwner(directory)) return undefined;
+  const name = `${directory.prefix}${randomBytes(4).toString("hex")}`;
+  const server = await publish(directory, name);
   if (server === undefined) return undefined;
-  const socket = join(place.folder, name);
+  const socket = join(directory.folder, name);
   const release = () => {
     rmSync(socket, { force: true });
     server.close();
   };
-  if (!(await hasOwner(place, name))) return { isHeld: () => existsSync(socket), release };
+  if (!(await hasOwner(directory, name))) return { isHeld: () => existsSync(socket), release };
   release();
   return undefined;
 }
 
 /**
- * Listens under a temporary name and then renames the socket, because one that does not listen yet looks like that of a
- * dead process. Undefined when it was removed as such.
+ * Listens under a temporary name and then renames the socket, because until it listens it looks
+ * stale. Returns undefined if another process removed it for that reason.
  */
-async function publish({ folder, shortFolder }: LockPlace, name: string) {
+async function publish({ folder, shortFolder }: LockDirectory, name: string) {
   const server = createServer((socket) => socket.destroy()).unref();
   await new Promise<void>((resolve, reject) => {
-    // Stays: a connection that cannot be accepted later must not end the process.
+    // This listener stays attached, so that a later accept error cannot crash the process.
     server.on("error", reject);
-    server.listen(join(shortFolder, `${name}${unpublished}`), resolve);
+    server.listen(join(shortFolder, `${name}${pendingSuffix}`), resolve);
   });
   try {
-    renameSync(join(folder, `${name}${unpublished}`), join(folder, name));
+    renameSync(join(folder, `${name}${pendingSuffix}`), join(folder, name));
     return server;
   } catch (error) {
     server.close();
@@ -137,20 +142,23 @@ async function publish({ folder, shortFolder }: LockPlace, name: string) {
   }
 }
 
-/** Whether another owner listens for this file. Sockets of dead processes are removed. */
-async function hasOwner(place: LockPlace, own?: string): Promise<boolean> {
-  const names = readdirSync(place.folder).filter((name) => name.startsWith(place.prefix));
+/** Whether another process or caller holds the lock. Removes stale sockets along the way. */
+async function hasOwner(directory: LockDirectory, ownName?: string): Promise<boolean> {
+  const names = readdirSync(directory.folder).filter((name) => name.startsWith(directory.prefix));
   let isFound = false;
   for (const name of names) {
-    if (name === own) continue;
-    if (!(await isListening(join(place.shortFolder, name)))) {
-      rmSync(join(place.folder, name), { force: true });
-    } else if (!name.endsWith(unpublished)) isFound = true;
+    if (name === ownName) continue;
+    if (!(await isListening(join(directory.shortFolder, name)))) {
+      rmSync(join(directory.folder, name), { force: true });
+    } else if (!name.endsWith(pendingSuffix)) isFound = true;
   }
   return isFound;
 }
 
-/** Also true for a frozen process: the system accepts connections for it. */
+/**
+ * Whether a socket accepts connections. It does for a suspended process too, because the kernel
+ * accepts them.
+ */
 function isListening(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);

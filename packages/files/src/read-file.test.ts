@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
-import { FileLimitError, readDatabaseFile, readFile } from "./read-file.ts";
+import { FileLimitError, readDatabaseFile, readFile, readParts } from "./read-file.ts";
 
 const mib = 1024 * 1024;
 let folder: string;
@@ -58,4 +58,11 @@ test("a pipe into which nothing is written is refused after a while", (t) => {
   assert.throws(() => readFile(makePipe()), error);
   assert.equal(looks.mock.callCount(), 300);
   assert.throws(() => readDatabaseFile(join(folder, "pipe")), /not a regular file/);
+});
+
+test("a short read does not retain a buffer of the full chunk size", () => {
+  const path = join(folder, "file");
+  writeFileSync(path, "short");
+  const [chunk] = readParts(path);
+  assert.ok(chunk !== undefined && chunk.buffer.byteLength < mib);
 });

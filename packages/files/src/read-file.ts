@@ -2,54 +2,60 @@ import { closeSync, constants, fstatSync, openSync, readSync, statSync } from "n
 
 const mib = 1024 * 1024;
 
-/** How often a pipe is looked at, and how often without a result: with nobody at its other end, and with somebody. */
-const lookMs = 10;
-const maxLooksAlone = 300;
-const maxLooks = 6000;
+/** The polling interval for a pipe, and how many empty polls to allow without and with a writer. */
+const pollMs = 10;
+const maxPollsWithoutWriter = 300;
+const maxPolls = 6000;
 
-/** A file that is not read to its end. The message says what it is: `too large: at most 1 MiB are read`. */
+/**
+ * Thrown when a file is too large, is an idle pipe, or has the wrong type. The message completes
+ * "the file is …".
+ */
 export class FileLimitError extends Error {
   override readonly name = "FileLimitError";
 }
 
 /**
- * The content of a file of any type, by default up to 1 MiB: a device has no end, and a pipe has no size that could be
- * checked first. Throws Node's error, or a FileLimitError beyond the limit and for a pipe into which nothing is
- * written.
+ * Reads a file of any type, up to `maxBytes` (default: 1 MiB). The limit is enforced while reading,
+ * because devices and pipes have no size. Throws Node's error, or FileLimitError if the file is too
+ * large or is a pipe that nobody writes to.
  */
 export function readFile(path: string, maxBytes = mib): Buffer {
-  const parts: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let bytes = 0;
-  for (const part of readParts(path)) {
-    parts.push(part);
-    bytes += part.length;
+  for (const chunk of readParts(path)) {
+    chunks.push(chunk);
+    bytes += chunk.length;
     if (bytes <= maxBytes) continue;
     throw new FileLimitError(`too large: at most ${Math.floor(maxBytes / mib)} MiB are read`);
   }
-  return Buffer.concat(parts);
+  return Buffer.concat(chunks);
 }
 
-/** The same without a limit, in parts: only one is held at a time. */
+/** Reads a file of any size in chunks of up to 1 MiB. */
 export function* readParts(path: string): Generator<Buffer> {
   const isPipe = statSync(path).isFIFO();
-  // Opening a pipe waits for its writer, for ever if there is none.
+  // A blocking open of a pipe would wait forever if it has no writer.
   const file = openSync(path, constants.O_RDONLY | (isPipe ? constants.O_NONBLOCK : 0));
   try {
-    for (let hasBegun = false; ; hasBegun = true) {
-      const part = Buffer.allocUnsafe(mib);
-      const read = isPipe ? readPipe(file, part, hasBegun) : readSync(file, part);
+    for (let hasRead = false; ; hasRead = true) {
+      const chunk = Buffer.allocUnsafe(mib);
+      const read = isPipe ? readPipe(file, chunk, hasRead) : readSync(file, chunk);
       if (read === 0) return;
-      yield part.subarray(0, read);
+      // Copy short reads, so that a pipe that delivers single bytes does not cost 1 MiB for each.
+      yield read === mib ? chunk : Buffer.from(chunk.subarray(0, read));
     }
   } finally {
     closeSync(file);
   }
 }
 
-/** The largest piece that the system reads at once. */
-const pieceBytes = 2 ** 30;
+/** The most bytes to request in one read call. */
+const maxReadBytes = 2 ** 30;
 
-/** The content of a database, of any size. Throws Node's error, and a FileLimitError for a device or a pipe. */
+/**
+ * Reads a regular file of any size. Throws Node's error, or FileLimitError for a device or a pipe.
+ */
 export function readDatabaseFile(path: string): Buffer {
   const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
   try {
@@ -57,7 +63,7 @@ export function readDatabaseFile(path: string): Buffer {
     if (!stats.isFile()) throw new FileLimitError("not a regular file");
     const bytes = Buffer.allocUnsafeSlow(stats.size);
     for (let done = 0; done < bytes.length; ) {
-      const read = readSync(file, bytes, done, Math.min(pieceBytes, bytes.length - done), done);
+      const read = readSync(file, bytes, done, Math.min(maxReadBytes, bytes.length - done), done);
       if (read === 0) return bytes.subarray(0, done);
       done += read;
     }
@@ -67,17 +73,21 @@ export function readDatabaseFile(path: string): Buffer {
   }
 }
 
-/** Reads what there is, or waits for it; returns 0 at the end. */
-function readPipe(file: number, part: Buffer, hasBegun: boolean): number {
-  for (let looks = 0, alone = 0; looks < maxLooks && alone < maxLooksAlone; looks++) {
+/** Reads the available bytes, polling until there are some. Returns 0 at end of file. */
+function readPipe(file: number, chunk: Buffer, hasRead: boolean): number {
+  for (
+    let polls = 0, pollsWithoutWriter = 0;
+    polls < maxPolls && pollsWithoutWriter < maxPollsWithoutWriter;
+    polls++
+  ) {
     try {
-      const read = readSync(file, part);
-      if (read > 0 || hasBegun) return read;
-      alone += 1;
+      const read = readSync(file, chunk);
+      if (read > 0 || hasRead) return read;
+      pollsWithoutWriter += 1;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
     }
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, lookMs);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pollMs);
   }
   throw new FileLimitError("a pipe into which nothing is written");
 }

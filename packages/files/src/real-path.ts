@@ -2,8 +2,9 @@ import { mkdirSync, readlinkSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 
 /**
- * The real path of a file that may not exist yet, so that every name of it leads to one lock, and replacing it keeps
- * the symbolic links to it. Its folder is created if necessary, with access for the user only. Throws Node's error.
+ * Resolves symbolic links in the path of a file that may not exist yet. All names of a file then
+ * share one lock, and replacing the file leaves links to it intact. Creates the parent directory
+ * with mode 0o700 if necessary. Throws Node's error.
  */
 export function realPathForWriting(path: string): string {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
@@ -12,13 +13,13 @@ export function realPathForWriting(path: string): string {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
   }
-  const target = targetOf(path);
+  const target = tryReadLink(path);
   if (target === undefined) return join(realpathSync(dirname(path)), basename(path));
   return realPathForWriting(resolve(dirname(path), target));
 }
 
-/** Where a symbolic link leads; undefined for anything else. */
-function targetOf(path: string): string | undefined {
+/** Returns the target of a symbolic link, or undefined for anything else. */
+function tryReadLink(path: string): string | undefined {
   try {
     return readlinkSync(path);
   } catch {

@@ -1,15 +1,12 @@
 import { fstatSync, statSync } from "node:fs";
 
-/**
- * Whether two paths, or a path and an open descriptor, mean one regular file: also through links and with other
- * spellings.
- */
+/** Whether two paths or descriptors refer to the same regular file, by device and inode. */
 export function isSameFile(a: string | number, b: string | number): boolean {
-  const [first, second] = [a, b].map(identityOf);
+  const [first, second] = [a, b].map(fileIdentity);
   return first !== undefined && first === second;
 }
 
-function identityOf(file: string | number): string | undefined {
+function fileIdentity(file: string | number): string | undefined {
   try {
     const stats =
       typeof file === "number"
@@ -17,6 +14,6 @@ function identityOf(file: string | number): string | undefined {
         : statSync(file, { bigint: true });
     return stats.isFile() ? `${stats.dev}:${stats.ino}` : undefined;
   } catch {
-    return undefined; // It does not exist, or its reader reports the error.
+    return undefined; // The caller sees the error when it opens the file.
   }
 }

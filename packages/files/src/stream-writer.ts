@@ -1,66 +1,69 @@
 import { closeSync, constants, openSync, statSync, writeSync } from "node:fs";
 import type { Clock } from "@leaderlab/clock";
 
-/** How often a pipe that is full, or has no reader yet, is tried again. */
+/** The retry interval for a pipe that is full or has no reader yet. */
 const retryMs = 10;
-/** How much may wait for the reader. */
-const maxWaitingBytes = 64 * 1024 * 1024;
+/** The most output to buffer for a slow reader. */
+const maxBufferedBytes = 64 * 1024 * 1024;
 
-/** Whether a path is a pipe or a device: it has no old content, and may be read slowly or not at all. */
+/** Whether a path is a pipe or a character device. */
 export function isStream(path: string): boolean {
   try {
     const stats = statSync(path);
     return stats.isFIFO() || stats.isCharacterDevice();
   } catch {
-    return false; // Whoever writes to it gets the error.
+    return false; // The caller sees the error when it writes to the path.
   }
 }
 
-/** Writes to a pipe or device without ever blocking the process: text waits for a reader. */
+/** Writes to a pipe or device without blocking, buffering output until the reader takes it. */
 export class StreamWriter {
   readonly #path: string;
   readonly #clock: Clock;
-  readonly #onEnd: (problem?: Error) => void;
+  readonly #onEnd: (failure?: Error) => void;
   #descriptor: number | undefined;
-  #waiting: Buffer[] = [];
-  #waitingBytes = 0;
+  #buffered: Buffer[] = [];
+  #bufferedBytes = 0;
   #isRetrying = false;
-  #hasAll = false;
-  #isOver = false;
+  #isEnding = false;
+  #isClosed = false;
 
-  /** `onEnd` is called once: when all is written, or with the reason why nothing more can be. */
-  constructor(path: string, clock: Clock, onEnd: (problem?: Error) => void) {
+  /**
+   * `onEnd` is called once: after everything has been written, or with the error that stopped the
+   * writer.
+   */
+  constructor(path: string, clock: Clock, onEnd: (failure?: Error) => void) {
     this.#path = path;
     this.#clock = clock;
     this.#onEnd = onEnd;
   }
 
   write(text: string): void {
-    if (this.#isOver) return;
-    if (this.#waitingBytes > maxWaitingBytes) {
+    if (this.#isClosed) return;
+    if (this.#bufferedBytes > maxBufferedBytes) {
       this.#finish(new Error("it is not read"));
       return;
     }
     const bytes = Buffer.from(text);
-    this.#waiting.push(bytes);
-    this.#waitingBytes += bytes.length;
+    this.#buffered.push(bytes);
+    this.#bufferedBytes += bytes.length;
     this.#flush();
   }
 
-  /** There is no more text. */
+  /** Closes the stream once the buffered output has been written. */
   end(): void {
-    this.#hasAll = true;
+    this.#isEnding = true;
     this.#flush();
   }
 
   #flush(): void {
-    if (this.#isOver || this.#isRetrying) return;
+    if (this.#isClosed || this.#isRetrying) return;
     try {
-      this.#writeWaiting();
-      if (this.#hasAll) this.#finish();
+      this.#writeBuffered();
+      if (this.#isEnding) this.#finish();
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // Nobody has opened the pipe for reading, or it is full.
+      // ENXIO means that the pipe has no reader yet, and EAGAIN that it is full.
       if (code !== "ENXIO" && code !== "EAGAIN") {
         this.#finish(error as Error);
         return;
@@ -73,23 +76,23 @@ export class StreamWriter {
     }
   }
 
-  #writeWaiting(): void {
+  #writeBuffered(): void {
     this.#descriptor ??= openSync(this.#path, constants.O_WRONLY | constants.O_NONBLOCK);
     for (;;) {
-      const [first] = this.#waiting;
+      const [first] = this.#buffered;
       if (first === undefined) return;
       const written = writeSync(this.#descriptor, first);
-      this.#waitingBytes -= written;
-      if (written === first.length) this.#waiting.shift();
-      else this.#waiting[0] = first.subarray(written);
+      this.#bufferedBytes -= written;
+      if (written === first.length) this.#buffered.shift();
+      else this.#buffered[0] = first.subarray(written);
     }
   }
 
-  #finish(problem?: Error): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#waiting = [];
+  #finish(failure?: Error): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#buffered = [];
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
-    this.#onEnd(problem);
+    this.#onEnd(failure);
   }
 }

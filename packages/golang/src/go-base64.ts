@@ -1,7 +1,7 @@
 import { GoValueError } from "./go-quote.ts";
 import { goTexts } from "./go-texts.ts";
 
-/** The two alphabets of base64: they differ in the last two digits. */
+/** The two base64 alphabets, which differ in their last two characters. */
 export type GoBase64Alphabet = "standard" | "url";
 
 const alphabets = {
@@ -10,28 +10,31 @@ const alphabets = {
 } as const;
 
 /**
- * Decodes padded base64. Line ends are ignored. Throws GoValueError with the position of the first invalid byte.
- * Mirrors: Go base64.StdEncoding, URLEncoding DecodeString.
+ * Decodes padded base64, ignoring line breaks. Throws GoValueError with the offset of the first
+ * invalid byte. Mirrors: Go base64.StdEncoding and URLEncoding.
  */
 export function parseGoBase64(text: string, alphabet: GoBase64Alphabet = "standard"): Buffer {
   const bytes = Buffer.from(text).toString("latin1");
-  const refuse = (at: number) => new GoValueError(goTexts.base64(at));
+  const invalidAt = (at: number) => new GoValueError(goTexts.base64(at));
   let digits = "";
   for (const [at, byte] of [...bytes].entries()) {
     if (alphabets[alphabet].test(byte)) digits += byte;
     else if (byte === "=") {
-      const wrong = wrongPadding(bytes, at + 1, digits.length % 4);
-      if (wrong !== undefined) throw refuse(wrong);
+      const offset = findInvalidPadding(bytes, at + 1, digits.length % 4);
+      if (offset !== undefined) throw invalidAt(offset);
       return Buffer.from(digits, "base64url");
-    } else if (!/[\r\n]/.test(byte)) throw refuse(at);
+    } else if (!/[\r\n]/.test(byte)) throw invalidAt(at);
   }
   const rest = digits.length % 4;
-  if (rest !== 0) throw refuse(bytes.length - rest);
+  if (rest !== 0) throw invalidAt(bytes.length - rest);
   return Buffer.from(digits, "base64url");
 }
 
-/** Where the padding is wrong; `from` is after its first character, `used` digits of the last four came before. */
-function wrongPadding(bytes: string, from: number, used: number): number | undefined {
+/**
+ * Returns the offset of invalid padding, if any. `from` is the offset after the first `=`, and
+ * `used` the number of digits in the last group of four.
+ */
+function findInvalidPadding(bytes: string, from: number, used: number): number | undefined {
   if (used < 2) return from - 1;
   const skipLineEnds = (start: number) => {
     let at = start;

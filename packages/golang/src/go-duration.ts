@@ -15,8 +15,8 @@ const unitNanoseconds: { readonly [unit: string]: bigint } = {
 const limit = 2n ** 63n;
 
 /**
- * A duration in nanoseconds, written as Go writes them: `1h30m`, `500ms`, `-1.5s`, `0`. Throws GoValueError with
- * Go's text. Mirrors: Go time.ParseDuration.
+ * Parses a Go duration such as `1h30m`, `500ms`, `-1.5s` or `0` into nanoseconds. Throws
+ * GoValueError. Mirrors: Go time.ParseDuration.
  */
 export function parseGoDuration(text: string): bigint {
   const sign = /^[+-]/.test(text) ? text.charAt(0) : "";
@@ -35,7 +35,7 @@ export function parseGoDuration(text: string): bigint {
   return total;
 }
 
-/** One number with its unit, at the start of `rest`. */
+/** Parses the number and unit at the start of `rest`. */
 function parsePart(rest: string, text: string): { nanoseconds: bigint; length: number } {
   const [, whole = "", point = "", fraction = ""] = /^([0-9]*)(\.?)([0-9]*)/.exec(rest) ?? [];
   if ((whole === "" && fraction === "") || BigInt(whole) > limit) {
@@ -48,7 +48,7 @@ function parsePart(rest: string, text: string): { nanoseconds: bigint; length: n
   if (scale === undefined) {
     throw new GoValueError(goTexts.unknownUnit(goTimeQuote(unit), goTimeQuote(text)));
   }
-  const nanoseconds = BigInt(whole) * scale + fractionOf(fraction, scale);
+  const nanoseconds = BigInt(whole) * scale + scaleFraction(fraction, scale);
   return { nanoseconds, length: numberLength + unit.length };
 }
 
@@ -56,8 +56,11 @@ function invalid(text: string): GoValueError {
   return new GoValueError(goTexts.invalidDuration(goTimeQuote(text)));
 }
 
-/** As many digits of a fraction as fit into 63 bits, times the unit in floating point: Go rounds here, and so do we. */
-function fractionOf(digits: string, scale: bigint): bigint {
+/**
+ * Converts fractional digits to nanoseconds. Like Go, it keeps the digits that fit in 63 bits and
+ * multiplies in floating point.
+ */
+function scaleFraction(digits: string, scale: bigint): bigint {
   let value = 0n;
   let count = 0;
   for (const digit of digits) {
@@ -69,12 +72,15 @@ function fractionOf(digits: string, scale: bigint): bigint {
   return BigInt(Math.trunc(Number(value) * (Number(scale) / 10 ** count)));
 }
 
-/** Milliseconds as Go prints a duration. */
+/** Formats milliseconds as a Go duration. */
 export function formatGoMs(ms: number): string {
   return formatGoDuration(BigInt(Math.round(ms * 1e6)));
 }
 
-/** A duration as Go prints it: `1m0s`, `500ms`, `168h0m0s`, `0s`. Mirrors: Go time.Duration.String. */
+/**
+ * Formats nanoseconds as a Go duration: `1m0s`, `500ms`, `168h0m0s`, `0s`. Mirrors: Go
+ * time.Duration.String.
+ */
 export function formatGoDuration(nanoseconds: bigint): string {
   const sign = nanoseconds < 0n ? "-" : "";
   const size = nanoseconds < 0n ? -nanoseconds : nanoseconds;
@@ -95,14 +101,17 @@ function decimal(value: bigint, unit: bigint): string {
   return shown === "" ? `${value / unit}` : `${value / unit}.${shown}`;
 }
 
-/** Milliseconds, or a duration as Go writes it (`90s`), in milliseconds. Throws a RangeError, also for a negative one. */
+/**
+ * Converts milliseconds or a Go duration such as `90s` to milliseconds. Throws if it is invalid,
+ * negative or infinite.
+ */
 export function durationMs(duration: number | string): number {
   const ms = typeof duration === "number" ? duration : toMs(parseGoDuration(duration));
   if (ms >= 0 && Number.isFinite(ms)) return ms;
   throw new RangeError(`${duration} is not a duration`);
 }
 
-/** A duration in milliseconds; anything below a millisecond stays as a fraction. */
+/** Converts nanoseconds to fractional milliseconds. */
 export function toMs(nanoseconds: bigint): number {
   return Number(nanoseconds) / 1e6;
 }

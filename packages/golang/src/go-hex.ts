@@ -3,13 +3,13 @@ import { goTexts } from "./go-texts.ts";
 
 /** Decodes hexadecimal digits of either case. Throws GoValueError. Mirrors: Go hex.DecodeString. */
 export function parseGoHex(text: string): Buffer {
-  const wrong = Buffer.from(text).find((byte) => !/[0-9a-fA-F]/.test(String.fromCharCode(byte)));
-  if (wrong !== undefined) throw new GoValueError(goTexts.invalidHexByte(describeByte(wrong)));
+  const invalid = Buffer.from(text).find((byte) => !/[0-9a-fA-F]/.test(String.fromCharCode(byte)));
+  if (invalid !== undefined) throw new GoValueError(goTexts.invalidHexByte(describeByte(invalid)));
   if (text.length % 2 !== 0) throw new GoValueError(goTexts.oddHexLength);
   return Buffer.from(text, "hex");
 }
 
-/** A byte as Go's `%#U` prints it: `U+007A 'z'`, and without the character when it cannot be printed. */
+/** Formats a byte like Go's `%#U`: `U+007A 'z'`. An unprintable character is omitted. */
 function describeByte(byte: number): string {
   const code = `U+${byte.toString(16).toUpperCase().padStart(4, "0")}`;
   const character = String.fromCharCode(byte);

@@ -1,56 +1,56 @@
 import { GoValueError, goQuote } from "./go-quote.ts";
 import { goTexts } from "./go-texts.ts";
 
-/** Why a text is not a number or boolean of its type. Mirrors: Go strconv.ErrSyntax, strconv.ErrRange. */
+/** The reason that a conversion failed. Mirrors: Go strconv.ErrSyntax, strconv.ErrRange. */
 export type GoNumberReason = typeof goTexts.invalidSyntax | typeof goTexts.outOfRange;
 
-/** A text that Go's strconv refuses. Mirrors: Go strconv.NumError. */
+/** A failed conversion from a string. Mirrors: Go strconv.NumError. */
 export class GoNumberError extends GoValueError {
   override readonly name = "GoNumberError";
   readonly reason: GoNumberReason;
 
-  /** `call` is strconv's function: `ParseInt`. */
+  /** `call` is the name of the strconv function, such as `ParseInt`. */
   constructor(call: string, text: string, reason: GoNumberReason) {
     super(goTexts.number(call, goQuote(text), reason));
     this.reason = reason;
   }
 }
 
-/** The type of an integer. */
+/** Describes the integer type to parse. */
 export interface GoIntegerKind {
   readonly bits: 8 | 16 | 32 | 64;
-  /** Read by ParseInt, which accepts a sign; otherwise by ParseUint, which does not. */
+  /** Selects ParseInt, which accepts a sign, instead of ParseUint. */
   readonly isSigned: boolean;
-  /** Go's base 0: `0x1F`, `0o17`, `017`, `0b11` and `1_000` are accepted too. Otherwise decimal digits only. */
+  /** Selects Go's base 0, which also accepts `0x1F`, `0o17`, `017`, `0b11` and `1_000`. */
   readonly anyBase: boolean;
 }
 
-/** An integer as Go's strconv reads it, as a bigint. Throws GoNumberError. Mirrors: Go strconv.ParseInt, ParseUint. */
+/** Parses an integer. Throws GoNumberError. Mirrors: Go strconv.ParseInt, ParseUint. */
 export function parseGoInteger(text: string, { bits, isSigned, anyBase }: GoIntegerKind): bigint {
-  const refuse = (reason: GoNumberError["reason"]) =>
+  const numberError = (reason: GoNumberError["reason"]) =>
     new GoNumberError(isSigned ? "ParseInt" : "ParseUint", text, reason);
   const sign = isSigned && /^[+-]/.test(text) ? text.charAt(0) : "";
   const unsigned = text.slice(sign.length);
-  if (unsigned === "") throw refuse(goTexts.invalidSyntax);
+  if (unsigned === "") throw numberError(goTexts.invalidSyntax);
   const { base, digits } = anyBase ? splitPrefix(unsigned) : { base: 10, digits: unsigned };
   let size = 0n;
-  // From the left: too many digits are reported before a wrong character.
+  // Go scans left to right, so an overflow is reported ahead of a later invalid character.
   for (const character of digits) {
     if (anyBase && character === "_") continue;
     const digit = Number.parseInt(character, 36);
-    if (Number.isNaN(digit) || digit >= base) throw refuse(goTexts.invalidSyntax);
+    if (Number.isNaN(digit) || digit >= base) throw numberError(goTexts.invalidSyntax);
     size = size * BigInt(base) + BigInt(digit);
-    if (size >= 1n << BigInt(bits)) throw refuse(goTexts.outOfRange);
+    if (size >= 1n << BigInt(bits)) throw numberError(goTexts.outOfRange);
   }
   // Underscores are allowed only between digits and after a prefix.
-  if (/^_|__|_$/.test(unsigned)) throw refuse(goTexts.invalidSyntax);
+  if (/^_|__|_$/.test(unsigned)) throw numberError(goTexts.invalidSyntax);
   const value = sign === "-" ? -size : size;
   const limit = 1n << BigInt(isSigned ? bits - 1 : bits);
-  if (value >= limit || value < -limit) throw refuse(goTexts.outOfRange);
+  if (value >= limit || value < -limit) throw numberError(goTexts.outOfRange);
   return value;
 }
 
-/** The base prefix and the digits after it; a single leading 0 means octal. */
+/** Splits off the base prefix. A bare leading 0 means octal. */
 function splitPrefix(unsigned: string): { readonly base: number; readonly digits: string } {
   const [, letter] = /^0([xob])./is.exec(unsigned) ?? [];
   if (letter !== undefined) {
@@ -63,9 +63,9 @@ function splitPrefix(unsigned: string): { readonly base: number; readonly digits
 }
 
 /**
- * A 64-bit floating-point number as Go's strconv reads it. Throws GoNumberError. Mirrors: Go strconv.ParseFloat.
+ * Parses a 64-bit float. Throws GoNumberError. Mirrors: Go strconv.ParseFloat.
  *
- * Deviates: Go's hexadecimal floats (`0x1p-2`) are refused, because no flag that is used here takes one.
+ * Deviates: hexadecimal floats (`0x1p-2`) are rejected, because no supported flag needs them.
  */
 export function parseGoFloat(text: string): number {
   if (/^nan$/i.test(text)) return Number.NaN;
@@ -73,7 +73,7 @@ export function parseGoFloat(text: string): number {
     return text.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
   const plain = text.replace(/(?<=[0-9])_(?=[0-9])/g, "");
-  if (!/^[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)(e[+-]?[0-9]+)?$/i.test(plain)) {
+  if (!/^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)(e[+-]?[0-9]+)?$/i.test(plain)) {
     throw new GoNumberError("ParseFloat", text, goTexts.invalidSyntax);
   }
   const value = Number(plain);
@@ -81,30 +81,33 @@ export function parseGoFloat(text: string): number {
   return value;
 }
 
-/** A number as Go prints it: `0.1`, `1e+06`, `+Inf`. Mirrors: Go `%v` of a float64. */
+/** Formats a number like Go's `%v` for float64: `0.1`, `1e+06`, `+Inf`. */
 export function formatGoFloat(value: number): string {
   if (Number.isNaN(value)) return "NaN";
   if (!Number.isFinite(value)) return value > 0 ? "+Inf" : "-Inf";
   if (Object.is(value, -0)) return "-0";
   const [digits = "", exponent = ""] = value.toExponential().split("e");
-  if (Number(exponent) >= leastExponent && Number(exponent) <= maxExponent) return String(value);
+  if (Number(exponent) >= minExponent && Number(exponent) <= maxExponent) return String(value);
   return `${digits}e${exponent.charAt(0)}${exponent.slice(1).padStart(2, "0")}`;
 }
 
-/** Outside this range Go writes the exponent. */
-const [leastExponent, maxExponent] = [-4, 5];
+/** Go uses scientific notation for exponents outside this range. */
+const [minExponent, maxExponent] = [-4, 5];
 
 const trueTexts = ["1", "t", "T", "true", "TRUE", "True"];
 const falseTexts = ["0", "f", "F", "false", "FALSE", "False"];
 
-/** A boolean as Go's strconv reads it. Throws GoNumberError. Mirrors: Go strconv.ParseBool. */
+/** Parses a boolean. Throws GoNumberError. Mirrors: Go strconv.ParseBool. */
 export function parseGoBool(text: string): boolean {
   if (trueTexts.includes(text)) return true;
   if (falseTexts.includes(text)) return false;
   throw new GoNumberError("ParseBool", text, goTexts.invalidSyntax);
 }
 
-/** Why Go's flag package refuses a value that a conversion refused. Mirrors: Go flag's numError. */
+/**
+ * Returns the reason that Go's flag package reports for a conversion error. Mirrors: Go
+ * flag.numError.
+ */
 export function goFlagReason(
   error: unknown,
 ): typeof goTexts.parseError | typeof goTexts.outOfRange {

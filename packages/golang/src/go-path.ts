@@ -1,6 +1,6 @@
-/** Paths with slashes, on every system. Mirrors: Go path/filepath on Unix. */
+/** Slash-separated path functions. Mirrors: Go path/filepath on Unix. */
 
-/** The shortest path to the same place: without `.`, `..` and double slashes, where that is possible. */
+/** Normalizes a path by removing `.`, `..` and repeated slashes where possible. */
 export function goCleanPath(path: string): string {
   const isRooted = path.startsWith("/");
   const kept: string[] = [];
@@ -15,13 +15,13 @@ export function goCleanPath(path: string): string {
   return clean === "" ? "." : clean;
 }
 
-/** A clean path of the parts that are not empty; empty if all are. */
+/** Joins and normalizes the non-empty parts. Returns an empty string if there are none. */
 export function goJoinPath(...parts: readonly string[]): string {
   const path = parts.filter((part) => part !== "").join("/");
   return path === "" ? "" : goCleanPath(path);
 }
 
-/** The folder that contains a path. */
+/** Returns the directory part of a path. */
 export function goDirOfPath(path: string): string {
   return goCleanPath(path.slice(0, path.lastIndexOf("/") + 1));
 }

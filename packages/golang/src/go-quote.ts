@@ -1,11 +1,11 @@
 import { goTexts } from "./go-texts.ts";
 
-/** A text that Go refuses as a value of the expected type; the message is Go's. */
+/** A parse error with the message that Go would report. */
 export class GoValueError extends Error {
   override readonly name: string = "GoValueError";
 }
 
-const escapeOf: { readonly [character: string]: string } = {
+const escapes: { readonly [character: string]: string } = {
   "\x07": "\\a",
   "\b": "\\b",
   "\f": "\\f",
@@ -17,13 +17,13 @@ const escapeOf: { readonly [character: string]: string } = {
   "\\": "\\\\",
 };
 
-/** A text in double quotes, with unprintable characters escaped. Mirrors: Go strconv.Quote, `%q`. */
+/** Double-quotes a string and escapes unprintable characters. Mirrors: Go strconv.Quote, `%q`. */
 export function goQuote(text: string): string {
   return `"${Array.from(text, escapeRune).join("")}"`;
 }
 
 function escapeRune(rune: string): string {
-  const escaped = escapeOf[rune];
+  const escaped = escapes[rune];
   if (escaped !== undefined) return escaped;
   if (isGoPrintable(rune)) return rune;
   const code = rune.codePointAt(0) ?? 0;
@@ -33,15 +33,17 @@ function escapeRune(rune: string): string {
 }
 
 /**
- * Whether Go prints a character unescaped: letters, marks, numbers, punctuation, symbols and the ASCII space. Mirrors:
- * Go strconv.IsPrint. Deviates: characters that are newer than this Node's or that Go's Unicode tables differ.
+ * Whether Go prints a character unescaped: letters, marks, numbers, punctuation, symbols and the
+ * ASCII space. Mirrors: Go strconv.IsPrint. Results differ for characters that only one of Node's
+ * and Go's Unicode tables has.
  */
 export function isGoPrintable(rune: string): boolean {
   return rune === " " || /^[\p{L}\p{M}\p{N}\p{P}\p{S}]$/u.test(rune);
 }
 
 /**
- * A text in double quotes, with each byte escaped that is not plain ASCII. Mirrors: Go's package time, in its errors.
+ * Double-quotes a string and escapes every non-ASCII or control byte, as errors from Go's time
+ * package do.
  */
 export function goTimeQuote(text: string): string {
   const quoted = Array.from(Buffer.from(text), (byte) => {
@@ -51,7 +53,7 @@ export function goTimeQuote(text: string): string {
   return `"${quoted.join("")}"`;
 }
 
-const characterOf: { readonly [letter: string]: string } = {
+const escapedCharacters: { readonly [letter: string]: string } = {
   a: "\x07",
   b: "\b",
   f: "\f",
@@ -67,10 +69,10 @@ const escapePattern =
   /\\(?:([abfnrtv"\\])|x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-7]{3}))/gy;
 
 /**
- * The text that a double-quoted text represents. Throws GoValueError. Mirrors: Go strconv.Unquote.
+ * Unquotes a double-quoted string. Throws GoValueError. Mirrors: Go strconv.Unquote.
  *
- * Deviates: an escaped byte above 0x7f becomes the character of that number, because values are strings here; single
- * quotes and backquotes are refused.
+ * Deviates: an escaped byte above 0x7f becomes that code point, because JavaScript strings cannot
+ * hold raw bytes. Single quotes and backquotes are rejected.
  */
 export function goUnquote(text: string): string {
   if (text.length < 2 || !text.startsWith('"') || !text.endsWith('"')) throw invalid();
@@ -87,15 +89,15 @@ export function goUnquote(text: string): string {
     escapePattern.lastIndex = at;
     const match = escapePattern.exec(text);
     if (match === null || escapePattern.lastIndex > end) throw invalid();
-    unquoted += characterOfEscape(match);
+    unquoted += decodeEscape(match);
     at = escapePattern.lastIndex;
   }
   return unquoted;
 }
 
-function characterOfEscape(match: RegExpExecArray): string {
+function decodeEscape(match: RegExpExecArray): string {
   const [, letter, byte, short, long, octal] = match;
-  if (letter !== undefined) return characterOf[letter] ?? letter;
+  if (letter !== undefined) return escapedCharacters[letter] ?? letter;
   const hex = byte ?? short ?? long;
   const code = hex === undefined ? Number.parseInt(octal ?? "0", 8) : Number.parseInt(hex, 16);
   const isSurrogate = code >= 0xd800 && code <= 0xdfff;
@@ -108,7 +110,9 @@ function invalid(): GoValueError {
   return new GoValueError(goTexts.invalidSyntax);
 }
 
-/** A text without white space at both ends. Mirrors: Go strings.TrimSpace, which keeps a byte order mark. */
+/**
+ * Trims whitespace from both ends. Mirrors: Go strings.TrimSpace, which keeps a byte order mark.
+ */
 export function goTrimSpace(text: string): string {
-  return text.replace(/^\p{White_Space}+|\p{White_Space}+$/gu, "");
+  return text.replace(/^\p{White_Space}+|(?<!\p{White_Space})\p{White_Space}+$/gu, "");
 }

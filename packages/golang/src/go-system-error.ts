@@ -1,38 +1,46 @@
 import { goTexts, systemReasons } from "./go-texts.ts";
 
-/** Why a system call failed, in Go's words; an error that is not a system error keeps its message. */
+/** Returns Go's description of a system error. Other errors keep their own message. */
 export function goErrorReason(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  return systemReasons[codeOf(error) ?? ""] ?? error.message;
+  return systemReasons[errorCode(error) ?? ""] ?? error.message;
 }
 
-/** The operation on a file, as Go calls it. */
+/** The name of a file operation in Go's error messages. */
 export type GoFileAction = "open" | "read" | "write" | "remove";
 
-/** The message for a failed file operation: `open /x/tls.cert: permission denied`. Mirrors: Go fs.PathError. */
+/**
+ * Formats a failed file operation: `open /x/tls.cert: permission denied`. Mirrors: Go fs.PathError.
+ */
 export function goFileError(action: GoFileAction, path: string, error: unknown): string {
   return goTexts.path(action, path, goErrorReason(error));
 }
 
-/** Why a file could not be read. A folder can be opened; reading it is what fails. Mirrors: Go os.ReadFile. */
+/**
+ * Formats a failure to read a file. For a directory, Go's open succeeds and its read fails.
+ * Mirrors: Go os.ReadFile.
+ */
 export function goReadError(path: string, error: unknown): string {
-  return goFileError(codeOf(error) === "EISDIR" ? "read" : "open", path, error);
+  return goFileError(errorCode(error) === "EISDIR" ? "read" : "open", path, error);
 }
 
 /**
- * Why listening on an address such as `tcp 127.0.0.1:2379` fails: `listen tcp 127.0.0.1:2379: bind: address already in
- * use`. Mirrors: Go net.OpError of net.Listen.
+ * Formats a failure to listen on an address such as `tcp 127.0.0.1:2379`. Mirrors: Go net.OpError
+ * from net.Listen.
  */
-export function goListenError(place: string, error: unknown): string {
-  return goTexts.socket("listen", place, goTexts.systemCall("bind", goErrorReason(error)));
+export function goListenError(address: string, error: unknown): string {
+  return goTexts.socket("listen", address, goTexts.systemCall("bind", goErrorReason(error)));
 }
 
-/** Why an address such as `unix /run/lnd.sock` cannot be dialled. Mirrors: Go net.OpError of net.Dial. */
-export function goDialError(place: string, error: unknown): string {
-  return goTexts.socket("dial", place, goTexts.systemCall("connect", goErrorReason(error)));
+/**
+ * Formats a failure to dial an address such as `unix /run/lnd.sock`. Mirrors: Go net.OpError from
+ * net.Dial.
+ */
+export function goDialError(address: string, error: unknown): string {
+  return goTexts.socket("dial", address, goTexts.systemCall("connect", goErrorReason(error)));
 }
 
-function codeOf(error: unknown): string | undefined {
+function errorCode(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("code" in error)) return undefined;
   return typeof error.code === "string" ? error.code : undefined;
 }

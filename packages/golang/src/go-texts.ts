@@ -1,6 +1,6 @@
 /**
- * The error messages of Go's standard library, each defined only here. Values arrive quoted where Go quotes them. All
- * compared with Go 1.26.
+ * Error messages from Go's standard library, checked against Go 1.26. Callers pass values already
+ * quoted where Go quotes them.
  */
 export const goTexts = {
   // strconv
@@ -60,9 +60,9 @@ export const goTexts = {
   // io/fs
   path: (action: string, path: string, reason: string) => `${action} ${path}: ${reason}`,
 
-  // net and os; an address includes its network: `tcp 127.0.0.1:2379`.
-  socket: (action: "dial" | "listen", place: string, reason: string) =>
-    `${action} ${place}: ${reason}`,
+  // net and os. An address includes its network, as in `tcp 127.0.0.1:2379`.
+  socket: (action: "dial" | "listen", address: string, reason: string) =>
+    `${action} ${address}: ${reason}`,
   systemCall: (name: string, reason: string) => `${name}: ${reason}`,
   ioTimeout: "i/o timeout",
   address: (address: string, reason: string) => `address ${address}: ${reason}`,
@@ -73,14 +73,17 @@ export const goTexts = {
   unexpectedOpeningBracket: "unexpected '[' in address",
   unexpectedClosingBracket: "unexpected ']' in address",
   noSuitableAddress: "no suitable address found",
-  /** Go names the DNS server where it asked one: `lookup x on 10.0.0.1:53: no such host`. */
+  /** If Go queried a DNS server, `name` includes it: `lookup x on 10.0.0.1:53: no such host`. */
   lookup: (name: string, reason: string) => `lookup ${name}: ${reason}`,
   unknownPort: (port: string) => `lookup tcp/${port}: unknown port`,
   noSuchHost: "no such host",
   serverMisbehaving: "server misbehaving",
 } as const;
 
-/** The reason for a system error, by Node's code. Mirrors: Go syscall.Errno.Error on Linux. */
+/**
+ * Go's description of each system error, keyed by Node's error code. Mirrors: Go
+ * syscall.Errno.Error on Linux.
+ */
 export const systemReasons: { readonly [code: string]: string } = {
   // Files.
   ENOENT: "no such file or directory",

@@ -39,14 +39,16 @@ const alerts: { readonly [number: number]: string } = {
   121: "encrypted client hello required",
 };
 
-/** `tls: bad certificate` for 42. Mirrors: Go tls.AlertError.Error. */
+/**
+ * Formats a TLS alert, for example `tls: bad certificate` for 42. Mirrors: Go tls.AlertError.Error.
+ */
 export function goTlsAlert(number: number): string {
   return goTexts.tls(alerts[number] ?? `alert(${number})`);
 }
 
 /**
- * Why a handshake failed on the server's side, in Go's words where they are known: an alert from the client, no common
- * version or cipher suite, a connection that ended. Deviates: what the client offered instead is not reported.
+ * Translates a server-side handshake error into Go's message, for client alerts, version or cipher
+ * suite mismatches and closed connections. Deviates: it does not list what the client offered.
  */
 export function goHandshakeError(error: Error & { readonly code?: unknown }): string {
   const alert = /SSL alert number (\d+)/.exec(error.message)?.[1];

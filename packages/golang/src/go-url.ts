@@ -3,9 +3,9 @@ import { goTexts } from "./go-texts.ts";
 
 /** The parts of a URL that are needed to listen or dial. */
 export interface GoUrl {
-  /** In lower case; empty without one. */
+  /** The lower-case scheme, or an empty string. */
   readonly scheme: string;
-  /** `host`, `host:port`, `[::1]:port`; empty without one. */
+  /** `host`, `host:port`, `[::1]:port` or an empty string. */
   readonly host: string;
   readonly path: string;
   /** The URL as Go prints it. */
@@ -13,27 +13,27 @@ export interface GoUrl {
 }
 
 /**
- * Parses a URL. Throws GoValueError with Go's message. Mirrors: Go url.Parse.
+ * Parses a URL. Throws GoValueError. Mirrors: Go url.Parse.
  *
- * Deviates: escaped bytes of host and path stay escaped, and a path or user that Go would escape differently is left as
- * it is.
+ * Deviates: percent-escapes in the host and path are not decoded, and the path and user are not
+ * re-escaped.
  */
 export function parseGoUrl(text: string): GoUrl {
   try {
-    const [front = ""] = text.split("#", 1);
-    return parseFront(front, text.slice(front.length));
+    const [url = ""] = text.split("#", 1);
+    return parseWithoutFragment(url, text.slice(url.length));
   } catch (error) {
     if (!(error instanceof GoValueError)) throw error;
     throw new GoValueError(goTexts.parseUrl(goQuote(text), error.message));
   }
 }
 
-function parseFront(front: string, fragment: string): GoUrl {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
-  if (/[\x00-\x1f\x7f]/.test(front)) throw new GoValueError(goTexts.controlCharacterInUrl);
-  if (front.startsWith(":")) throw new GoValueError(goTexts.missingScheme);
-  const [, written, afterScheme = front] = /^([A-Za-z][A-Za-z0-9+.-]*):(.*)$/s.exec(front) ?? [];
-  const scheme = written?.toLowerCase() ?? "";
+function parseWithoutFragment(url: string, fragment: string): GoUrl {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: this pattern detects control characters.
+  if (/[\x00-\x1f\x7f]/.test(url)) throw new GoValueError(goTexts.controlCharacterInUrl);
+  if (url.startsWith(":")) throw new GoValueError(goTexts.missingScheme);
+  const [, rawScheme, afterScheme = url] = /^([A-Za-z][A-Za-z0-9+.-]*):(.*)$/s.exec(url) ?? [];
+  const scheme = rawScheme?.toLowerCase() ?? "";
   const [rest = ""] = afterScheme.split("?", 1);
   const tail = `${afterScheme.slice(rest.length)}${fragment === "#" ? "" : fragment}`;
   if (!rest.startsWith("/")) {
@@ -45,7 +45,7 @@ function parseFront(front: string, fragment: string): GoUrl {
     ? (/^\/\/([^/]*)(.*)$/s.exec(rest) ?? [])
     : ["", "", rest];
   const { user, host } = splitAuthority(authority);
-  refuseEscapes(path);
+  validateEscapes(path);
   const start = scheme === "" ? "" : `${scheme}:`;
   const slashes = hasAuthority && user + host + path !== "" ? "//" : "";
   return { scheme, host, path, text: `${start}${slashes}${user}${host}${path}${tail}` };
@@ -54,30 +54,31 @@ function parseFront(front: string, fragment: string): GoUrl {
 function splitAuthority(authority: string): { readonly user: string; readonly host: string } {
   const at = authority.lastIndexOf("@");
   const host = authority.slice(at + 1);
-  refuseHost(host);
+  validateHost(host);
   const user = authority.slice(0, at + 1);
   if (!/^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/.test(user))
     throw new GoValueError(goTexts.invalidUserInfo);
   return { user, host };
 }
 
-function refuseHost(host: string): void {
+function validateHost(host: string): void {
   const bracket = host.lastIndexOf("]");
   if (host.startsWith("[") && bracket < 0) throw new GoValueError(goTexts.missingHostBracket);
   const colon = host.indexOf(":");
-  const behind = host.startsWith("[")
+  const portSuffix = host.startsWith("[")
     ? host.slice(bracket + 1)
     : colon < 0
       ? ""
       : host.slice(colon);
-  if (!/^(:[0-9]*)?$/.test(behind)) throw new GoValueError(goTexts.invalidUrlPort(goQuote(behind)));
-  refuseEscapes(host, /^%(?:25|[89a-fA-F])/);
-  const wrong = /[^A-Za-z0-9\-._~!$&'()*+,;=:[\]<>"%\u0080-\uffff]/.exec(host)?.[0];
-  if (wrong !== undefined) throw new GoValueError(goTexts.invalidHostCharacter(goQuote(wrong)));
+  if (!/^(:[0-9]*)?$/.test(portSuffix))
+    throw new GoValueError(goTexts.invalidUrlPort(goQuote(portSuffix)));
+  validateEscapes(host, /^%(?:25|[89a-fA-F])/);
+  const invalid = /[^A-Za-z0-9\-._~!$&'()*+,;=:[\]<>"%\u0080-\uffff]/.exec(host)?.[0];
+  if (invalid !== undefined) throw new GoValueError(goTexts.invalidHostCharacter(goQuote(invalid)));
 }
 
-/** Refuses a percent sign without two hexadecimal digits, and in a host one that escapes a plain character. */
-function refuseEscapes(text: string, allowed = /^%/): void {
+/** Throws for a malformed percent-escape, or one that does not match `allowed`. */
+function validateEscapes(text: string, allowed = /^%/): void {
   for (const { 0: found } of text.matchAll(/%.{0,2}/gs)) {
     if (/^%[0-9a-fA-F]{2}$/.test(found) && allowed.test(found)) continue;
     throw new GoValueError(goTexts.invalidUrlEscape(goQuote(found)));

@@ -1,3 +1,10 @@
+/**
+ * Parsing, formatting and error messages that match Go's standard library.
+ *
+ * @example
+ * formatGoDuration(parseGoDuration("90s")); // "1m30s"
+ * @module
+ */
 export { type GoBase64Alphabet, parseGoBase64 } from "./go-base64.ts";
 export { durationMs, formatGoDuration, formatGoMs, parseGoDuration, toMs } from "./go-duration.ts";
 export { parseGoHex } from "./go-hex.ts";
@@ -31,5 +38,5 @@ export {
   type MetricFamily,
   type Sample,
   singleMetric,
-} from "./metrics/metric-family.ts";
-export { metricsContentType, renderMetrics } from "./metrics/text-format.ts";
+} from "./metric-family.ts";
+export { metricsContentType, renderMetrics } from "./render-metrics.ts";

@@ -1,4 +1,4 @@
-/** Names of earlier releases; they keep working. */
+/** Aliases for names used in earlier releases. */
 export type {
   /** @deprecated Use `ActivationWindow`. */
   ActivationWindow as Turn,
@@ -8,8 +8,8 @@ export type {
   ElectionView as ElectionSight,
   /** @deprecated Use `LeaderChoice`. */
   LeaderChoice as Choice,
-} from "./choose-leader.ts";
+} from "./tracker/choose-leader.ts";
 export type {
   /** @deprecated Use `LeaderChange`. */
   LeaderChange as LeaderTurn,
-} from "./leader-tracker.ts";
+} from "./tracker/leader-tracker.ts";

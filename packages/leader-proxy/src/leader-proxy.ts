@@ -1,32 +1,41 @@
 import { checkOptions } from "@leaderlab/options";
-import type { Backend } from "./backend.ts";
-import { LeaderTracker } from "./leader-tracker.ts";
-import type { GateName } from "./proxy-counters.ts";
 import { type LeaderProxyOptions, proxyOptionTable } from "./proxy-options.ts";
 import { type AdminPort, startAdminPort } from "./sockets/admin-port.ts";
 import { type Gate, startGate } from "./sockets/gate.ts";
-import type { SocketAddress } from "./sockets/parse-address.ts";
+import { requireAddress, type SocketAddress } from "./sockets/parse-address.ts";
+import type { GateName } from "./sockets/proxy-counters.ts";
 import { createSocketStateSource } from "./sockets/socket-state-source.ts";
+import type { Backend } from "./tracker/backend.ts";
+import { LeaderTracker } from "./tracker/leader-tracker.ts";
 
 /** A running proxy. */
 export interface LeaderProxy extends AsyncDisposable {
   readonly tracker: LeaderTracker;
   readonly gates: readonly Gate[];
-  /** `127.0.0.1:10009`; undefined for a port that was not requested. */
+  /**
+   * The bound address, such as `127.0.0.1:10009`. Addresses are undefined for ports that were not
+   * requested.
+   */
   readonly grpcAddress: string | undefined;
   readonly restAddress: string | undefined;
   readonly adminAddress: string | undefined;
-  /** Closes the ports and cuts every connection. */
+  /** Closes the ports and all connections. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts a proxy: clients of its gRPC or REST port are connected to the leader, TLS included, while it leads. Rejects
- * with Node's error (EADDRINUSE …) when a port is not available; then none stays open.
+ * Starts a TCP proxy that connects clients of its gRPC and REST ports to the current leader,
+ * passing TLS through. If a port is unavailable, it closes the others and rejects with Node's
+ * error, such as EADDRINUSE. Rejects with a
+ * TypeError if a backend's address is malformed.
  */
 export async function startLeaderProxy(options: LeaderProxyOptions): Promise<LeaderProxy> {
   checkOptions("startLeaderProxy", options, proxyOptionTable);
   const { clock, backends, contract, election, timings, ca } = options;
+  for (const { grpcAddress, restAddress } of backends) {
+    requireAddress(grpcAddress);
+    if (options.rest !== undefined && restAddress !== undefined) requireAddress(restAddress);
+  }
   const tracker = new LeaderTracker({
     backends,
     clock,
@@ -44,11 +53,21 @@ export async function startLeaderProxy(options: LeaderProxyOptions): Promise<Lea
   };
   const open = async (name: GateName, listen: SocketAddress | undefined) => {
     if (listen === undefined) return undefined;
-    const addressOf = ({ grpcAddress, restAddress }: Backend) =>
+    const getAddress = ({ grpcAddress, restAddress }: Backend) =>
       name === "grpc" ? grpcAddress : restAddress;
-    const { mostConnections, maxConnections = mostConnections, onRoute } = options;
-    const parts = { name, listen, tracker, clock, addressOf, timings, maxConnections, onRoute };
-    const gate = await startGate(parts);
+    const { mostConnections, maxConnections = mostConnections, onRoute, onFault } = options;
+    const gateOptions = {
+      name,
+      listen,
+      tracker,
+      clock,
+      getAddress,
+      timings,
+      maxConnections,
+      onRoute,
+      onFault,
+    };
+    const gate = await startGate(gateOptions);
     gates.push(gate);
     return gate.address;
   };

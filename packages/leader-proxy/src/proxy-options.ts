@@ -2,15 +2,15 @@ import type { Clock } from "@leaderlab/clock";
 import type { EtcdClient } from "@leaderlab/election";
 import type { TrafficContract } from "@leaderlab/lnd-timing";
 import type { OptionTable } from "@leaderlab/options";
-import type { Backend } from "./backend.ts";
-import type { GateName } from "./proxy-counters.ts";
 import type { SocketAddress } from "./sockets/parse-address.ts";
+import type { GateName } from "./sockets/proxy-counters.ts";
 import type { GateTimings } from "./sockets/routed-connection.ts";
-import type { TrackerTimings } from "./tracker-timings.ts";
+import type { Backend } from "./tracker/backend.ts";
+import type { TrackerTimings } from "./tracker/tracker-timings.ts";
 
 const address = { host: true, port: true } as const;
 
-/** The options of `startLeaderProxy`. */
+/** The option names that `startLeaderProxy` accepts. */
 export const proxyOptionTable: OptionTable<LeaderProxyOptions> = {
   backends: { name: true, grpcAddress: true, restAddress: true },
   clock: true,
@@ -36,27 +36,36 @@ export const proxyOptionTable: OptionTable<LeaderProxyOptions> = {
 };
 
 export interface LeaderProxyOptions {
-  /** At least one; names are unique. */
+  /** At least one backend. Names must be unique. */
   readonly backends: readonly Backend[];
   readonly clock: Clock;
-  /** Where clients connect; a port that is left out is not opened. Port 0 picks a free one. */
+  /**
+   * The address to listen on for gRPC clients. Omitted ports are not opened, and port 0 picks a
+   * free one.
+   */
   readonly grpc?: SocketAddress | undefined;
   readonly rest?: SocketAddress | undefined;
-  /** Where probes and people ask. */
+  /** The address for health checks, metrics and `/leader`. */
   readonly admin?: SocketAddress | undefined;
-  /** Default `serving`. */
+  /** Which states receive traffic. Default: `serving`. */
   readonly contract?: TrafficContract | undefined;
-  /** Watches the election itself: an etcd client, which the caller closes, and namespace and prefix concatenated. */
+  /**
+   * Also watches the election in etcd. `prefix` includes the namespace. The caller must close the
+   * client.
+   */
   readonly election?: { readonly client: EtcdClient; readonly prefix: string } | undefined;
-  /** Verifies the backends' certificates; if absent, any certificate is accepted. */
+  /**
+   * The PEM certificates that backends are verified against. By default any certificate is
+   * accepted.
+   */
   readonly ca?: Buffer | undefined;
   readonly timings?: Partial<TrackerTimings & GateTimings> | undefined;
-  /** Per gate. Default 1000. */
+  /** The connection limit of each port. Default: 1000. */
   readonly maxConnections?: number | undefined;
   /** @deprecated Use `maxConnections`. */
   readonly mostConnections?: number | undefined;
-  /** Called when a client's bytes begin to flow to a backend. */
+  /** Called when a client is connected to a backend. */
   readonly onRoute?: ((backend: Backend, gate: GateName) => void) | undefined;
-  /** Called with errors that are bugs of ours. */
+  /** Called with unexpected internal errors. */
   readonly onFault: (error: unknown) => void;
 }

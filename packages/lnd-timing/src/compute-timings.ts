@@ -1,6 +1,7 @@
+import { formatRoundedSeconds } from "@leaderlab/clock";
 import { fixedTimes, type TimingSettings } from "./timing-settings.ts";
 
-/** The names of the computed times. */
+/** The durations that `computeTimings` returns. */
 export type TimingName =
   | "leaseEnd"
   | "outageAfterStop"
@@ -13,42 +14,47 @@ export type TimingName =
   | "overlapCut"
   | "overlapSeen";
 
-/** One time, from its best to its worst case, with its formula. */
+/** The best and worst case of one duration. */
 export interface Timing {
   readonly name: TimingName;
-  /** Its description. */
+  /** A human-readable description. */
   readonly title: string;
   readonly minMs: number;
-  /** Infinity: it may never happen. */
+  /** The worst case. Infinity means that it may never happen. */
   readonly maxMs: number;
-  /** The formula for `maxMs`, in words with numbers. */
+  /** A human-readable derivation of `maxMs`. */
   readonly formula: string;
 }
 
 /**
- * How long things take in a cluster of the real lnd and etcd, by formula. Only the leader's own settings count.
+ * Computes how long failovers and split brains last in a cluster of real lnd and etcd. Only the
+ * leader's own settings matter.
  *
- * Assumptions: etcd is up unless stated otherwise, answers within 50 ms, and clocks run at the same speed. Two nodes
- * with the same `--cluster.id` overlap forever. When etcd is away for longer than the TTL, a follower leads without a
- * key, and every leader stops at its next check: without a supervisor there is no leader from then on.
+ * The formulas assume that etcd is up unless stated otherwise, that it responds within 50 ms, and
+ * that clocks do not drift. They exclude two cases. Nodes that share a `--cluster.id` overlap
+ * forever. After an etcd outage longer than the TTL, a follower leads without a key and every
+ * leader exits at its next check, so without a supervisor no leader remains.
  */
 export function computeTimings(settings: TimingSettings): readonly Timing[] {
   return [...leaseTimings(settings), ...detectionTimings(settings), ...overlapTimings(settings)];
 }
 
-/** One of the timings. */
+/** Returns the timing with this name. Throws if it is missing. */
 export function timingOf(timings: readonly Timing[], name: TimingName): Timing {
   const found = timings.find((timing) => timing.name === name);
   if (found === undefined) throw new Error(`unknown timing ${name}`);
   return found;
 }
 
-/** The TTL that etcd grants. */
+/** Returns the TTL that etcd grants, which is at least its minimum. */
 export function grantedTtlMs({ ttlSeconds }: Pick<TimingSettings, "ttlSeconds">): number {
   return Math.max(ttlSeconds, fixedTimes.minTtlSeconds) * 1000;
 }
 
-/** The time between two keep-alives: a third of the TTL, rounded up to the client's tick. Mirrors: etcd clientv3. */
+/**
+ * Returns the keep-alive interval: a third of the TTL, rounded up to the client's tick. Mirrors:
+ * etcd clientv3.
+ */
 export function keepAliveMs(settings: Pick<TimingSettings, "ttlSeconds">): number {
   const { keepAliveTickMs } = fixedTimes;
   return Math.ceil(grantedTtlMs(settings) / 3 / keepAliveTickMs) * keepAliveTickMs;
@@ -61,14 +67,14 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
   const latestMs = ttlMs + fixedTimes.expiryTickMs;
   const readyMs = probe.periodMs * probe.successThreshold + probe.timeoutMs;
   const lease = `TTL ${seconds(ttlMs)} + etcd's expiry tick ${seconds(fixedTimes.expiryTickMs)}`;
-  const serving = `until the next one serves ${seconds(takeover.maxMs)}`;
+  const serving = `takeover ${seconds(takeover.maxMs)}`;
   return [
     {
       name: "leaseEnd",
-      title: "a dead leader's key is gone",
+      title: "a dead leader's key expires",
       minMs: earliestMs,
       maxMs: latestMs,
-      formula: `${lease}; at best the last keep-alive was ${seconds(keepAliveMs(settings))} ago`,
+      formula: `${lease}; in the best case the last keep-alive was ${seconds(keepAliveMs(settings))} ago`,
     },
     {
       name: "outageAfterStop",
@@ -76,8 +82,8 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
       minMs: takeover.minMs,
       maxMs: latestMs + takeover.maxMs,
       formula:
-        `stop ${seconds(fixedTimes.stopMs)} + ${serving} when the next in line lives; a follower that was stopped ` +
-        `leaves its key before the others for ${lease}`,
+        `stop ${seconds(fixedTimes.stopMs)} + ${serving} if the next candidate is alive; a stopped follower's key ` +
+        `blocks the candidates behind it for ${lease}`,
     },
     {
       name: "outageAfterCrash",
@@ -88,7 +94,7 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
     },
     {
       name: "outageSeen",
-      title: "the same, seen through the probe",
+      title: "the same outage as the readiness probe sees it",
       minMs: earliestMs + takeover.minMs,
       maxMs: latestMs + takeover.maxMs + readyMs,
       formula:
@@ -98,8 +104,11 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
   ];
 }
 
-/** How long a check takes that fails because of a missing answer, and one that is refused at once. */
-export function failingCheck({ leaderCheck }: Pick<TimingSettings, "leaderCheck">) {
+/**
+ * Returns how long a health check takes to fail if etcd is unreachable (`cutMs`), and if etcd
+ * reports that the node is not the leader (`reportedMs`).
+ */
+export function failedCheckDurations({ leaderCheck }: Pick<TimingSettings, "leaderCheck">) {
   const { attempts, timeoutMs, backoffMs } = leaderCheck;
   if (attempts <= 0)
     return { cutMs: Number.POSITIVE_INFINITY, reportedMs: Number.POSITIVE_INFINITY };
@@ -110,29 +119,29 @@ export function failingCheck({ leaderCheck }: Pick<TimingSettings, "leaderCheck"
 function detectionTimings(settings: TimingSettings): readonly Timing[] {
   const { leaderCheck, probe } = settings;
   const { intervalMs, attempts, timeoutMs, backoffMs } = leaderCheck;
-  const check = failingCheck(settings);
+  const check = failedCheckDurations(settings);
   const interval = `check interval ${seconds(intervalMs)}`;
   const backoffs = attempts > 1 ? ` + ${attempts - 1} × backoff ${seconds(backoffMs)}` : "";
-  const never = attempts <= 0 ? "no attempts: the leader never looks" : undefined;
+  const never = attempts <= 0 ? "0 attempts: the leader never checks" : undefined;
   const missed = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
   return [
     {
       name: "detectDeposed",
-      title: "a deposed leader that reaches etcd notices",
+      title: "a deposed leader notices, if it can reach etcd",
       minMs: check.reportedMs,
       maxMs: intervalMs + check.reportedMs,
       formula: never ?? `${interval}${backoffs}`,
     },
     {
       name: "detectCut",
-      title: "a leader that is cut off from etcd notices",
+      title: "a leader notices that it is cut off from etcd",
       minMs: check.cutMs,
       maxMs: intervalMs + check.cutMs,
       formula: never ?? `${interval} + ${attempts} × timeout ${seconds(timeoutMs)}${backoffs}`,
     },
     {
       name: "detectProbe",
-      title: "the probe takes out a node that no longer passes",
+      title: "the probe marks a failing node as not ready",
       minMs: (probe.failureThreshold - 1) * probe.periodMs,
       maxMs: probe.failureThreshold * probe.periodMs + probe.timeoutMs,
       formula: `${missed} + timeout ${seconds(probe.timeoutMs)}`,
@@ -142,21 +151,21 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
 
 function overlapTimings(settings: TimingSettings): readonly Timing[] {
   const { takeover, probe, leaderCheck } = settings;
-  const check = failingCheck(settings);
+  const check = failedCheckDurations(settings);
   const { intervalMs } = leaderCheck;
   const nextServesMs = grantedTtlMs(settings) - keepAliveMs(settings) + takeover.minMs;
   const hangMs = fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
   const pausedMs = Math.max(0, intervalMs + check.reportedMs + fixedTimes.stopMs);
   const cutMs = Math.max(0, intervalMs + check.cutMs + hangMs - nextServesMs);
-  const unseenMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
-  const less = `less ${seconds(nextServesMs)} at least until the next one serves`;
+  const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
+  const minus = `minus at least ${seconds(nextServesMs)} until its successor serves`;
   return [
     {
       name: "overlapPaused",
-      title: "two leaders after a pause, or after an etcd that was away",
+      title: "two leaders after a pause, or after an etcd outage",
       minMs: 0,
       maxMs: pausedMs,
-      formula: "until the old leader's next check (see above), and its stop",
+      formula: "until the old leader's next check (see above) + its shutdown",
     },
     {
       name: "overlapCut",
@@ -165,20 +174,20 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
       maxMs: cutMs,
       formula:
         `until the old leader notices (see above) + its shutdown, which hangs on database reads ` +
-        `${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${less}`,
+        `${seconds(fixedTimes.databaseTimeoutMs)} and on resigning ${seconds(fixedTimes.resignTimeoutMs)}, ${minus}`,
     },
     {
       name: "overlapSeen",
-      title: "the longer of the two, seen through the probe",
+      title: "the longer of the two as the readiness probe sees it",
       minMs: 0,
-      maxMs: Math.max(pausedMs, cutMs) + unseenMs,
-      formula: `the same + the probe takes the old one out ${seconds(unseenMs)}`,
+      maxMs: Math.max(pausedMs, cutMs) + probeDelayMs,
+      formula: `the same + probe failure detection ${seconds(probeDelayMs)}`,
     },
   ];
 }
 
-/** `90 s`, `0.5 s`, `never`. */
+/** Formats milliseconds as `90 s`, `0.5 s` or `forever`. */
 export function seconds(ms: number): string {
   if (!Number.isFinite(ms)) return "forever";
-  return `${Number((ms / 1000).toFixed(3))} s`;
+  return formatRoundedSeconds(ms, 3);
 }

@@ -1,15 +1,15 @@
 import { GoValueError, goTrimSpace, goUnquote } from "@leaderlab/golang";
 
-/** One `name=value` of an lnd.conf. */
+/** One `name=value` line of an lnd.conf. */
 export interface ConfLine {
   readonly name: string;
-  /** Without its quotes. */
+  /** The value, unquoted. */
   readonly value: string;
-  /** Its number, from 1. */
+  /** The 1-based line number. */
   readonly line: number;
-  /** The section that it is in; empty before the first one. */
+  /** The enclosing section, or an empty string before the first heading. */
   readonly section: string;
-  /** Offsets in the text: of the whole entry, of the name, of the value as written. */
+  /** The offsets of the whole entry in the source text. */
   readonly range: Span;
   readonly nameRange: Span;
   readonly valueRange: Span;
@@ -17,13 +17,13 @@ export interface ConfLine {
 
 type Span = readonly [from: number, to: number];
 
-/** What is wrong with a line. */
+/** The kinds of syntax error. */
 export type ConfProblem =
   | { readonly kind: "section" | "emptySection" }
   | { readonly kind: "noEquals"; readonly text: string }
   | { readonly kind: "value"; readonly message: string };
 
-/** A line that lnd refuses. */
+/** A line that lnd would reject. */
 export class ConfLineError extends Error {
   override readonly name = "ConfLineError";
   readonly problem: ConfProblem;
@@ -38,27 +38,28 @@ export class ConfLineError extends Error {
   }
 }
 
-/** The content of an lnd.conf. */
+/** A parsed lnd.conf. */
 export interface ConfLines {
   readonly lines: readonly ConfLine[];
-  /** Every section, in the order of the file; those without lines too. */
+  /** All sections in file order, including empty ones. */
   readonly sections: readonly string[];
 }
 
 /**
- * Reads the lines of an lnd.conf as lnd does: headings `[Section]`, `name=value`, and `;` or `#` before a comment.
- * Throws a ConfLineError at the first line that is none of these. Mirrors: jessevdk/go-flags 1.4 IniParser.
+ * Parses an lnd.conf as lnd does: `[Section]` headings, `name=value` entries, and comments that
+ * start with `;` or `#`. Throws ConfLineError at the first other line. Mirrors: jessevdk/go-flags
+ * 1.4 IniParser.
  */
 export function readConfLines(text: string): ConfLines {
   const lines: ConfLine[] = [];
   const sections = new Set([""]);
   let section = "";
   let from = 0;
-  for (const [index, written] of text.split("\n").entries()) {
-    const trimmed = goTrimSpace(written);
-    const start = from + Math.max(0, written.indexOf(trimmed));
+  for (const [index, rawLine] of text.split("\n").entries()) {
+    const trimmed = goTrimSpace(rawLine);
+    const start = from + Math.max(0, rawLine.indexOf(trimmed));
     const range: Span = [start, start + trimmed.length];
-    from += written.length + 1;
+    from += rawLine.length + 1;
     const fail = (problem: ConfProblem) => new ConfLineError(problem, index + 1, range);
     if (trimmed === "" || /^[;#]/.test(trimmed)) continue;
     if (trimmed.startsWith("[")) {
@@ -71,11 +72,11 @@ export function readConfLines(text: string): ConfLines {
     const equals = trimmed.indexOf("=");
     if (equals < 0) throw fail({ kind: "noEquals", text: trimmed });
     const name = goTrimSpace(trimmed.slice(0, equals));
-    const said = goTrimSpace(trimmed.slice(equals + 1));
-    const valueFrom = range[1] - said.length;
+    const rawValue = goTrimSpace(trimmed.slice(equals + 1));
+    const valueFrom = range[1] - rawValue.length;
     lines.push({
       name,
-      value: unquoted(said, (message) => fail({ kind: "value", message })),
+      value: unquoted(rawValue, (message) => fail({ kind: "value", message })),
       line: index + 1,
       section,
       range,
@@ -86,7 +87,10 @@ export function readConfLines(text: string): ConfLines {
   return { lines, sections: [...sections] };
 }
 
-/** Unquotes a value that begins with a double quote; any other is returned unchanged. Throws GoValueError. */
+/**
+ * Unquotes a value that starts with a double quote, and returns any other unchanged. Throws
+ * GoValueError.
+ */
 export function unquoteIfPossible(text: string): string {
   return text.startsWith('"') ? goUnquote(text) : text;
 }

@@ -1,3 +1,11 @@
+/**
+ * Formulas for lnd's failover times, its election defaults and its wallet states.
+ *
+ * @example
+ * const settings = { ...leaderDefaults, probe: defaultProbe, takeover: defaultTakeover };
+ * const { maxMs } = timingOf(computeTimings(settings), "outageAfterCrash");
+ * @module
+ */
 export {
   computeTimings,
   grantedTtlMs,
@@ -22,7 +30,7 @@ export {
   explainLateNotice,
   noticeMs,
   noticesInTime,
-} from "./election-fit.ts";
+} from "./election-settings.ts";
 export { leaderDefaults, sessionTtlSeconds } from "./leader-defaults.ts";
 export {
   type LndState,
@@ -31,13 +39,13 @@ export {
   type TrafficContract,
   trafficContracts,
 } from "./lnd-states.ts";
+export { type SerialChecks, takenOutMs } from "./proxy-detection.ts";
 export {
   type Suggestion,
   suggestSettings,
   type TimingTarget,
   worstCaseOf,
 } from "./suggest-settings.ts";
-export { type SerialChecks, takenOutMs } from "./taken-out.ts";
 export {
   defaultProbe,
   defaultTakeover,

@@ -6,10 +6,10 @@ export const leaderDefaults: Pick<TimingSettings, "ttlSeconds" | "leaderCheck"> 
   leaderCheck: { intervalMs: 60_000, attempts: 1, timeoutMs: 5000, backoffMs: 5000 },
 };
 
-/** The TTL of etcd's client for Go, which applies when lnd's setting is 0 or less. */
+/** The default session TTL of etcd's Go client, which applies if lnd's setting is 0 or less. */
 const clientTtlSeconds = 60;
 
-/** The TTL that a node asks etcd for, by its `--cluster.leader-session-ttl`. */
+/** Returns the TTL that a node requests for a given `--cluster.leader-session-ttl`. */
 export function sessionTtlSeconds(setting: number): number {
   return setting > 0 ? setting : clientTtlSeconds;
 }

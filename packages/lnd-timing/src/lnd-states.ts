@@ -1,12 +1,12 @@
-/** What is true of one state. */
+/** The properties of one wallet state. */
 interface StateRow {
-  /** On the wire: lnrpc.WalletState. */
+  /** Its value in the lnrpc.WalletState enum. */
   readonly number: number;
-  /** The states that may follow. A process never goes back: a deposed leader exits. */
+  /** The states that may follow it. A process never goes back, because a deposed leader exits. */
   readonly next: readonly string[];
-  /** The contracts by which a node in this state gets traffic. */
+  /** The contracts under which a node in this state receives traffic. */
   readonly traffic: readonly TrafficContract[];
-  /** What clients can do, besides asking for the state. */
+  /** What clients can do, apart from querying the state. */
   readonly allows: "nothing" | "walletCreation" | "unlock" | "stop" | "everything";
 }
 
@@ -34,14 +34,15 @@ export const stateTable = {
 /** A state of lnd's wallet. */
 export type LndState = keyof typeof stateTable;
 
-/** lnd's states. */
+/** All states, in the order in which a node goes through them. */
 export const lndStates = Object.keys(stateTable) as readonly LndState[];
 
 /** The name of a contract. */
 export type TrafficContract = (typeof trafficContracts)[number];
 
 /**
- * Which states get traffic. `serving`: only SERVER_ACTIVE, in which every call works. `leader`: everything except
- * WAITING_TO_START, as lnd's guide means it, so that a leader's wallet can be unlocked through a proxy.
+ * Policies for which states receive traffic. `serving` allows only SERVER_ACTIVE, in which every
+ * call works. `leader` allows everything except WAITING_TO_START, as in lnd's guide, so that the
+ * leader's wallet can be unlocked through a proxy.
  */
 export const trafficContracts = ["serving", "leader"] as const;

@@ -1,16 +1,16 @@
-/** The settings that decide how long a failover takes and how long two nodes may lead, in milliseconds unless noted. */
+/** The settings that determine how long a failover or a split brain can last. */
 export interface TimingSettings {
-  /** `--cluster.leader-session-ttl` */
+  /** The value of `--cluster.leader-session-ttl`. */
   readonly ttlSeconds: number;
-  /** `--healthcheck.leader.*`; 0 attempts: the leader never checks. */
+  /** The values of `--healthcheck.leader.*`. With 0 attempts the leader never checks. */
   readonly leaderCheck: LeaderCheck;
-  /** The readiness probe (or the proxy's check) that decides where traffic goes. */
+  /** The readiness probe or proxy health check that decides where traffic goes. */
   readonly probe: ProbeSettings;
-  /** From a won election to SERVER_ACTIVE, with automatic unlocking. */
+  /** The time from winning the election to SERVER_ACTIVE, with automatic unlocking. */
   readonly takeover: { readonly minMs: number; readonly maxMs: number };
 }
 
-/** How a leader checks in etcd whether it still leads. */
+/** The health check with which a leader verifies in etcd that it still leads. */
 export interface LeaderCheck {
   readonly intervalMs: number;
   readonly attempts: number;
@@ -18,7 +18,7 @@ export interface LeaderCheck {
   readonly backoffMs: number;
 }
 
-/** A probe, with Kubernetes' settings. */
+/** The settings of a Kubernetes probe. */
 export interface ProbeSettings {
   readonly periodMs: number;
   readonly timeoutMs: number;
@@ -35,23 +35,23 @@ export const defaultProbe: ProbeSettings = {
 };
 
 /**
- * From a won election to SERVER_ACTIVE: 0.2 s with the cheap password hashing of lnd's integration tests, 2 s with the
- * real one on a small machine.
+ * The time from winning the election to SERVER_ACTIVE: 0.2 s with the fast password hashing of
+ * lnd's integration tests, and 2 s with production hashing on a small machine.
  */
 export const defaultTakeover = { minMs: 200, maxMs: 2000 } as const;
 
 /** The parts of a failover that cannot be configured. */
 export const fixedTimes = {
-  /** etcd grants no shorter TTL with its default election timeout. */
+  /** The shortest TTL that etcd grants with its default election timeout. */
   minTtlSeconds: 2,
   /** How often etcd checks for expired leases. */
   expiryTickMs: 500,
-  /** Go's client sends keep-alives on ticks. */
+  /** The granularity at which etcd's Go client sends keep-alives. */
   keepAliveTickMs: 500,
-  /** lnd's timeout for a call of its database; its shutdown waits for running reads. */
+  /** lnd's timeout for a database call. Its shutdown waits for reads in progress. */
   databaseTimeoutMs: 30_000,
   /** lnd's timeout for resigning. */
   resignTimeoutMs: 5000,
-  /** A graceful stop with a healthy etcd. */
+  /** The duration of a graceful shutdown while etcd is healthy. */
   stopMs: 100,
 } as const;

@@ -1,15 +1,15 @@
 import { nearest } from "./near-names.ts";
 
 /**
- * The options of a function by their names: `true`, or a table for an option that is an object or a list of objects.
- * The compiler names a missing one.
+ * Lists a function's option names. Each maps to `true`, or to a nested table for an object or an
+ * array of objects. Leaving out an option is a compile error.
  */
 export type OptionTable<Options> = {
-  readonly [Name in keyof Options]-?: true | TableOf<Options[Name]>;
+  readonly [Name in keyof Options]-?: true | NestedTable<Options[Name]>;
 };
 
-type TableOf<Value> = Value extends readonly (infer Each)[]
-  ? OptionTable<Each>
+type NestedTable<Value> = Value extends readonly (infer Item)[]
+  ? OptionTable<Item>
   : Value extends object
     ? OptionTable<Value>
     : never;
@@ -17,8 +17,9 @@ type TableOf<Value> = Value extends readonly (infer Each)[]
 type AnyTable = { readonly [name: string]: true | AnyTable };
 
 /**
- * Throws a TypeError that names the option which a mistyped one was meant to be. One that resembles none has never had
- * an effect, and only causes a warning: a program may give several functions the same object.
+ * Checks `options` for unknown names. One that resembles a known option throws a TypeError that
+ * suggests it. Any other only causes a warning, because callers may pass the same object to several
+ * functions.
  */
 export function checkOptions<Options>(
   functionName: string,
@@ -28,48 +29,54 @@ export function checkOptions<Options>(
   check({ functionName, path: "" }, options, table as AnyTable);
 }
 
-interface Place {
+interface Context {
   readonly functionName: string;
-  /** The objects that the options are in, each with a full stop. */
+  /** The path to the current object with a trailing dot, such as `history.`, or an empty string. */
   readonly path: string;
 }
 
-function check(place: Place, options: unknown, table: AnyTable): void {
+function check(context: Context, options: unknown, table: AnyTable): void {
   if (typeof options !== "object" || options === null) return;
   if (Array.isArray(options)) {
-    for (const each of options) check(place, each, table);
+    for (const item of options) check(context, item, table);
     return;
   }
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  const free = Object.keys(table).filter((name) => !given.some(([one]) => one === name));
+  const unused = Object.keys(table).filter((name) => !given.some(([key]) => key === name));
   const unknown: string[] = [];
   for (const [name, value] of given) {
     const nested = Object.hasOwn(table, name) ? table[name] : undefined;
     if (nested === undefined) unknown.push(name);
-    else if (nested !== true) check({ ...place, path: `${place.path}${name}.` }, value, nested);
+    else if (nested !== true) check({ ...context, path: `${context.path}${name}.` }, value, nested);
   }
-  if (unknown.length > 0) report(place, unknown, free);
+  if (unknown.length > 0) report(context, unknown, unused);
 }
 
 function report(
-  { functionName, path }: Place,
+  { functionName, path }: Context,
   unknown: readonly string[],
-  free: readonly string[],
+  unused: readonly string[],
 ): void {
   for (const name of unknown) {
-    const meant = meantBy(name, free);
-    if (meant === undefined) continue;
-    const problem = `there is no option ${path}${name}; did you mean ${path}${meant}?`;
+    const suggestion = suggestName(name, unused);
+    if (suggestion === undefined) continue;
+    const problem = `there is no option ${path}${name}; did you mean ${path}${suggestion}?`;
     throw new TypeError(`${functionName}: ${problem}`);
   }
   const names = unknown.map((name) => `${path}${name}`).join(", ");
-  // There is no process in a browser.
+  // `process` does not exist in browsers.
   globalThis.process?.emitWarning?.(`${functionName} has no option ${names}: it has no effect`);
 }
 
-/** The name that this one resembles, or the only one that contains it: `sessionTtlSeconds` for `ttl`. */
-function meantBy(typed: string, names: readonly string[]): string | undefined {
+/**
+ * Returns the most similar name, or else the only one that contains `typed`, such as
+ * `sessionTtlSeconds` for `ttl`.
+ */
+function suggestName(typed: string, names: readonly string[]): string | undefined {
   const part = typed.toLowerCase();
-  const longer = names.filter((name) => name.toLowerCase().includes(part));
-  return nearest(typed, names) ?? (typed.length > 2 && longer.length === 1 ? longer[0] : undefined);
+  const containing = names.filter((name) => name.toLowerCase().includes(part));
+  return (
+    nearest(typed, names) ??
+    (typed.length > 2 && containing.length === 1 ? containing[0] : undefined)
+  );
 }

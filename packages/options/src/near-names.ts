@@ -1,9 +1,11 @@
-/** The most similar of these names, ignoring case; undefined when none is close. */
+/**
+ * Returns the name that is most similar to `name`, ignoring case, or undefined if none is close.
+ */
 export function nearest(name: string, names: Iterable<string>): string | undefined {
   let best: { name: string; distance: number } | undefined;
   const limit = Math.max(1, Math.floor(name.length / 3));
   for (const candidate of names) {
-    const distance = distanceOf(name.toLowerCase(), candidate.toLowerCase(), limit);
+    const distance = editDistance(name.toLowerCase(), candidate.toLowerCase(), limit);
     if (distance <= limit && (best === undefined || distance < best.distance)) {
       best = { name: candidate, distance };
     }
@@ -12,9 +14,10 @@ export function nearest(name: string, names: Iterable<string>): string | undefin
 }
 
 /**
- * How many letters are added, removed, changed or swapped with their neighbour; above the limit, some larger number.
+ * Returns the edit distance, counting insertions, deletions, substitutions and adjacent
+ * transpositions. Above `limit` the result is not exact.
  */
-function distanceOf(a: string, b: string, limit: number): number {
+function editDistance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) > limit) return limit + 1;
   let previous: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);

@@ -21,7 +21,7 @@ test("lnd's defaults are explained with their formulas", async () => {
   const { ending, out } = await run("--simulate=0");
   assert.deepEqual(ending, { code: 0 });
   assert.match(out, /60\.2 s to 92\.5 s +outage after a crash/);
-  assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ until the next one serves 2 s/);
+  assert.match(out, /= TTL 90 s \+ etcd's expiry tick 0\.5 s \+ takeover 2 s/);
   assert.doesNotMatch(out, /simulated/);
 });
 

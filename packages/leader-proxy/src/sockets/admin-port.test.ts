@@ -3,8 +3,8 @@ import { afterEach, beforeEach, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import * as etcd from "@leaderlab/proto/etcd";
 import { createRpcClient, type RpcClient } from "@leaderlab/rpc/client";
-import { LeaderTracker } from "../leader-tracker.ts";
-import { FakeNode, sourceOf } from "../testing/fake-cluster.ts";
+import { FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
+import { LeaderTracker } from "../tracker/leader-tracker.ts";
 import { type AdminPort, startAdminPort } from "./admin-port.ts";
 
 const clock = createRealClock();
@@ -19,7 +19,7 @@ beforeEach(async () => {
   nodes = [new FakeNode("lnd-1", clock), new FakeNode("lnd-2", clock)];
   tracker = new LeaderTracker({
     backends: nodes.map(({ backend }) => backend),
-    source: sourceOf(nodes),
+    source: fakeStateSource(nodes),
     clock,
   });
   const listen = { host: "127.0.0.1", port: 0 };

@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "@leaderlab/clock";
 import { createGrpcListener, createHttpListener, createRouter, startPortMux } from "@leaderlab/rpc";
-import { describeLeader, describeMetrics } from "../admin-words.ts";
-import { serveGrpcHealth } from "../grpc-health.ts";
-import type { LeaderTracker } from "../leader-tracker.ts";
+import type { LeaderTracker } from "../tracker/leader-tracker.ts";
+import { describeLeader, describeMetrics } from "./admin-responses.ts";
 import type { Gate } from "./gate.ts";
+import { serveGrpcHealth } from "./grpc-health.ts";
 import type { SocketAddress } from "./parse-address.ts";
 
 export interface AdminPortOptions {
@@ -12,13 +12,13 @@ export interface AdminPortOptions {
   readonly tracker: LeaderTracker;
   readonly gates: readonly Gate[];
   readonly clock: Clock;
-  /** Called with errors that are bugs of ours. */
+  /** Called with unexpected internal errors. */
   readonly onFault: (error: unknown) => void;
 }
 
-/** The port for probes and people: HTTP and gRPC, without TLS. */
+/** The plaintext HTTP and gRPC port for health checks, metrics and operators. */
 export interface AdminPort {
-  /** `127.0.0.1:9110` */
+  /** The bound address, such as `127.0.0.1:9110`. */
   readonly address: string;
   stop(): Promise<void>;
 }
@@ -36,17 +36,19 @@ const json = (status: number, body: object): Reply => ({
 });
 
 /**
- * Serves `/leader`, `/ready`, `/live` and `/metrics` over HTTP/1.1, and grpc.health.v1 over gRPC. `/ready` is 200 while
- * a backend leads, else 503; in a sidecar, whose only backend is its own node, it is 200 while that node leads. `/live`
- * is 200 as long as the proxy runs: a standby must not be restarted for waiting. Rejects with Node's error (EADDRINUSE
- * …) when the port is not available.
+ * Serves `/leader`, `/ready`, `/live` and `/metrics` over HTTP/1.1, and grpc.health.v1 over gRPC.
+ *
+ * `/ready` returns 200 while there is a leader and 503 otherwise. In a sidecar, whose only backend
+ * is its own node, that means while this node leads. `/live` always returns 200, because a standby
+ * must not be restarted for waiting. Rejects with Node's error, such as EADDRINUSE, if the port is
+ * unavailable.
  */
 export async function startAdminPort(options: AdminPortOptions): Promise<AdminPort> {
   const { tracker, clock, onFault } = options;
   const router = createRouter({ implementations: [serveGrpcHealth(tracker)], onFault });
   const grpc = createGrpcListener(router, { clock, maxConcurrentStreams: 100 });
   const http = createHttpListener((request, response) => {
-    send(request, response, answer(request, options));
+    send(request, response, respond(request, options));
   }, onFault);
   const mux = await startPortMux({ ...options.listen, grpc: grpc.accept, http: http.accept });
   return {
@@ -58,12 +60,12 @@ export async function startAdminPort(options: AdminPortOptions): Promise<AdminPo
   };
 }
 
-function answer(
+function respond(
   { method, url = "" }: IncomingMessage,
   { tracker, gates }: AdminPortOptions,
 ): Reply {
   const path = url.split("?", 1)[0];
-  const answers: { readonly [path: string]: () => Reply } = {
+  const routes: { readonly [path: string]: () => Reply } = {
     "/leader": () => json(tracker.leader === undefined ? 503 : 200, describeLeader(tracker)),
     "/ready": () => {
       const { leader, why } = tracker.leadership;
@@ -77,13 +79,13 @@ function answer(
       body: describeMetrics(tracker, gates),
     }),
   };
-  const found = path !== undefined && Object.hasOwn(answers, path) ? answers[path] : undefined;
-  if (found === undefined) {
+  const route = path !== undefined && Object.hasOwn(routes, path) ? routes[path] : undefined;
+  if (route === undefined) {
     return json(404, {
-      error: `unknown path ${path}; the paths are ${Object.keys(answers).join(", ")}`,
+      error: `unknown path ${path}; the paths are ${Object.keys(routes).join(", ")}`,
     });
   }
-  if (method === "GET" || method === "HEAD" || method === "OPTIONS") return found();
+  if (method === "GET" || method === "HEAD" || method === "OPTIONS") return route();
   return json(405, { error: "only GET, HEAD and OPTIONS are supported" });
 }
 

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { after, afterEach, beforeEach, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
-import { LeaderTracker } from "../leader-tracker.ts";
-import { FakeNode, sourceOf } from "../testing/fake-cluster.ts";
+import { FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
+import { LeaderTracker } from "../tracker/leader-tracker.ts";
 import { type Gate, startGate } from "./gate.ts";
 
 const clock = createRealClock();
@@ -37,7 +37,7 @@ beforeEach(async () => {
   nodes[0].state = "SERVER_ACTIVE";
   tracker = new LeaderTracker({
     backends: nodes.map(({ backend }) => backend),
-    source: sourceOf(nodes),
+    source: fakeStateSource(nodes),
     clock,
     timings,
   });
@@ -46,7 +46,7 @@ beforeEach(async () => {
     listen: { host: "127.0.0.1", port: 0 },
     tracker,
     clock,
-    addressOf: ({ name }) => echoes[name === "lnd-1" ? 0 : 1]?.address,
+    getAddress: ({ name }) => echoes[name === "lnd-1" ? 0 : 1]?.address,
     timings: { dialTimeoutMs: 1000, refusalTimeoutMs: 200, halfOpenTimeoutMs: 300 },
     maxConnections: 3,
   });
@@ -175,7 +175,7 @@ test("a half-closed connection is cut when nothing comes on the other half", asy
     listen: { host: "127.0.0.1", port: 0 },
     tracker,
     clock,
-    addressOf: () => `127.0.0.1:${port}`,
+    getAddress: () => `127.0.0.1:${port}`,
     timings: { halfOpenTimeoutMs: 50 },
   });
   const client = connect({ port: Number(other.address.split(":")[1]), allowHalfOpen: true });

@@ -1,9 +1,9 @@
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import type { Clock } from "@leaderlab/clock";
-import type { Backend } from "../backend.ts";
-import type { LeaderTracker } from "../leader-tracker.ts";
-import { createGateCounters, type GateCounters, type GateName } from "../proxy-counters.ts";
+import type { Backend } from "../tracker/backend.ts";
+import type { LeaderTracker } from "../tracker/leader-tracker.ts";
 import { requireAddress, type SocketAddress } from "./parse-address.ts";
+import { createGateCounters, type GateCounters, type GateName } from "./proxy-counters.ts";
 import { defaultGateTimings, type GateTimings, RoutedConnection } from "./routed-connection.ts";
 
 export interface GateOptions {
@@ -11,30 +11,32 @@ export interface GateOptions {
   readonly listen: SocketAddress;
   readonly tracker: LeaderTracker;
   readonly clock: Clock;
-  /** The backend's address for this gate; undefined: it has none. */
-  readonly addressOf: (backend: Backend) => string | undefined;
+  /** Returns the backend's address for this port, if it has one. */
+  readonly getAddress: (backend: Backend) => string | undefined;
   readonly timings?: Partial<GateTimings> | undefined;
-  /** Further clients are refused. Default 1000. */
+  /** Clients beyond this limit are rejected. Default: 1000. */
   readonly maxConnections?: number | undefined;
-  /** Called when a client's bytes begin to flow to a backend. */
+  /** Called when a client is connected to a backend. */
   readonly onRoute?: ((backend: Backend, gate: GateName) => void) | undefined;
+  /** Called if setting up a connection throws. Only that connection is closed. */
+  readonly onFault?: (error: unknown) => void;
 }
 
-/** A port that forwards to the leader. */
+/** A listening port that forwards connections to the leader. */
 export interface Gate {
   readonly name: GateName;
-  /** `127.0.0.1:10009` */
+  /** The bound address, such as `127.0.0.1:10009`. */
   readonly address: string;
   readonly counters: Readonly<GateCounters>;
   /** The current number of connections. */
   readonly connections: number;
-  /** Closes the port and cuts every connection. */
+  /** Closes the port and all connections. */
   stop(): Promise<void>;
 }
 
-const defaultMostConnections = 1000;
+const defaultMaxConnections = 1000;
 
-/** Opens a gate. Rejects with Node's error (EADDRINUSE …) when the port is not available. */
+/** Opens a port. Rejects with Node's error, such as EADDRINUSE, if it is unavailable. */
 export async function startGate(options: GateOptions): Promise<Gate> {
   const gate = new LeaderGate(options);
   await gate.open();
@@ -42,9 +44,9 @@ export async function startGate(options: GateOptions): Promise<Gate> {
 }
 
 /**
- * Accepts connections, and forwards each to the leader: once the connection to the leader is open, and the leader's
- * process has answered after that. So no client reaches a process that took over the leader's port and does not lead.
- * Clients do not wait for a future leader: without one, they are refused at once.
+ * Forwards each connection to the leader. It dials first and then confirms with the leader's
+ * process, so a client never reaches a non-leader that has taken over the port. While there is no
+ * leader, clients are rejected immediately instead of queued.
  */
 class LeaderGate implements Gate {
   readonly name: GateName;
@@ -53,16 +55,19 @@ class LeaderGate implements Gate {
   readonly #timings: GateTimings;
   readonly #server: Server;
   readonly #connections = new Set<RoutedConnection>();
-  readonly #forget: () => void;
+  readonly #unsubscribe: () => void;
 
   constructor(options: GateOptions) {
     this.name = options.name;
     this.#options = options;
     this.#timings = { ...defaultGateTimings, ...options.timings };
     this.#server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (client) => {
-      void this.#take(client);
+      this.#accept(client).catch((error) => {
+        client.destroy(new Error("internal proxy error"));
+        options.onFault?.(error);
+      });
     });
-    this.#forget = options.tracker.onChange(() => this.#cutAll());
+    this.#unsubscribe = options.tracker.onChange(() => this.#disconnectAll());
   }
 
   get address(): string {
@@ -86,14 +91,14 @@ class LeaderGate implements Gate {
   }
 
   async stop(): Promise<void> {
-    this.#forget();
+    this.#unsubscribe();
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     for (const connection of [...this.#connections]) connection.cut();
     await closed;
   }
 
-  async #take(client: Socket): Promise<void> {
-    const { tracker, clock, addressOf, onRoute, maxConnections } = this.#options;
+  async #accept(client: Socket): Promise<void> {
+    const { tracker, clock, getAddress, onRoute, maxConnections } = this.#options;
     const { counters } = this;
     counters.accepted += 1;
     const connection = new RoutedConnection({
@@ -101,36 +106,39 @@ class LeaderGate implements Gate {
       clock,
       counters,
       timings: this.#timings,
-      onOver: () => this.#connections.delete(connection),
+      onClose: () => this.#connections.delete(connection),
     });
-    // Refused clients count, too, until they are gone: they stay a second at most.
-    if (this.#connections.size >= 2 * (maxConnections ?? defaultMostConnections)) {
+    // Rejected clients stay connected for up to a second, so cap those too.
+    if (this.#connections.size >= 2 * (maxConnections ?? defaultMaxConnections)) {
       counters.refused.tooMany += 1;
       connection.cut();
       return;
     }
     this.#connections.add(connection);
-    if (this.#connections.size > (maxConnections ?? defaultMostConnections)) {
+    if (this.#connections.size > (maxConnections ?? defaultMaxConnections)) {
       return connection.refuse("tooMany");
     }
     const { leader } = tracker;
     if (leader === undefined) return connection.refuse("noLeader");
-    const address = addressOf(leader);
+    const address = getAddress(leader);
     if (address === undefined || !(await connection.dial(requireAddress(address)))) {
       return connection.refuse("unreachable");
     }
     if (!(await tracker.confirm(leader))) {
       return connection.refuse(tracker.leader === undefined ? "noLeader" : "unreachable");
     }
-    if (connection.isOver) return;
+    if (connection.isClosed) return;
     onRoute?.(leader, this.name);
-    connection.letThrough();
+    connection.startForwarding();
   }
 
-  /** The previous leader gets nothing more; connections that are still being made are refused on their own. */
-  #cutAll(): void {
+  /**
+   * Disconnects all clients of the previous leader. Connections that are still being set up fail
+   * their own confirmation.
+   */
+  #disconnectAll(): void {
     for (const connection of [...this.#connections]) {
-      if (!connection.isLetThrough) continue;
+      if (!connection.isForwarding) continue;
       this.counters.cut += 1;
       connection.cut();
     }

@@ -1,4 +1,4 @@
-/** A gRPC message on a stream: the compression flag (none), its length, its bytes. */
+/** Adds the gRPC prefix, a compression flag and a length, to an uncompressed message. */
 export function frameMessage(body: Uint8Array): Buffer {
   const frame = Buffer.alloc(5 + body.length);
   frame.writeUInt32BE(body.length, 1);
@@ -6,23 +6,27 @@ export function frameMessage(body: Uint8Array): Buffer {
   return frame;
 }
 
-/** No state message is longer; a server that sends more is not an lnd. */
+/** The maximum message size. State messages are tiny, so a server that sends more is not lnd. */
 const maxMessageBytes = 64 * 1024;
 
-/** Splits a stream of bytes into messages. */
+/** Splits a byte stream into gRPC messages. */
 export class GrpcMessageSplitter {
-  #rest: Buffer = Buffer.alloc(0);
+  #buffer: Buffer = Buffer.alloc(0);
 
-  /** The messages that are complete with these bytes. Throws an Error for an invalid or oversized message. */
+  /**
+   * Returns the messages that these bytes complete. Throws for a compressed or oversized message.
+   */
   push(bytes: Buffer): Buffer[] {
-    this.#rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
+    this.#buffer = this.#buffer.length === 0 ? bytes : Buffer.concat([this.#buffer, bytes]);
     const messages: Buffer[] = [];
-    while (this.#rest.length >= 5) {
-      const length = this.#rest.readUInt32BE(1);
-      if (this.#rest[0] !== 0 || length > maxMessageBytes) throw new Error("no message of lnd's");
-      if (this.#rest.length < 5 + length) break;
-      messages.push(this.#rest.subarray(5, 5 + length));
-      this.#rest = this.#rest.subarray(5 + length);
+    while (this.#buffer.length >= 5) {
+      const length = this.#buffer.readUInt32BE(1);
+      if (this.#buffer[0] !== 0 || length > maxMessageBytes) {
+        throw new Error("the backend sent a compressed or oversized message");
+      }
+      if (this.#buffer.length < 5 + length) break;
+      messages.push(this.#buffer.subarray(5, 5 + length));
+      this.#buffer = this.#buffer.subarray(5 + length);
     }
     return messages;
   }

@@ -4,7 +4,7 @@ export interface SocketAddress {
   readonly port: number;
 }
 
-/** Parses `HOST:PORT`, and `[::1]:PORT` with brackets; undefined if it is invalid. */
+/** Parses `HOST:PORT` or `[IPv6]:PORT`. Returns undefined if it is invalid. */
 export function parseAddress(text: string): SocketAddress | undefined {
   const [, host, digits] =
     /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9](?:[A-Za-z0-9._-]*[A-Za-z0-9])?):(\d{1,5})$/.exec(text) ?? [];
@@ -13,9 +13,9 @@ export function parseAddress(text: string): SocketAddress | undefined {
   return { host: host.replace(/^\[|\]$/g, ""), port };
 }
 
-/** Like `parseAddress`; throws a TypeError if it is invalid. */
+/** Like `parseAddress`, but throws a TypeError if the address is invalid. */
 export function requireAddress(text: string): SocketAddress {
   const address = parseAddress(text);
-  if (address === undefined) throw new TypeError(`"${text}" is no HOST:PORT`);
+  if (address === undefined) throw new TypeError(`"${text}" is not a valid HOST:PORT address`);
   return address;
 }

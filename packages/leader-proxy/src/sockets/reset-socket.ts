@@ -1,9 +1,9 @@
 import type { Socket } from "node:net";
 
 /**
- * Ends a connection with a reset, at once. Where Node would wait first (until written data is accepted, a pending end
- * is sent, or a connection is established) it is closed without one: if asked for a reset then, Node's socket closes
- * late or never, and its process spins forever when it should exit.
+ * Closes a socket immediately, with a TCP reset where possible. A socket that is still connecting,
+ * writing or ending is destroyed without one, because `resetAndDestroy` would then close it late or
+ * never, and can make Node spin forever at exit.
  */
 export function resetSocket(socket: Socket): void {
   if (socket.destroyed) return;

@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { createGateCounters } from "../proxy-counters.ts";
+import { createGateCounters } from "./proxy-counters.ts";
 import { defaultGateTimings, RoutedConnection } from "./routed-connection.ts";
 
 /** A client's socket without a kernel: the test decides when written data is accepted. */
@@ -49,12 +49,12 @@ test("a client that reads slowly slows the leader down: only a few chunks wait i
     clock: createVirtualClock(),
     counters,
     timings: defaultGateTimings,
-    onOver: () => {},
+    onClose: () => {},
   });
   t.after(() => connection.cut());
   const { port } = flood.address() as AddressInfo;
   assert.ok(await connection.dial({ host: "127.0.0.1", port }));
-  connection.letThrough();
+  connection.startForwarding();
   let most = 0;
   while (client.taken < total) {
     // Turns in which the leader's bytes could arrive, if the proxy read them.

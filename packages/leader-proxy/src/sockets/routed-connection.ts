@@ -1,33 +1,33 @@
 import { connect, type Socket } from "node:net";
 import type { Clock, Timer } from "@leaderlab/clock";
-import type { GateCounters } from "../proxy-counters.ts";
-import { protocolBytes, type Refusal, refusalReply } from "../refusal.ts";
 import type { SocketAddress } from "./parse-address.ts";
+import type { GateCounters } from "./proxy-counters.ts";
+import { protocolBytes, type Refusal, refusalReply } from "./refusal.ts";
 import { resetSocket } from "./reset-socket.ts";
 
-export interface RoutedConnectionParts {
-  /** Paused since it was accepted; stays half open when its client is done. */
+export interface RoutedConnectionOptions {
+  /** The client's socket. It must be paused and allow half-open connections. */
   readonly client: Socket;
   readonly clock: Clock;
   readonly counters: GateCounters;
   readonly timings: GateTimings;
-  /** Both sides are closed. */
-  readonly onOver: () => void;
+  /** Called once both sides are closed. */
+  readonly onClose: () => void;
 }
 
-/** Timeouts of a gate, in milliseconds. */
+/** The timeouts of a forwarding port, in milliseconds. */
 export interface GateTimings {
-  /** For connecting to the leader. Default 2000. */
+  /** How long to wait for a connection to the leader. Default: 2000. */
   readonly dialTimeoutMs: number;
-  /** For the first bytes of a client that is to be refused. Default 1000. */
+  /** How long a rejected client may stay connected. Default: 1000. */
   readonly refusalTimeoutMs: number;
-  /** For any data, once one side has finished sending. Default 60 000. */
+  /** How long a half-closed connection may be idle. Default: 60,000. */
   readonly halfOpenTimeoutMs: number;
-  /** Between TCP keep-alives on silent connections. Default 30 000. */
+  /** The idle time before TCP keep-alive probes start. Default: 30,000. */
   readonly keepAliveMs: number;
 }
 
-/** The defaults. */
+/** The default timeouts. */
 export const defaultGateTimings: GateTimings = {
   dialTimeoutMs: 2000,
   refusalTimeoutMs: 1000,
@@ -36,103 +36,105 @@ export const defaultGateTimings: GateTimings = {
 };
 
 /**
- * A client's connection and the one to the leader behind it. Bytes are forwarded as they arrive; a side that does not
- * read slows the other down, so that at most two socket buffers wait in between. The end or reset of one side is passed
- * on to the other.
+ * A client connection paired with its upstream connection to the leader. Bytes are forwarded with
+ * backpressure, and a half-close or reset on one side is propagated to the other.
  */
 export class RoutedConnection {
-  readonly #parts: RoutedConnectionParts;
+  readonly #options: RoutedConnectionOptions;
   #leader: Socket | undefined;
-  #isOver = false;
+  #isClosed = false;
   #isRefused = false;
-  #isLetThrough = false;
+  #isForwarding = false;
   #timer: Timer | undefined;
 
-  constructor(parts: RoutedConnectionParts) {
-    this.#parts = parts;
-    const { client, timings } = parts;
+  constructor(options: RoutedConnectionOptions) {
+    this.#options = options;
+    const { client, timings } = options;
     client.setNoDelay(true);
     client.setKeepAlive(true, timings.keepAliveMs);
     client.on("error", () => this.cut());
-    client.on("close", () => this.#closed());
+    client.on("close", () => this.#onSocketClose());
   }
 
-  get isOver(): boolean {
-    return this.#isOver || this.#isRefused;
+  get isClosed(): boolean {
+    return this.#isClosed || this.#isRefused;
   }
 
-  get isLetThrough(): boolean {
-    return this.#isLetThrough;
+  get isForwarding(): boolean {
+    return this.#isForwarding;
   }
 
-  /** Connects to the leader; false when that takes too long, or the client has left. */
+  /**
+   * Connects to the leader. Returns false if that fails or times out, or if the client has
+   * disconnected.
+   */
   async dial(address: SocketAddress): Promise<boolean> {
-    const { clock, timings } = this.#parts;
-    if (this.isOver) return false;
+    const { clock, timings } = this.#options;
+    if (this.isClosed) return false;
     const leader = connect({ ...address, allowHalfOpen: true, noDelay: true });
     this.#leader = leader;
-    const late = clock.setTimer(timings.dialTimeoutMs, () => leader.destroy());
+    const timeout = clock.setTimer(timings.dialTimeoutMs, () => leader.destroy());
     const isConnected = await new Promise<boolean>((resolve) => {
       leader.once("connect", () => resolve(true));
       leader.on("error", () => resolve(false));
       leader.once("close", () => resolve(false));
     });
-    late.cancel();
-    if (isConnected && !this.isOver) return true;
+    timeout.cancel();
+    if (isConnected && !this.isClosed) return true;
     leader.destroy();
     this.#leader = undefined;
     return false;
   }
 
   /** Starts forwarding in both directions. */
-  letThrough(): void {
-    const { client, counters, timings } = this.#parts;
+  startForwarding(): void {
+    const { client, counters, timings } = this.#options;
     const leader = this.#leader;
-    if (leader === undefined || this.isOver) return;
+    if (leader === undefined || this.isClosed) return;
     counters.routed += 1;
-    this.#isLetThrough = true;
+    this.#isForwarding = true;
     leader.setKeepAlive(true, timings.keepAliveMs);
     leader.on("error", () => this.cut());
-    leader.on("close", () => this.#closed());
+    leader.on("close", () => this.#onSocketClose());
     if (leader.destroyed) {
       this.cut();
       return;
     }
-    this.#pass(client, leader, (bytes) => {
+    this.#pipe(client, leader, (bytes) => {
       counters.bytesToLeader += bytes;
     });
-    this.#pass(leader, client, (bytes) => {
+    this.#pipe(leader, client, (bytes) => {
       counters.bytesToClients += bytes;
     });
   }
 
-  /** Resets both sides immediately: nothing more is forwarded. */
+  /** Resets both sides immediately. */
   cut(): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
+    if (this.#isClosed) return;
+    this.#isClosed = true;
     this.#timer?.cancel();
-    for (const socket of [this.#parts.client, this.#leader]) {
+    for (const socket of [this.#options.client, this.#leader]) {
       if (socket !== undefined) resetSocket(socket);
     }
-    this.#parts.onOver();
+    this.#options.onClose();
   }
 
-  /** Refuses the client, in its protocol, and closes. */
+  /** Sends the client an error in its own protocol and closes the connection. */
   refuse(refusal: Refusal): void {
-    if (this.isOver) return;
+    if (this.isClosed) return;
     this.#isRefused = true;
-    const { client, clock, counters, timings } = this.#parts;
+    const { client, clock, counters, timings } = this.#options;
     counters.refused[refusal] += 1;
     this.#leader?.destroy();
     let seen = Buffer.alloc(0);
-    const say = () => {
+    const sendRefusal = () => {
       client.off("data", onBytes);
       client.resume();
       client.end(refusalReply(seen, refusal));
     };
     const onBytes = (bytes: Buffer) => {
       seen = Buffer.concat([seen, bytes]);
-      if (seen.length >= protocolBytes) say();
+      if (seen.length >= protocolBytes) sendRefusal();
     };
     client.on("data", onBytes);
     client.once("end", () => client.end());
@@ -140,7 +142,7 @@ export class RoutedConnection {
     this.#timer = clock.setTimer(timings.refusalTimeoutMs, () => this.cut());
   }
 
-  #pass(source: Socket, sink: Socket, count: (bytes: number) => void): void {
+  #pipe(source: Socket, sink: Socket, count: (bytes: number) => void): void {
     source.on("data", (bytes: Buffer) => {
       count(bytes.length);
       if (!sink.write(bytes)) source.pause();
@@ -153,32 +155,32 @@ export class RoutedConnection {
     source.resume();
   }
 
-  /** One side is done: the other may continue as long as it sends something. */
-  #watchHalfOpen(rest: Socket): void {
-    const { clock, timings } = this.#parts;
+  /** Closes a half-closed connection once the remaining side goes idle. */
+  #watchHalfOpen(remaining: Socket): void {
+    const { clock, timings } = this.#options;
     let read = -1;
-    const look = () => {
-      if (this.#isOver) return;
-      if (rest.bytesRead === read) return this.cut();
-      read = rest.bytesRead;
-      this.#timer = clock.setTimer(timings.halfOpenTimeoutMs, look);
+    const checkIdle = () => {
+      if (this.#isClosed) return;
+      if (remaining.bytesRead === read) return this.cut();
+      read = remaining.bytesRead;
+      this.#timer = clock.setTimer(timings.halfOpenTimeoutMs, checkIdle);
     };
     this.#timer?.cancel();
-    look();
+    checkIdle();
   }
 
-  #closed(): void {
-    const { client } = this.#parts;
-    if (this.#isOver) return;
+  #onSocketClose(): void {
+    const { client } = this.#options;
+    if (this.#isClosed) return;
     if (!this.#isRefused && (!client.destroyed || this.#leader?.destroyed === false)) {
-      // One side is gone; what it had not received is lost, what it sent is still delivered.
-      const rest = client.destroyed ? this.#leader : client;
-      if (rest?.writable) rest.destroySoon();
-      if (rest?.destroyed === false) return;
+      // One side has closed. Flush what it sent to the other side, then close that too.
+      const remaining = client.destroyed ? this.#leader : client;
+      if (remaining?.writable) remaining.destroySoon();
+      if (remaining?.destroyed === false) return;
     }
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#timer?.cancel();
     this.#leader?.destroy();
-    this.#parts.onOver();
+    this.#options.onClose();
   }
 }

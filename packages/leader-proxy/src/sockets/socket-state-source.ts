@@ -5,18 +5,18 @@ import {
 } from "node:http2";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import * as lnd from "@leaderlab/proto/lnd";
-import type { StateConnection, StateSource } from "../state-source.ts";
+import type { StateConnection, StateSource } from "../tracker/state-source.ts";
 import { frameMessage, GrpcMessageSplitter } from "./grpc-frames.ts";
 import { requireAddress } from "./parse-address.ts";
 
 export interface SocketStateSourceOptions {
-  /** PEM, the concatenated certificates of all nodes; if absent, any certificate is accepted. */
+  /** The concatenated PEM certificates of all nodes. By default any certificate is accepted. */
   readonly ca?: Buffer | undefined;
 }
 
 /**
- * The State service of backends over TLS and HTTP/2. Each attempt has its own socket, which is destroyed when the
- * attempt ends: nothing is left of a peer that swallows packets or stops in the middle of a handshake.
+ * Connects to backends' State services over TLS and HTTP/2. Each attempt owns its socket and
+ * destroys it when done, so nothing leaks if a peer drops packets or stalls during the handshake.
  */
 export function createSocketStateSource(options: SocketStateSourceOptions = {}): StateSource {
   const { ca } = options;
@@ -30,7 +30,7 @@ export function createSocketStateSource(options: SocketStateSourceOptions = {}):
         rejectUnauthorized: ca !== undefined,
         ...(ca !== undefined && { ca }),
       });
-      return new SocketStateConnection(socket, `https://${grpcAddress}`);
+      return new SocketStateConnection(socket, grpcAddress);
     },
   };
 }
@@ -39,22 +39,25 @@ const { GetState, SubscribeState } = lnd.state.methods;
 
 class SocketStateConnection implements StateConnection {
   readonly #socket: TLSSocket;
+  readonly #authority: string;
   readonly #session: ClientHttp2Session;
-  /** Kept for later callers. */
+  /** The first error, which later calls rethrow. */
   #failure: Error | undefined;
 
   constructor(socket: TLSSocket, authority: string) {
     this.#socket = socket;
     socket.setNoDelay(true);
     socket.on("error", (error) => this.#fail(error));
-    this.#session = connectHttp2(authority, { createConnection: () => socket });
+    this.#authority = authority;
+    // The URL is a placeholder, because some hosts that can be dialled are not valid in a URL.
+    this.#session = connectHttp2("https://localhost", { createConnection: () => socket });
     this.#session.on("error", (error) => this.#fail(error));
     this.#session.on("close", () => this.#fail(new Error("the connection was closed")));
   }
 
   async *states() {
     const stream = this.#request(SubscribeState.path, SubscribeState.encodeRequest({}));
-    for await (const message of messagesOf(stream)) {
+    for await (const message of readMessages(stream)) {
       yield SubscribeState.decodeResponse(message).state;
     }
     throw this.#failure ?? new Error("the stream of states ended");
@@ -62,7 +65,7 @@ class SocketStateConnection implements StateConnection {
 
   async state() {
     const stream = this.#request(GetState.path, GetState.encodeRequest({}));
-    for await (const message of messagesOf(stream)) return GetState.decodeResponse(message).state;
+    for await (const message of readMessages(stream)) return GetState.decodeResponse(message).state;
     throw this.#failure ?? new Error("no response to GetState");
   }
 
@@ -80,6 +83,7 @@ class SocketStateConnection implements StateConnection {
     if (this.#failure !== undefined) throw this.#failure;
     const stream = this.#session.request({
       ":method": "POST",
+      ":authority": this.#authority,
       ":path": path,
       "content-type": "application/grpc",
       te: "trailers",
@@ -91,7 +95,7 @@ class SocketStateConnection implements StateConnection {
   }
 }
 
-async function* messagesOf(stream: ClientHttp2Stream): AsyncGenerator<Buffer> {
+async function* readMessages(stream: ClientHttp2Stream): AsyncGenerator<Buffer> {
   const splitter = new GrpcMessageSplitter();
   for await (const bytes of stream) yield* splitter.push(bytes as Buffer);
 }

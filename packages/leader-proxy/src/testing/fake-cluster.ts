@@ -1,55 +1,25 @@
-import type { Clock } from "@leaderlab/clock";
+import { AsyncQueue, type Clock } from "@leaderlab/clock";
 import type { EtcdClient, KeyRange, KeyValue, WatchResult } from "@leaderlab/election";
 import { EtcdClientError, toBytes } from "@leaderlab/election";
 import type { WalletState } from "@leaderlab/proto/lnd";
-import type { Backend } from "../backend.ts";
-import type { StateConnection, StateSource } from "../state-source.ts";
-
-/** A queue that can be iterated; it ends with an error. */
-class Channel<T> implements AsyncIterable<T> {
-  readonly #waiting: T[] = [];
-  #failure: Error | undefined;
-  #wake: () => void = () => {};
-
-  push(item: T): void {
-    this.#waiting.push(item);
-    this.#wake();
-  }
-
-  fail(error: Error): void {
-    this.#failure ??= error;
-    this.#wake();
-  }
-
-  async *[Symbol.asyncIterator]() {
-    for (;;) {
-      const item = this.#waiting.shift();
-      if (item !== undefined) yield item;
-      else if (this.#failure !== undefined) throw this.#failure;
-      else {
-        await new Promise<void>((resolve) => {
-          this.#wake = resolve;
-        });
-      }
-    }
-  }
-}
+import type { Backend } from "../tracker/backend.ts";
+import type { StateConnection, StateSource } from "../tracker/state-source.ts";
 
 interface FakeConnection extends StateConnection {
   report(state: WalletState): void;
   fail(): void;
-  /** Answers the requests that came in meanwhile. */
+  /** Answers the requests that arrived while the node was suspended. */
   catchUp(): void;
 }
 
-/** A node for tests: its state, and whether it can be reached. */
+/** A fake lnd node whose state and reachability a test controls. */
 export class FakeNode {
   readonly backend: Backend;
   state: WalletState = "WAITING_TO_START";
-  /** How often GetState was called. */
-  asked = 0;
+  /** The number of GetState calls so far. */
+  getStateCalls = 0;
   #isHung = false;
-  #isCut = false;
+  #isPartitioned = false;
   readonly #connections = new Set<FakeConnection>();
 
   readonly #clock: Clock;
@@ -60,7 +30,7 @@ export class FakeNode {
   }
 
   get isReachable(): boolean {
-    return !this.#isHung && !this.#isCut;
+    return !this.#isHung && !this.#isPartitioned;
   }
 
   /** The number of open connections. */
@@ -75,40 +45,40 @@ export class FakeNode {
     }
   }
 
-  /** A new process replaces the old one: every connection breaks. */
+  /** Simulates a restart, which breaks all connections. */
   restart(): void {
     this.state = "WAITING_TO_START";
     this.#isHung = false;
     for (const connection of [...this.#connections]) connection.fail();
   }
 
-  /** SIGSTOP: connections stay open, nothing is answered. */
+  /** Simulates SIGSTOP: connections stay open, but nothing is answered. */
   hang(): void {
     this.#isHung = true;
   }
 
-  /** SIGCONT. */
-  goOn(): void {
+  /** Simulates SIGCONT. */
+  resume(): void {
     this.#isHung = false;
     for (const connection of this.#connections) connection.catchUp();
   }
 
-  /** Connections break, new ones are refused. */
+  /** Breaks all connections and refuses new ones. */
   cut(): void {
-    this.#isCut = true;
+    this.#isPartitioned = true;
     for (const connection of [...this.#connections]) connection.fail();
   }
 
   fix(): void {
-    this.#isCut = false;
+    this.#isPartitioned = false;
   }
 
   connect(): StateConnection {
-    const states = new Channel<WalletState>();
-    const late: (() => void)[] = [];
+    const states = new AsyncQueue<WalletState>();
+    const deferred: (() => void)[] = [];
     const lost = () => new Error("connection lost");
     const whenUp = (act: () => void) => {
-      if (this.#isHung) late.push(act);
+      if (this.#isHung) deferred.push(act);
       else act();
     };
     let fail: (error: Error) => void = () => {};
@@ -118,12 +88,13 @@ export class FakeNode {
     broken.catch(() => {});
     const connection: FakeConnection = {
       states: () => {
-        // A handshake takes a moment: an existing connection answers first.
+        // Delay the first state like a handshake would, so that an existing connection responds
+        // first.
         whenUp(() => void this.#clock.setTimer(1, () => states.push(this.state)));
         return states;
       },
       state: () => {
-        this.asked += 1;
+        this.getStateCalls += 1;
         const answer = new Promise<WalletState>((resolve) => whenUp(() => resolve(this.state)));
         return Promise.race([answer, broken]);
       },
@@ -131,21 +102,21 @@ export class FakeNode {
       report: (state) => whenUp(() => states.push(state)),
       fail: () => {
         this.#connections.delete(connection);
-        states.fail(lost());
+        states.end(lost());
         fail(lost());
       },
       catchUp: () => {
-        for (const act of late.splice(0)) act();
+        for (const act of deferred.splice(0)) act();
       },
     };
     this.#connections.add(connection);
-    if (this.#isCut) connection.fail();
+    if (this.#isPartitioned) connection.fail();
     return connection;
   }
 }
 
-/** Connects to nodes by name. */
-export function sourceOf(nodes: readonly FakeNode[]): StateSource {
+/** Returns a StateSource that connects to these nodes by name. */
+export function fakeStateSource(nodes: readonly FakeNode[]): StateSource {
   return {
     connect({ name }) {
       const node = nodes.find(({ backend }) => backend.name === name);
@@ -155,17 +126,17 @@ export function sourceOf(nodes: readonly FakeNode[]): StateSource {
   };
 }
 
-/** The keys of one election, and whether requests for them are answered. */
+/** A fake etcd that holds the keys of one election. */
 export class FakeElection {
   readonly prefix = "cluster-leader";
-  isAway = false;
-  /** Accepts requests and answers none. */
+  isDown = false;
+  /** Whether requests hang instead of being answered. */
   isSilent = false;
   #revision = 1;
   readonly #keys = new Map<string, KeyValue>();
-  readonly #watchers = new Set<Channel<WatchResult>>();
+  readonly #watchers = new Set<AsyncQueue<WatchResult>>();
 
-  /** A node campaigns: its key comes after the existing ones. */
+  /** Adds a candidate's key behind the existing ones, and returns the key. */
   join(name: string, lease = 7n): string {
     this.#revision += 1;
     const key = `${this.prefix}/${this.#revision.toString(16)}`;
@@ -183,35 +154,35 @@ export class FakeElection {
     return key;
   }
 
-  /** A key disappears, with its lease or because its holder resigned. */
+  /** Deletes a key, as when its lease expires or its holder resigns. */
   leave(key: string): void {
     const kv = this.#keys.get(key);
     if (kv === undefined) return;
     this.#revision += 1;
     this.#keys.delete(key);
     const revision = this.#revision;
-    const gone = { ...kv, value: toBytes(""), modRevision: revision };
-    this.#report({ revision, created: false, events: [{ type: "delete", kv: gone }] });
+    const deleted = { ...kv, value: toBytes(""), modRevision: revision };
+    this.#report({ revision, created: false, events: [{ type: "delete", kv: deleted }] });
   }
 
-  goAway(): void {
-    this.isAway = true;
-    for (const watcher of this.#watchers) watcher.fail(unavailable());
+  goDown(): void {
+    this.isDown = true;
+    for (const watcher of this.#watchers) watcher.end(unavailable());
     this.#watchers.clear();
   }
 
   get client(): EtcdClient {
     const get = async (_range: KeyRange, signal?: AbortSignal) => {
-      if (this.isAway) throw unavailable();
+      if (this.isDown) throw unavailable();
       if (this.isSilent) await aborted(signal);
       const kvs = [...this.#keys.values()];
       return { revision: this.#revision, kvs, more: false, count: kvs.length };
     };
     const watch = (_range: KeyRange, _start: number, signal: AbortSignal) => {
-      const channel = new Channel<WatchResult>();
-      if (this.isAway) channel.fail(unavailable());
+      const channel = new AsyncQueue<WatchResult>();
+      if (this.isDown) channel.end(unavailable());
       else this.#watchers.add(channel);
-      signal.addEventListener("abort", () => channel.fail(signal.reason as Error));
+      signal.addEventListener("abort", () => channel.end(signal.reason as Error));
       return channel;
     };
     return { get, watch } as unknown as EtcdClient;
@@ -230,5 +201,5 @@ function aborted(signal: AbortSignal | undefined): Promise<never> {
 }
 
 function unavailable(): EtcdClientError {
-  return new EtcdClientError("UNAVAILABLE", "away", { notSent: true });
+  return new EtcdClientError("UNAVAILABLE", "etcd is down", { notSent: true });
 }

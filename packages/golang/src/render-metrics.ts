@@ -1,11 +1,11 @@
-import { formatGoFloat } from "../go-number.ts";
+import { formatGoFloat } from "./go-number.ts";
 import type { Distribution, Labels, MetricFamily } from "./metric-family.ts";
 
 /** The content type of `renderMetrics`, as in Prometheus' Go client. */
 export const metricsContentType = "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
 
 /**
- * Families as text, by name, their samples by labels, in the order and format of Prometheus' Go client.
+ * Renders metrics in Prometheus' text format, sorted by name and labels as its Go client does.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-based-format
  */
 export function renderMetrics(families: readonly MetricFamily[]): string {
@@ -17,7 +17,9 @@ function renderFamily(family: MetricFamily): string[] {
   const { name, help, type } = family;
   const samples =
     family.type === "histogram"
-      ? family.distributions.toSorted(byLabels).flatMap((one) => renderDistribution(name, one))
+      ? family.distributions
+          .toSorted(byLabels)
+          .flatMap((series) => renderDistribution(name, series))
       : family.samples
           .toSorted(byLabels)
           .map(({ labels, value }) => `${name}${labelText(labels)} ${formatGoFloat(value)}`);
@@ -27,16 +29,16 @@ function renderFamily(family: MetricFamily): string[] {
 
 function renderDistribution(name: string, distribution: Distribution): string[] {
   const { labels, bounds, counts, sum } = distribution;
-  let below = 0;
+  let cumulative = 0;
   const buckets = counts.map((count, index) => {
-    below += count;
+    cumulative += count;
     const bound = formatGoFloat(bounds[index] ?? Number.POSITIVE_INFINITY);
-    return `${name}_bucket${labelText(labels, `le="${bound}"`)} ${formatGoFloat(below)}`;
+    return `${name}_bucket${labelText(labels, `le="${bound}"`)} ${formatGoFloat(cumulative)}`;
   });
   return [
     ...buckets,
     `${name}_sum${labelText(labels)} ${formatGoFloat(sum)}`,
-    `${name}_count${labelText(labels)} ${formatGoFloat(below)}`,
+    `${name}_count${labelText(labels)} ${formatGoFloat(cumulative)}`,
   ];
 }
 
@@ -50,7 +52,7 @@ function sorted(labels: Labels): [string, string][] {
   return Object.entries(labels).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** By the values of the labels, in the order of the label names. */
+/** Compares label values in the order of their names. */
 function byLabels(a: { readonly labels: Labels }, b: { readonly labels: Labels }): number {
   const values = sorted(b.labels).map(([, value]) => value);
   for (const [index, [, value]] of sorted(a.labels).entries()) {

@@ -4,7 +4,10 @@ import type { StateConnection } from "./state-source.ts";
 
 const { GetState, SubscribeState } = lnd.state.methods;
 
-/** The State service over its own client, which is closed with it and makes no second connection before that. */
+/**
+ * Adapts a gRPC client to `StateConnection`, and takes ownership of it. The client must not be
+ * shared.
+ */
 export function stateConnectionOver(client: RpcClient): StateConnection {
   return {
     async *states() {

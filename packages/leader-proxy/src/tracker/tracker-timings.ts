@@ -1,24 +1,24 @@
 import type { Clock } from "@leaderlab/clock";
 import { type Backoff, createBackoff } from "@leaderlab/election";
 
-/** How closely backends and etcd are watched, in milliseconds. */
+/** Health check timings for backends and etcd, in milliseconds. */
 export interface TrackerTimings {
-  /** The interval between two requests that show whether a backend, or etcd, still answers. Default 1000. */
+  /** The interval between health checks. Default: 1000. */
   readonly checkIntervalMs: number;
-  /** The timeout for an answer and for connecting. Default 2000. */
+  /** The timeout for connecting and for each health check. Default: 2000. */
   readonly checkTimeoutMs: number;
-  /** The longest wait before an unreachable backend is tried again. Default 2000. */
+  /** The maximum delay between reconnection attempts. Default: 2000. */
   readonly longestBackoffMs: number;
 }
 
-/** The defaults: a leader that hangs is detected within 3 s. */
+/** The default timings, which detect a hung leader within 3 s. */
 export const defaultTimings: TrackerTimings = {
   checkIntervalMs: 1000,
   checkTimeoutMs: 2000,
   longestBackoffMs: 2000,
 };
 
-/** The waits between attempts to reach a backend or etcd. */
+/** Creates the backoff for reconnecting to a backend or to etcd. */
 export function reconnectBackoff(
   clock: Clock,
   timings: TrackerTimings,

@@ -1,20 +1,20 @@
 import type { Refusal } from "./refusal.ts";
 
-/** The two ports that lead to the leader. */
+/** The two listeners ("gates") that forward to the leader. */
 export type GateName = "grpc" | "rest";
 
-/** The totals of one gate. */
+/** Cumulative counters of one listener. */
 export interface GateCounters {
   accepted: number;
   routed: number;
-  /** Cut because the leader changed. */
+  /** Connections closed because the leader changed. */
   cut: number;
   readonly refused: { [R in Refusal]: number };
   bytesToLeader: number;
   bytesToClients: number;
 }
 
-/** All at 0. */
+/** Creates counters that start at zero. */
 export function createGateCounters(): GateCounters {
   return {
     accepted: 0,

@@ -1,34 +1,37 @@
-import { failingCheck, grantedTtlMs, seconds } from "./compute-timings.ts";
+import { failedCheckDurations, grantedTtlMs, seconds } from "./compute-timings.ts";
 import type { TimingSettings } from "./timing-settings.ts";
 
-/** The settings of lnd that decide whether a leader notices in time that it no longer leads. */
+/** The lnd settings that determine whether a deposed leader notices in time. */
 export type ElectionSettings = Pick<TimingSettings, "ttlSeconds" | "leaderCheck">;
 
 /**
- * Whether a leader that is cut off from etcd notices before a lease of the whole TTL expires. If not, the next node
- * leads while this one still serves.
+ * Whether a leader that is partitioned from etcd notices within one TTL. If it does not, its
+ * successor is elected while it still serves, which is a split brain.
  */
 export function noticesInTime(settings: ElectionSettings): boolean {
   return noticeMs(settings) < grantedTtlMs(settings);
 }
 
-/** How long a leader that is cut off from etcd may take to notice. */
+/** Returns the longest time that a leader needs to notice that it is partitioned from etcd. */
 export function noticeMs({ leaderCheck }: Pick<ElectionSettings, "leaderCheck">): number {
-  return leaderCheck.intervalMs + failingCheck({ leaderCheck }).cutMs;
+  return leaderCheck.intervalMs + failedCheckDurations({ leaderCheck }).cutMs;
 }
 
-/** Below this, even an etcd nearby does not answer in time. */
-const shortestTimeoutMs = 10;
+/** Even a nearby etcd cannot respond within a shorter timeout. */
+const minTimeoutMs = 10;
 
-/** Why no leader can lead for long with these checks; undefined when one can. */
+/**
+ * Explains why no leader could stay up with these health check settings. Returns undefined if they
+ * are usable.
+ */
 export function explainBadCheck({ leaderCheck }: Pick<ElectionSettings, "leaderCheck">) {
   const { intervalMs, attempts, timeoutMs } = leaderCheck;
   if (intervalMs <= 0) return "healthcheck.leader.interval must be more than 0";
-  if (attempts <= 0 || timeoutMs >= shortestTimeoutMs) return undefined;
-  return `healthcheck.leader.timeout must be at least ${shortestTimeoutMs}ms: otherwise every check fails, and the leader stops`;
+  if (attempts <= 0 || timeoutMs >= minTimeoutMs) return undefined;
+  return `healthcheck.leader.timeout must be at least ${minTimeoutMs}ms: otherwise every check fails, and the leader stops`;
 }
 
-/** Why a leader does not notice in time, with the numbers. */
+/** Explains, with numbers, why a leader would not notice a partition in time. */
 export function explainLateNotice(settings: ElectionSettings): string {
   const { intervalMs, attempts, timeoutMs, backoffMs } = settings.leaderCheck;
   if (attempts <= 0) {
@@ -45,7 +48,7 @@ export function explainLateNotice(settings: ElectionSettings): string {
   );
 }
 
-/** The settings of an election as lnd's options. */
+/** Converts election settings to lnd's option names and values. */
 export function electionOptions({ ttlSeconds, leaderCheck }: ElectionSettings) {
   const duration = (ms: number) => `${ms / 1000}s`;
   return {

@@ -14,29 +14,32 @@ import type { StateSource } from "./state-source.ts";
 import { defaultTimings, type TrackerTimings } from "./tracker-timings.ts";
 
 export interface LeaderTrackerOptions {
-  /** At least one; names are unique. */
+  /** At least one backend. Names must be unique. */
   readonly backends: readonly Backend[];
   readonly source: StateSource;
   readonly clock: Clock;
-  /** Default `serving`. */
+  /** Which states receive traffic. Default: `serving`. */
   readonly contract?: TrafficContract;
-  /** Watches the election itself; if absent, only the backends' states count. The caller closes the client. */
+  /**
+   * Also watches the election in etcd. Without it, only the backends' states are used. The caller
+   * must close the client.
+   */
   readonly election?: { readonly client: EtcdClient; readonly prefix: string };
   readonly timings?: Partial<TrackerTimings>;
 }
 
 /** The current leader. */
 export interface Leadership {
-  /** Undefined: no backend gets traffic. */
+  /** Undefined if no backend may receive traffic. */
   readonly leader: Backend | undefined;
-  /** In words. */
+  /** A human-readable reason. */
   readonly why: string;
-  /** Since when, on the tracker's clock and as Unix milliseconds. */
+  /** When the leader last changed, on the tracker's monotonic clock. */
   readonly sinceMs: number;
   readonly sinceUnixMs: number;
 }
 
-/** A change of the leader; there may be none afterwards. */
+/** A change of leader. Either side may be undefined. */
 export interface LeaderChange {
   readonly from: Backend | undefined;
   readonly to: Backend | undefined;
@@ -44,8 +47,8 @@ export interface LeaderChange {
 }
 
 /**
- * Finds the leader, through the State service of every backend and, if given, the election in etcd, and reports every
- * change. It runs from `start` to `stop`, on sockets and in memory alike.
+ * Tracks the leader through each backend's State service and, optionally, the election in etcd. It
+ * works over sockets or in memory, between calls to `start` and `stop`.
  */
 export class LeaderTracker {
   readonly backends: readonly Backend[];
@@ -53,8 +56,8 @@ export class LeaderTracker {
   readonly #watches: readonly BackendWatch[];
   readonly #election: ElectionWatch | undefined;
   readonly #listeners = new Set<(change: LeaderChange) => void>();
-  readonly #changeListeners = new Set<() => void>();
-  #evidence = 0;
+  readonly #observationListeners = new Set<() => void>();
+  #logicalTime = 0;
   #leadership: Leadership;
   #previous: string | undefined;
   #newestActivation: BackendActivation | undefined;
@@ -64,7 +67,7 @@ export class LeaderTracker {
   constructor(options: LeaderTrackerOptions) {
     const { backends, source, clock, contract = "serving", election } = options;
     const timings = { ...defaultTimings, ...options.timings };
-    const tick = () => ++this.#evidence;
+    const tick = () => ++this.#logicalTime;
     const onChange = () => this.#decide();
     this.#options = options;
     this.backends = backends;
@@ -72,7 +75,7 @@ export class LeaderTracker {
       (backend) => new BackendWatch({ backend, source, clock, timings, contract, tick, onChange }),
     );
     this.#election = election && new ElectionWatch({ ...election, clock, timings, tick, onChange });
-    this.#leadership = this.#since(undefined, "no response from any node yet");
+    this.#leadership = this.#leadershipFromNow(undefined, "no response from any node yet");
   }
 
   get leadership(): Leadership {
@@ -83,17 +86,17 @@ export class LeaderTracker {
     return this.#leadership.leader;
   }
 
-  /** The status of each backend, in their order. */
+  /** The status of each backend, in the order of `backends`. */
   get statuses(): readonly BackendStatus[] {
     return this.#watches.map(({ status }) => status);
   }
 
-  /** The known state of the election; undefined when etcd is not watched. */
+  /** The last known state of the election, or undefined if etcd is not watched. */
   get election(): ElectionView | undefined {
     return this.#election?.electionView;
   }
 
-  /** How often the leader changed. */
+  /** The number of leader changes so far. */
   get changes(): number {
     return this.#changes;
   }
@@ -123,18 +126,18 @@ export class LeaderTracker {
     this.#running = Promise.all(watches.map((watch) => watch.run()));
   }
 
-  /** Stops following; from now on there is no leader. */
+  /** Stops tracking and clears the leader. */
   async stop(): Promise<void> {
     for (const watch of this.#watches) watch.stop();
     this.#election?.stop();
-    this.#switchTo(undefined, "the proxy stops");
+    this.#switchTo(undefined, "the proxy is stopping");
     await this.#running;
   }
 
   /**
-   * Asks the leader's process now whether it still serves. A connection to the leader that existed before this call,
-   * and is used when it returns true, reaches that very process and no other that has taken the port. False when it
-   * does not answer in time, or the leader changes meanwhile.
+   * Checks with the leader's process that it is still serving. If so, any connection to it that was
+   * opened before this call reaches that same process, not one that has since taken over its port.
+   * Returns false on a timeout or if the leader changes meanwhile.
    */
   async confirm(leader: Backend): Promise<boolean> {
     const watch = this.#watches.find(({ backend }) => backend === leader);
@@ -142,16 +145,19 @@ export class LeaderTracker {
     return (await watch.confirm()) && this.leader === leader;
   }
 
-  /** Calls back when the leader changes; the returned function ends that. */
+  /** Subscribes to leader changes. Returns a function that unsubscribes. */
   onChange(listener: (change: LeaderChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Calls back whenever there is new information, also when the leader stays the same. */
+  /**
+   * Subscribes to all observations, even those that do not change the leader. Returns a function
+   * that unsubscribes.
+   */
   onObservation(listener: () => void): () => void {
-    this.#changeListeners.add(listener);
-    return () => this.#changeListeners.delete(listener);
+    this.#observationListeners.add(listener);
+    return () => this.#observationListeners.delete(listener);
   }
 
   #decide(): void {
@@ -172,7 +178,7 @@ export class LeaderTracker {
       previous: this.#previous,
       wanted: contract === "serving" ? "SERVER_ACTIVE" : "past WAITING_TO_START",
     });
-    for (const listener of this.#changeListeners) listener();
+    for (const listener of this.#observationListeners) listener();
     this.#switchTo(leader, why);
   }
 
@@ -182,13 +188,13 @@ export class LeaderTracker {
       this.#leadership = { ...this.#leadership, why };
       return;
     }
-    this.#leadership = this.#since(to, why);
+    this.#leadership = this.#leadershipFromNow(to, why);
     this.#previous = to?.name ?? this.#previous;
     this.#changes += 1;
     for (const listener of this.#listeners) listener({ from, to, why });
   }
 
-  #since(leader: Backend | undefined, why: string): Leadership {
+  #leadershipFromNow(leader: Backend | undefined, why: string): Leadership {
     const { clock } = this.#options;
     return { leader, why, sinceMs: clock.now(), sinceUnixMs: clock.unixNow() };
   }

@@ -1,23 +1,23 @@
 /** Labels of a sample, by name. */
 export type Labels = Readonly<Record<string, string>>;
 
-/** One current value. */
+/** One value of a counter or gauge. */
 export interface Sample {
   readonly labels: Labels;
   readonly value: number;
 }
 
-/** The counts of a histogram. */
+/** One series of a histogram. */
 export interface Distribution {
   readonly labels: Labels;
-  /** The upper bound of each bucket, ascending and without the last, which is infinite. */
+  /** The ascending upper bounds of the buckets, excluding the final +Inf. */
   readonly bounds: readonly number[];
-  /** The count of each bucket on its own; one more than there are bounds. */
+  /** The non-cumulative count of each bucket, including the +Inf bucket. */
   readonly counts: readonly number[];
   readonly sum: number;
 }
 
-/** The samples of one metric; one without any is not listed. */
+/** A metric and its samples. A family without samples is not rendered. */
 export type MetricFamily = {
   readonly name: string;
   readonly help: string;
@@ -26,7 +26,7 @@ export type MetricFamily = {
   | { readonly type: "histogram"; readonly distributions: readonly Distribution[] }
 );
 
-/** A family with one value. An unknown value has no sample. */
+/** Creates a family with one unlabelled sample, or with none if `value` is undefined. */
 export function singleMetric(
   type: "counter" | "gauge",
   name: string,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { takenOutMs } from "./taken-out.ts";
+import { takenOutMs } from "./proxy-detection.ts";
 
 test("a check that hangs delays the next one, so each failure costs its timeout and an interval", () => {
   const envoy = { intervalMs: 10_000, timeoutMs: 5000, failures: 3 };

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
 import fc from "fast-check";
+import { FakeElection, FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
 import { LeaderTracker } from "./leader-tracker.ts";
-import { FakeElection, FakeNode, sourceOf } from "./testing/fake-cluster.ts";
 
 const second = 1000;
 const names = ["lnd-1", "lnd-2", "lnd-3"] as const;
-const verbs = ["elect", "restart", "hang", "goOn", "cut", "fix", "etcdAway", "etcdBack"] as const;
+const verbs = ["elect", "restart", "hang", "resume", "cut", "fix", "etcdAway", "etcdBack"] as const;
 
 type Step = { readonly verb: (typeof verbs)[number]; readonly node: 0 | 1 | 2 };
 
@@ -39,7 +39,7 @@ class World {
     this.#looksIntoEtcd = looksIntoEtcd;
     this.tracker = new LeaderTracker({
       backends: this.nodes.map(({ backend }) => backend),
-      source: sourceOf(this.nodes),
+      source: fakeStateSource(this.nodes),
       clock: this.clock,
       ...(looksIntoEtcd && {
         election: { client: this.etcd.client, prefix: this.etcd.prefix },
@@ -60,8 +60,8 @@ class World {
       node.restart();
       this.servesBy.delete(node);
       this.#mayServeBy.delete(node);
-    } else if (verb === "etcdAway") this.etcd.goAway();
-    else if (verb === "etcdBack") this.etcd.isAway = false;
+    } else if (verb === "etcdAway") this.etcd.goDown();
+    else if (verb === "etcdBack") this.etcd.isDown = false;
     else node[verb]();
     if (verb === "fix" && this.servesBy.has(node)) this.#mayServeBy.set(node, this.#elections);
     await this.clock.advance(10 * second);
@@ -73,7 +73,7 @@ class World {
     const former = this.#key;
     this.#key = this.etcd.join(node.backend.name);
     if (former !== undefined) this.etcd.leave(former);
-    if (this.#looksIntoEtcd && !this.etcd.isAway) this.visible = this.#elections;
+    if (this.#looksIntoEtcd && !this.etcd.isDown) this.visible = this.#elections;
     node.become("LOCKED", "UNLOCKED", "RPC_ACTIVE");
     await this.clock.advance(second);
     node.become("SERVER_ACTIVE");

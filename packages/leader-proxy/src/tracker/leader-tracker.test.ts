@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock, type VirtualClock } from "@leaderlab/clock";
+import { FakeElection, FakeNode, fakeStateSource } from "../testing/fake-cluster.ts";
 import { LeaderTracker, type LeaderTrackerOptions } from "./leader-tracker.ts";
-import { FakeElection, FakeNode, sourceOf } from "./testing/fake-cluster.ts";
 
 const second = 1000;
 
@@ -27,7 +27,7 @@ async function track(
   const { etcd, ...rest } = options;
   const tracker = new LeaderTracker({
     backends: nodes.map(({ backend }) => backend),
-    source: sourceOf(nodes),
+    source: fakeStateSource(nodes),
     clock,
     ...(etcd && { election: { client: etcd.client, prefix: etcd.prefix } }),
     ...rest,
@@ -65,7 +65,7 @@ test("of two that serve the one that became active last leads, even after it dis
   const { clock, tracker, one, two } = await track();
   await elect(two, clock);
   assert.equal(leaderOf(tracker), "lnd-2");
-  assert.match(tracker.leadership.why, /lnd-2 is SERVER_ACTIVE and turned last; so is lnd-1/);
+  assert.match(tracker.leadership.why, /lnd-2 is SERVER_ACTIVE and became active last; so is lnd-1/);
   two.restart();
   await clock.advance(10 * second);
   assert.equal(leaderOf(tracker), undefined, "lnd-1 was deposed by lnd-2's election");
@@ -86,7 +86,7 @@ test("a leader that hangs is detected within interval and timeout, and does not 
   await elect(two, clock);
   await clock.advance(20 * second);
   assert.equal(leaderOf(tracker), "lnd-2");
-  one.goOn();
+  one.resume();
   await clock.advance(5 * second);
   assert.equal(leaderOf(tracker), "lnd-2");
   two.hang();
@@ -100,13 +100,13 @@ test("a leader that hung for a while without a successor leads again at once whe
   const { clock, tracker, turns, one } = await track();
   one.hang();
   await clock.advance(30 * second);
-  one.goOn();
+  one.resume();
   await clock.advance(0);
   assert.deepEqual(turns, ["lnd-1", "none", "lnd-1"]);
   await tracker.stop();
 });
 
-test("a leader that was out of reach leads again when it is back, and takes nothing from a successor", async () => {
+test("a leader that was unreachable leads again when it is back, and takes nothing from a successor", async () => {
   const { clock, tracker, one, two } = await track();
   one.cut();
   await clock.advance(second);
@@ -142,11 +142,11 @@ test("at the start there is no leader before all have answered, and of two that 
   for (const node of nodes) node.state = "SERVER_ACTIVE";
   nodes[1].hang();
   const backends = nodes.map(({ backend }) => backend);
-  const tracker = new LeaderTracker({ backends, source: sourceOf(nodes), clock });
+  const tracker = new LeaderTracker({ backends, source: fakeStateSource(nodes), clock });
   tracker.start();
   await clock.advance(second);
   assert.match(tracker.leadership.why, /no response from lnd-2 yet/);
-  nodes[1].goOn();
+  nodes[1].resume();
   await clock.advance(second);
   assert.equal(leaderOf(tracker), undefined);
   assert.match(tracker.leadership.why, /it is unknown which was elected last/);
@@ -189,7 +189,7 @@ test("when etcd is away the newest known election still excludes an older leader
   etcd.leave(first);
   await elect(two, clock);
   await clock.advance(second);
-  etcd.goAway();
+  etcd.goDown();
   await clock.advance(second);
   assert.equal(leaderOf(tracker), "lnd-2");
   two.hang();
@@ -219,10 +219,10 @@ test("a confirmation is an answer of the leader's own process, requested after t
   const { clock, tracker, one } = await track();
   const leader = tracker.leader;
   assert.ok(leader);
-  const before = one.asked;
+  const before = one.getStateCalls;
   const many = await Promise.all(Array.from({ length: 50 }, () => tracker.confirm(leader)));
   assert.ok(many.every((answer) => answer));
-  assert.ok(one.asked - before <= 2, "one question under way, and one that waits");
+  assert.ok(one.getStateCalls - before <= 2, "one question under way, and one that waits");
   one.hang();
   const unanswered = tracker.confirm(leader);
   await clock.advance(3 * second);

@@ -1,40 +1,37 @@
 import type { Backend } from "./backend.ts";
 
-/**
- * When a backend began to get traffic, as precisely as the tracker can know: between two observations, counted in the
- * tracker's own sequence.
- */
+/** The interval in which a backend became ready for traffic, on the tracker's logical clock. */
 export interface ActivationWindow {
-  /** At this observation the answer was "not yet"; 0: unknown. */
+  /** The last observation at which it was not ready, or 0 if unknown. */
   readonly after: number;
-  /** By this observation it was so. */
+  /** The observation at which it was seen to be ready. */
   readonly by: number;
 }
 
 /** The current status of one backend. */
 export interface BackendStatus {
   readonly backend: Backend;
-  /** Whether it has answered, or failed to, at least once. */
+  /** Whether at least one connection attempt has succeeded or failed. */
   readonly isHeard: boolean;
-  /** Its last state, in words; undefined while it cannot be reached. */
+  /** The name of its last state, or undefined while it is unreachable. */
   readonly state: string | undefined;
-  /** Undefined when it must not get traffic: it cannot be reached, or it is in another state. */
+  /** When it became ready for traffic. Undefined while it is unreachable or not ready. */
   readonly activation?: ActivationWindow | undefined;
   /** @deprecated Use `activation`. */
   readonly turn: ActivationWindow | undefined;
 }
 
-/** The current knowledge of the election in etcd. */
+/** What the proxy knows about the election in etcd. */
 export interface ElectionView {
-  /** Whether etcd answers now: then only its answer counts. */
+  /** Whether etcd is responding. If it is, its key holder overrides all other evidence. */
   readonly isLive: boolean;
-  /** Who holds the oldest key; undefined without a key. */
+  /** The holder of the oldest election key, if there is one. */
   readonly holder: string | undefined;
-  /** The newest election that was observed, and when. */
+  /** The winner of the most recent election, and the logical time at which it was observed. */
   readonly newest: { readonly name: string; readonly seen: number } | undefined;
 }
 
-/** The leader, if there is one, and why, in words. */
+/** The chosen leader, if any, with a human-readable reason. */
 export interface LeaderChoice {
   readonly leader: Backend | undefined;
   readonly why: string;
@@ -48,25 +45,24 @@ export interface BackendActivation {
 
 export interface ChooseLeaderOptions {
   readonly statuses: readonly BackendStatus[];
-  /** Undefined: etcd is not watched. */
+  /** Undefined if etcd is not watched. */
   readonly election: ElectionView | undefined;
   /** The latest activation that was observed on any backend. */
   readonly newestActivation?: BackendActivation | undefined;
   /** The previous leader. */
   readonly previous: string | undefined;
-  /** The state that a backend must be in to get traffic, in words: `SERVER_ACTIVE`. */
+  /** A description of the state required for traffic, such as `SERVER_ACTIVE`. */
   readonly wanted: string;
 }
 
 /**
- * Decides where requests go. Never to a backend when a newer election of another one is known:
+ * Chooses the backend that receives traffic. It is never one that is known to have been superseded.
  *
- * - While etcd answers: only to the holder of the oldest key.
- * - Otherwise: to the backend that certainly became active after all others that serve. A backend that certainly became
- *   active
- *   before another one is excluded, even when that other one can no longer be reached, and so is one that did not
- *   certainly become active after the newest election seen in etcd and is not its holder. A node that was out of reach
- *   may have become active before or after the others: it does not replace the previous leader.
+ * While etcd responds, only the holder of the oldest key qualifies. Otherwise the leader is the
+ * ready backend that provably became active after all other ready ones, with these rules:
+ * - A backend that became active before another is excluded, even if that other is now unreachable.
+ * - A backend other than the last winner seen in etcd must have become active after that election.
+ * - If the order is unknown, for example after a reconnect, the previous leader stays.
  */
 export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
   const { statuses, election, wanted } = options;
@@ -77,29 +73,30 @@ export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
     (status): status is Serving =>
       status.activation !== undefined && !isSuperseded(status, status.activation, options),
   );
-  if (serving.length === 0) return noneServes(options);
+  if (serving.length === 0) return explainNoLeader(options);
   const last = serving.find(({ backend }) => backend.name === options.previous);
   if (last === undefined) {
-    const withoutResponse = statuses.filter(({ isHeard }) => !isHeard);
-    if (withoutResponse.length > 0)
-      return noLeader(`no response from ${namesOf(withoutResponse)} yet`);
+    const pending = statuses.filter(({ isHeard }) => !isHeard);
+    if (pending.length > 0) return noLeader(`no response from ${joinNames(pending)} yet`);
   }
-  const newest = serving.find((one) =>
-    serving.every((other) => one === other || isAfter(one, other)),
+  const newest = serving.find((candidate) =>
+    serving.every((other) => candidate === other || isAfter(candidate, other)),
   );
-  const sure =
+  const chosen =
     newest ?? (last && !serving.some((other) => isAfter(other, last)) ? last : undefined);
-  if (sure === undefined) {
-    return noLeader(`${namesOf(serving)} are ${wanted}, and it is unknown which was elected last`);
+  if (chosen === undefined) {
+    return noLeader(
+      `${joinNames(serving)} are ${wanted}, and it is unknown which was elected last`,
+    );
   }
-  const { backend } = sure;
+  const { backend } = chosen;
   const others = statuses.filter(
     ({ activation, backend: other }) => activation && other !== backend,
   );
   if (others.length === 0) return { leader: backend, why: `${backend.name} is ${wanted}` };
-  const how = newest === undefined ? "led last" : "turned last";
-  const so = `so ${others.length === 1 ? "is" : "are"} ${namesOf(others)}`;
-  return { leader: backend, why: `${backend.name} is ${wanted} and ${how}; ${so}` };
+  const reason = newest === undefined ? "was the previous leader" : "became active last";
+  const alsoReady = `so ${others.length === 1 ? "is" : "are"} ${joinNames(others)}`;
+  return { leader: backend, why: `${backend.name} is ${wanted} and ${reason}; ${alsoReady}` };
 }
 
 type Serving = BackendStatus & { readonly activation: ActivationWindow };
@@ -114,13 +111,15 @@ function byElection(
   const { backend, activation, state } = status;
   if (activation === undefined) {
     return noLeader(
-      `${holder} is elected and ${state === undefined ? "out of reach" : `still ${state}`}`,
+      `${holder} is elected and ${state === undefined ? "unreachable" : `still ${state}`}`,
     );
   }
   return { leader: backend, why: `${holder} is elected and ${wanted}` };
 }
 
-/** Whether another backend is known to have been elected later. */
+/**
+ * Whether another backend may have been elected later, according to etcd or to activation order.
+ */
 function isSuperseded(
   { backend }: BackendStatus,
   activation: ActivationWindow,
@@ -136,11 +135,11 @@ function isSuperseded(
   );
 }
 
-function isAfter(one: Serving, other: Serving): boolean {
-  return one.activation.after >= other.activation.by;
+function isAfter(candidate: Serving, other: Serving): boolean {
+  return candidate.activation.after >= other.activation.by;
 }
 
-function noneServes(options: ChooseLeaderOptions): LeaderChoice {
+function explainNoLeader(options: ChooseLeaderOptions): LeaderChoice {
   const { statuses, election, newestActivation, wanted } = options;
   const stale = statuses.filter(({ activation }) => activation !== undefined);
   if (stale.length > 0) {
@@ -148,11 +147,11 @@ function noneServes(options: ChooseLeaderOptions): LeaderChoice {
     const newer = [election?.newest?.name, newestActivation?.name].find(
       (name) => name !== undefined && !names.includes(name),
     );
-    return noLeader(`${namesOf(stale)} is ${wanted}, but ${newer ?? "another"} was elected later`);
+    return noLeader(
+      `${joinNames(stale)} is ${wanted}, but ${newer ?? "another"} was elected later`,
+    );
   }
-  const states = statuses.map(
-    ({ backend, state }) => `${backend.name}: ${state ?? "out of reach"}`,
-  );
+  const states = statuses.map(({ backend, state }) => `${backend.name}: ${state ?? "unreachable"}`);
   return noLeader(`no backend is ${wanted} (${states.join(", ")})`);
 }
 
@@ -160,6 +159,6 @@ function noLeader(why: string): LeaderChoice {
   return { leader: undefined, why };
 }
 
-function namesOf(statuses: readonly BackendStatus[]): string {
+function joinNames(statuses: readonly BackendStatus[]): string {
   return statuses.map(({ backend }) => backend.name).join(" and ");
 }

@@ -1,8 +1,10 @@
 import { type MetricFamily, renderMetrics, singleMetric } from "@leaderlab/golang";
-import type { LeaderTracker } from "./leader-tracker.ts";
-import type { Gate } from "./sockets/gate.ts";
+import type { LeaderTracker } from "../tracker/leader-tracker.ts";
+import type { Gate } from "./gate.ts";
 
-/** `/leader` as JSON: who leads, since when, why, and the status of every backend. */
+/**
+ * Builds the body of `/leader`: the leader, since when and why it leads, and each backend's status.
+ */
 export function describeLeader(tracker: LeaderTracker): object {
   const { leader, why, sinceUnixMs } = tracker.leadership;
   return {
@@ -23,7 +25,7 @@ export function describeLeader(tracker: LeaderTracker): object {
   };
 }
 
-/** `/metrics`, in the text format of Prometheus. */
+/** Renders the body of `/metrics` in Prometheus' text format. */
 export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]): string {
   const { leader, sinceUnixMs } = tracker.leadership;
   const { backends, statuses, election } = tracker;
@@ -32,7 +34,7 @@ export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]):
     {
       type: "gauge",
       name: "leader",
-      help: "Whether a backend leads.",
+      help: "Whether a backend is the leader.",
       samples: backends.map((backend) => ({
         labels: { backend: backend.name },
         value: backend === leader ? 1 : 0,
@@ -56,7 +58,7 @@ export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]):
     singleMetric(
       "gauge",
       "leadership_timestamp_seconds",
-      "Since when it is so, in Unix time.",
+      "Unix time of the last leader change.",
       sinceUnixMs / 1000,
     ),
     singleMetric(
@@ -67,7 +69,9 @@ export function describeMetrics(tracker: LeaderTracker, gates: readonly Gate[]):
     ),
     ...gateFamilies(gates),
   ];
-  return renderMetrics(families.map((one) => ({ ...one, name: `leaderlab_proxy_${one.name}` })));
+  return renderMetrics(
+    families.map((family) => ({ ...family, name: `leaderlab_proxy_${family.name}` })),
+  );
 }
 
 function gateFamilies(gates: readonly Gate[]): readonly MetricFamily[] {
@@ -75,7 +79,7 @@ function gateFamilies(gates: readonly Gate[]): readonly MetricFamily[] {
     {
       type: "gauge",
       name: "connections",
-      help: "Open connections of clients.",
+      help: "Open client connections.",
       samples: gates.map((gate) => ({ labels: { gate: gate.name }, value: gate.connections })),
     },
     {
@@ -93,7 +97,7 @@ function gateFamilies(gates: readonly Gate[]): readonly MetricFamily[] {
     {
       type: "counter",
       name: "bytes_total",
-      help: "Bytes passed, by direction.",
+      help: "Bytes forwarded, by direction.",
       samples: gates.flatMap(({ name: gate, counters }) => [
         { labels: { gate, direction: "to_leader" }, value: counters.bytesToLeader },
         { labels: { gate, direction: "to_client" }, value: counters.bytesToClients },

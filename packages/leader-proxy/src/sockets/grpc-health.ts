@@ -1,18 +1,18 @@
 import * as etcd from "@leaderlab/proto/etcd";
 import { type Implementation, implement, RpcError } from "@leaderlab/rpc";
-import type { LeaderTracker } from "./leader-tracker.ts";
+import type { LeaderTracker } from "../tracker/leader-tracker.ts";
 
 type Status = "SERVING" | "NOT_SERVING" | "SERVICE_UNKNOWN";
 
-/** lnd's main service: a client that asks for it means the leader, as with the empty name. */
+/** Service names that report whether the cluster has a leader. */
 const leaderServices = ["", "lnrpc.Lightning"];
 
 /**
- * grpc.health.v1. The empty name and `lnrpc.Lightning`: whether there is a leader; the name of a backend: whether it
- * leads. Other names are unknown. Check, Watch and List behave as in gRPC's own health servers.
+ * Implements grpc.health.v1. The empty service name and `lnrpc.Lightning` are SERVING while there
+ * is a leader, and a backend's name while it is the leader. Other names are unknown.
  */
 export function serveGrpcHealth(tracker: LeaderTracker): Implementation {
-  const statusOf = (service: string): Status => {
+  const getStatus = (service: string): Status => {
     const { leader, backends } = tracker;
     if (leaderServices.includes(service)) return leader === undefined ? "NOT_SERVING" : "SERVING";
     if (!backends.some(({ name }) => name === service)) return "SERVICE_UNKNOWN";
@@ -20,7 +20,7 @@ export function serveGrpcHealth(tracker: LeaderTracker): Implementation {
   };
   return implement(etcd.health, {
     Check({ service }) {
-      const status = statusOf(service);
+      const status = getStatus(service);
       if (status === "SERVICE_UNKNOWN") throw new RpcError("NOT_FOUND", "unknown service");
       return { status };
     },
@@ -28,14 +28,14 @@ export function serveGrpcHealth(tracker: LeaderTracker): Implementation {
       const services = [...leaderServices, ...tracker.backends.map(({ name }) => name)];
       return {
         statuses: Object.fromEntries(
-          services.map((service) => [service, { status: statusOf(service) }]),
+          services.map((service) => [service, { status: getStatus(service) }]),
         ),
       };
     },
     async *Watch({ service }, { signal }) {
       let reported: Status | undefined;
       while (!signal.aborted) {
-        const status = statusOf(service);
+        const status = getStatus(service);
         if (status === reported) await nextChange(tracker, signal);
         else yield { status };
         reported = status;
@@ -44,15 +44,15 @@ export function serveGrpcHealth(tracker: LeaderTracker): Implementation {
   });
 }
 
-/** Resolves when the leader changes, or the signal aborts. */
+/** Resolves when the leader changes or the signal aborts. */
 function nextChange(tracker: LeaderTracker, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = () => {
-      forget();
+      unsubscribe();
       signal.removeEventListener("abort", done);
       resolve();
     };
-    const forget = tracker.onChange(done);
+    const unsubscribe = tracker.onChange(done);
     signal.addEventListener("abort", done, { once: true });
   });
 }
