@@ -8,9 +8,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { schema } from "@leaderlab/proto";
 import { apiStatus } from "@leaderlab/proto/lnd-history";
-import { rulesOf } from "../packages/lnd-lightning/src/fields/refuse-fields.ts";
+import { getFieldRules } from "../packages/lnd-lightning/src/fields/refuse-fields.ts";
+import { inactiveServices } from "../packages/lnd-lightning/src/services/inactive-services.ts";
 import { listEndpoints } from "../packages/lnd-lightning/src/services/list-endpoints.ts";
-import { inactiveServices } from "../packages/lnd-lightning/src/services/smaller-services.ts";
 import { hasMethod } from "../packages/lnd-lightning/src/versions/as-version.ts";
 
 const sources = ["lnd-node", "lnd-lightning"].flatMap((name) => {
@@ -70,7 +70,7 @@ test("each field of a served request is read by its handler, or listed in packag
   const ignored = listEndpoints().flatMap(({ service, method, handler }) => {
     if (handler === undefined || !hasMethod("master", method.path)) return [];
     if (inactiveServices.some((one) => one.service === service)) return [];
-    const listed = rulesOf(method).flatMap(({ refused = [], noEffect = {} }) => [
+    const listed = getFieldRules(method).flatMap(({ refused = [], noEffect = {} }) => [
       ...refused,
       ...Object.keys(noEffect),
     ]);

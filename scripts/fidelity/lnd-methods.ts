@@ -1,8 +1,8 @@
 import { apiStatus, lndVersions, methodKey } from "@leaderlab/proto/lnd-history";
 import type { Endpoint } from "@leaderlab/rpc";
-import { rulesOf } from "../../packages/lnd-lightning/src/fields/refuse-fields.ts";
+import { getFieldRules } from "../../packages/lnd-lightning/src/fields/refuse-fields.ts";
+import { inactiveServices } from "../../packages/lnd-lightning/src/services/inactive-services.ts";
 import { listEndpoints } from "../../packages/lnd-lightning/src/services/list-endpoints.ts";
-import { inactiveServices } from "../../packages/lnd-lightning/src/services/smaller-services.ts";
 import { lndRefusals } from "./differences.ts";
 import { codeList, table } from "./markdown.ts";
 
@@ -53,7 +53,7 @@ function supportOf({ service, method, handler }: Endpoint): {
       notes: [`${reason.replace(/^./, (first) => first.toUpperCase())}.`],
     };
   }
-  const rules = rulesOf(method);
+  const rules = getFieldRules(method);
   const refused = rules.flatMap((rule) => rule.refused ?? []);
   const accepted = rules.flatMap((rule) => Object.entries(rule.noEffect ?? {}));
   const notes = [...new Set(accepted.map(([, reason]) => reason))].map((reason) => {

@@ -1,6 +1,6 @@
 // The entry point for lnd-sim. Programs import `leaderlab/lnd` instead.
 export { networkParams } from "./chain/network-params.ts";
-export { scriptOfAddress } from "./chain/script.ts";
+export { addressToScript } from "./chain/script.ts";
 export {
   createChainNetwork,
   createLightningNetwork,

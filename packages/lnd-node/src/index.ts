@@ -1,13 +1,14 @@
 // The entry point for lnd-lightning and lnd-sim. Programs import `leaderlab/lnd` instead.
+
+export { type Broadcast, createBroadcast, until } from "./async/broadcast.ts";
 export { Deferred } from "./async/deferred.ts";
 export { KeyedQueue } from "./async/keyed-queue.ts";
-export { createNotices, type Notices, until } from "./async/notices.ts";
 export type { ChainBackend } from "./config/chain-backend.ts";
 export {
   type ChannelSettings,
   channelSizes,
-  demandsOf,
-  policyOf,
+  toChannelLimits,
+  toChannelPolicy,
 } from "./config/channel-settings.ts";
 export {
   type AcceptedConfig,
@@ -23,7 +24,7 @@ export {
   invoiceFeatures,
   peerFeatures,
 } from "./config/features.ts";
-export { maxFolderBytes, nameDigits } from "./config/folder-limits.ts";
+export { maxFolderBytes, socketNameDigits } from "./config/folder-limits.ts";
 export {
   AddressError,
   defaultPeerPort,
@@ -61,7 +62,7 @@ export { DatabaseError, type KeyValueStore } from "./db/key-value-store.ts";
 export { createMemoryStore, type MemoryStore } from "./db/memory-store.ts";
 export { observeCommits } from "./db/observe-commits.ts";
 export { openLocalStore } from "./db/open-local-store.ts";
-export { hexName, numberName, readInTurns, readRecord, writeRecord } from "./db/record-names.ts";
+export { hexKey, numberKey, readRecord, readRecordsAsync, writeRecord } from "./db/records.ts";
 export { readHex } from "./encoding/read-hex.ts";
 export { bitcoins } from "./errors/channel-errors.ts";
 export { LndError, lndErrors, startupTexts } from "./errors/index.ts";
@@ -95,7 +96,7 @@ export { DebugLevelError, servedSubsystems } from "./log/debug-level.ts";
 export { createTextLog, type Log, type LogLevel, silentLog } from "./log/log.ts";
 export { LogLevels } from "./log/log-levels.ts";
 export { defaultRootKeyId } from "./macaroon/bake.ts";
-export { allMethodPermissions, permissionsOf } from "./macaroon/method-permissions.ts";
+export { allMethodPermissions, getRequiredPermissions } from "./macaroon/method-permissions.ts";
 export type { Permission } from "./macaroon/permission.ts";
 export { MiddlewareChain } from "./middleware/middleware-chain.ts";
 export { SimulationOverrides } from "./overrides/simulation-overrides.ts";

@@ -1,4 +1,4 @@
-/** Names of earlier releases; they keep working. */
+/** Deprecated aliases from earlier releases. */
 
 export type {
   /** @deprecated Use `DeriveKey`. */

@@ -14,33 +14,39 @@ import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { readPoints, writeMulti, writeSingle } from "./backup-format.ts";
 
 const nonceBytes = 24;
-/** The family of the key that backups are encrypted with. */
+/** The key family that encrypts backups. */
 const backupFamily = 7;
 
 /** The node's static channel backups, encrypted like lnd's. */
 export interface ChannelBackup {
-  /** The channels that are backed up. */
+  /** Returns the channels that are backed up. */
   channels(): readonly Channel[];
-  /** The backup of one channel, or of all. */
+  /** Returns an encrypted backup of one channel, or of all channels if none is given. */
   seal(channel?: Channel): Buffer;
-  /** The channel points in a backup. Throws LndError for bytes that are not a backup of this wallet. */
+  /**
+   * Decrypts a backup and returns its channel points. Throws an `LndError` unless it belongs to
+   * this wallet.
+   */
   open(sealed: Buffer, kind: "single" | "multi"): readonly string[];
-  /** Whether bytes are a backup of this wallet. */
+  /** Returns whether a backup belongs to this wallet. */
   isOwn(sealed: Buffer): boolean;
 }
 
-/** The backups of a wallet. Mirrors: lnd chanbackup Multi.PackToWriter, encryptPayloadToWriter. */
+/**
+ * Creates a wallet's channel backups. Mirrors: lnd chanbackup Multi.PackToWriter,
+ * encryptPayloadToWriter.
+ */
 export function createChannelBackup(
   keys: NodeKeys,
   random: Pick<Random, "nextBytes">,
   ledger?: Ledger,
 ): ChannelBackup {
-  const key = sha256(keys.ofFamily(backupFamily, 0));
+  const key = sha256(keys.familyPublicKey(backupFamily, 0));
   const identity = keys.identity.toString("hex");
   const channels = () =>
     ledger?.channelsOf(identity).filter(({ status }) => status !== "closed") ?? [];
-  const write = (some: readonly Channel[]) =>
-    ledger ? some.map((one) => writeSingle(one, identity, ledger)) : [];
+  const write = (selected: readonly Channel[]) =>
+    ledger ? selected.map((channel) => writeSingle(channel, identity, ledger)) : [];
   const decrypt = (sealed: Buffer) => {
     const nonce = sealed.subarray(0, nonceBytes);
     try {
@@ -66,7 +72,10 @@ export function createChannelBackup(
   };
 }
 
-/** Writes the file after each change of the channels, until the node stops, also after a failed write. Never rejects. */
+/**
+ * Rewrites the backup file after each channel change until the node stops. Logs failures and never
+ * rejects.
+ */
 export async function keepBackupFile(
   changes: AsyncIterable<unknown>,
   refresh: () => void,
@@ -87,30 +96,31 @@ export async function keepBackupFile(
 }
 
 /**
- * Writes the backup's file again, as each lnd that starts serving does. Throws an Error with lnd's last words when the
- * file that is there belongs to another wallet: the folder has been used for one. Mirrors: lnd chanbackup.SubSwapper.
+ * Rewrites the backup file, as lnd does when its server starts. Throws lnd's fatal error if the
+ * existing file belongs to another wallet. Mirrors: lnd chanbackup.SubSwapper.
  */
 export function refreshBackupFile(
   files: Pick<Files, "read" | "replace">,
   path: string,
   backup: ChannelBackup,
 ): void {
-  const present = readIfThere(files, path);
-  if (present !== undefined && !backup.isOwn(present)) throw new Error(startupTexts.foreignBackup);
+  const existing = readIfExists(files, path);
+  if (existing !== undefined && !backup.isOwn(existing))
+    throw new Error(startupTexts.foreignBackup);
   files.replace(path, backup.seal(), 0o644);
 }
 
-/** What a stopping node needs to back up its channels. */
-export interface BackUpChannelsAtStopParts {
+/** The dependencies of `backUpChannelsAtStop`. */
+export interface BackupAtStopDeps {
   readonly store: KeyValueStore;
   readonly log: Log;
-  /** Writes the file. */
+  /** Writes the backup file. */
   refresh(): void;
 }
 
 /**
- * Reads the channels once more and writes the file again, as lnd does when its server stops. While the database is away
- * this takes as long as the database waits for an answer: 30 seconds with etcd. Never rejects.
+ * Reads the channels and rewrites the backup file, as lnd does when its server stops. If the
+ * database is unreachable, this blocks until it times out: 30 seconds with etcd. Never rejects.
  *
  * Mirrors: lnd server.Stop.
  */
@@ -118,7 +128,7 @@ export async function backUpChannelsAtStop({
   store,
   log,
   refresh,
-}: BackUpChannelsAtStopParts): Promise<void> {
+}: BackupAtStopDeps): Promise<void> {
   const range = { from: "", to: "\xff", limit: 1 };
   try {
     await viewBuckets(store, (view) => view.scan(["channeldb", "open-chan-bucket"], range));
@@ -129,12 +139,12 @@ export async function backUpChannelsAtStop({
   try {
     refresh();
   } catch {
-    // Another wallet's file, which is why this node stops, or a full disk: the next start checks it again.
+    // The disk is full, or the file belongs to another wallet. The next start checks it again.
     log("WRN", "SRVR", "Manual update of channel backup failed");
   }
 }
 
-function readIfThere(files: Pick<Files, "read">, path: string): Buffer | undefined {
+function readIfExists(files: Pick<Files, "read">, path: string): Buffer | undefined {
   try {
     return files.read(path);
   } catch (error) {

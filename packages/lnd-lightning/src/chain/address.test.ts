@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNodeKeys, decipherSeed, deriveAccountKey } from "@leaderlab/lnd-node";
-import { addressOf, readAddress, writeAddress } from "./address.ts";
+import { publicKeyToAddress, readAddress, writeAddress } from "./address.ts";
 import { networkParams } from "./network-params.ts";
 
 const words =
@@ -16,16 +16,19 @@ test("a seed's first addresses are those of a real lnd with the same seed", asyn
       .derive({ number: index }).publicKey;
   };
   assert.equal(
-    addressOf(first(84, 0), "witness", regtest),
+    publicKeyToAddress(first(84, 0), "witness", regtest),
     "bcrt1qe2g93tdmhnmt72sj354hj4nxfh8qxw8kxw9e63",
   );
   assert.equal(
-    addressOf(first(84, 1), "witness", regtest),
+    publicKeyToAddress(first(84, 1), "witness", regtest),
     "bcrt1q63vgjzpvz8l6aj0yn8u9kadm280d3exy6a4006",
   );
-  assert.equal(addressOf(first(49, 0), "nested", regtest), "2N6pqcUiAZg47QBMVsFW7bTfDirnSwAiusj");
   assert.equal(
-    addressOf(first(86, 0), "taproot", regtest),
+    publicKeyToAddress(first(49, 0), "nested", regtest),
+    "2N6pqcUiAZg47QBMVsFW7bTfDirnSwAiusj",
+  );
+  assert.equal(
+    publicKeyToAddress(first(86, 0), "taproot", regtest),
     "bcrt1pw3g7syuqtjsz9yq0pt4djzak492hg6urceaek347amtm6alvjghsyt8jqa",
   );
 });
@@ -38,9 +41,9 @@ test("a seed's keys of lnd's own families are those of a real lnd", async () => 
     [300, 0, "AoY5KT2kfF11iyE8oBMwcSGVGQ8cAOdxXkhn2Ez5EHi7"],
   ] as const;
   for (const [family, index, base64] of derived) {
-    assert.equal(keys.ofFamily(family, index).toString("base64"), base64);
+    assert.equal(keys.familyPublicKey(family, index).toString("base64"), base64);
   }
-  assert.deepEqual(keys.ofFamily(6, 0), keys.identity);
+  assert.deepEqual(keys.familyPublicKey(6, 0), keys.identity);
 });
 
 test("a decoded address is encoded unchanged, and one of another network is recognised", () => {

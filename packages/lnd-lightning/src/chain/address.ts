@@ -14,8 +14,8 @@ export type AddressKind = "nested" | "witness" | "taproot";
 const hash160 = (bytes: Uint8Array) => Buffer.from(ripemd160(sha256(bytes)));
 const base58check = createBase58check(sha256);
 
-/** The address of a compressed public key. */
-export function addressOf(
+/** Returns the address for a compressed public key. */
+export function publicKeyToAddress(
   publicKey: Uint8Array,
   kind: AddressKind,
   network: NetworkParams,
@@ -28,7 +28,7 @@ export function addressOf(
   return writeAddress({ version: 18, program: hash160(script) }, network);
 }
 
-/** The output key of a taproot output without scripts. Mirrors: BIP 86. */
+/** Returns the output key of a taproot output without a script tree. Mirrors: BIP 86. */
 function taprootOutputKey(publicKey: Uint8Array): Buffer {
   const internal = publicKey.subarray(1);
   const tweak = schnorr.utils.taggedHash("TapTweak", internal);
@@ -39,7 +39,7 @@ function taprootOutputKey(publicKey: Uint8Array): Buffer {
   return Buffer.from(output.toBytes(true).subarray(1));
 }
 
-/** Encodes an address. A program that does not fit any address gives an empty text. */
+/** Encodes an address, or returns an empty string for an unknown version. */
 export function writeAddress(address: FallbackAddress, network: NetworkParams): string {
   const { version, program } = address;
   switch (version) {
@@ -56,13 +56,13 @@ export function writeAddress(address: FallbackAddress, network: NetworkParams): 
   }
 }
 
-/** A decoded address; an old form that contains a public key has no script. */
-export type ReadAddress =
+/** A decoded address. btcutil also accepts a raw public key, which has no script here. */
+export type DecodedAddress =
   | { readonly kind: "script"; readonly address: FallbackAddress; readonly isForNetwork: boolean }
   | { readonly kind: "publicKey" };
 
-/** Decodes an address. Throws LndError with the reason. Mirrors: btcutil DecodeAddress. */
-export function readAddress(text: string, network: NetworkParams): ReadAddress {
+/** Decodes an address. Throws an `LndError` if it is invalid. Mirrors: btcutil DecodeAddress. */
+export function readAddress(text: string, network: NetworkParams): DecodedAddress {
   if (looksLikeSegwit(text)) {
     const { prefix, ...address } = readSegwitAddress(text);
     return { kind: "script", address, isForNetwork: prefix === network.segwitPrefix };
@@ -89,7 +89,7 @@ function readBase58(text: string, network: NetworkParams): FallbackAddress {
 
 function decodeBase58(text: string): Buffer {
   let bytes: Uint8Array = new Uint8Array();
-  // A text that is not base58 counts as too short.
+  // Invalid base58 is reported like input that is too short.
   if (/^[1-9A-HJ-NP-Za-km-z]*$/.test(text)) bytes = base58.decode(text);
   if (bytes.length < 5) {
     throw new LndError("refusedValue", "decoded address is of unknown format");

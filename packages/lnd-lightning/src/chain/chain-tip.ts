@@ -1,16 +1,16 @@
 import type { ChainBackend, Network } from "@leaderlab/lnd-node";
 
-/** The newest block that a node knows. */
+/** The best block that a node knows. */
 export interface ChainTip {
   readonly height: number;
   readonly hash: string;
-  /** Unix seconds. */
+  /** The block's time in Unix seconds. */
   readonly timestamp: number;
-  /** Whether the node's wallet has processed it. */
+  /** Whether the node's wallet has processed the block. */
   readonly isWalletSynced: boolean;
 }
 
-/** Each network's first block. Mirrors: btcd chaincfg. */
+/** Each network's genesis block. Mirrors: btcd chaincfg. */
 const genesis: { readonly [N in Network]: readonly [hash: string, timestamp: number] } = {
   mainnet: ["000000000019d6689c085ae165831e934ff763ae46a2a6c172b3f1b60a8ce26f", 1_231_006_505],
   testnet: ["000000000933ea01ad0ee984209779baaec3ced90fa3f408719526f8d77f4943", 1_296_688_602],
@@ -21,9 +21,9 @@ const genesis: { readonly [N in Network]: readonly [hash: string, timestamp: num
 };
 
 /**
- * The chain tip of a node without a chain. neutrino without peers knows the genesis block and waits forever; without a
- * chain backend there is one invented block, as old as the node. A btcd or bitcoind is not contacted: it counts as no
- * backend.
+ * Returns the chain tip of a node that has no ledger. neutrino without peers stays at the genesis
+ * block. Any other backend reports one fake block, timestamped at the node's start; btcd and
+ * bitcoind are never contacted.
  */
 export function chainTip(backend: ChainBackend, network: Network, startedAt: number): ChainTip {
   if (backend !== "neutrino") {
@@ -33,7 +33,7 @@ export function chainTip(backend: ChainBackend, network: Network, startedAt: num
   return { height: 0, hash, timestamp, isWalletSynced: false };
 }
 
-/** The hash of a network's first block. */
+/** Returns the hash of a network's genesis block. */
 export function genesisHash(network: Network): string {
   return genesis[network][0];
 }

@@ -3,11 +3,11 @@ import type { Network } from "@leaderlab/lnd-node";
 /** The prefixes of a network's addresses and payment requests. */
 export interface NetworkParams {
   readonly name: Network;
-  /** For segwit addresses: `bcrt1…`. */
+  /** The prefix of segwit addresses, such as `bcrt`. */
   readonly segwitPrefix: string;
-  /** For payment requests, after `ln`. */
+  /** The prefix of payment requests after `ln`, such as `bcrt`. */
   readonly requestPrefix: string;
-  /** The first byte of a P2PKH address, and of a P2SH address. */
+  /** The version byte of P2PKH addresses. */
   readonly publicKeyHashVersion: number;
   readonly scriptHashVersion: number;
 }
@@ -34,7 +34,7 @@ const params: { readonly [N in Network]: Omit<NetworkParams, "name"> } = {
   signet: { segwitPrefix: "tb", requestPrefix: "tbs", ...testVersions },
 };
 
-/** A network's parameters. */
+/** Returns a network's parameters. */
 export function networkParams(name: Network): NetworkParams {
   return { name, ...params[name] };
 }

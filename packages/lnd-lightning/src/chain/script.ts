@@ -2,8 +2,11 @@ import { readAddress, writeAddress } from "./address.ts";
 import type { FallbackAddress } from "./fallback-address.ts";
 import type { NetworkParams } from "./network-params.ts";
 
-/** The standard output scripts: what stands before and after the hash or the key, and lnd's name for them. */
-const forms = [
+/**
+ * The standard output scripts: the opcodes before and after the hash or key, and lnd's name for the
+ * type.
+ */
+const templates = [
   { version: 0, before: "0014", after: "", length: 20, type: "SCRIPT_TYPE_WITNESS_V0_PUBKEY_HASH" },
   { version: 0, before: "0020", after: "", length: 32, type: "SCRIPT_TYPE_WITNESS_V0_SCRIPT_HASH" },
   { version: 1, before: "5120", after: "", length: 32, type: "SCRIPT_TYPE_WITNESS_V1_TAPROOT" },
@@ -11,35 +14,43 @@ const forms = [
   { version: 18, before: "a914", after: "87", length: 20, type: "SCRIPT_TYPE_SCRIPT_HASH" },
 ] as const;
 
-/** lnd's name for a kind of script. */
-export type ScriptType = (typeof forms)[number]["type"] | "SCRIPT_TYPE_NON_STANDARD";
+/** lnd's name for a script type. */
+export type ScriptType = (typeof templates)[number]["type"] | "SCRIPT_TYPE_NON_STANDARD";
 
-/** The output script of an address, in hexadecimal. */
-export function scriptOf({ version, program }: FallbackAddress): string {
-  const form = forms.find((one) => one.version === version && one.length === program.length);
-  if (form === undefined) throw new RangeError(`no script for version ${version}`);
-  return `${form.before}${program.toString("hex")}${form.after}`;
+/** Returns an address's output script in hex. */
+export function toScript({ version, program }: FallbackAddress): string {
+  const template = templates.find(
+    (template) => template.version === version && template.length === program.length,
+  );
+  if (template === undefined) throw new RangeError(`no script for version ${version}`);
+  return `${template.before}${program.toString("hex")}${template.after}`;
 }
 
-/** The script of an address's text. Throws LndError, also for an address of another network. */
-export function scriptOfAddress(text: string, network: NetworkParams): string | undefined {
+/**
+ * Returns the output script for an address, or undefined if it is for another network. Throws an
+ * `LndError` if it is invalid.
+ */
+export function addressToScript(text: string, network: NetworkParams): string | undefined {
   const read = readAddress(text, network);
-  return read.kind === "script" && read.isForNetwork ? scriptOf(read.address) : undefined;
+  return read.kind === "script" && read.isForNetwork ? toScript(read.address) : undefined;
 }
 
-/** What a script is, and its address; empty when it has none. */
+/** Returns a script's type and address. The address is empty for a non-standard script. */
 export function describeScript(
   script: string,
   network: NetworkParams,
 ): { readonly type: ScriptType; readonly address: string } {
-  const form = forms.find(
+  const template = templates.find(
     ({ before, after, length }) =>
       script.length === before.length + after.length + 2 * length &&
       script.startsWith(before) &&
       script.endsWith(after),
   );
-  if (form === undefined) return { type: "SCRIPT_TYPE_NON_STANDARD", address: "" };
-  const hex = script.slice(form.before.length, script.length - form.after.length);
+  if (template === undefined) return { type: "SCRIPT_TYPE_NON_STANDARD", address: "" };
+  const hex = script.slice(template.before.length, script.length - template.after.length);
   const program = Buffer.from(hex, "hex");
-  return { type: form.type, address: writeAddress({ version: form.version, program }, network) };
+  return {
+    type: template.type,
+    address: writeAddress({ version: template.version, program }, network),
+  };
 }

@@ -2,32 +2,35 @@ import type { LedgerNode } from "@leaderlab/ledger";
 import type { ResolvedLndConfig } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** What a node says about itself in the graph; UpdateNodeAnnouncement changes it. */
+/** A node's announcement in the graph. UpdateNodeAnnouncement changes it. */
 export interface Announcement {
   alias: string;
   color: string;
-  /** As `HOST:PORT`. */
+  /** The addresses, as `HOST:PORT`. */
   addresses: readonly string[];
 }
 
 const defaultColor = "#3399ff";
 
-/** From the flags; where none is given, what the node announced before. Mirrors: lnd server.setSelfNode. */
-export function firstAnnouncement(
+/**
+ * Builds the announcement at startup. Unset flags keep their previously announced values. Mirrors:
+ * lnd server.setSelfNode.
+ */
+export function initialAnnouncement(
   identity: string,
   config: Pick<ResolvedLndConfig, "alias" | "color" | "externalAddresses">,
-  before: LedgerNode | undefined,
+  previous: LedgerNode | undefined,
 ): Announcement {
   const { alias, externalAddresses } = config;
   const color = config.color.toLowerCase();
   return {
-    alias: alias || before?.alias || identity.slice(0, 20),
-    color: color === defaultColor ? (before?.color ?? color) : color,
-    addresses: externalAddresses.length > 0 ? externalAddresses : (before?.addresses ?? []),
+    alias: alias || previous?.alias || identity.slice(0, 20),
+    color: color === defaultColor ? (previous?.color ?? color) : color,
+    addresses: externalAddresses.length > 0 ? externalAddresses : (previous?.addresses ?? []),
   };
 }
 
-/** Addresses as the graph lists them. */
+/** Converts addresses to the form in graph responses. */
 export function describeAddresses(
   addresses: readonly string[] = [],
 ): readonly lnd.NodeAddressInput[] {

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Channel } from "@leaderlab/ledger";
 import { createMemoryStore } from "@leaderlab/lnd-node";
-import { ChannelKeeper } from "./channel-keeper.ts";
+import { ChannelPersister } from "./channel-persister.ts";
 import { type ChannelStore, createChannelStore } from "./channel-store.ts";
-import { pointOf } from "./describe-channel.ts";
+import { getChannelPoint } from "./describe-channel.ts";
 
 const [own, peer] = ["02aa", "03bb"] as const;
 
@@ -38,13 +38,13 @@ test("a store has the newest state of each open channel", async () => {
   assert.deepEqual(
     await store.read(),
     new Map([
-      [pointOf(first), 1],
-      [pointOf(second), 0],
+      [getChannelPoint(first), 1],
+      [getChannelPoint(second), 0],
     ]),
   );
   first.status = "closed";
   await store.save([first]);
-  assert.deepEqual([...(await store.read()).keys()], [pointOf(second)]);
+  assert.deepEqual([...(await store.read()).keys()], [getChannelPoint(second)]);
 });
 
 test("changes during a write are written together after it, and those that failed with the next one", async () => {
@@ -54,28 +54,28 @@ test("changes during a write are written together after it, and those that faile
   const store: ChannelStore = {
     read: async () => new Map(),
     save(channels) {
-      saves.push(channels.map(pointOf));
+      saves.push(channels.map(getChannelPoint));
       return new Promise((resolve, reject) => writes.push({ resolve, reject }));
     },
   };
   const { signal } = new AbortController();
-  const keeper = new ChannelKeeper({
+  const persister = new ChannelPersister({
     store,
     signal,
     onSaved: (_channel, updates) => saved.push(updates),
   });
   const channels = [0, 1, 2].map(openChannel);
-  for (const channel of channels) keeper.note(channel);
+  for (const channel of channels) persister.markChanged(channel);
   pay(channels[0] as Channel);
   writes[0]?.resolve();
   await turn();
-  const names = channels.map(pointOf);
+  const names = channels.map(getChannelPoint);
   assert.deepEqual(saves, [[names[0]], [names[1], names[2]]]);
   assert.deepEqual(saved, [0], "the state that was written, not the one since");
   writes[1]?.reject(new Error("away"));
   await turn();
   assert.equal(saves.length, 2);
-  keeper.note(channels[0] as Channel);
+  persister.markChanged(channels[0] as Channel);
   assert.deepEqual(saves[2]?.toSorted(), names);
 });
 

@@ -1,27 +1,27 @@
 import type { Channel } from "@leaderlab/ledger";
 import {
   type BucketPath,
-  hexName,
+  hexKey,
   type KeyValueStore,
   readRecord,
   updateBuckets,
   viewBuckets,
   writeRecord,
 } from "@leaderlab/lnd-node";
-import { pointOf } from "./describe-channel.ts";
+import { getChannelPoint } from "./describe-channel.ts";
 
-/** lnd's bucket of open channels; here by their points. */
+/** lnd's bucket of open channels, keyed here by channel point. */
 const openChannels: BucketPath = ["channeldb", "open-chan-bucket"];
-/** More than a lab can have. */
-const mostChannels = 10_000;
-const lastName = "\u00ff".repeat(37);
+/** The scan limit, which is more than a lab can have. */
+const maxChannels = 10_000;
+const maxKey = "\u00ff".repeat(37);
 
-/** A channel as it is stored: amounts in thousandths of a satoshi, as text. */
+/** A stored channel. Amounts are decimal strings. */
 interface ChannelRecord {
   readonly point: string;
   readonly peer: string;
   readonly capacitySat: string;
-  /** How many times the channel has changed. */
+  /** The number of commitment updates so far. */
   readonly updates: number;
   readonly localMsat: string;
   readonly remoteMsat: string;
@@ -35,26 +35,28 @@ interface ChannelRecord {
 
 /** The channels in a node's database. */
 export interface ChannelStore {
-  /** How many times each channel had changed when it was stored last, by its point. */
+  /** Returns the stored update count of each channel, by channel point. */
   read(): Promise<ReadonlyMap<string, number>>;
-  /** Stores the present state of channels, and removes closed ones. A newer state that is there stays. */
+  /**
+   * Stores the current state of channels and removes closed ones. Never overwrites a newer state.
+   */
   save(channels: readonly Channel[]): Promise<void>;
 }
 
-/** The channels of a node in its database. */
+/** Creates the channel store of a node. */
 export function createChannelStore(store: KeyValueStore, identity: string): ChannelStore {
   return {
     async read() {
-      const range = { from: "", to: lastName, limit: mostChannels };
+      const range = { from: "", to: maxKey, limit: maxChannels };
       const stored = await viewBuckets(store, (view) => view.scan(openChannels, range));
       const records = stored.flatMap(({ value }) => readRecord<ChannelRecord>(value) ?? []);
       return new Map(records.map(({ point, updates }) => [point, updates]));
     },
     async save(channels) {
-      const records = channels.map((channel) => [channel, describe(channel, identity)] as const);
+      const records = channels.map((channel) => [channel, toRecord(channel, identity)] as const);
       await updateBuckets(store, async (tx) => {
         for (const [channel, record] of records) {
-          const name = nameOf(channel);
+          const name = channelKey(channel);
           if (channel.status === "closed" || channel.abandonedAt.has(identity)) {
             tx.delete(openChannels, name);
             continue;
@@ -68,14 +70,14 @@ export function createChannelStore(store: KeyValueStore, identity: string): Chan
   };
 }
 
-function nameOf({ terms: { point } }: Channel): string {
-  return hexName(point.txid + point.index.toString(16).padStart(8, "0"));
+function channelKey({ terms: { point } }: Channel): string {
+  return hexKey(point.txid + point.index.toString(16).padStart(8, "0"));
 }
 
-function describe(channel: Channel, identity: string): ChannelRecord {
+function toRecord(channel: Channel, identity: string): ChannelRecord {
   const { localMsat, remoteMsat } = channel.viewOf(identity);
   return {
-    point: pointOf(channel),
+    point: getChannelPoint(channel),
     peer: channel.peerOf(identity),
     capacitySat: String(channel.terms.capacity),
     updates: channel.updates,

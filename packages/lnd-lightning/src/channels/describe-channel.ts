@@ -5,29 +5,29 @@ import type { NetworkParams } from "../chain/network-params.ts";
 import { describeScript } from "../chain/script.ts";
 import { commitFeePerKw, dustLimit } from "../opening/limits.ts";
 
-/** A node's place in the ledger. */
-export interface ChannelViewParts {
+/** The node from whose point of view a channel is described. */
+export interface ChannelViewContext {
   readonly ledger: Ledger;
   readonly identity: string;
   readonly network: NetworkParams;
-  /** Unix milliseconds. */
+  /** The current time in Unix milliseconds. */
   readonly nowMs: number;
 }
 
 const sats = (msat: bigint) => String(msat / 1000n);
 
-/** The text of a channel's point: `TXID:INDEX`. */
-export function pointOf({ terms }: Channel): string {
+/** Returns a channel's channel point as `TXID:INDEX`. */
+export function getChannelPoint({ terms }: Channel): string {
   return `${terms.point.txid}:${terms.point.index}`;
 }
 
-/** A channel's point as bytes. */
-export function pointBytes({ terms }: Channel): lnd.ChannelPointInput {
+/** Returns a channel's channel point as an RPC message. */
+export function toChannelPointMessage({ terms }: Channel): lnd.ChannelPointInput {
   return { funding_txid_bytes: readTxid(terms.point.txid), output_index: terms.point.index };
 }
 
-/** The number that a node gives to a channel beside its real one. */
-export function aliasOf(channel: Channel, identity: string): string {
+/** Returns the short channel id alias that a node has assigned to a channel. */
+export function getScidAlias(channel: Channel, identity: string): string {
   return channel.aliases.get(identity) ?? "0";
 }
 
@@ -46,20 +46,20 @@ function zeroConfId({ terms, confirmedId }: Channel): string {
   return terms.confirmations === 0 ? confirmedId : "0";
 }
 
-/** An open channel, from one side. Mirrors: lnd rpcserver createRPCOpenChannel. */
+/** Describes an open channel from one side. Mirrors: lnd rpcserver createRPCOpenChannel. */
 export function describeChannel(
   channel: Channel,
-  { identity, network, nowMs }: ChannelViewParts,
+  { identity, network, nowMs }: ChannelViewContext,
 ): lnd.ChannelInput {
   const { capacity, funder, pushed, isPrivate, memo, sides, confirmations } = channel.terms;
   const view = channel.viewOf(identity);
   const peer = channel.peerOf(identity);
   const seconds = Math.max(0, Math.floor((nowMs - channel.openedAt) / 1000));
-  const [own, theirs] = [channel.limitsOf(identity), channel.limitsOf(peer)];
+  const [local, remote] = [channel.limitsOf(identity), channel.limitsOf(peer)];
   return {
     active: channel.isActive,
     remote_pubkey: peer,
-    channel_point: pointOf(channel),
+    channel_point: getChannelPoint(channel),
     chan_id: channel.id,
     capacity: String(capacity),
     local_balance: sats(view.localMsat),
@@ -81,12 +81,12 @@ export function describeChannel(
       forwarding_htlc_index: htlc.from === identity ? (htlc.origin?.index ?? 0) : 0,
       locked_in: htlc.from === identity,
     })),
-    csv_delay: own.delay,
+    csv_delay: local.delay,
     private: isPrivate,
     initiator: identity === funder,
     chan_status_flags: "ChanStatusDefault",
-    local_chan_reserve_sat: String(own.reserve),
-    remote_chan_reserve_sat: String(theirs.reserve),
+    local_chan_reserve_sat: String(local.reserve),
+    remote_chan_reserve_sat: String(remote.reserve),
     commitment_type: channel.commitment,
     static_remote_key: channel.commitment === "STATIC_REMOTE_KEY",
     close_address: describeScript(sides?.get(identity)?.closeScript ?? "", network).address,
@@ -95,26 +95,26 @@ export function describeChannel(
     lifetime: seconds,
     uptime: channel.isActive ? seconds : 0,
     push_amount_sat: String(pushed),
-    local_constraints: describeLimits(own),
-    remote_constraints: describeLimits(theirs),
-    alias_scids: [aliasOf(channel, identity)],
-    peer_scid_alias: aliasOf(channel, peer),
+    local_constraints: describeLimits(local),
+    remote_constraints: describeLimits(remote),
+    alias_scids: [getScidAlias(channel, identity)],
+    peer_scid_alias: getScidAlias(channel, peer),
     memo: identity === funder ? memo : "",
   };
 }
 
-/** A closed channel, from one side. Mirrors: lnd rpcserver createRPCClosedChannel. */
+/** Describes a closed channel from one side. Mirrors: lnd rpcserver createRPCClosedChannel. */
 export function describeClosed(
   channel: Channel,
-  { ledger, identity }: Pick<ChannelViewParts, "ledger" | "identity">,
+  { ledger, identity }: Pick<ChannelViewContext, "ledger" | "identity">,
 ): lnd.ChannelCloseSummaryInput {
   const { closing, terms } = channel;
-  const by = (side: string | undefined) =>
+  const initiator = (side: string | undefined) =>
     side === identity ? "INITIATOR_LOCAL" : "INITIATOR_REMOTE";
   const settled = closing?.payouts.get(identity) ?? 0n;
-  const isOwnForce = closing?.isForced === true && closing.by === identity;
+  const isLocalForceClose = closing?.isForced === true && closing.by === identity;
   return {
-    channel_point: pointOf(channel),
+    channel_point: getChannelPoint(channel),
     chan_id: channel.id,
     chain_hash: ledger.chain.blockAt(0)?.hash ?? "",
     closing_tx_hash: closing?.txid ?? "00".repeat(32),
@@ -123,16 +123,16 @@ export function describeClosed(
     zero_conf_confirmed_scid: zeroConfId(channel),
     close_height: channel.abandonedAt.get(identity) ?? closing?.height ?? 0,
     settled_balance: String(settled),
-    time_locked_balance: isOwnForce ? String(settled) : 0,
-    close_type: closeTypeOf(channel, identity),
-    open_initiator: by(terms.funder),
-    close_initiator: by(closing?.by ?? identity),
-    alias_scids: [aliasOf(channel, identity)],
+    time_locked_balance: isLocalForceClose ? String(settled) : 0,
+    close_type: getCloseType(channel, identity),
+    open_initiator: initiator(terms.funder),
+    close_initiator: initiator(closing?.by ?? identity),
+    alias_scids: [getScidAlias(channel, identity)],
   };
 }
 
-/** How a channel has ended, from one side. */
-export function closeTypeOf({ closing, abandonedAt }: Channel, identity: string) {
+/** Returns how a channel was closed, as seen from one side. */
+export function getCloseType({ closing, abandonedAt }: Channel, identity: string) {
   if (abandonedAt.has(identity)) return "ABANDONED";
   if (closing?.isForced !== true) return "COOPERATIVE_CLOSE";
   return closing.by === identity ? "LOCAL_FORCE_CLOSE" : "REMOTE_FORCE_CLOSE";

@@ -2,14 +2,16 @@ import type { Channel, ChannelPolicy, GraphChange, Ledger } from "@leaderlab/led
 import { describeFeatures } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { describeAddresses } from "./announcement.ts";
-import { pointBytes, pointOf } from "./describe-channel.ts";
+import { getChannelPoint, toChannelPointMessage } from "./describe-channel.ts";
 
-/** Whether a node knows a channel: all know the announced ones, and each its own. */
-export function isKnown(channel: Channel, identity: string): boolean {
+/**
+ * Returns whether a channel is in a node's graph, which has announced channels and the node's own.
+ */
+export function isInGraph(channel: Channel, identity: string): boolean {
   return channel.status === "open" && (channel.isAnnounced || channel.has(identity));
 }
 
-/** A node of the graph. */
+/** Describes a node in the graph, or returns undefined if it is unknown. */
 export function describeLedgerNode(
   ledger: Ledger,
   identity: string,
@@ -26,14 +28,14 @@ export function describeLedgerNode(
   };
 }
 
-/** A channel of the graph. */
+/** Describes a channel in the graph. */
 export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
   const [node1, node2] = [channel.terms.funder, channel.terms.fundee].sort() as [string, string];
   const policies = [node1, node2].map((side) => channel.policies.get(side));
   const [first, second] = policies;
   return {
     channel_id: graphId(channel),
-    chan_point: pointOf(channel),
+    chan_point: getChannelPoint(channel),
     last_update: Math.max(...policies.map((policy) => policy?.updatedAt ?? 0)),
     node1_pub: node1,
     node2_pub: node2,
@@ -43,7 +45,7 @@ export function describeEdge(channel: Channel): lnd.ChannelEdgeInput {
   };
 }
 
-/** A zero-conf channel has its alias in the graph until it is announced. */
+/** A zero-conf channel appears under its alias until it is announced. */
 function graphId({ isAnnounced, confirmedId, id }: Channel): string {
   return isAnnounced ? confirmedId : id;
 }
@@ -62,7 +64,7 @@ function describePolicy(policy: ChannelPolicy): lnd.RoutingPolicyInput {
   };
 }
 
-/** What SubscribeChannelGraph sends. */
+/** Converts a graph change to a SubscribeChannelGraph message. */
 export function describeGraphChange(
   ledger: Ledger,
   change: GraphChange,
@@ -83,19 +85,19 @@ export function describeGraphChange(
     };
   }
   const { channel } = change;
-  const known = {
+  const common = {
     chan_id: graphId(channel),
     capacity: String(channel.terms.capacity),
-    chan_point: pointBytes(channel),
+    chan_point: toChannelPointMessage(channel),
   };
   if (change.kind === "closed") {
-    return { closed_chans: [{ ...known, closed_height: change.height }] };
+    return { closed_chans: [{ ...common, closed_height: change.height }] };
   }
   const policy = channel.policies.get(change.from);
   return {
     channel_updates: [
       {
-        ...known,
+        ...common,
         ...(policy !== undefined && {
           routing_policy: { ...describePolicy(policy), last_update: 0 },
         }),

@@ -1,9 +1,9 @@
 import type { HtlcAmount, HtlcNotice } from "@leaderlab/ledger";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-const nothing: HtlcAmount = { amountMsat: 0n, timeLock: 0 };
+const zeroAmount: HtlcAmount = { amountMsat: 0n, timeLock: 0 };
 
-/** A payment on its way, as SubscribeHtlcEvents sends it. */
+/** Converts an HTLC event to a SubscribeHtlcEvents message. */
 export function describeHtlc(
   { incomingChannel, outgoingChannel, incomingIndex, outgoingIndex, type, change }: HtlcNotice,
   unixMs: number,
@@ -30,7 +30,7 @@ function describeChange(change: HtlcNotice["change"]): lnd.routerrpc.HtlcEventIn
     case "linkFail":
       return {
         link_fail_event: {
-          info: describeInfo(change.incoming, change.outgoing ?? nothing),
+          info: describeInfo(change.incoming, change.outgoing ?? zeroAmount),
           wire_failure: change.refusal.code,
           failure_detail: change.refusal.detail,
           failure_string: change.refusal.text,

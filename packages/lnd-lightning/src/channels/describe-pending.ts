@@ -1,11 +1,11 @@
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { pointOf } from "./describe-channel.ts";
+import { getChannelPoint } from "./describe-channel.ts";
 
 const fundingExpiryBlocks = 2016;
 
-/** The channels that are being opened or closed. Mirrors: lnd rpcserver PendingChannels. */
+/** Describes the channels that are opening or closing. Mirrors: lnd rpcserver PendingChannels. */
 export function describePending(
   ledger: Ledger,
   identity: string,
@@ -13,7 +13,7 @@ export function describePending(
 ): lnd.PendingChannelsResponseInput {
   const all = ledger.channelsOf(identity);
   const { height } = ledger.chain.tip;
-  // The other side of a forced close has nothing to wait for once that is in a block.
+  // Once a force close has confirmed, the other side has nothing left to wait for.
   const waiting = all.filter(
     ({ status, closing }) =>
       status === "closing" &&
@@ -23,8 +23,8 @@ export function describePending(
     ({ status, closing }) => status === "closed" && closing?.by === identity && !closing.isSwept,
   );
   const limbo =
-    sum(waiting.map((channel) => balanceOf(channel, identity))) +
-    sum(forced.map((channel) => limboOf(channel, identity)));
+    sum(waiting.map((channel) => localBalance(channel, identity))) +
+    sum(forced.map((channel) => limboBalance(channel, identity)));
   return {
     total_limbo_balance: String(limbo),
     pending_open_channels: all
@@ -32,25 +32,25 @@ export function describePending(
       .map((channel) => {
         const { commitFee, commitWeight } = channel.viewOf(identity);
         const { fundingHeight, terms } = channel;
-        const done = fundingHeight === undefined ? 0 : height - fundingHeight + 1;
+        const confirmations = fundingHeight === undefined ? 0 : height - fundingHeight + 1;
         return {
           channel: describe(channel, identity),
           commit_fee: String(commitFee),
           commit_weight: String(commitWeight),
           fee_per_kw: 500,
-          funding_expiry_blocks: fundingExpiryBlocks - done,
-          confirmations_until_active: terms.confirmations - done,
+          funding_expiry_blocks: fundingExpiryBlocks - confirmations,
+          confirmations_until_active: terms.confirmations - confirmations,
           confirmation_height: fundingHeight ?? 0,
         };
       }),
     waiting_close_channels: waiting.map((channel) => {
       const { closing } = channel;
-      const done = closing?.height === undefined ? 0 : height - closing.height + 1;
+      const confirmations = closing?.height === undefined ? 0 : height - closing.height + 1;
       return {
         channel: describe(channel, identity),
-        limbo_balance: String(balanceOf(channel, identity)),
+        limbo_balance: String(localBalance(channel, identity)),
         closing_txid: closing?.txid ?? "",
-        blocks_til_close_confirmed: channel.closeConfirmations - done,
+        blocks_til_close_confirmed: channel.closeConfirmations - confirmations,
         closing_tx_hex: hasRawTx ? closingHex(ledger, channel) : "",
         close_height: closing?.height ?? 0,
         commitments: describeCommitments(channel, identity),
@@ -62,10 +62,12 @@ export function describePending(
       return {
         channel: {
           ...describe(channel, identity),
-          ...{ local_chan_reserve_sat: 0, remote_chan_reserve_sat: 0, chan_status_flags: "" },
+          local_chan_reserve_sat: 0,
+          remote_chan_reserve_sat: 0,
+          chan_status_flags: "",
         },
         closing_txid: closing?.txid ?? "",
-        limbo_balance: String(limboOf(channel, identity)),
+        limbo_balance: String(limboBalance(channel, identity)),
         maturity_height: maturity,
         blocks_til_maturity: maturity - height,
         anchor: "LIMBO",
@@ -82,7 +84,7 @@ function sum(amounts: readonly bigint[]): bigint {
   return amounts.reduce((total, amount) => total + amount, 0n);
 }
 
-function balanceOf(channel: Channel, identity: string): bigint {
+function localBalance(channel: Channel, identity: string): bigint {
   return channel.viewOf(identity).localMsat / 1000n;
 }
 
@@ -92,22 +94,24 @@ function describeCommitments(
 ): lnd.PendingChannelsResponse_CommitmentsInput {
   const fee = String(channel.commitmentFee);
   return {
-    local_txid: commitmentOf(channel, identity),
-    remote_txid: commitmentOf(channel, channel.peerOf(identity)),
+    local_txid: commitmentTxid(channel, identity),
+    remote_txid: commitmentTxid(channel, channel.peerOf(identity)),
     local_commit_fee_sat: fee,
     remote_commit_fee_sat: fee,
   };
 }
 
-/** The id of a side's last commitment. Only the one that a side has published exists as a transaction. */
-function commitmentOf(channel: Channel, side: string): string {
+/**
+ * Returns the txid of one side's latest commitment. It is fake unless that side has published it.
+ */
+function commitmentTxid(channel: Channel, side: string): string {
   const { closing, updates } = channel;
   if (closing?.isForced && closing.by === side) return closing.txid;
-  return sha256(Buffer.from(`${pointOf(channel)} ${side} ${updates}`)).toString("hex");
+  return sha256(Buffer.from(`${getChannelPoint(channel)} ${side} ${updates}`)).toString("hex");
 }
 
-/** What a node has not back yet: its balance, and its anchor. */
-function limboOf({ closing, anchor }: Channel, identity: string): bigint {
+/** Returns the funds that are still time-locked after a force close: the balance and the anchor. */
+function limboBalance({ closing, anchor }: Channel, identity: string): bigint {
   return (closing?.payouts.get(identity) ?? 0n) + anchor;
 }
 
@@ -120,7 +124,7 @@ function describe(
   const isClosing = channel.closing !== undefined;
   return {
     remote_node_pub: channel.peerOf(identity),
-    channel_point: pointOf(channel),
+    channel_point: getChannelPoint(channel),
     capacity: String(capacity),
     local_balance: String(localMsat / 1000n),
     remote_balance: String(remoteMsat / 1000n),

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../chain/channel-point.ts";
+import { formatChannelPoint } from "../chain/channel-point.ts";
 import { foreignAddress, startChannelLab } from "../testing/channel-lab.ts";
 
 const ln = lnd.lightning.methods;
@@ -152,7 +152,7 @@ test("a backup brings back the coins of an abandoned channel, and leaves the oth
   const verified = await alice.call(ln.VerifyChanBackup, {
     single_chan_backups: { chan_backups: [{ chan_backup }] },
   });
-  assert.deepEqual(verified.chan_points, [pointTextOf(channel_point)]);
+  assert.deepEqual(verified.chan_points, [formatChannelPoint(channel_point)]);
   const restore = async (node = alice) =>
     (await node.call(ln.RestoreChannelBackups, { multi_chan_backup })).num_restored;
   await assert.rejects(restore(bob), /unable to unpack chan backup: chacha20poly1305/);

@@ -1,44 +1,45 @@
 import { LndError } from "@leaderlab/lnd-node";
 
-/** The 32 digits of bech32, by their value. */
+/** The bech32 alphabet, indexed by value. */
 const charset = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3] as const;
-/** What stands at the end. */
+/** The length of the checksum, in words. */
 export const checksumWords = 6;
 
-/** A bech32 text: a readable prefix, and words of five bits. */
+/** A decoded bech32 string: a human-readable prefix and 5-bit words. */
 export interface Bech32 {
   readonly prefix: string;
-  /** Each from 0 to 31, without the checksum. */
+  /** The data words, without the checksum. */
   readonly words: readonly number[];
 }
 
-/** Encodes prefix, words and checksum; any length. */
+/** Encodes a bech32 string, without the usual length limit. */
 export function encodeBech32({ prefix, words }: Bech32): string {
-  return `${prefix}1${toChars([...words, ...checksumOf(prefix, words)])}`;
+  return `${prefix}1${toChars([...words, ...computeChecksum(prefix, words)])}`;
 }
 
 /**
- * Decodes a bech32 text of any length, in lower or upper case. Throws LndError. Mirrors: lnd zpay32 decodeBech32,
- * including the order of checks.
+ * Decodes a bech32 string of any length. Throws an `LndError` if it is invalid. Mirrors: lnd zpay32
+ * decodeBech32, including the order of checks.
  */
 export function decodeBech32(text: string): Bech32 {
   const bytes = Buffer.from(text).toString("latin1");
   if (bytes.length < 8) throw new LndError("bech32Length", bytes.length);
-  const strange = /[^\x21-\x7e]/.exec(bytes);
-  if (strange !== null) throw new LndError("bech32Character", strange[0]);
+  const invalidChar = /[^\x21-\x7e]/.exec(bytes);
+  if (invalidChar !== null) throw new LndError("bech32Character", invalidChar[0]);
   const lower = bytes.toLowerCase();
   if (bytes !== lower && bytes !== bytes.toUpperCase()) throw new LndError("bech32MixedCase");
-  const one = lower.lastIndexOf("1");
-  if (one < 1 || one + 1 + checksumWords > lower.length) throw new LndError("bech32Separator", one);
-  const prefix = lower.slice(0, one);
-  const all = [...lower.slice(one + 1)].map((character) => {
+  const separator = lower.lastIndexOf("1");
+  if (separator < 1 || separator + 1 + checksumWords > lower.length)
+    throw new LndError("bech32Separator", separator);
+  const prefix = lower.slice(0, separator);
+  const all = [...lower.slice(separator + 1)].map((character) => {
     const value = charset.indexOf(character);
     if (value < 0) throw new LndError("bech32Charset", character.charCodeAt(0));
     return value;
   });
   const words = all.slice(0, -checksumWords);
-  const [expected, given] = [toChars(checksumOf(prefix, words)), lower.slice(-checksumWords)];
+  const [expected, given] = [toChars(computeChecksum(prefix, words)), lower.slice(-checksumWords)];
   if (expected !== given) throw new LndError("bech32Checksum", expected, given);
   return { prefix, words };
 }
@@ -50,21 +51,21 @@ function toChars(words: readonly number[]): string {
 /** The constants of the two checksum variants. */
 export const bech32Constants = { bech32: 1, bech32m: 0x2bc830a3 } as const;
 
-/** The six checksum characters for a prefix and words. */
+/** Returns the six checksum characters for a prefix and words. */
 export function checksumText(
   prefix: string,
   words: readonly number[],
   kind: keyof typeof bech32Constants,
 ): string {
-  return toChars(checksumOf(prefix, words, bech32Constants[kind]));
+  return toChars(computeChecksum(prefix, words, bech32Constants[kind]));
 }
 
-/** The values of characters; -1 for invalid ones. */
+/** Converts characters to their values, with -1 for an invalid one. */
 export function toValues(text: string): readonly number[] {
   return [...text].map((character) => charset.indexOf(character));
 }
 
-function checksumOf(
+function computeChecksum(
   prefix: string,
   words: readonly number[],
   constant: number = bech32Constants.bech32,
@@ -72,7 +73,7 @@ function checksumOf(
   const bytes = [...Buffer.from(prefix)];
   const expanded = [...bytes.map((byte) => byte >> 5), 0, ...bytes.map((byte) => byte & 31)];
   const sum = polymod([...expanded, ...words, 0, 0, 0, 0, 0, 0]) ^ constant;
-  return Array.from({ length: checksumWords }, (_value, place) => (sum >> (5 * (5 - place))) & 31);
+  return Array.from({ length: checksumWords }, (_value, index) => (sum >> (5 * (5 - index))) & 31);
 }
 
 function polymod(values: readonly number[]): number {
@@ -85,12 +86,15 @@ function polymod(values: readonly number[]): number {
   return sum;
 }
 
-/** Bytes as words of five bits; the last word is padded with zeros. */
+/** Converts bytes to 5-bit words, and pads the last word with zeros. */
 export function toWords(bytes: Uint8Array): readonly number[] {
   return convertBits([...bytes], 8, 5, true);
 }
 
-/** Words as bytes. With `pad` the last bits become another byte; without, they must be zeros and too few for one. */
+/**
+ * Converts words to bytes. With `pad`, leftover bits become a final byte; otherwise they must be
+ * zero padding.
+ */
 export function toBytes(words: readonly number[], pad = false): Buffer {
   return Buffer.from(convertBits(words, 5, 8, pad));
 }
@@ -118,7 +122,7 @@ function convertBits(
   return regrouped;
 }
 
-/** A number as words without leading zeros; 0 is one word. */
+/** Encodes a number as big-endian words without leading zeros. */
 export function numberToWords(value: number): readonly number[] {
   if (value === 0) return [0];
   const words: number[] = [];
@@ -126,7 +130,7 @@ export function numberToWords(value: number): readonly number[] {
   return words;
 }
 
-/** Decodes a number. Throws LndError for more than 13 words. */
+/** Decodes a big-endian number. Throws an `LndError` for more than 13 words. */
 export function wordsToNumber(words: readonly number[]): bigint {
   if (words.length > 13) throw new LndError("bech32Number", words.length);
   return BigInt.asUintN(

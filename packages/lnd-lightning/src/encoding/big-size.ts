@@ -1,4 +1,4 @@
-/** A number in as few bytes as it needs. */
+/** Encodes a number as a BigSize varint (BOLT 1). */
 export function bigSize(value: bigint): Buffer {
   if (value < 0xfdn) return Buffer.from([Number(value)]);
   const [mark, length] =

@@ -1,4 +1,4 @@
-/** A length as Bitcoin's messages have it. */
+/** Encodes a buffer's length as a Bitcoin CompactSize varint. */
 export function compactSize({ length }: Buffer): Buffer {
   if (length < 0xfd) return Buffer.from([length]);
   const bytes = Buffer.alloc(length < 0x10000 ? 3 : 5);

@@ -9,7 +9,7 @@ const prime = secp256k1.Point.CURVE().p;
  */
 export function parsePublicKey(bytes: Buffer): Buffer {
   if (bytes.length === 33) return parseCompressed(bytes);
-  if (bytes.length === 65) return parseFull(bytes);
+  if (bytes.length === 65) return parseUncompressed(bytes);
   throw new LndError("publicKeyLength", bytes.length);
 }
 
@@ -24,17 +24,20 @@ function parseCompressed(bytes: Buffer): Buffer {
   return bytes;
 }
 
-/** The formats 6 and 7 also state whether y is odd. */
-function parseFull(bytes: Buffer): Buffer {
+/**
+ * Parses an uncompressed key, or a hybrid key (formats 6 and 7), which also encodes the parity of
+ * y.
+ */
+function parseUncompressed(bytes: Buffer): Buffer {
   const format = bytes[0] ?? 0;
   if (format !== 4 && format !== 6 && format !== 7) throw unsupported(format);
   const [x, y] = [bytes.subarray(1, 33), bytes.subarray(33)];
   checkSize(x, "x");
   checkSize(y, "y");
   const isOdd = ((y[31] ?? 0) & 1) === 1;
-  const saysOdd = format === 7;
-  if (format !== 4 && isOdd !== saysOdd) {
-    const text = `y oddness does not match specified value of ${saysOdd}`;
+  const claimsOdd = format === 7;
+  if (format !== 4 && isOdd !== claimsOdd) {
+    const text = `y oddness does not match specified value of ${claimsOdd}`;
     throw new LndError("publicKeyInvalid", text);
   }
   const plain = Buffer.concat([Buffer.from([4]), x, y]);

@@ -8,7 +8,9 @@ const otherTypes = [
 const alsoInLnd = "lnd ignores it too";
 const inBackup = "the backup itself names its channels";
 
-/** Fields of channels, peers, the graph and the on-chain wallet that no handler reads. */
+/**
+ * Unsupported and ignored request fields for channels, peers, the graph and the on-chain wallet.
+ */
 export const channelFields = [
   ...fieldRules(lnd.lightning, {
     OpenChannel: {

@@ -13,16 +13,19 @@ type Suffix<T> = T extends Uint8Array | number | boolean
       ? never
       : `.${FieldPath<T>}`;
 
-/** A field of a message: `amt`, `route.hops.metadata` (in any element of a list), `commitment_type=LEGACY`. */
+/**
+ * A path to a field, such as `amt`, `route.hops.metadata` (in any list element) or
+ * `commitment_type=LEGACY`.
+ */
 export type FieldPath<Message> = {
   [K in keyof Message & string]-?: K | `${K}${Suffix<Element<NonNullable<Message[K]>>>}`;
 }[keyof Message & string];
 
 /** The fields of a request that its handler does not read. */
 export interface FieldRule<Path extends string = string> {
-  /** Not simulated: a request that sets one fails with UNIMPLEMENTED, before its handler runs. */
+  /** Fields that are not simulated. A request that sets one fails with UNIMPLEMENTED. */
   readonly refused?: readonly Path[];
-  /** Accepted, because lnd would answer the same or clients send it by default; with the reason, for the docs. */
+  /** Fields that are ignored, each with the reason that docs/fidelity.md gives. */
   readonly noEffect?: { readonly [P in Path]?: string };
 }
 
@@ -31,7 +34,10 @@ export interface MethodFieldRule extends FieldRule {
   readonly method: MethodDefinition;
 }
 
-/** The rules for some methods of a service. The compiler checks the names of methods, fields and enum values. */
+/**
+ * Declares rules for some methods of a service. The compiler checks the method, field and enum
+ * names.
+ */
 export function fieldRules<S extends ServiceTypes<S>>(
   service: ServiceDefinition<S>,
   rules: NoInfer<{ readonly [M in keyof S]?: FieldRule<FieldPath<NonNullable<S[M]>["request"]>> }>,

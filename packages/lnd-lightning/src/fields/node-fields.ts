@@ -11,7 +11,7 @@ const recovery = {
 };
 const fromAddress = "as in lnd, the output's address determines the key and script";
 
-/** Fields of the wallet unlocker, macaroons, the signer and the smaller services that no handler reads. */
+/** Unsupported and ignored request fields for the wallet unlocker, the signer and debug calls. */
 export const nodeFields = [
   ...fieldRules(lnd.walletUnlocker, {
     InitWallet: {

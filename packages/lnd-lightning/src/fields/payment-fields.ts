@@ -5,7 +5,7 @@ const outputOnly = "only for responses, as in lnd";
 const notStored = "the call fails, as in lnd without --store-final-htlc-resolutions";
 const derived = "lnd does not read it from a route either";
 
-/** Fields of payments, invoices, routes and forwarding that no handler reads. */
+/** Unsupported and ignored request fields for payments, invoices, routes and forwarding. */
 export const paymentFields = [
   ...fieldRules(lnd.lightning, {
     AddInvoice: {

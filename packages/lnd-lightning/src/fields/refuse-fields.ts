@@ -9,13 +9,13 @@ import { setFields } from "./set-fields.ts";
 
 const allRules = [...nodeFields, ...paymentFields, ...channelFields];
 
-/** The rules of all areas for a method. */
-export function rulesOf({ path }: MethodDefinition): readonly MethodFieldRule[] {
+/** Returns the field rules for a method. */
+export function getFieldRules({ path }: MethodDefinition): readonly MethodFieldRule[] {
   return allRules.filter(({ method }) => method.path === path);
 }
 
-/** The endpoint, refusing every request that sets a field that is not simulated. */
-export function refuseFields(endpoint: Endpoint, rules = rulesOf(endpoint.method)): Endpoint {
+/** Wraps an endpoint so that it rejects requests that set an unsupported field. */
+export function refuseFields(endpoint: Endpoint, rules = getFieldRules(endpoint.method)): Endpoint {
   const refused = new Set(rules.flatMap((rule) => rule.refused ?? []));
   if (refused.size === 0) return endpoint;
   const { name, requestType } = endpoint.method;
@@ -23,7 +23,7 @@ export function refuseFields(endpoint: Endpoint, rules = rulesOf(endpoint.method
     request(request) {
       for (const { path, field, value } of setFields(requestType, request)) {
         const names = field.kind === "enum" ? [path, `${path}=${value}`] : [path];
-        const found = names.find((one) => refused.has(one));
+        const found = names.find((name) => refused.has(name));
         if (found !== undefined) throw new LndError("notSimulated", `${name} with ${found}`);
       }
       return request;

@@ -3,7 +3,7 @@ import { schema } from "@leaderlab/proto/schema";
 
 /** A field whose value is not its default. */
 export interface SetField {
-  /** From the outermost message: `route.hops.chan_id`. */
+  /** The path from the top-level message, such as `route.hops.chan_id`. */
   readonly path: string;
   /** The full name of the message that declares it. */
   readonly messageType: string;
@@ -11,18 +11,20 @@ export interface SetField {
   readonly value: unknown;
 }
 
-/** The fields that a message sets, nested ones after their parent. A list or map yields one for each element. */
+/**
+ * Yields each field that a message sets, depth first. A list or map yields one entry per element.
+ */
 export function* setFields(messageType: string, message: unknown, prefix = ""): Iterable<SetField> {
   for (const field of schema.messages[messageType] ?? []) {
     const path = prefix + field.name;
-    for (const value of valuesOf(field, (message as Record<string, unknown>)[field.name])) {
+    for (const value of listSetValues(field, (message as Record<string, unknown>)[field.name])) {
       yield { path, messageType, field, value };
       if (field.kind === "message") yield* setFields(field.type, value, `${path}.`);
     }
   }
 }
 
-function valuesOf(field: FieldSchema, value: unknown): readonly unknown[] {
+function listSetValues(field: FieldSchema, value: unknown): readonly unknown[] {
   if (value === undefined || value === null) return [];
   if (field.label !== undefined) return Object.values(value);
   return field.oneof === undefined && isDefault(field, value) ? [] : [value];

@@ -1,31 +1,31 @@
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** What one part of an AMP payment carries, in hexadecimal. */
+/** The AMP record of one HTLC. Bytes are in hex. */
 export interface AmpShare {
   readonly setId: string;
-  /** The shares of all parts, combined, give the root of all preimages. */
+  /** XORing the shares of all HTLCs gives the root seed from which the preimages are derived. */
   readonly share: string;
   readonly childIndex: number;
 }
 
-/** The XOR of 32-byte values in hexadecimal. */
+/** Returns the XOR of 32-byte hex values. */
 export function combineShares(shares: readonly string[]): string {
   const combined = shares.reduce((all, share) => all ^ BigInt(`0x${share}`), 0n);
   return combined.toString(16).padStart(64, "0");
 }
 
-/** The preimage of one part. Mirrors: lnd amp.DeriveChild. */
+/** Derives the preimage of one HTLC. Mirrors: lnd amp.DeriveChild. */
 export function childPreimage(root: string, { share, childIndex }: AmpShare): string {
-  return hashOfHex(root + share + childIndex.toString(16).padStart(8, "0"));
+  return sha256Hex(root + share + childIndex.toString(16).padStart(8, "0"));
 }
 
-/** SHA-256, from and to hexadecimal. */
-export function hashOfHex(hex: string): string {
+/** Returns the SHA-256 of hex-encoded bytes, in hex. */
+export function sha256Hex(hex: string): string {
   return sha256(Buffer.from(hex, "hex")).toString("hex");
 }
 
-/** A share in the form of lnd's responses. */
+/** Converts an AMP record to its RPC message. */
 export function describeShare({ setId, share, childIndex }: AmpShare): lnd.AMPRecordInput {
   return {
     root_share: Buffer.from(share, "hex"),

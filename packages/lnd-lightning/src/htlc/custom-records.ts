@@ -2,36 +2,36 @@ import type { CustomRecords } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import { bigSize } from "../encoding/big-size.ts";
 
-/** Records below this belong to the protocol. */
-const leastCustomType = 65_536;
+/** TLV types below this are reserved for the protocol. */
+const minCustomType = 65_536;
 
-/** lnd's experimental record, which says that no hop is accountable; it comes with each HTLC. */
+/** lnd's experimental accountability record, set to "not accountable". Every HTLC carries it. */
 export const accountableRecord = { "106823": "00" } as const;
 
-/** The record that holds the preimage of a payment without an invoice. */
+/** The TLV type that carries the preimage of a keysend payment. */
 export const keysendType = "5482373484";
 
-/** As lnd's messages have them. */
+/** Converts custom records to the map in RPC messages. */
 export function bytesByType(records: CustomRecords): Record<string, Buffer> {
   return Object.fromEntries(
     Object.entries(records).map(([type, hex]) => [type, Buffer.from(hex, "hex")]),
   );
 }
 
-/** The reverse of `bytesByType`. Throws the given LndError for a type that is not custom. */
+/** Converts custom records from an RPC message. Throws the named `LndError` for a reserved type. */
 export function readRecords(
   records: Readonly<Record<string, Buffer>>,
   error: "customRecordType" | "firstHopRecordType" | "interceptorRecordType",
 ): CustomRecords {
-  if (Object.keys(records).some((type) => BigInt(type) < leastCustomType)) {
-    throw new LndError(error, leastCustomType);
+  if (Object.keys(records).some((type) => BigInt(type) < minCustomType)) {
+    throw new LndError(error, minCustomType);
   }
   return Object.fromEntries(
     Object.entries(records).map(([type, value]) => [type, value.toString("hex")]),
   );
 }
 
-/** As one stream of types, lengths and values. Mirrors: BOLT 1, lnd's custom_channel_data. */
+/** Encodes custom records as a TLV stream. Mirrors: BOLT 1, lnd's custom_channel_data. */
 export function encodeRecords(records: CustomRecords): Buffer {
   const sorted = Object.entries(records).sort(([one], [other]) =>
     Number(BigInt(one) - BigInt(other)),

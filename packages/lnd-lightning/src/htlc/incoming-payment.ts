@@ -1,13 +1,13 @@
 import type { CustomRecords, HtlcRefusal, InvoiceRefusal } from "@leaderlab/ledger";
 import type { AmpShare } from "./amp.ts";
 
-/** An HTLC that reaches its payee: a payment, or one part of it. */
+/** An HTLC that has reached its payee: a whole payment, or one part of a multi-part payment. */
 export interface IncomingPayment {
   readonly hash: string;
-  /** Empty without an MPP record. */
+  /** The payment address, or empty without an MPP record. */
   readonly paymentAddr: string;
   readonly amountMsat: bigint;
-  /** The sum of all parts, in decimal; default: this is the only one. */
+  /** The total of all parts, as a decimal string. Default: `amountMsat`. */
   readonly totalMsat?: string | undefined;
   readonly amp?: AmpShare | undefined;
   readonly htlc: {
@@ -16,15 +16,15 @@ export interface IncomingPayment {
     readonly acceptHeight: number;
     readonly expiryHeight: number;
   };
-  /** From the payer, inside the onion. */
+  /** Custom records from the payer, inside the onion. */
   readonly records?: CustomRecords | undefined;
-  /** From the last peer, outside the onion. */
+  /** Custom records from the previous hop, outside the onion. */
   readonly wireRecords?: CustomRecords | undefined;
   /** The payer's index of the payment, which all its parts share. */
   readonly paymentIndex?: number;
 }
 
-/** The result of an HTLC: settled with a preimage, or refused because it does not fit the invoice. */
+/** The result of an HTLC: settled with a preimage, or rejected by the invoice. */
 export type PaymentOutcome =
   | { readonly outcome: "settled"; readonly preimage: string }
   | { readonly outcome: "refused"; readonly detail?: InvoiceRefusal };
@@ -48,7 +48,10 @@ const refusalTexts: Readonly<Record<InvoiceRefusal, string>> = {
   EXTERNAL_VALIDATION_FAILED: "external validation failed",
 };
 
-/** A payee hides its reason from the payer, unless parts were missing. */
+/**
+ * Returns the failure for a rejected HTLC. The wire code hides the reason, except for an MPP
+ * timeout.
+ */
 export function payeeRefusal(detail: InvoiceRefusal = "UNKNOWN_INVOICE"): Required<HtlcRefusal> {
   const code =
     detail === "MPP_INVOICE_TIMEOUT" ? "MPP_TIMEOUT" : "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS";

@@ -4,34 +4,42 @@ import type { IncomingPayment, PaymentOutcome } from "./incoming-payment.ts";
 import type { FailureReason } from "./payment-record.ts";
 
 /**
- * The reply to a payer: the payment's result; that it failed on the way; or that the payee disappeared before it
- * replied, so that the payment stays in flight and must be sent again.
+ * The reply to a payer. Besides the payee's own result, the HTLC may have `failed` on the way. It
+ * is `lost` if the payee went away before replying; it then stays in flight and must be sent again.
  */
 export type Reply =
   | PaymentOutcome
   | { readonly outcome: "failed"; readonly reason: FailureReason }
   | { readonly outcome: "lost" };
 
-/** Accepts a payment for a node, or refuses it. Only rejects with the signal's reason. */
+/**
+ * Delivers an HTLC to a node and resolves with its reply. Rejects only with the signal's reason.
+ */
 export type ReceivePayment = (payment: IncomingPayment, signal: AbortSignal) => Promise<Reply>;
 
 /**
- * Transports payments between the nodes that have joined. Without a ledger, and as long as the ledger has no channel,
- * every node reaches every other directly: any amount passes, without a fee.
+ * Carries payments between nodes. Until there is a ledger with a channel, every node can pay every
+ * other directly, with any amount and no fee.
  */
 export interface LightningNetwork {
-  /** The chain and the channels that the nodes share; undefined when there are none. */
+  /** The chain and channels that the nodes share, if any. */
   readonly ledger?: Ledger | undefined;
   /**
-   * Adds a node by its public key, in hexadecimal; the returned function removes it. The last node to join with a key
-   * is found. Rejects when the network cannot be joined.
+   * Registers a node under its hex public key, and resolves with a function that removes it. A
+   * later node with the same key replaces it. Rejects if the network cannot be joined.
    */
   join(identity: string, receive: ReceivePayment): Promise<() => void>;
-  /** The node with a public key; undefined when it is not on the network now. */
+  /** Looks up a node by public key. Resolves with undefined if it is not online. */
   find(identity: string): Promise<ReceivePayment | undefined>;
 }
 
-/** An empty network inside this process, with a chain and channels when it gets a ledger. */
+/**
+ * Creates an empty in-process network. With a `ledger`, it also has a chain and channels.
+ *
+ * @example
+ * const lightning = createLightningNetwork();
+ * const [alice, bob] = await Promise.all([startLnd({ lightning }), startLnd({ lightning })]);
+ */
 export function createLightningNetwork({
   ledger,
 }: {
@@ -43,7 +51,7 @@ export function createLightningNetwork({
     async join(identity, receive) {
       nodes.set(identity, receive);
       return () => {
-        // Another node may have taken over the same identity meanwhile.
+        // Another node may have taken over this identity in the meantime.
         if (nodes.get(identity) === receive) nodes.delete(identity);
       };
     },
@@ -51,7 +59,10 @@ export function createLightningNetwork({
   };
 }
 
-/** An empty network with a chain, whose blocks have the clock's times. Programs without channels do not load it. */
+/**
+ * Creates an empty network with a regtest chain, whose blocks are timestamped by `clock`. The
+ * ledger's code is loaded lazily.
+ */
 export async function createChainNetwork(
   clock: Pick<Clock, "unixNow">,
 ): Promise<LightningNetwork & { readonly ledger: Ledger }> {

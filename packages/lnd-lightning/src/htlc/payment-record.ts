@@ -9,60 +9,60 @@ export type PaymentStatus = "IN_FLIGHT" | "SUCCEEDED" | "FAILED";
 /** Why a payment has failed. */
 export type FailureReason = lnd.PaymentFailureReason;
 
-/** One channel of a route, and what the node at its end reads in the onion. */
+/** One hop of a route: its channel, and the onion payload for the node at its far end. */
 export interface PaymentHop {
   readonly chanId: string;
   readonly pubKey: string;
-  /** What the node forwards, or keeps when it is the payee; 0 inside a blinded path. */
+  /** The amount that the node forwards, or receives if it is the payee. 0 inside a blinded path. */
   readonly forwardMsat: string;
   readonly expiry: number;
   readonly records?: CustomRecords | undefined;
   /** The payment address of the MPP record. */
   readonly paymentAddr?: string | undefined;
-  /** The sum of all parts: with an MPP record, and at the end of a blinded path. */
+  /** The total of all parts. Set with an MPP record, and on the last hop of a blinded path. */
   readonly totalMsat?: string | undefined;
   readonly amp?: AmpShare | undefined;
-  /** At the first hop of a blinded path. */
+  /** Set on the first hop of a blinded path. */
   readonly blindingPoint?: string | undefined;
-  /** At each hop of a blinded path. */
+  /** Set on every hop of a blinded path. */
   readonly encryptedData?: string | undefined;
 }
 
-/** A route as it is stored; it has at least one hop. */
+/** A stored route. It has at least one hop. */
 export interface PaymentRoute {
   readonly hops: readonly PaymentHop[];
   readonly totalMsat: string;
   readonly totalTimeLock: number;
 }
 
-/** Why an attempt failed, and where: 0 is the payer, 1 the first node after it. */
+/** Why an attempt failed. `sourceIndex` is the reporting node: 0 is the payer, 1 the first hop. */
 export interface AttemptFailure {
   readonly code: WireFailure;
   readonly sourceIndex: number;
   readonly height: number;
-  /** The policy of the channel that refused it. */
+  /** The policy of the channel that rejected the HTLC. */
   readonly update?: Omit<lnd.ChannelUpdateInput, "signature" | "chain_hash"> | undefined;
 }
 
-/** One try to send a payment, or a part of it, over a route. */
+/** One attempt to send a payment, or a part of it, over a route. */
 export interface PaymentAttempt {
   readonly id: number;
   readonly route: PaymentRoute;
-  /** That of the payment, except for AMP. */
+  /** The HTLC's hash. It equals the payment's hash, except with AMP. */
   readonly hash: string;
   readonly preimage?: string;
   readonly failure?: AttemptFailure | undefined;
   readonly status: PaymentStatus;
   readonly startUnixMs: number;
-  /** 0: in flight. */
+  /** When the attempt was resolved, or 0 while it is in flight. */
   readonly endUnixMs: number;
 }
 
-/** A stored payment. Bytes are hexadecimal digits, amounts are decimal, in millisatoshis. */
+/** A stored payment. Bytes are hex strings, and amounts are decimal strings in millisatoshis. */
 export interface PaymentRecord {
-  /** From 1 on, in the order in which they began. */
+  /** The payment index, counting from 1 in order of creation. */
   readonly index: number;
-  /** For AMP, the set id. */
+  /** The payment hash, or the set id for AMP. */
   readonly hash: string;
   readonly destination: string;
   readonly paymentAddr: string;
@@ -71,50 +71,54 @@ export interface PaymentRecord {
   readonly finalCltvDelta: number;
   readonly createdUnixMs: number;
   readonly status: PaymentStatus;
-  /** Once it is set no more attempts begin; the payment fails when the last one has. */
+  /**
+   * Once this is set, no new attempts start. The payment fails when its last attempt has failed.
+   */
   readonly failureReason: FailureReason;
   /** Empty until an attempt has succeeded. */
   readonly preimage: string;
-  /** The oldest first. */
+  /** The attempts, oldest first. */
   readonly attempts: readonly PaymentAttempt[];
-  /** For the payee. */
+  /** Custom records for the payee. */
   readonly records?: CustomRecords;
   readonly firstHopRecords: CustomRecords;
   readonly limits?: PaymentLimits;
-  /** The secret from which the parts of an AMP payment get their preimages. */
+  /** The root seed from which an AMP payment's preimages are derived. */
   readonly ampRoot?: string;
-  /** Whether a client sends its attempts, with SendToRouteV2. */
+  /** Whether a client supplies the routes, with SendToRouteV2. */
   readonly isManual?: boolean;
 }
 
-/** What a payer asks of a route. */
+/** A payer's restrictions on a route. */
 export interface RouteLimits {
   readonly feeMsat: string;
-  /** The first channel is one of these; empty: any. */
+  /** The channels allowed for the first hop. Empty allows any. */
   readonly firstChannels?: readonly string[];
-  /** The last node before the payee; empty: any. */
+  /** The node that must come just before the payee. Empty allows any. */
   readonly lastHop?: string;
-  /** The longest time lock, in blocks. */
+  /** The maximum total time lock, in blocks. */
   readonly cltvLimit?: number;
   readonly timePreference?: number;
   readonly hints?: readonly lnd.RouteHint[];
-  /** When there are any, they replace the payee. */
+  /** If there are any, the route ends in one of these paths instead of at the payee's key. */
   readonly blindedPaths?: readonly BlindedPaymentPath[];
 }
 
-/** What a payer asks of all attempts together. */
+/** A payer's restrictions on a payment as a whole. */
 export interface PaymentLimits extends RouteLimits {
-  /** Default: it is not split when no route is found. */
+  /** The maximum number of parts. Default 1. */
   readonly maxParts?: number;
-  /** 0: any size. */
+  /** The maximum amount of a part. "0" means no limit. */
   readonly maxPartMsat?: string;
-  /** After this time no attempt begins. */
+  /** No new attempt starts after this time has passed. */
   readonly timeoutMs?: number;
-  /** Whether the payee's features, as the client gave them, rule out every route. */
+  /** Whether the client's `dest_features` rule out every route. */
   readonly isUnroutable?: boolean;
 }
 
-/** A payment before it begins. An AMP payment gets its hash and its secret then. */
+/**
+ * A payment that has not started yet. An AMP payment gets its hash and root seed when it starts.
+ */
 export type NewPayment = Omit<
   PaymentRecord,
   "index" | "status" | "failureReason" | "preimage" | "attempts"
@@ -122,22 +126,22 @@ export type NewPayment = Omit<
   readonly isAmp?: boolean;
 };
 
-/** The payee's hop. */
-export function lastHopOf({ hops }: PaymentRoute): PaymentHop {
+/** Returns a route's final hop. */
+export function getLastHop({ hops }: PaymentRoute): PaymentHop {
   return hops.at(-1) as PaymentHop;
 }
 
-/** The route with more for its payee. */
+/** Returns a copy of a route with extra fields in its final hop. */
 export function withPayload(route: PaymentRoute, payload: Partial<PaymentHop>): PaymentRoute {
-  return { ...route, hops: route.hops.with(-1, { ...lastHopOf(route), ...payload }) };
+  return { ...route, hops: route.hops.with(-1, { ...getLastHop(route), ...payload }) };
 }
 
-/** What all forwarding nodes keep. */
+/** Returns a route's total fee. */
 export function routeFeeMsat(route: PaymentRoute): bigint {
-  return BigInt(route.totalMsat) - BigInt(lastHopOf(route).forwardMsat);
+  return BigInt(route.totalMsat) - BigInt(getLastHop(route).forwardMsat);
 }
 
-/** The amount of the HTLC that reaches a hop. */
+/** Returns the amount of the HTLC that arrives at a hop. */
 export function incomingMsat(route: PaymentRoute, index: number): bigint {
   return BigInt(route.hops[index - 1]?.forwardMsat ?? route.totalMsat);
 }

@@ -3,14 +3,14 @@ import type { Channel, ChannelPolicy, Ledger } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import { publicKeyOf } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { isKnown } from "../channels/describe-graph.ts";
+import { isInGraph } from "../channels/describe-graph.ts";
 import { readVertex } from "../htlc/check-limits.ts";
 import { hopBytes } from "../payment-request/encode-payment-request.ts";
 import type { BlindedPaymentPath, HopHint } from "../payment-request/payment-request.ts";
 import { maskHop } from "../routing/blinded-route.ts";
 
-/** The invoice that blinded paths lead to. */
-export interface BlindingOrder {
+/** Describes the invoice that blinded paths are built for. */
+export interface BlindedPathOptions {
   readonly identity: string;
   readonly ledger: Ledger | undefined;
   readonly random: Pick<Random, "nextBytes">;
@@ -27,18 +27,21 @@ interface Relay {
   readonly policy: ChannelPolicy;
 }
 
-/** lnd rounds policies by these factors, so that they do not give the channels away. */
+/** lnd scales policies by these factors, so that they do not identify the channels. */
 const margin = { up: 1.1, down: 0.9 } as const;
-/** The search stops growing at this many partial paths. */
+/** The search stops expanding once it has this many candidate paths. */
 const maxCandidates = 2000;
 const defaultPolicy = { baseFeeMsat: 1000n, feeRate: 1n, timeLockDelta: 80 } as const;
 
-/** The blinded paths of an invoice, the shortest first. Throws LndError. Mirrors: lnd BuildBlindedPaymentPaths. */
-export function buildBlindedPaths(order: BlindingOrder): readonly BlindedPaymentPath[] {
-  const limits = readLimits(order.config);
-  const found = findRelays(order, limits).slice(0, limits.maxPaths);
+/**
+ * Builds an invoice's blinded paths, shortest first. Throws an `LndError` if there are none.
+ * Mirrors: lnd BuildBlindedPaymentPaths.
+ */
+export function buildBlindedPaths(options: BlindedPathOptions): readonly BlindedPaymentPath[] {
+  const limits = readLimits(options.config);
+  const found = findRelays(options, limits).slice(0, limits.maxPaths);
   if (found.length === 0) throw new LndError("noBlindedRoutes");
-  return found.map((relays) => blind(relays, limits.hops, order));
+  return found.map((relays) => blind(relays, limits.hops, options));
 }
 
 function readLimits(config: lnd.BlindedPathConfig | null) {
@@ -46,7 +49,7 @@ function readLimits(config: lnd.BlindedPathConfig | null) {
   const lastChannels = config?.incoming_channel_list ?? [];
   if (max_num_paths === 0) throw new LndError("noBlindedPathsWanted");
   const omitted = config?.node_omission_list.map(readVertex) ?? [];
-  // lnd uses only 8 bits of each.
+  // lnd truncates both values to 8 bits.
   const [realHops, hops] = [
     min_num_real_hops & 0xff,
     Math.max(num_hops & 0xff, lastChannels.length),
@@ -58,24 +61,29 @@ function readLimits(config: lnd.BlindedPathConfig | null) {
   return { realHops, hops, maxPaths: max_num_paths & 0xff, omitted, lastChannels };
 }
 
-/** What fits into one field of a payment request. */
+/** The maximum number of hops that fit into one field of a payment request. */
 const maxBlindedHops = 6;
 
-/** Searches from the payee backwards. A path does not begin at a node that payers could not reach from outside it. */
+/**
+ * Searches backwards from the payee. An introduction node needs a second channel through which
+ * payers can reach it.
+ */
 function findRelays(
-  { identity, ledger, amountMsat }: BlindingOrder,
+  { identity, ledger, amountMsat }: BlindedPathOptions,
   { realHops, hops, omitted, lastChannels }: ReturnType<typeof readLimits>,
 ): readonly (readonly Relay[])[] {
-  const channelsOf = (node: string) =>
-    ledger?.channelsOf(node).filter((one) => isKnown(one, identity)) ?? [];
+  const knownChannels = (node: string) =>
+    ledger?.channelsOf(node).filter((channel) => isInGraph(channel, identity)) ?? [];
   const candidates: (readonly Relay[])[] = [[]];
   for (const relays of candidates) {
     if (relays.length >= hops || candidates.length >= maxCandidates) break;
     const next = relays[0]?.node ?? identity;
-    const wanted = lastChannels[relays.length];
-    const channels = channelsOf(next).filter(({ id }) => wanted === undefined || id === wanted);
-    if (wanted !== undefined && channels.length === 0)
-      throw new LndError("blindedChannelUnknown", wanted, next);
+    const requiredChannel = lastChannels[relays.length];
+    const channels = knownChannels(next).filter(
+      ({ id }) => requiredChannel === undefined || id === requiredChannel,
+    );
+    if (requiredChannel !== undefined && channels.length === 0)
+      throw new LndError("blindedChannelUnknown", requiredChannel, next);
     const excluded = [identity, ...omitted, ...relays.map(({ node }) => node)];
     for (const channel of channels) {
       const node = channel.peerOf(next);
@@ -89,13 +97,17 @@ function findRelays(
   return candidates.filter(
     ({ length, 0: first }) =>
       length >= realHops &&
-      (length === lastChannels.length || channelsOf(first?.node ?? "").length > 1),
+      (length === lastChannels.length || knownChannels(first?.node ?? "").length > 1),
   );
 }
 
-/** Pads a path with dummy hops inside the payee, and sums up its policies (BOLT 4). */
-function blind(relays: readonly Relay[], length: number, order: BlindingOrder): BlindedPaymentPath {
-  const { identity, random, amountMsat } = order;
+/** Pads a path with dummy hops at the payee, and aggregates its policies (BOLT 4). */
+function blind(
+  relays: readonly Relay[],
+  length: number,
+  options: BlindedPathOptions,
+): BlindedPaymentPath {
+  const { identity, random, amountMsat } = options;
   const randomKey = () => publicKeyOf(random.nextBytes(32)).toString("hex");
   const raise = (value: bigint | number) =>
     Math.min(Math.floor(Number(value) * margin.up), 2 ** 32 - 1);
@@ -109,20 +121,20 @@ function blind(relays: readonly Relay[], length: number, order: BlindingOrder): 
       cltvExpiryDelta: raise(policy.timeLockDelta),
     };
   });
-  const compound = (feeOf: (hint: HopHint) => number) =>
+  const compound = (getFee: (hint: HopHint) => number) =>
     hints.reduceRight(
-      (sum, hint) => feeOf(hint) + sum + Math.ceil((sum * hint.feeProportionalMillionths) / 1e6),
+      (sum, hint) => getFee(hint) + sum + Math.ceil((sum * hint.feeProportionalMillionths) / 1e6),
       0,
     );
   const largest = relays.map(({ policy }) => Math.floor(Number(policy.maxHtlcMsat) * margin.down));
-  const least = Math.max(0, ...relays.map(({ policy }) => raise(policy.minHtlcMsat)));
+  const min = Math.max(0, ...relays.map(({ policy }) => raise(policy.minHtlcMsat)));
   const blindingPoint = randomKey();
-  const final = Buffer.concat([Buffer.from(identity, "hex"), order.paymentAddr]);
+  const final = Buffer.concat([Buffer.from(identity, "hex"), options.paymentAddr]);
   return {
     baseFeeMsat: compound((hint) => hint.feeBaseMsat),
     feeRate: compound((hint) => hint.feeProportionalMillionths),
-    cltvDelta: hints.reduce((sum, hint) => sum + hint.cltvExpiryDelta, order.finalCltvDelta),
-    minHtlcMsat: String(amountMsat > 0n && amountMsat < least ? amountMsat : least),
+    cltvDelta: hints.reduce((sum, hint) => sum + hint.cltvExpiryDelta, options.finalCltvDelta),
+    minHtlcMsat: String(amountMsat > 0n && amountMsat < min ? amountMsat : min),
     maxHtlcMsat: String(Math.min(Number.MAX_SAFE_INTEGER, ...largest)),
     blindingPoint,
     hops: [...hints.map(hopBytes), final].map((data, position) => ({

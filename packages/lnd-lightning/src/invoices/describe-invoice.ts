@@ -10,22 +10,22 @@ import { paidMsat } from "./htlc-sets.ts";
 import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
 
 /**
- * An invoice in the form of lnd's responses; with a set id, only the HTLCs of that AMP payment. Mirrors: lnd
- * invoicesrpc.CreateRPCInvoice.
+ * Converts an invoice to its RPC message. With `setId`, includes only the HTLCs of that AMP
+ * payment. Mirrors: lnd invoicesrpc.CreateRPCInvoice.
  */
 export function describeInvoice(
   invoice: InvoiceRecord,
   network: NetworkParams,
   setId?: string,
 ): lnd.InvoiceInput {
-  // A payment that came without an invoice has no request.
+  // The invoice of a spontaneous payment has no payment request.
   const request =
     invoice.paymentRequest === "" ? undefined : readOwnRequest(invoice.paymentRequest);
   const routeHints = describeRouteHints(request?.routeHints ?? []);
   const state = invoice.settledSets === undefined ? invoice.state : "SETTLED";
   const htlcs = invoice.htlcs
     .filter(({ amp }) => setId === undefined || amp === undefined || amp.setId === setId)
-    .sort((one, other) => one.htlcIndex - other.htlcIndex);
+    .sort((a, b) => a.htlcIndex - b.htlcIndex);
   return {
     memo: invoice.memo,
     r_preimage: Buffer.from(invoice.preimage, "hex"),
@@ -81,7 +81,7 @@ function describeHtlc(htlc: InvoiceHtlc, invoice: InvoiceRecord): lnd.InvoiceHTL
   };
 }
 
-/** Go's zero time, which lnd shows for a set that is not settled. */
+/** Go's zero time, which lnd reports for a set that has not settled. */
 const neverUnix = -62_135_596_800;
 
 function describeSets({

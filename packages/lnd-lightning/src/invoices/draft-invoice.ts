@@ -10,7 +10,7 @@ import {
 } from "@leaderlab/lnd-node";
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { type ReadAddress, readAddress } from "../chain/address.ts";
+import { type DecodedAddress, readAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
 import { encodePaymentRequest } from "../payment-request/encode-payment-request.ts";
@@ -24,24 +24,24 @@ import { privateHints, readRouteHints } from "../payment-request/route-hints.ts"
 import { buildBlindedPaths } from "./blinded-paths.ts";
 import type { NewInvoice } from "./invoice-record.ts";
 import {
-  amountOf,
   checkInvoiceAmount,
-  cltvDeltaOf,
-  expiryOf,
   invoiceLimits,
+  readAmountMsat,
+  readCltvDelta,
+  readExpiry,
 } from "./invoice-terms.ts";
 
-/** What creating invoices needs. */
+/** The dependencies for creating invoices. */
 export interface InvoiceDependencies {
   readonly keys: NodeKeys;
   readonly network: NetworkParams;
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Pick<Random, "nextBytes">;
-  /** For route hints and blinded paths. */
+  /** Needed for route hints and blinded paths. */
   readonly ledger?: Ledger | undefined;
 }
 
-/** The options of an invoice, common to all calls that create one. */
+/** The request fields that AddInvoice and AddHoldInvoice have in common. */
 export type InvoiceOptions = Pick<
   lnd.Invoice,
   | "memo"
@@ -55,12 +55,12 @@ export type InvoiceOptions = Pick<
 > &
   Partial<Pick<lnd.Invoice, "private" | "is_amp" | "is_blinded" | "blinded_path_config">>;
 
-/** The invoice's secret: a preimage, or the hash of one that the node does not know. */
+/** An invoice's preimage, or only its hash for a hold invoice. */
 export type InvoiceSecret =
   | { readonly kind: "preimage"; readonly preimage: Buffer }
   | { readonly kind: "hash"; readonly hash: Buffer };
 
-/** Checks that a preimage has 32 bytes. Throws LndError. */
+/** Throws an `LndError` unless a preimage has 32 bytes. */
 export function readPreimage(bytes: Buffer): Buffer {
   if (bytes.length !== 32) throw new LndError("preimageLength", bytes.length);
   return bytes;
@@ -73,24 +73,24 @@ export function readPreimage(bytes: Buffer): Buffer {
 export function draftInvoice(
   options: InvoiceOptions,
   readSecret: () => InvoiceSecret | undefined,
-  maker: InvoiceDependencies,
+  deps: InvoiceDependencies,
 ): NewInvoice {
-  const valueMsat = amountOf(options.value, options.value_msat);
+  const valueMsat = readAmountMsat(options.value, options.value_msat);
   const routeHints = readRouteHints(options.route_hints);
   const secret = readSecret();
   checkSecret(options, secret);
-  const terms = checkTerms(options, valueMsat, maker.network);
+  const terms = checkTerms(options, valueMsat, deps.network);
   if (routeHints.length > invoiceLimits.routeHints) {
     throw new LndError("tooManyHints", invoiceLimits.routeHints);
   }
   if (routeHints.some((hops) => hops.length === 0)) throw new LndError("emptyRouteHops");
   if (terms.fallback?.kind === "publicKey") throw new LndError("fallbackType");
-  const preimage = preimageOf(options, secret, maker);
+  const preimage = choosePreimage(options, secret, deps);
   const hash = secret?.kind === "hash" ? secret.hash : sha256(preimage);
-  const createdUnixMs = maker.clock.unixNow();
-  const paymentAddr = Buffer.from(maker.random.nextBytes(32));
+  const createdUnixMs = deps.clock.unixNow();
+  const paymentAddr = Buffer.from(deps.random.nextBytes(32));
   const request: PaymentRequest = {
-    networkPrefix: maker.network.requestPrefix,
+    networkPrefix: deps.network.requestPrefix,
     ...(valueMsat > 0n && { amountMsat: valueMsat }),
     timestampUnix: Math.floor(createdUnixMs / 1000),
     paymentHash: hash,
@@ -99,15 +99,15 @@ export function draftInvoice(
       : { description: options.memo }),
     expirySeconds: terms.expirySeconds,
     ...(terms.fallback !== undefined && { fallback: terms.fallback.address }),
-    ...directionsOf(
+    ...buildRoutingFields(
       options,
       { routeHints, paymentAddr, valueMsat, cltvDelta: terms.cltvDelta },
-      maker,
+      deps,
     ),
   };
   const paymentRequest = encodePaymentRequest(request, (digest) =>
-    // The node's own signature would reveal whom the blinded paths hide.
-    options.is_blinded ? signDigest(maker.random.nextBytes(32), digest) : maker.keys.sign(digest),
+    // Signing with the node's own key would reveal the payee behind the blinded paths.
+    options.is_blinded ? signDigest(deps.random.nextBytes(32), digest) : deps.keys.sign(digest),
   );
   if (paymentRequest.length > maxRequestLength) throw new LndError("requestTooLarge");
   return {
@@ -131,8 +131,8 @@ export function draftInvoice(
   };
 }
 
-/** The fields by which a payer finds the payee. Throws LndError. */
-function directionsOf(
+/** Returns the fields that tell a payer how to reach the payee. Throws an `LndError`. */
+function buildRoutingFields(
   options: InvoiceOptions,
   invoice: { routeHints: HopHint[][]; paymentAddr: Buffer; valueMsat: bigint; cltvDelta: number },
   { keys, ledger, random }: InvoiceDependencies,
@@ -143,12 +143,16 @@ function directionsOf(
     if (options.private || routeHints.length > 0) throw new LndError("hintsAndBlindedPaths");
     const config = options.blinded_path_config ?? null;
     const finalCltvDelta = cltvDelta + blockPadding;
-    const order = { identity, ledger, random, config, amountMsat, paymentAddr, finalCltvDelta };
-    return { routeHints, blindedPaths: buildBlindedPaths(order), features: blindedInvoiceFeatures };
+    const request = { identity, ledger, random, config, amountMsat, paymentAddr, finalCltvDelta };
+    return {
+      routeHints,
+      blindedPaths: buildBlindedPaths(request),
+      features: blindedInvoiceFeatures,
+    };
   }
-  const own = options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
-  const added = own.filter(
-    ([hop]) => !routeHints.flat().some((one) => one.channelId === hop?.channelId),
+  const generated = options.private && ledger ? privateHints(ledger, identity, amountMsat) : [];
+  const added = generated.filter(
+    ([hop]) => !routeHints.flat().some((address) => address.channelId === hop?.channelId),
   );
   return {
     routeHints: [...routeHints, ...added].slice(0, invoiceLimits.routeHints),
@@ -163,7 +167,7 @@ function checkSecret(options: InvoiceOptions, secret: InvoiceSecret | undefined)
   if (options.is_amp && secret?.kind === "preimage") throw new LndError("preimageOnAmp");
 }
 
-function preimageOf(
+function choosePreimage(
   options: InvoiceOptions,
   secret: InvoiceSecret | undefined,
   { random }: InvoiceDependencies,
@@ -177,15 +181,16 @@ function checkTerms(options: InvoiceOptions, valueMsat: bigint, network: Network
   if (memoBytes > invoiceLimits.memoBytes) {
     throw new LndError("memoTooLarge", memoBytes, invoiceLimits.memoBytes);
   }
-  const described = options.description_hash.length;
-  if (described !== 0 && described !== 32) throw new LndError("descriptionHashLength", described);
+  const hashLength = options.description_hash.length;
+  if (hashLength !== 0 && hashLength !== 32)
+    throw new LndError("descriptionHashLength", hashLength);
   checkInvoiceAmount(valueMsat);
   const fallback = readFallback(options.fallback_addr, network);
-  const expirySeconds = expiryOf(options.expiry, options.is_amp === true);
-  return { fallback, expirySeconds, cltvDelta: cltvDeltaOf(options.cltv_expiry) };
+  const expirySeconds = readExpiry(options.expiry, options.is_amp === true);
+  return { fallback, expirySeconds, cltvDelta: readCltvDelta(options.cltv_expiry) };
 }
 
-function readFallback(text: string, network: NetworkParams): ReadAddress | undefined {
+function readFallback(text: string, network: NetworkParams): DecodedAddress | undefined {
   if (text === "") return undefined;
   try {
     const read = readAddress(text, network);

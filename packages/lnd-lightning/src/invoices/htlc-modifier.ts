@@ -7,19 +7,21 @@ import { ClientSlot } from "../streams/client-slot.ts";
 import { describeInvoice } from "./describe-invoice.ts";
 import type { InvoiceRecord } from "./invoice-record.ts";
 
-/** What counts as paid by an HTLC, or what is refused. */
+/**
+ * The modifier's decision: the amount to credit, or a rejection of the HTLC or of its whole set.
+ */
 export type Modification = bigint | "cancelSet" | "refuse";
 
 type Answer = invoicesrpc.HtlcModifyResponse;
 
-/** Lets one client of Invoices.HtlcModifier judge each HTLC before its invoice does. */
+/** Lets one client of Invoices.HtlcModifier inspect each HTLC before its invoice is updated. */
 export class HtlcModifier {
   readonly #network: NetworkParams;
   readonly #client = new ClientSlot<invoicesrpc.HtlcModifyRequestInput>();
-  /** As in lnd, the client gets one question at a time: the first. */
+  /** Pending requests. As in lnd, the client gets one at a time. */
   readonly #queue: {
-    question: invoicesrpc.HtlcModifyRequestInput;
-    answer: Deferred<Answer | undefined>;
+    request: invoicesrpc.HtlcModifyRequestInput;
+    response: Deferred<Answer | undefined>;
   }[] = [];
 
   constructor(network: NetworkParams) {
@@ -30,28 +32,28 @@ export class HtlcModifier {
     return this.#client.isTaken;
   }
 
-  /** Serves a client until it leaves. HTLCs that it has not answered by then are refused. */
+  /** Serves a client until it disconnects. HTLCs that it has not answered by then are rejected. */
   serve(
-    answers: AsyncIterable<Answer>,
+    responses: AsyncIterable<Answer>,
     signal: AbortSignal,
   ): AsyncIterable<invoicesrpc.HtlcModifyRequestInput> {
-    return this.#client.serve(answers, signal, {
-      whenTaken: () => new LndError("modifierExists"),
-      onAnswer: (answer) => {
-        this.#queue.shift()?.answer.resolve(answer);
+    return this.#client.serve(responses, signal, {
+      createBusyError: () => new LndError("modifierExists"),
+      onResponse: (response) => {
+        this.#queue.shift()?.response.resolve(response);
         const [next] = this.#queue;
-        if (next !== undefined) this.#client.send(next.question);
+        if (next !== undefined) this.#client.send(next.request);
       },
       onLeave: () => {
-        for (const { answer } of this.#queue.splice(0)) answer.resolve(undefined);
+        for (const { response } of this.#queue.splice(0)) response.resolve(undefined);
       },
     });
   }
 
-  async ask(invoice: InvoiceRecord, payment: IncomingPayment): Promise<Modification> {
+  async intercept(invoice: InvoiceRecord, payment: IncomingPayment): Promise<Modification> {
     const { htlc, amountMsat } = payment;
     if (!this.isConnected) return amountMsat;
-    const question = {
+    const request = {
       invoice: describeInvoice(invoice, this.#network),
       exit_htlc_circuit_key: { chan_id: htlc.chanId, htlc_id: htlc.htlcIndex },
       exit_htlc_amt: String(amountMsat),
@@ -59,10 +61,10 @@ export class HtlcModifier {
       current_height: htlc.acceptHeight,
       exit_htlc_wire_custom_records: bytesByType({ ...accountableRecord, ...payment.wireRecords }),
     };
-    const answer = new Deferred<Answer | undefined>();
-    if (this.#queue.push({ question, answer }) === 1) this.#client.send(question);
-    const given = await answer.promise;
-    if (!given?.circuit_key) return "refuse";
-    return given.cancel_set ? "cancelSet" : BigInt(given.amt_paid ?? 0) || amountMsat;
+    const response = new Deferred<Answer | undefined>();
+    if (this.#queue.push({ request, response }) === 1) this.#client.send(request);
+    const result = await response.promise;
+    if (!result?.circuit_key) return "refuse";
+    return result.cancel_set ? "cancelSet" : BigInt(result.amt_paid ?? 0) || amountMsat;
   }
 }

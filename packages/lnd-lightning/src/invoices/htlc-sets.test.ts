@@ -4,7 +4,7 @@ import { createVirtualClock, settle } from "@leaderlab/clock";
 import { createMemoryStore, observeCommits } from "@leaderlab/lnd-node";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import { networkParams } from "../chain/network-params.ts";
-import { childPreimage, combineShares, hashOfHex } from "../htlc/amp.ts";
+import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
 import { type IncomingPayment, payeeRefusal } from "../htlc/incoming-payment.ts";
 import { describeInvoice } from "./describe-invoice.ts";
 import { addHtlc, cancelInvoice, refuseSet } from "./htlc-sets.ts";
@@ -15,21 +15,27 @@ import { spontaneousInvoice } from "./spontaneous-invoice.ts";
 
 const word = (digit: string) => digit.repeat(64);
 const [preimage, paymentAddr] = [word("1"), word("2")];
-const hash = hashOfHex(preimage);
+const hash = sha256Hex(preimage);
 const keysend = { paymentAddr: "", records: { "5482373484": preimage } };
 const never = new AbortController().signal;
 const plain: InvoiceRecord = {
-  ...{
-    hash,
-    preimage,
-    paymentAddr,
-    paymentRequest: "",
-    memo: "",
-    valueMsat: "1000",
-    amountPaidMsat: "0",
-  },
-  ...{ addIndex: 1, settleIndex: 0, createdUnixMs: 0, settledUnix: 0, expirySeconds: 0 },
-  ...{ finalCltvDelta: 18, features: [], isHold: false, state: "OPEN", htlcs: [] },
+  hash,
+  preimage,
+  paymentAddr,
+  paymentRequest: "",
+  memo: "",
+  valueMsat: "1000",
+  amountPaidMsat: "0",
+  addIndex: 1,
+  settleIndex: 0,
+  createdUnixMs: 0,
+  settledUnix: 0,
+  expirySeconds: 0,
+  finalCltvDelta: 18,
+  features: [],
+  isHold: false,
+  state: "OPEN",
+  htlcs: [],
 };
 const amp = { ...plain, features: [30] };
 let htlcIndex = 0;
@@ -47,13 +53,16 @@ function ampParts(setId: string): readonly [IncomingPayment, IncomingPayment] {
   const shares = [word("a"), word("b")] as const;
   const partOf = (childIndex: 0 | 1) => {
     const share = { setId, share: shares[childIndex], childIndex };
-    return half({ amp: share, hash: hashOfHex(childPreimage(combineShares(shares), share)) });
+    return half({ amp: share, hash: sha256Hex(childPreimage(combineShares(shares), share)) });
   };
   return [partOf(0), partOf(1)];
 }
 
 const after = (invoice: InvoiceRecord, ...payments: IncomingPayment[]) =>
-  payments.reduce((now, one) => addHtlc(now, one, 7500).changed ?? assert.fail("refused"), invoice);
+  payments.reduce(
+    (now, payment) => addHtlc(now, payment, 7500).changed ?? assert.fail("refused"),
+    invoice,
+  );
 
 test("an HTLC that does not fit its invoice is refused with lnd's reason", () => {
   const [ampPart] = ampParts(word("3"));
@@ -106,7 +115,9 @@ test("parts count as paid once their set is complete, and a second keysend keeps
     htlcs: [{ resolveUnix: 7 }, { resolveUnix: 7 }],
   });
   assertHas(addHtlc({ ...settled, isHold: true }, part(keysend), 9000).changed, {
-    ...{ state: "SETTLED", settledUnix: 7, amountPaidMsat: "2000" },
+    state: "SETTLED",
+    settledUnix: 7,
+    amountPaidMsat: "2000",
     htlcs: [{ resolveUnix: 7 }, {}, { resolveUnix: 9, totalMsat: "0" }],
   });
 });
@@ -192,7 +203,7 @@ test("a block cancels only the parts that expire by it, and resolved HTLCs leave
   await registry.cancelHeld(119);
   assert.deepEqual(await early, { outcome: "refused", detail: "INVOICE_CANCELED" });
   const parts = [half(), half()];
-  for (const outcome of await Promise.all(parts.map((one) => registry.receive(one, never)))) {
+  for (const outcome of await Promise.all(parts.map((item) => registry.receive(item, never)))) {
     assert.deepEqual(outcome, { outcome: "settled", preimage });
   }
   const before = { ...counts };

@@ -1,61 +1,64 @@
-/** How HTLCs change an invoice, as pure functions. Mirrors: lnd invoices/update.go. */
+/** Pure functions that apply HTLCs to an invoice. Mirrors: lnd invoices/update.go. */
 import type { InvoiceRefusal } from "@leaderlab/ledger";
-import { childPreimage, combineShares, hashOfHex } from "../htlc/amp.ts";
+import { childPreimage, combineShares, sha256Hex } from "../htlc/amp.ts";
 import { keysendType } from "../htlc/custom-records.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import { type InvoiceHtlc, type InvoiceRecord, isAmp } from "./invoice-record.ts";
 
-/** A node refuses an HTLC that expires in fewer blocks. */
+/** A node rejects an HTLC that expires in fewer blocks than this. */
 export const rejectDelta = 19;
-/** An invoice is one record, which must fit into one request to etcd. */
+/** An invoice is stored as one record, which must fit into one etcd request. */
 const maxHtlcs = 2000;
 
-/** What an HTLC does to an invoice. A refused one may still cancel the others of its set. */
+/** The result of applying an HTLC. A rejected HTLC may still cancel the rest of its set. */
 export interface HtlcEffect {
   readonly changed?: InvoiceRecord | undefined;
   readonly refusal?: InvoiceRefusal;
 }
 
-/** The HTLC of a payment that the invoice has already taken. */
+/** Returns the invoice's record of an HTLC that it has already accepted. */
 export function findHtlc(
   invoice: InvoiceRecord,
   { htlc }: IncomingPayment,
 ): InvoiceHtlc | undefined {
   return invoice.htlcs.find(
-    (one) => one.chanId === htlc.chanId && one.htlcIndex === htlc.htlcIndex,
+    (item) => item.chanId === htlc.chanId && item.htlcIndex === htlc.htlcIndex,
   );
 }
 
-/** The unresolved HTLCs of one AMP payment; without an id, those of an ordinary invoice. */
+/** Returns the unresolved HTLCs of one AMP set, or of a regular invoice if `setId` is omitted. */
 export function pendingSet(invoice: InvoiceRecord, setId?: string): readonly InvoiceHtlc[] {
   return invoice.htlcs.filter(({ state, amp }) => state === "ACCEPTED" && amp?.setId === setId);
 }
 
-/** The sum of those that are not canceled. */
+/** Returns the total of the HTLCs that are not canceled. */
 export function paidMsat(htlcs: readonly InvoiceHtlc[]): bigint {
   const counted = htlcs.filter(({ state }) => state !== "CANCELED");
   return counted.reduce((sum, { amountMsat }) => sum + BigInt(amountMsat), 0n);
 }
 
-/** Whether a payment carries the preimage of its own hash. */
+/** Returns whether an HTLC carries the preimage of its own hash. */
 export function isValidKeysend({ records, hash }: IncomingPayment): boolean {
   const preimage = records?.[keysendType];
-  return preimage?.length === 64 && hashOfHex(preimage) === hash;
+  return preimage?.length === 64 && sha256Hex(preimage) === hash;
 }
 
-/** Adds a new HTLC. The one that completes its set settles the invoice, or makes a hold invoice ACCEPTED. */
+/**
+ * Adds an HTLC. One that completes its set settles the invoice, or moves a hold invoice to
+ * ACCEPTED.
+ */
 export function addHtlc(
   invoice: InvoiceRecord,
   payment: IncomingPayment,
   nowMs: number,
 ): HtlcEffect {
-  const refusal = refusalOf(invoice, payment);
+  const refusal = checkHtlc(invoice, payment);
   if (refusal !== undefined) return { refusal };
   const { amp, hash } = payment;
   const htlc: InvoiceHtlc = {
     ...payment.htlc,
     amountMsat: String(payment.amountMsat),
-    totalMsat: String(totalOf(payment)),
+    totalMsat: String(mppTotal(payment)),
     acceptUnix: Math.floor(nowMs / 1000),
     resolveUnix: 0,
     state: "ACCEPTED",
@@ -64,7 +67,7 @@ export function addHtlc(
   };
   const added = withHtlcs(invoice, [...invoice.htlcs, htlc]);
   const set = pendingSet(added, amp?.setId);
-  if (paidMsat(set) < totalOf(payment)) return { changed: added };
+  if (paidMsat(set) < mppTotal(payment)) return { changed: added };
   if (amp !== undefined) {
     const changed = settleAmpSet(added, amp.setId, nowMs);
     return changed ? { changed } : refuseSet(invoice, payment, "AMP_RECONSTRUCTION", nowMs);
@@ -75,7 +78,7 @@ export function addHtlc(
   return { changed: settleInvoice(added, invoice.preimage, nowMs) };
 }
 
-/** Refuses a new HTLC together with the earlier ones of its set. */
+/** Rejects a new HTLC and cancels the earlier ones in its set. */
 export function refuseSet(
   invoice: InvoiceRecord,
   { amp }: IncomingPayment,
@@ -89,7 +92,7 @@ export function refuseSet(
   };
 }
 
-/** Settles an invoice with its pending HTLCs. */
+/** Settles an invoice and its pending HTLCs. */
 export function settleInvoice(
   invoice: InvoiceRecord,
   preimage: string,
@@ -100,12 +103,12 @@ export function settleInvoice(
   return withHtlcs({ ...invoice, preimage, state: "SETTLED", settledUnix }, htlcs);
 }
 
-/** Cancels an invoice with its pending HTLCs. */
+/** Cancels an invoice and its pending HTLCs. */
 export function cancelInvoice(invoice: InvoiceRecord, nowMs: number): InvoiceRecord {
   return { ...cancelHtlcs(invoice, invoice.htlcs, "INVOICE_CANCELED", nowMs), state: "CANCELED" };
 }
 
-/** Cancels some HTLCs, as far as they are pending. */
+/** Cancels those of the given HTLCs that are still pending. */
 export function cancelHtlcs(
   invoice: InvoiceRecord,
   canceled: readonly InvoiceHtlc[],
@@ -115,19 +118,23 @@ export function cancelHtlcs(
   const htlcs = invoice.htlcs.map((htlc) =>
     canceled.includes(htlc) ? resolve(htlc, { state: "CANCELED", refusal }, nowMs) : htlc,
   );
-  // lnd keeps showing what a canceled hold invoice had accepted.
+  // lnd keeps reporting the amount that a canceled hold invoice had accepted.
   return isAmp(invoice) ? withHtlcs(invoice, htlcs) : { ...invoice, htlcs };
 }
 
-/** The invoice stays open for more payments. Undefined when the shares do not give the preimages. */
+/**
+ * Settles an AMP set, and leaves the invoice open for more payments. Returns undefined if the
+ * shares do not reconstruct the preimages.
+ */
 function settleAmpSet(
   invoice: InvoiceRecord,
   setId: string,
   nowMs: number,
 ): InvoiceRecord | undefined {
-  const parts = pendingSet(invoice, setId).flatMap(({ amp }) => amp ?? []);
-  const root = combineShares(parts.map(({ share }) => share));
-  if (parts.some((part) => hashOfHex(childPreimage(root, part)) !== part.hash)) return undefined;
+  const shards = pendingSet(invoice, setId).flatMap(({ amp }) => amp ?? []);
+  const root = combineShares(shards.map(({ share }) => share));
+  if (shards.some((shard) => sha256Hex(childPreimage(root, shard)) !== shard.hash))
+    return undefined;
   const htlcs = invoice.htlcs.map((htlc) => {
     if (htlc.amp?.setId !== setId) return htlc;
     const amp = { ...htlc.amp, preimage: childPreimage(root, htlc.amp) };
@@ -141,49 +148,54 @@ function resolve(htlc: InvoiceHtlc, result: Partial<InvoiceHtlc>, nowMs: number)
   return { ...htlc, ...result, resolveUnix: Math.floor(nowMs / 1000) };
 }
 
-/** An incomplete set counts as paid only for AMP. */
+/**
+ * Replaces an invoice's HTLCs and updates the amount paid. An incomplete set counts only for AMP.
+ */
 function withHtlcs(invoice: InvoiceRecord, htlcs: readonly InvoiceHtlc[]): InvoiceRecord {
   const counts = invoice.state !== "OPEN" || isAmp(invoice);
   return { ...invoice, htlcs, amountPaidMsat: String(counts ? paidMsat(htlcs) : 0n) };
 }
 
-/** 0 without an MPP record. */
-function totalOf({ paymentAddr, totalMsat, amountMsat }: IncomingPayment): bigint {
+/** Returns the MPP total, or 0 without an MPP record. */
+function mppTotal({ paymentAddr, totalMsat, amountMsat }: IncomingPayment): bigint {
   return paymentAddr === "" ? 0n : BigInt(totalMsat ?? amountMsat);
 }
 
-function refusalOf(invoice: InvoiceRecord, payment: IncomingPayment): InvoiceRefusal | undefined {
+function checkHtlc(invoice: InvoiceRecord, payment: IncomingPayment): InvoiceRefusal | undefined {
   const { amp, paymentAddr, htlc } = payment;
   if (amp !== undefined && (paymentAddr === "" || /^0+$/.test(amp.setId))) return "AMP_ERROR";
   if (isAmp(invoice) !== (amp !== undefined)) return "HTLC_INVOICE_TYPE_MISMATCH";
   if (invoice.htlcs.length >= maxHtlcs) return "INVOICE_NOT_OPEN";
   const refusal =
-    paymentAddr === "" ? refusalOfSingle(invoice, payment) : refusalOfPart(invoice, payment);
-  const leastExpiry = htlc.acceptHeight + Math.max(rejectDelta, invoice.finalCltvDelta);
-  return refusal ?? (htlc.expiryHeight < leastExpiry ? "INVOICE_EXPIRY_TOO_SOON" : undefined);
+    paymentAddr === "" ? checkLegacyHtlc(invoice, payment) : checkMppHtlc(invoice, payment);
+  const minExpiry = htlc.acceptHeight + Math.max(rejectDelta, invoice.finalCltvDelta);
+  return refusal ?? (htlc.expiryHeight < minExpiry ? "INVOICE_EXPIRY_TOO_SOON" : undefined);
 }
 
-/** Any overpayment is accepted. */
-function refusalOfPart(
+/** Validates an HTLC with an MPP record. Any overpayment is accepted. */
+function checkMppHtlc(
   invoice: InvoiceRecord,
   payment: IncomingPayment,
 ): InvoiceRefusal | undefined {
-  const [total, setId] = [totalOf(payment), payment.amp?.setId];
+  const [total, setId] = [mppTotal(payment), payment.amp?.setId];
   const isSetSettled = setId !== undefined && invoice.settledSets?.[setId] !== undefined;
   if (invoice.state !== "OPEN" || isSetSettled) return "INVOICE_NOT_OPEN";
   if (invoice.paymentAddr !== payment.paymentAddr) return "ADDRESS_MISMATCH";
   if (total === 0n || total < BigInt(invoice.valueMsat)) return "SET_TOTAL_TOO_LOW";
-  const differs = pendingSet(invoice, setId).some((one) => one.totalMsat !== String(total));
+  const differs = pendingSet(invoice, setId).some((htlc) => htlc.totalMsat !== String(total));
   return differs ? "SET_TOTAL_MISMATCH" : undefined;
 }
 
-/** Without an MPP record only keysend passes; lnd takes it even when its invoice is already settled. */
-function refusalOfSingle(
+/**
+ * Validates an HTLC without an MPP record. Only keysend passes, even if its invoice is already
+ * settled.
+ */
+function checkLegacyHtlc(
   invoice: InvoiceRecord,
   payment: IncomingPayment,
 ): InvoiceRefusal | undefined {
   if (invoice.state === "CANCELED") return "INVOICE_CANCELED";
   if (payment.amountMsat < BigInt(invoice.valueMsat)) return "INVOICE_UNDERPAID";
   if (invoice.paymentAddr !== "" && !isValidKeysend(payment)) return "ADDRESS_MISMATCH";
-  return pendingSet(invoice).some((one) => one.totalMsat !== "0") ? "MPP_IN_PROGRESS" : undefined;
+  return pendingSet(invoice).some((htlc) => htlc.totalMsat !== "0") ? "MPP_IN_PROGRESS" : undefined;
 }

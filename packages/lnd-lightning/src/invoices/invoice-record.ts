@@ -4,32 +4,34 @@ import type { AmpShare } from "../htlc/amp.ts";
 /** The state of an invoice. */
 export type InvoiceState = "OPEN" | "SETTLED" | "CANCELED" | "ACCEPTED";
 
-/** One part of a payment that has come in. */
+/** An HTLC that pays an invoice, fully or in part. */
 export interface InvoiceHtlc {
   readonly chanId: string;
   readonly htlcIndex: number;
   readonly amountMsat: string;
-  /** The sum that its set is to reach; 0 without an MPP record. Absent in records of earlier releases. */
+  /**
+   * The MPP total, or "0" without an MPP record. Absent in records from older leaderlab versions.
+   */
   readonly totalMsat?: string;
-  /** The preimage is empty until the set is complete. */
+  /** The AMP record. Its preimage is empty until the set is complete. */
   readonly amp?: AmpShare & { readonly hash: string; readonly preimage: string };
-  /** Why it was canceled. */
+  /** Why the HTLC was canceled. */
   readonly refusal?: InvoiceRefusal;
   readonly acceptHeight: number;
   readonly expiryHeight: number;
   readonly acceptUnix: number;
-  /** 0: not resolved yet. */
+  /** When the HTLC was resolved, or 0 while it is pending. */
   readonly resolveUnix: number;
   readonly state: "ACCEPTED" | "SETTLED" | "CANCELED";
-  /** Custom records that came with it, by type, in hexadecimal. */
+  /** The HTLC's custom records by TLV type, in hex. */
   readonly records?: Readonly<Record<string, string>>;
 }
 
-/** A stored invoice. Bytes are hexadecimal digits, amounts are decimal, in millisatoshis. */
+/** A stored invoice. Bytes are hex strings, and amounts are decimal strings in millisatoshis. */
 export interface InvoiceRecord {
-  /** From 1 on, in the order of creation. */
+  /** Counts from 1 in order of creation. */
   readonly addIndex: number;
-  /** From 1 on, in the order of settling; 0: not settled. */
+  /** Counts from 1 in order of settlement. 0 until the invoice is settled. */
   readonly settleIndex: number;
   readonly hash: string;
   /** Empty for a hold invoice whose preimage is unknown. */
@@ -40,13 +42,13 @@ export interface InvoiceRecord {
   readonly valueMsat: string;
   readonly amountPaidMsat: string;
   readonly createdUnixMs: number;
-  /** 0: not settled. */
+  /** When the invoice was settled, or 0. */
   readonly settledUnix: number;
   readonly expirySeconds: number;
   readonly finalCltvDelta: number;
   readonly features: readonly number[];
   readonly isHold: boolean;
-  /** Whether a payment without an invoice has made it. */
+  /** Whether a keysend payment created the invoice. */
   readonly isKeysend?: boolean;
   readonly state: InvoiceState;
   readonly htlcs: readonly InvoiceHtlc[];
@@ -57,40 +59,42 @@ export interface InvoiceRecord {
 /** An invoice before it is stored. */
 export type NewInvoice = Omit<InvoiceRecord, "addIndex">;
 
-/** Whether it can still be paid, or is being paid. */
+/** Returns whether an invoice is neither settled nor canceled. */
 export function isPending({ state }: InvoiceRecord): boolean {
   return state === "OPEN" || state === "ACCEPTED";
 }
 
-/** Whether it can be paid several times, by AMP. */
+/** Returns whether an invoice is an AMP invoice, which can be paid several times. */
 export function isAmp({ features }: InvoiceRecord): boolean {
   return features.includes(30);
 }
 
-/** A change that subscribers of all invoices see: for AMP, with the set that was settled. */
+/** An update for SubscribeInvoices. For AMP, `setId` is the set that was settled. */
 export interface InvoiceUpdate {
   readonly invoice: InvoiceRecord;
   readonly setId?: string | undefined;
 }
 
-/** The settle index of an update; 0 when it settled nothing. */
-export function settleIndexOf({ invoice, setId = "" }: InvoiceUpdate): number {
+/** Returns an update's settle index, or 0 if it settled nothing. */
+export function getSettleIndex({ invoice, setId = "" }: InvoiceUpdate): number {
   return invoice.settledSets?.[setId] ?? invoice.settleIndex;
 }
 
-/** When it expires. */
-export function endsAtUnixMs({
+/** Returns when an invoice expires. */
+export function expiresAtUnixMs({
   createdUnixMs,
   expirySeconds,
   paymentRequest,
 }: InvoiceRecord): number {
-  // The invoice of a spontaneous payment is paid as it is made.
+  // The invoice of a spontaneous payment is paid as soon as it is created, so it never expires.
   if (paymentRequest === "") return Number.MAX_SAFE_INTEGER;
   return createdUnixMs + expirySeconds * 1000;
 }
 
-/** The invoice at a given time: an unpaid one is canceled once it has expired. */
+/**
+ * Returns an invoice as of a given time. An open invoice counts as canceled once it has expired.
+ */
 export function atTime(invoice: InvoiceRecord, nowUnixMs: number): InvoiceRecord {
-  if (invoice.state !== "OPEN" || nowUnixMs < endsAtUnixMs(invoice)) return invoice;
+  if (invoice.state !== "OPEN" || nowUnixMs < expiresAtUnixMs(invoice)) return invoice;
   return { ...invoice, state: "CANCELED" };
 }

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from "@leaderlab/clock";
-import { createNotices, KeyedQueue, LndError } from "@leaderlab/lnd-node";
+import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
 import type { IncomingPayment, PaymentOutcome } from "../htlc/incoming-payment.ts";
 import {
   addHtlc,
@@ -12,21 +12,21 @@ import {
 } from "./htlc-sets.ts";
 import {
   atTime,
-  endsAtUnixMs,
+  expiresAtUnixMs,
+  getSettleIndex,
   type InvoiceHtlc,
   type InvoiceRecord,
   type InvoiceUpdate,
   isPending,
   type NewInvoice,
-  settleIndexOf,
 } from "./invoice-record.ts";
-import type { Change, InvoiceStore, ListFrom } from "./invoice-store.ts";
+import type { Change, InvoiceStore, ListCursor } from "./invoice-store.ts";
 
-/** How long a part waits for the rest of its payment. Mirrors: lnd DefaultHtlcHoldDuration. */
-const setTimeoutMs = 120_000;
+/** How long an HTLC waits for the rest of its set. Mirrors: lnd DefaultHtlcHoldDuration. */
+const htlcHoldMs = 120_000;
 
-/** Clients are not notified when only HTLCs change. */
-interface InvoiceNotice extends InvoiceUpdate {
+/** A change to an invoice. RPC clients are not notified of the kind "htlcs". */
+interface InvoiceEvent extends InvoiceUpdate {
   readonly kind: "added" | "state" | "htlcs";
 }
 
@@ -35,14 +35,14 @@ export class InvoiceRegistry {
   readonly #store: InvoiceStore;
   readonly #clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly #serverStarted: Promise<void>;
-  readonly #notices = createNotices<InvoiceNotice>();
+  readonly #events = createBroadcast<InvoiceEvent>();
   readonly #queue = new KeyedQueue();
-  /** The HTLCs that wait for other parts, or for a hold invoice. */
+  /** HTLCs that are waiting for the rest of their set, or for a hold invoice to be resolved. */
   readonly #held = new Set<IncomingPayment>();
 
   /**
-   * Until the server has started, notifications about invoices are held back: a change is stored at once, but the call
-   * that made it is answered only then.
+   * Notifications are held back until `serverStarted` resolves. Before that, a change is stored at
+   * once, but the call that made it does not return.
    */
   constructor(
     store: InvoiceStore,
@@ -54,7 +54,7 @@ export class InvoiceRegistry {
     this.#serverStarted = serverStarted;
   }
 
-  /** Rejects with LndError when one with this hash exists. */
+  /** Adds an invoice. Rejects with an `LndError` if its hash already exists. */
   async add(invoice: NewInvoice): Promise<InvoiceRecord> {
     const added = await this.#queue.run(invoice.paymentAddr || invoice.hash, () =>
       this.#store.add(invoice),
@@ -63,35 +63,41 @@ export class InvoiceRegistry {
     return added;
   }
 
-  /** Whether there was never an invoice. */
+  /** Returns whether no invoice has ever been added. */
   isEmpty(): Promise<boolean> {
     return this.#store.isEmpty();
   }
 
   async find(hash: string): Promise<InvoiceRecord | undefined> {
-    return this.#now(await this.#store.find(hash));
+    return this.#withExpiry(await this.#store.find(hash));
   }
 
   async findByAddress(paymentAddr: string): Promise<InvoiceRecord | undefined> {
-    return this.#now(await this.#store.findByAddress(paymentAddr));
+    return this.#withExpiry(await this.#store.findByAddress(paymentAddr));
   }
 
   async findBySetId(setId: string): Promise<InvoiceRecord | undefined> {
-    return this.#now(await this.#store.findBySetId(setId));
+    return this.#withExpiry(await this.#store.findBySetId(setId));
   }
 
-  /** The invoice that an HTLC is meant for. Each part of an AMP payment has a hash of its own. */
+  /**
+   * Finds the invoice that an HTLC pays. AMP HTLCs are matched by payment address, because each has
+   * its own hash.
+   */
   findFor({ amp, hash, paymentAddr }: IncomingPayment): Promise<InvoiceRecord | undefined> {
     return amp && paymentAddr !== "" ? this.findByAddress(paymentAddr) : this.find(hash);
   }
 
-  async *list(from: ListFrom): AsyncIterable<InvoiceRecord> {
+  async *list(from: ListCursor): AsyncIterable<InvoiceRecord> {
     for await (const invoice of this.#store.list(from)) {
       yield atTime(invoice, this.#clock.unixNow());
     }
   }
 
-  /** Cancels an invoice that is not settled; has no effect on a canceled one. Rejects with LndError. */
+  /**
+   * Cancels an invoice; does nothing if it is already canceled. Rejects with an `LndError` if it is
+   * settled or missing.
+   */
   async cancel(hash: string): Promise<void> {
     const found = await this.#update(hash, (invoice) => {
       if (invoice.state === "SETTLED") throw new LndError("invoiceSettled");
@@ -100,7 +106,10 @@ export class InvoiceRegistry {
     if (found === undefined) throw new LndError("invoiceNotFound");
   }
 
-  /** Settles a hold invoice that has been paid; has no effect on a settled one. Rejects with LndError. */
+  /**
+   * Settles an accepted hold invoice; does nothing if it is already settled. Otherwise rejects with
+   * an `LndError`.
+   */
   async settle(hash: string, preimage: string): Promise<void> {
     const found = await this.#update(hash, (stored) => {
       const invoice = atTime(stored, this.#clock.unixNow());
@@ -114,47 +123,49 @@ export class InvoiceRegistry {
   }
 
   /**
-   * Accepts an HTLC, or continues with one accepted before. It waits for the other parts of its payment, and for
-   * a hold invoice to be settled or canceled. When the signal aborts first, the result does not matter.
+   * Accepts an HTLC, or resumes one that was accepted earlier. Waits for the rest of its set, and
+   * for a hold invoice to be settled or canceled. The result is meaningless if the signal aborts
+   * first.
    */
   async receive(payment: IncomingPayment, signal: AbortSignal): Promise<PaymentOutcome> {
-    const notices = this.#notices.subscribe(signal);
+    const events = this.#events.subscribe(signal);
     let timer: Timer | undefined;
     let expiring: Promise<unknown> | undefined;
     this.#held.add(payment);
     try {
-      const { changed: taken, refusal = "UNKNOWN_INVOICE" } = await this.#apply(
+      const { changed: accepted, refusal = "UNKNOWN_INVOICE" } = await this.#apply(
         payment,
         (invoice, nowMs) => (findHtlc(invoice, payment) ? {} : addHtlc(invoice, payment, nowMs)),
       );
-      const htlc = taken && findHtlc(taken, payment);
-      if (taken === undefined || htlc === undefined) return { outcome: "refused", detail: refusal };
-      if (htlc.state !== "ACCEPTED") return outcomeOf(taken, htlc);
-      if (taken.state === "OPEN") {
-        const untilMs = Math.min(htlc.acceptUnix * 1000 + setTimeoutMs, endsAtUnixMs(taken));
+      const htlc = accepted && findHtlc(accepted, payment);
+      if (accepted === undefined || htlc === undefined)
+        return { outcome: "refused", detail: refusal };
+      if (htlc.state !== "ACCEPTED") return toOutcome(accepted, htlc);
+      if (accepted.state === "OPEN") {
+        const untilMs = Math.min(htlc.acceptUnix * 1000 + htlcHoldMs, expiresAtUnixMs(accepted));
         const expire = () => {
           expiring = this.#apply(payment, (invoice, nowMs) => expirePart(invoice, payment, nowMs));
-          expiring.catch(notices.stop);
+          expiring.catch(events.stop);
         };
-        const leftMs = untilMs - this.#clock.unixNow();
-        if (leftMs > 0) timer = this.#clock.setTimer(leftMs, expire);
+        const remainingMs = untilMs - this.#clock.unixNow();
+        if (remainingMs > 0) timer = this.#clock.setTimer(remainingMs, expire);
         else expire();
       }
-      for await (const { invoice } of notices) {
-        const now = invoice.hash === taken.hash ? findHtlc(invoice, payment) : undefined;
-        if (now !== undefined && now.state !== "ACCEPTED") return outcomeOf(invoice, now);
+      for await (const { invoice } of events) {
+        const now = invoice.hash === accepted.hash ? findHtlc(invoice, payment) : undefined;
+        if (now !== undefined && now.state !== "ACCEPTED") return toOutcome(invoice, now);
       }
-      // A time-out that could not be stored rejects, so that the HTLC stays in flight.
+      // If the timeout could not be stored, this rejects, and the HTLC stays in flight.
       await expiring;
       return { outcome: "refused" };
     } finally {
       timer?.cancel();
       this.#held.delete(payment);
-      notices.stop();
+      events.stop();
     }
   }
 
-  /** Refuses a new HTLC and the earlier ones of its set, for an HtlcModifier. */
+  /** Rejects a new HTLC and cancels the rest of its set, on behalf of an HtlcModifier. */
   async refuseSet(payment: IncomingPayment): Promise<PaymentOutcome> {
     const { refusal = "UNKNOWN_INVOICE" } = await this.#apply(payment, (invoice, nowMs) =>
       refuseSet(invoice, payment, "EXTERNAL_VALIDATION_FAILED", nowMs),
@@ -162,7 +173,7 @@ export class InvoiceRegistry {
     return { outcome: "refused", detail: refusal };
   }
 
-  /** Cancels a pending HTLC. A hold invoice that has accepted it is canceled as a whole. */
+  /** Cancels a pending HTLC. If a hold invoice has accepted it, the whole invoice is canceled. */
   async cancelHtlc(payment: IncomingPayment): Promise<void> {
     await this.#apply(payment, (invoice, nowMs) => {
       const htlc = findHtlc(invoice, payment);
@@ -172,23 +183,29 @@ export class InvoiceRegistry {
     });
   }
 
-  /** Cancels the waiting HTLCs that expire by a height. Mirrors: lnd invoices.InvoiceExpiryWatcher. */
+  /**
+   * Cancels held HTLCs that expire at or before a height. Mirrors: lnd
+   * invoices.InvoiceExpiryWatcher.
+   */
   async cancelHeld(byHeight: number): Promise<void> {
     for (const payment of [...this.#held]) {
       if (payment.htlc.expiryHeight <= byHeight) await this.cancelHtlc(payment);
     }
   }
 
-  /** Applies an effect to the invoice of an HTLC. In the result, `changed` is the invoice as it is stored now. */
+  /**
+   * Applies a change to an HTLC's invoice. In the result, `changed` is the invoice as it is now
+   * stored.
+   */
   async #apply(
     payment: IncomingPayment,
-    effectOn: (invoice: InvoiceRecord, nowMs: number) => HtlcEffect,
+    computeEffect: (invoice: InvoiceRecord, nowMs: number) => HtlcEffect,
   ): Promise<HtlcEffect> {
     const { hash } = (payment.amp && (await this.findFor(payment))) ?? payment;
     let effect: HtlcEffect = {};
     const changed = await this.#update(hash, (stored) => {
       const nowMs = this.#clock.unixNow();
-      effect = effectOn(atTime(stored, nowMs), nowMs);
+      effect = computeEffect(atTime(stored, nowMs), nowMs);
       return effect.changed;
     });
     return { ...effect, changed };
@@ -206,24 +223,25 @@ export class InvoiceRegistry {
     if (invoice === undefined) return undefined;
     const setId = Object.keys(invoice.settledSets ?? {}).find((id) => !before?.settledSets?.[id]);
     const kind = setId !== undefined || invoice.state !== before?.state ? "state" : "htlcs";
-    // Unchanged too: another node with the same database may have resolved an HTLC that waits here.
+    // Publish even if nothing changed: another node on the same database may have resolved an HTLC
+    // that is waiting here.
     await this.#publish({ kind, invoice, setId });
     return invoice;
   }
 
   /**
-   * Every change of one invoice, beginning with its current state, until it is settled or canceled. Waits for a missing
-   * invoice. Mirrors: lnd invoicesrpc SubscribeSingleInvoice.
+   * Yields an invoice's current state and every change, until it is settled or canceled. If it does
+   * not exist yet, waits for it. Mirrors: lnd invoicesrpc SubscribeSingleInvoice.
    */
   async *follow(hash: string, signal: AbortSignal): AsyncIterable<InvoiceRecord> {
-    const change = this.#notices.subscribe(signal);
+    const change = this.#events.subscribe(signal);
     let expiry: Timer | undefined;
     try {
       let last = await this.find(hash);
       if (last !== undefined) {
         yield last;
         if (!isPending(last)) return;
-        expiry = this.#expireInTime(last);
+        expiry = this.#scheduleExpiry(last);
       }
       for await (const { invoice, setId } of change) {
         if (invoice.hash !== hash || (invoice.state === last?.state && setId === undefined))
@@ -231,7 +249,7 @@ export class InvoiceRegistry {
         last = invoice;
         yield invoice;
         if (!isPending(invoice)) return;
-        expiry ??= this.#expireInTime(invoice);
+        expiry ??= this.#scheduleExpiry(invoice);
       }
     } finally {
       expiry?.cancel();
@@ -239,21 +257,24 @@ export class InvoiceRegistry {
     }
   }
 
-  /** Publishes that an invoice has expired. Mirrors: lnd invoices.InvoiceExpiryWatcher. */
-  #expireInTime(invoice: InvoiceRecord): Timer {
-    const delayMs = endsAtUnixMs(invoice) - this.#clock.unixNow();
+  /**
+   * Schedules a notification for when an invoice expires. Mirrors: lnd
+   * invoices.InvoiceExpiryWatcher.
+   */
+  #scheduleExpiry(invoice: InvoiceRecord): Timer {
+    const delayMs = expiresAtUnixMs(invoice) - this.#clock.unixNow();
     return this.#clock.setTimer(delayMs, async () => {
       const now = await this.find(invoice.hash).catch(() => undefined);
-      if (now?.state === "CANCELED") this.#notices.publish({ kind: "state", invoice: now });
+      if (now?.state === "CANCELED") this.#events.publish({ kind: "state", invoice: now });
     });
   }
 
   /**
-   * Invoices as they are added and settled. An index other than 0 first returns everything after it: added ones, then
-   * settled ones.
+   * Yields invoices as they are added and settled. A non-zero index first replays everything after
+   * it: additions, then settlements.
    */
   async *followAll(after: Indexes, signal: AbortSignal): AsyncIterable<InvoiceUpdate> {
-    const change = this.#notices.subscribe(signal);
+    const change = this.#events.subscribe(signal);
     let { addIndex, settleIndex } = after;
     try {
       if (addIndex > 0) {
@@ -264,22 +285,22 @@ export class InvoiceRegistry {
       }
       if (settleIndex > 0) {
         for await (const update of this.#store.listSettled(settleIndex)) {
-          settleIndex = settleIndexOf(update);
+          settleIndex = getSettleIndex(update);
           yield update;
         }
       }
-      yield* onlyNew(change, { addIndex, settleIndex });
+      yield* skipReplayed(change, { addIndex, settleIndex });
     } finally {
       change.stop();
     }
   }
 
-  async #publish(notice: InvoiceNotice): Promise<void> {
+  async #publish(notice: InvoiceEvent): Promise<void> {
     await this.#serverStarted;
-    this.#notices.publish(notice);
+    this.#events.publish(notice);
   }
 
-  #now(invoice: InvoiceRecord | undefined): InvoiceRecord | undefined {
+  #withExpiry(invoice: InvoiceRecord | undefined): InvoiceRecord | undefined {
     return invoice && atTime(invoice, this.#clock.unixNow());
   }
 }
@@ -289,19 +310,19 @@ interface Indexes {
   readonly settleIndex: number;
 }
 
-/** The invoices that were added or settled after these indexes. */
-async function* onlyNew(
-  notices: AsyncIterable<InvoiceNotice>,
+/** Skips notifications that were already replayed. */
+async function* skipReplayed(
+  events: AsyncIterable<InvoiceEvent>,
   { addIndex, settleIndex }: Indexes,
 ): AsyncIterable<InvoiceUpdate> {
-  for await (const notice of notices) {
+  for await (const notice of events) {
     const isNewlyAdded = notice.kind === "added" && notice.invoice.addIndex > addIndex;
-    const isNewlySettled = notice.kind === "state" && settleIndexOf(notice) > settleIndex;
+    const isNewlySettled = notice.kind === "state" && getSettleIndex(notice) > settleIndex;
     if (isNewlyAdded || isNewlySettled) yield notice;
   }
 }
 
-/** Cancels a part whose set is still incomplete. */
+/** Cancels an HTLC whose set is still incomplete. */
 function expirePart(invoice: InvoiceRecord, payment: IncomingPayment, nowMs: number): HtlcEffect {
   const htlc = findHtlc(invoice, payment);
   if (htlc?.state !== "ACCEPTED" || invoice.state === "ACCEPTED") return {};
@@ -309,8 +330,8 @@ function expirePart(invoice: InvoiceRecord, payment: IncomingPayment, nowMs: num
   return { changed: cancelHtlcs(invoice, [htlc], "MPP_INVOICE_TIMEOUT", nowMs) };
 }
 
-/** The reply to the payer of a resolved HTLC. */
-function outcomeOf(invoice: InvoiceRecord, htlc: InvoiceHtlc): PaymentOutcome {
+/** Converts a resolved HTLC to the reply for its payer. */
+function toOutcome(invoice: InvoiceRecord, htlc: InvoiceHtlc): PaymentOutcome {
   if (htlc.state === "SETTLED")
     return { outcome: "settled", preimage: (htlc.amp ?? invoice).preimage };
   return { outcome: "refused", detail: htlc.refusal ?? "INVOICE_CANCELED" };

@@ -1,12 +1,12 @@
 import {
   type BucketPath,
   type BucketTx,
-  hexName,
+  hexKey,
   type KeyValueStore,
   LndError,
-  numberName,
-  readInTurns,
+  numberKey,
   readRecord,
+  readRecordsAsync,
   updateBuckets,
   viewBuckets,
   writeRecord,
@@ -21,44 +21,47 @@ const bySettleIndex: BucketPath = ["channeldb", "invoices", "invoice-settle-inde
 const bySetId: BucketPath = ["channeldb", "set-id-index"];
 const counters: BucketPath = ["channeldb", "invoices", "counters"];
 
-/** How many invoices are read at once. */
+/** How many invoices are read per page. */
 const pageSize = 1000;
-/** Sorts before the names of the nested buckets, which would otherwise take places in a page. */
-const lastNumber = 2 ** 30;
+/**
+ * The upper bound of scans. It sorts before the names of nested buckets, which would otherwise use
+ * up page slots.
+ */
+const maxInvoiceNumber = 2 ** 30;
 
 /** The start and direction of a list. */
-export interface ListFrom {
-  /** The index after which it begins; 0 with `isReversed`: at the end. */
+export interface ListCursor {
+  /** The index after which the list starts. With `isReversed`, 0 starts at the end. */
   readonly offset: number;
   readonly isReversed: boolean;
 }
 
-/** The invoices in the node's database: each change is one transaction. */
+/** The invoices in the node's database. Each change is one transaction. */
 export interface InvoiceStore {
-  /** Rejects with LndError when an invoice with this hash or payment address exists. */
+  /** Adds an invoice. Rejects with an `LndError` if its hash or payment address already exists. */
   add(invoice: NewInvoice): Promise<InvoiceRecord>;
-  /** Whether there was never an invoice. */
+  /** Returns whether no invoice has ever been added. */
   isEmpty(): Promise<boolean>;
   find(hash: string): Promise<InvoiceRecord | undefined>;
   findByAddress(paymentAddr: string): Promise<InvoiceRecord | undefined>;
   findBySetId(setId: string): Promise<InvoiceRecord | undefined>;
   /**
-   * Replaces an invoice by the result of `change`; undefined leaves it unchanged. A change to SETTLED assigns the
-   * settle index.
+   * Replaces an invoice with the result of `change`, unless that is undefined. Assigns the settle
+   * index when the invoice becomes SETTLED.
    */
   update(hash: string, change: Change): Promise<InvoiceRecord | undefined>;
-  /** By add index, page by page. */
-  list(from: ListFrom): AsyncIterable<InvoiceRecord>;
-  /** The settled ones, in the order in which they were settled. */
+  /** Iterates over invoices by add index. */
+  list(from: ListCursor): AsyncIterable<InvoiceRecord>;
+  /** Iterates over settled invoices in order of settlement. */
   listSettled(afterSettleIndex: number): AsyncIterable<InvoiceUpdate>;
 }
 
-/** Computes the new state of an invoice; it may run more than once. */
+/** Computes an invoice's new state. It may be called more than once. */
 export type Change = (invoice: InvoiceRecord) => InvoiceRecord | undefined;
 
-/** The invoices in a database. */
+/** Creates the invoice store on top of a database. */
 export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
-  const numberAt = (path: BucketPath, name: string) =>
+  const findByIndex = (path: BucketPath, name: string) =>
     viewBuckets(store, async (view) => {
       const number = await view.get(path, name);
       if (number === undefined) return undefined;
@@ -68,9 +71,9 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
     add: (invoice) => updateBuckets(store, (tx) => addInvoice(tx, invoice)),
     isEmpty: () =>
       viewBuckets(store, async (view) => (await view.get(counters, "add")) === undefined),
-    find: (hash) => numberAt(byHash, hexName(hash)),
-    findByAddress: (paymentAddr) => numberAt(byAddress, hexName(paymentAddr)),
-    findBySetId: (setId) => numberAt(bySetId, hexName(setId)),
+    find: (hash) => findByIndex(byHash, hexKey(hash)),
+    findByAddress: (paymentAddr) => findByIndex(byAddress, hexKey(paymentAddr)),
+    findBySetId: (setId) => findByIndex(bySetId, hexKey(setId)),
     update: (hash, change) => updateBuckets(store, (tx) => updateInvoice(tx, hash, change)),
     list: (from) => listInvoices(store, from),
     listSettled: (after) => listSettled(store, after),
@@ -78,19 +81,19 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
 }
 
 async function addInvoice(tx: BucketTx, invoice: NewInvoice): Promise<InvoiceRecord> {
-  if ((await tx.get(byHash, hexName(invoice.hash))) !== undefined) {
+  if ((await tx.get(byHash, hexKey(invoice.hash))) !== undefined) {
     throw new LndError("duplicateInvoice");
   }
   const hasAddress = invoice.paymentAddr !== "";
-  if (hasAddress && (await tx.get(byAddress, hexName(invoice.paymentAddr))) !== undefined) {
+  if (hasAddress && (await tx.get(byAddress, hexKey(invoice.paymentAddr))) !== undefined) {
     throw new LndError("duplicatePaymentAddr");
   }
-  const record: InvoiceRecord = { ...invoice, addIndex: await nextOf(tx, "add") };
-  const number = numberName(record.addIndex, 4);
+  const record: InvoiceRecord = { ...invoice, addIndex: await nextIndex(tx, "add") };
+  const number = numberKey(record.addIndex, 4);
   await tx.put(invoices, number, writeRecord(record));
-  await tx.put(byHash, hexName(record.hash), Buffer.from(number, "latin1"));
+  await tx.put(byHash, hexKey(record.hash), Buffer.from(number, "latin1"));
   if (hasAddress) {
-    await tx.put(byAddress, hexName(record.paymentAddr), Buffer.from(number, "latin1"));
+    await tx.put(byAddress, hexKey(record.paymentAddr), Buffer.from(number, "latin1"));
   }
   return record;
 }
@@ -100,7 +103,7 @@ async function updateInvoice(
   hash: string,
   change: Change,
 ): Promise<InvoiceRecord | undefined> {
-  const number = (await tx.get(byHash, hexName(hash)))?.toString("latin1");
+  const number = (await tx.get(byHash, hexKey(hash)))?.toString("latin1");
   if (number === undefined) return undefined;
   const before = readRecord<InvoiceRecord>(await tx.get(invoices, number));
   if (before === undefined) return undefined;
@@ -109,8 +112,8 @@ async function updateInvoice(
   const link = (path: BucketPath, name: string) =>
     tx.put(path, name, Buffer.from(number, "latin1"));
   const takeSettleIndex = async () => {
-    const index = await nextOf(tx, "settle");
-    await link(bySettleIndex, numberName(index));
+    const index = await nextIndex(tx, "settle");
+    await link(bySettleIndex, numberKey(index));
     return index;
   };
   const isSettling = changed.state === "SETTLED" && before.state !== "SETTLED";
@@ -118,7 +121,7 @@ async function updateInvoice(
   const added = changed.htlcs[before.htlcs.length];
   if (added?.amp !== undefined) {
     const { setId } = added.amp;
-    await link(bySetId, hexName(setId));
+    await link(bySetId, hexKey(setId));
     if (added.state === "SETTLED") {
       after = { ...after, settledSets: { ...after.settledSets, [setId]: await takeSettleIndex() } };
     }
@@ -127,26 +130,26 @@ async function updateInvoice(
   return after;
 }
 
-/** The next number of a series that starts at 1. */
-async function nextOf(tx: BucketTx, series: "add" | "settle"): Promise<number> {
+/** Increments a counter and returns its new value, starting at 1. */
+async function nextIndex(tx: BucketTx, series: "add" | "settle"): Promise<number> {
   const last = await tx.get(counters, series);
   const next = (last === undefined ? 0 : last.readUInt32BE()) + 1;
-  await tx.put(counters, series, Buffer.from(numberName(next, 4), "latin1"));
+  await tx.put(counters, series, Buffer.from(numberKey(next, 4), "latin1"));
   return next;
 }
 
 async function* listInvoices(
   store: KeyValueStore,
-  { offset, isReversed }: ListFrom,
+  { offset, isReversed }: ListCursor,
 ): AsyncIterable<InvoiceRecord> {
-  const start = Math.min(offset, lastNumber - 1);
+  const start = Math.min(offset, maxInvoiceNumber - 1);
   let from = isReversed ? 0 : start + 1;
-  let to = isReversed && offset > 0 ? start : lastNumber;
+  let to = isReversed && offset > 0 ? start : maxInvoiceNumber;
   for (;;) {
-    const range = { from: numberName(from, 4), to: numberName(to, 4), limit: pageSize, isReversed };
+    const range = { from: numberKey(from, 4), to: numberKey(to, 4), limit: pageSize, isReversed };
     const page = await viewBuckets(store, (view) => view.scan(invoices, range));
     let last: number | undefined;
-    for await (const record of readInTurns<InvoiceRecord>(page.map(({ value }) => value))) {
+    for await (const record of readRecordsAsync<InvoiceRecord>(page.map(({ value }) => value))) {
       last = record.addIndex;
       yield record;
     }
@@ -158,14 +161,14 @@ async function* listInvoices(
 
 async function* listSettled(store: KeyValueStore, after: number): AsyncIterable<InvoiceUpdate> {
   for (let from = after + 1; ; ) {
-    const range = { from: numberName(from), to: numberName(lastNumber), limit: pageSize };
+    const range = { from: numberKey(from), to: numberKey(maxInvoiceNumber), limit: pageSize };
     const page = await viewBuckets(store, async (view) => {
       const found = await view.scan(bySettleIndex, range);
       return Promise.all(found.map(({ value }) => view.get(invoices, value.toString("latin1"))));
     });
     const first = from;
-    for await (const invoice of readInTurns<InvoiceRecord>(page)) {
-      // An AMP invoice comes once for each of its sets, which are stored in the order of settling.
+    for await (const invoice of readRecordsAsync<InvoiceRecord>(page)) {
+      // An AMP invoice appears once per set, and its sets are stored in order of settlement.
       const set = Object.entries(invoice.settledSets ?? {}).find(([, index]) => index >= from);
       from = (set?.[1] ?? invoice.settleIndex) + 1;
       yield { invoice, setId: set?.[0] };

@@ -8,24 +8,27 @@ export const invoiceLimits = {
   amountMsat: 10_000_000_000_000_000n,
   expirySeconds: 31_536_000,
   cltvDelta: 65_535,
-  leastCltvDelta: 24,
+  minCltvDelta: 24,
   routeHints: 20,
 } as const;
 
 const defaultExpirySeconds = { normal: 86_400, amp: 2_592_000 } as const;
-/** `--bitcoin.timelockdelta` */
+/** The default of `--bitcoin.timelockdelta`. */
 export const defaultCltvDelta = 80;
 const satPerBtc = 100_000_000n;
 
-/** An amount in thousandths of a satoshi, given in either unit. Throws LndError. */
-export function amountOf(sat: string, msat: string): bigint {
+/**
+ * Returns an amount in millisatoshis, given in either unit. Throws an `LndError` if both are set,
+ * or one is negative.
+ */
+export function readAmountMsat(sat: string, msat: string): bigint {
   const [inSat, inMsat] = [BigInt(sat), BigInt(msat)];
   if (inSat !== 0n && inMsat !== 0n) throw new LndError("satAndMsat");
   if (inSat < 0n || inMsat < 0n) throw new LndError("negativeAmount");
   return inSat === 0n ? inMsat : BigInt.asUintN(64, inSat * 1000n);
 }
 
-/** Throws LndError for an amount outside the limits. */
+/** Throws an `LndError` for an amount that is out of range. */
 export function checkInvoiceAmount(msat: bigint): void {
   const signed = BigInt.asIntN(64, msat);
   if (signed < 0n) throw new LndError("negativeInvoiceValue", signed);
@@ -43,31 +46,28 @@ function btc(msat: bigint): string {
   return `${sat / satPerBtc}${fraction === "" ? "" : `.${fraction}`} BTC`;
 }
 
-/** How long an invoice is valid. Throws LndError. */
-export function expiryOf(requested: string, isAmp: boolean): number {
+/**
+ * Returns an invoice's expiry in seconds, or the default. Throws an `LndError` if it is too long.
+ */
+export function readExpiry(requested: string, isAmp: boolean): number {
   const seconds = Number(requested);
   if (seconds <= 0) return isAmp ? defaultExpirySeconds.amp : defaultExpirySeconds.normal;
   if (seconds > invoiceLimits.expirySeconds) {
-    const most = floatOf(invoiceLimits.expirySeconds);
-    throw new LndError("expiryTooLong", floatOf(seconds), most);
+    const max = formatGoFloat(invoiceLimits.expirySeconds);
+    throw new LndError("expiryTooLong", formatGoFloat(seconds), max);
   }
   return seconds;
 }
 
-/** Formats a float64 like Go: with an exponent from 21 digits on, and from 7 with a fraction. */
-function floatOf(seconds: number): string {
-  return formatGoFloat(seconds);
-}
-
-/** The CLTV delta of the last hop. Throws LndError. */
-export function cltvDeltaOf(requested: string): number {
+/** Returns the final CLTV delta, or the default. Throws an `LndError` if it is out of range. */
+export function readCltvDelta(requested: string): number {
   const delta = BigInt(requested);
   if (delta > BigInt(invoiceLimits.cltvDelta)) {
     throw new LndError("cltvDeltaTooLarge", requested, invoiceLimits.cltvDelta);
   }
   if (delta === 0n) return defaultCltvDelta;
-  if (delta < BigInt(invoiceLimits.leastCltvDelta)) {
-    throw new LndError("cltvDeltaTooSmall", requested, invoiceLimits.leastCltvDelta);
+  if (delta < BigInt(invoiceLimits.minCltvDelta)) {
+    throw new LndError("cltvDeltaTooSmall", requested, invoiceLimits.minCltvDelta);
   }
   return Number(delta);
 }

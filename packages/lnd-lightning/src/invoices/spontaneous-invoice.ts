@@ -4,13 +4,16 @@ import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import { isValidKeysend, rejectDelta } from "./htlc-sets.ts";
 import type { NewInvoice } from "./invoice-record.ts";
 
-/** `--accept-keysend` and `--accept-amp` */
+/** The values of `--accept-keysend` and `--accept-amp`. */
 export interface SpontaneousSettings {
   readonly acceptsKeysend: boolean;
   readonly acceptsAmp: boolean;
 }
 
-/** The invoice that a keysend or AMP payment creates for itself, or why it is invalid; undefined for other payments. */
+/**
+ * Returns the invoice to create for a keysend or AMP payment, or the reason to reject it. Returns
+ * undefined for any other payment.
+ */
 export function spontaneousInvoice(
   payment: IncomingPayment,
   { acceptsKeysend, acceptsAmp }: SpontaneousSettings,

@@ -1,6 +1,6 @@
 import { LndError } from "@leaderlab/lnd-node";
 
-/** The digits of z-base-32, by their value. */
+/** The z-base-32 alphabet, indexed by value. */
 const digits = "ybndrfg8ejkmcpqxot1uwisza345h769";
 
 /** Encodes bytes in z-base-32. Mirrors: github.com/tv42/zbase32. */
@@ -16,13 +16,13 @@ export function encodeZbase32(bytes: Uint8Array): string {
   return bits === 0 ? text : text + digits[(value << (5 - bits)) & 31];
 }
 
-/** Decodes z-base-32; left-over bits are dropped. Throws LndError. */
+/** Decodes z-base-32, dropping leftover bits. Throws an `LndError` for an invalid character. */
 export function decodeZbase32(text: string): Buffer {
   const bytes: number[] = [];
   let [value, bits] = [0, 0];
-  for (const [at, byte] of [...Buffer.from(text).toString("latin1")].entries()) {
+  for (const [index, byte] of [...Buffer.from(text).toString("latin1")].entries()) {
     const digit = digits.indexOf(byte);
-    if (digit < 0) throw new LndError("invalidZbase32", at);
+    if (digit < 0) throw new LndError("invalidZbase32", index);
     value = ((value << 5) | digit) & 0xfff;
     bits += 5;
     if (bits < 8) continue;

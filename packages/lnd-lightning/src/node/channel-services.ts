@@ -1,8 +1,8 @@
 import type { Clock } from "@leaderlab/clock";
 import type { ChannelSettings, ResolvedLndConfig } from "@leaderlab/lnd-node";
 import { type ChannelBackup, createChannelBackup } from "../backup/channel-backup.ts";
-import { type Announcement, firstAnnouncement } from "../channels/announcement.ts";
-import { Coins, type CoinsParts } from "../onchain/coins.ts";
+import { type Announcement, initialAnnouncement } from "../channels/announcement.ts";
+import { Coins, type CoinsDeps } from "../onchain/coins.ts";
 import { Sweeper } from "../onchain/sweeper.ts";
 import { ChannelAcceptors } from "../opening/channel-acceptors.ts";
 import { PsbtFundings } from "../opening/psbt-fundings.ts";
@@ -14,31 +14,31 @@ export interface ChannelServices {
   readonly coins: Coins;
   readonly backup: ChannelBackup;
   readonly acceptors: ChannelAcceptors;
-  /** This and the next: undefined without a chain. */
+  /** Undefined if the node has no ledger, as is `sweeper`. */
   readonly psbtFundings: PsbtFundings | undefined;
   readonly sweeper: Sweeper | undefined;
 }
 
-/** What creating them needs. */
-export interface ChannelServicesParts extends CoinsParts {
+/** The dependencies of `createChannelServices`. */
+export interface ChannelServicesDeps extends CoinsDeps {
   readonly config: Pick<
     ResolvedLndConfig,
     "alias" | "color" | "externalAddresses" | "channelSettings"
   >;
   readonly clock: Clock;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
 }
 
-/** Creates them, before the node joins its ledger. */
-export function createChannelServices(parts: ChannelServicesParts): ChannelServices {
-  const { config, ledger, identity, keys, clock, random, signal } = parts;
+/** Creates the channel and coin services. Call it before the node joins its ledger. */
+export function createChannelServices(deps: ChannelServicesDeps): ChannelServices {
+  const { config, ledger, identity, keys, clock, random, signal } = deps;
   const { channelSettings } = config;
-  const coins = new Coins(parts);
+  const coins = new Coins(deps);
   return {
     channelSettings,
     coins,
-    announcement: firstAnnouncement(identity, config, ledger?.nodeOf(identity)),
+    announcement: initialAnnouncement(identity, config, ledger?.nodeOf(identity)),
     backup: createChannelBackup(keys, random, ledger),
     acceptors: new ChannelAcceptors(clock, channelSettings.acceptorTimeoutMs),
     psbtFundings: ledger && new PsbtFundings({ ledger, coins, clock, signal }),

@@ -3,63 +3,61 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import type { ChainTip } from "../chain/chain-tip.ts";
 import { describeAddresses } from "../channels/announcement.ts";
 
-/** The data behind GetInfo. */
-export interface NodeFacts {
+/** The values that GetInfo reports. */
+export interface NodeInfo {
   /** The compressed public key, 66 hex digits. */
   readonly identityPubkey: string;
-  /** `--alias`; empty: the start of the public key. */
+  /** `--alias`. If it is empty, GetInfo reports the start of the public key. */
   readonly alias: string;
   /** `--color` */
   readonly color: string;
   /** `--externalip` */
   readonly addresses?: readonly string[];
-  /** The feature bits of its announcement. */
+  /** The feature bits that the node announces. */
   readonly features: readonly number[];
   /** `--requireinterceptor` */
   readonly requiresInterceptor: boolean;
   readonly network: string;
   readonly tip: ChainTip;
   readonly isSyncedToChain: boolean;
-  /** Unix seconds. */
+  /** When the process started, in Unix seconds. */
   readonly startedAt: number;
-  /** Whether the server behind the RPC server is running: SERVER_ACTIVE. */
+  /** Whether the node is in SERVER_ACTIVE. */
   readonly isServing: boolean;
 }
 
-/** GetInfo's response, like that of an lnd that is not synced to a chain. */
-export function describeNode(facts: NodeFacts): lnd.GetInfoResponseInput {
+/** Builds the parts of the GetInfo response that do not depend on a ledger. */
+export function describeNode(info: NodeInfo): lnd.GetInfoResponseInput {
   return {
-    identity_pubkey: facts.identityPubkey,
-    alias: aliasOf(facts),
-    color: facts.color.toLowerCase(),
-    uris: (facts.addresses ?? []).map((address) => `${facts.identityPubkey}@${address}`),
-    block_height: facts.tip.height,
-    block_hash: facts.tip.hash,
-    best_header_timestamp: facts.tip.timestamp,
-    synced_to_chain: facts.isSyncedToChain,
-    testnet: facts.network === "testnet",
-    chains: [{ chain: "bitcoin", network: facts.network }],
-    features: describeFeatures([...facts.features, ...ampInvoiceFeatures]),
-    require_htlc_interceptor: facts.requiresInterceptor,
-    wallet_synced: facts.tip.isWalletSynced,
-    graph_cache_status: facts.isServing
-      ? "GRAPH_CACHE_STATUS_LOADED"
-      : "GRAPH_CACHE_STATUS_LOADING",
+    identity_pubkey: info.identityPubkey,
+    alias: displayAlias(info),
+    color: info.color.toLowerCase(),
+    uris: (info.addresses ?? []).map((address) => `${info.identityPubkey}@${address}`),
+    block_height: info.tip.height,
+    block_hash: info.tip.hash,
+    best_header_timestamp: info.tip.timestamp,
+    synced_to_chain: info.isSyncedToChain,
+    testnet: info.network === "testnet",
+    chains: [{ chain: "bitcoin", network: info.network }],
+    features: describeFeatures([...info.features, ...ampInvoiceFeatures]),
+    require_htlc_interceptor: info.requiresInterceptor,
+    wallet_synced: info.tip.isWalletSynced,
+    graph_cache_status: info.isServing ? "GRAPH_CACHE_STATUS_LOADED" : "GRAPH_CACHE_STATUS_LOADING",
   };
 }
 
-/** The node's entry in its own graph. */
-export function describeGraphNode(facts: NodeFacts): lnd.LightningNodeInput {
+/** Builds the node's entry in its own graph. */
+export function describeGraphNode(info: NodeInfo): lnd.LightningNodeInput {
   return {
-    last_update: facts.startedAt,
-    addresses: describeAddresses(facts.addresses),
-    pub_key: facts.identityPubkey,
-    alias: aliasOf(facts),
-    color: facts.color.toLowerCase(),
-    features: describeFeatures(facts.features),
+    last_update: info.startedAt,
+    addresses: describeAddresses(info.addresses),
+    pub_key: info.identityPubkey,
+    alias: displayAlias(info),
+    color: info.color.toLowerCase(),
+    features: describeFeatures(info.features),
   };
 }
 
-function aliasOf({ alias, identityPubkey }: NodeFacts): string {
+function displayAlias({ alias, identityPubkey }: NodeInfo): string {
   return alias === "" ? identityPubkey.slice(0, 20) : alias;
 }

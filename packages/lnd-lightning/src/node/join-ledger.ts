@@ -11,19 +11,23 @@ import type { KeyValueStore } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../chain/channel-point.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
-import { scriptOfAddress } from "../chain/script.ts";
-import { ChannelKeeper } from "../channels/channel-keeper.ts";
+import { addressToScript } from "../chain/script.ts";
+import { ChannelPersister } from "../channels/channel-persister.ts";
 import { createChannelStore } from "../channels/channel-store.ts";
-import { describeChannel, describeClosed, pointBytes } from "../channels/describe-channel.ts";
-import { describeGraphChange, isKnown } from "../channels/describe-graph.ts";
+import {
+  describeChannel,
+  describeClosed,
+  toChannelPointMessage,
+} from "../channels/describe-channel.ts";
+import { describeGraphChange, isInGraph } from "../channels/describe-graph.ts";
 import type { AddressBook } from "../onchain/addresses.ts";
 import { describeTransaction, isOwn } from "../onchain/describe-transaction.ts";
 import { acceptChannel } from "../opening/accept-channel.ts";
 import type { NodeStreams } from "../streams/node-streams.ts";
 import type { ChannelServices } from "./channel-services.ts";
 
-/** What a node needs to take part in its lab's chain and channels. */
-export interface JoinLedgerParts extends ChannelServices {
+/** The dependencies of `joinLedger`. */
+export interface JoinLedgerDeps extends ChannelServices {
   readonly ledger: Ledger;
   readonly identity: string;
   readonly forwarder: Forwarder;
@@ -33,31 +37,33 @@ export interface JoinLedgerParts extends ChannelServices {
   readonly streams: NodeStreams;
   readonly clock: Pick<Clock, "unixNow">;
   readonly store: KeyValueStore;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
-  /** A block was found at this height. */
+  /** Called with the height of each new block. */
   readonly onBlock: (height: number) => void;
 }
 
-/** Where a node would listen for peers; no port is opened. */
+/** The node's default peer address. No port is actually opened. */
 const peerAddress = "127.0.0.1:9735";
 
-/** A node's place in the ledger. */
-export interface LedgerPlace {
+/** A node's connection to the ledger. */
+export interface LedgerConnection {
   leave(): void;
-  /** Connects to the peers again when another process with the same wallet has taken the connections. */
+  /**
+   * Reconnects to the peers if another process with the same wallet has taken over the connections.
+   */
   reconnect(): void;
 }
 
-/** Brings a node into the ledger, which fills its streams. */
-export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
-  const { ledger, identity, announcement, network, addresses, coins } = parts;
+/** Registers a node with the ledger, and publishes the ledger's events to the node's streams. */
+export async function joinLedger(deps: JoinLedgerDeps): Promise<LedgerConnection> {
+  const { ledger, identity, announcement, network, addresses, coins } = deps;
   const payout = await addresses.unused("taproot");
   await coins.refresh();
-  const store = createChannelStore(parts.store, identity);
-  const keeper = new ChannelKeeper({
+  const store = createChannelStore(deps.store, identity);
+  const persister = new ChannelPersister({
     store,
-    signal: parts.signal,
+    signal: deps.signal,
     onSaved: (channel, updates) => ledger.noteSaved(identity, channel, updates),
   });
   const node: LedgerNode = {
@@ -71,18 +77,18 @@ export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
     get addresses() {
       return announcement.addresses;
     },
-    features: parts.features,
+    features: deps.features,
     address: announcement.addresses[0] ?? peerAddress,
-    payoutScript: scriptOfAddress(payout, network) ?? "",
-    negotiate: (proposal) => acceptChannel(proposal, parts),
-    forwarder: parts.forwarder,
+    payoutScript: addressToScript(payout, network) ?? "",
+    negotiate: (proposal) => acceptChannel(proposal, deps),
+    forwarder: deps.forwarder,
     stored: await store.read(),
     onEvent(event) {
-      if (event.kind === "channel") keeper.note(event.channel);
-      if (event.kind === "block") parts.onBlock(event.block.height);
-      publish(event, parts);
-      if (event.kind === "block") parts.sweeper?.onBlock();
-      if (event.kind === "peer" && !event.isOnline) parts.psbtFundings?.dropPeer(event.identity);
+      if (event.kind === "channel") persister.markChanged(event.channel);
+      if (event.kind === "block") deps.onBlock(event.block.height);
+      publish(event, deps);
+      if (event.kind === "block") deps.sweeper?.onBlock();
+      if (event.kind === "peer" && !event.isOnline) deps.psbtFundings?.dropPeer(event.identity);
     },
   };
   const leave = ledger.join(node);
@@ -94,9 +100,11 @@ export async function joinLedger(parts: JoinLedgerParts): Promise<LedgerPlace> {
   };
 }
 
-/** Describes an event at once: what it is about may change with the next one. */
-function publish(event: LedgerEvent, parts: JoinLedgerParts): void {
-  const { ledger, identity, streams } = parts;
+/**
+ * Converts an event right away, because the next event may change the objects that it refers to.
+ */
+function publish(event: LedgerEvent, deps: JoinLedgerDeps): void {
+  const { ledger, identity, streams } = deps;
   if (event.kind === "block") streams.blocks.publish(event.block);
   else if (event.kind === "htlc") streams.htlcs.publish(event.htlc);
   else if (event.kind === "backup") streams.backups.publish();
@@ -107,25 +115,25 @@ function publish(event: LedgerEvent, parts: JoinLedgerParts): void {
     const type = event.isOnline ? "PEER_ONLINE" : "PEER_OFFLINE";
     streams.peers.publish({ pub_key: event.identity, type });
   } else if (event.kind === "channel") {
-    streams.channels.publish(describeChange(event.change, event.channel, parts));
+    streams.channels.publish(describeChange(event.change, event.channel, deps));
   } else if (event.kind === "transaction") {
-    if (isOwn(event.transaction, parts)) {
-      streams.transactions.publish(describeTransaction(event.transaction, parts));
+    if (isOwn(event.transaction, deps)) {
+      streams.transactions.publish(describeTransaction(event.transaction, deps));
     }
-  } else if (event.change.kind === "node" || isSeen(event.change.channel, identity)) {
+  } else if (event.change.kind === "node" || isVisible(event.change.channel, identity)) {
     streams.graph.publish(describeGraphChange(ledger, event.change));
   }
 }
 
-function isSeen(channel: Channel, identity: string): boolean {
-  return isKnown(channel, identity) || channel.closing !== undefined;
+function isVisible(channel: Channel, identity: string): boolean {
+  return isInGraph(channel, identity) || channel.closing !== undefined;
 }
 
-/** What SubscribeChannelEvents sends. */
+/** Converts a channel change to a SubscribeChannelEvents message. */
 function describeChange(
   change: ChannelChange,
   channel: Channel,
-  { ledger, identity, clock, network }: JoinLedgerParts,
+  { ledger, identity, clock, network }: JoinLedgerDeps,
 ): lnd.ChannelEventUpdateInput {
   const view = () =>
     describeChannel(channel, { ledger, identity, network, nowMs: clock.unixNow() });
@@ -135,14 +143,14 @@ function describeChange(
     case "OPEN_CHANNEL":
       return { type: change, open_channel: { ...view(), active: true } };
     case "ACTIVE_CHANNEL":
-      return { type: change, active_channel: pointBytes(channel) };
+      return { type: change, active_channel: toChannelPointMessage(channel) };
     case "INACTIVE_CHANNEL":
-      return { type: change, inactive_channel: pointBytes(channel) };
+      return { type: change, inactive_channel: toChannelPointMessage(channel) };
     case "CHANNEL_UPDATE":
       return { type: change, updated_channel: { channel: view() } };
     case "CLOSED_CHANNEL":
       return { type: change, closed_channel: describeClosed(channel, { ledger, identity }) };
     case "FULLY_RESOLVED_CHANNEL":
-      return { type: change, fully_resolved_channel: pointBytes(channel) };
+      return { type: change, fully_resolved_channel: toChannelPointMessage(channel) };
   }
 }

@@ -17,24 +17,24 @@ import { type ChannelServices, createChannelServices } from "./channel-services.
 import { joinLedger } from "./join-ledger.ts";
 import { createPaymentServices, type PaymentServices } from "./payment-services.ts";
 
-/** What a node needs once its wallet is open: keys, and the content of its database. */
+/** The services that exist once a node's wallet is unlocked. */
 export interface NodeServices extends PaymentServices, ChannelServices {
   readonly keys: NodeKeys;
-  /** The identity in hexadecimal. */
+  /** The node's public key in hex. */
   readonly identity: string;
   readonly network: NetworkParams;
-  readonly invoiceMaker: InvoiceDependencies;
+  readonly invoiceDeps: InvoiceDependencies;
   readonly addresses: AddressBook;
-  /** The lab's chain and channels; undefined when the node has none. */
+  /** The lab's chain and channels, if the node has any. */
   readonly ledger: Ledger | undefined;
   readonly streams: NodeStreams;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly stopping: AbortSignal;
   readonly macaroons: MacaroonService;
 }
 
-/** What creating these services needs. */
-export interface NodeServicesParts {
+/** The dependencies of `createNodeServices`. */
+export interface NodeServicesDeps {
   readonly config: Pick<
     ResolvedLndConfig,
     | "network"
@@ -49,7 +49,7 @@ export interface NodeServicesParts {
     | "holdExpiryDelta"
   >;
   readonly store: KeyValueStore;
-  /** 16 bytes, from which every key comes. */
+  /** The seed's 16 bytes of entropy, from which every key is derived. */
   readonly entropy: Uint8Array;
   readonly macaroons: MacaroonService;
   readonly lightning: LightningNetwork;
@@ -57,56 +57,63 @@ export interface NodeServicesParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  /** Resolves when the server has started, which is later than the first calls. */
+  /** Resolves when the server has started, which is after the node accepts its first calls. */
   readonly serverStarted: Promise<void>;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Creates the services. The node accepts payments until the signal aborts; pending ones are sent again by their payers.
- * Rejects when the node cannot join its network.
+ * Creates the services and joins the network, or rejects if that fails. The node accepts payments
+ * until the signal aborts; payers resend any that are pending then.
  */
-export async function createNodeServices(parts: NodeServicesParts): Promise<NodeServices> {
-  const { config, store, clock, random, signal, lightning } = parts;
+export async function createNodeServices(deps: NodeServicesDeps): Promise<NodeServices> {
+  const { config, store, clock, random, signal, lightning } = deps;
   const { ledger } = lightning;
-  const keys = createNodeKeys(parts.entropy, config.coinType);
+  const keys = createNodeKeys(deps.entropy, config.coinType);
   const network = networkParams(config.network);
   const identity = keys.identity.toString("hex");
   const streams = createNodeStreams();
-  const paying = createPaymentServices({
-    ...parts,
+  const paymentServices = createPaymentServices({
+    ...deps,
     identity,
     network: lightning,
-    connect: () => place?.reconnect(),
+    connect: () => connection?.reconnect(),
     onHtlc: (htlc) => streams.htlcs.publish(htlc),
   });
   const addresses = createAddressBook(store, keys, network);
-  const channels = createChannelServices({ ...parts, ledger, addresses, keys, network, identity });
-  const invoiceMaker = { keys, network, clock, random, ledger };
-  const leave = await lightning.join(identity, paying.receive);
+  const channels = createChannelServices({ ...deps, ledger, addresses, keys, network, identity });
+  const invoiceDeps = { keys, network, clock, random, ledger };
+  const leave = await lightning.join(identity, paymentServices.receive);
   const view = {
     ...channels,
     identity,
     features: config.features,
-    ...{ store, signal, clock },
-    onBlock: paying.expireHtlcs,
-    forwarder: paying.htlcInterceptor,
+    store,
+    signal,
+    clock,
+    onBlock: paymentServices.expireHtlcs,
+    forwarder: paymentServices.htlcInterceptor,
   };
-  const place = ledger && (await joinLedger({ ...view, ledger, network, addresses, streams }));
-  paying.htlcInterceptor.release();
+  const connection = ledger && (await joinLedger({ ...view, ledger, network, addresses, streams }));
+  paymentServices.htlcInterceptor.release();
   const leaveAll = () => {
     leave();
-    place?.leave();
+    connection?.leave();
   };
   if (signal.aborted) leaveAll();
   else signal.addEventListener("abort", leaveAll, { once: true });
   return {
-    ...{ keys, identity, network, addresses, ledger, streams },
-    ...paying,
-    invoiceMaker,
+    keys,
+    identity,
+    network,
+    addresses,
+    ledger,
+    streams,
+    ...paymentServices,
+    invoiceDeps,
     stopping: signal,
     ...channels,
-    macaroons: parts.macaroons,
+    macaroons: deps.macaroons,
   };
 }

@@ -1,12 +1,15 @@
 import { LndError } from "@leaderlab/lnd-node";
 import type { NodeServices } from "./node-services.ts";
 
-/** The services of a node that has a chain. */
+/** The services of a node that has a ledger. */
 export type OnChain = NodeServices & {
   readonly [K in "ledger" | "psbtFundings"]: NonNullable<NodeServices[K]>;
 };
 
-/** Throws an LndError for a node without a chain; `name` is the call's. */
+/**
+ * Returns the services if the node has a ledger, and otherwise throws an `LndError` that names the
+ * method.
+ */
 export function onChain(services: NodeServices, name: string): OnChain {
   if (services.ledger === undefined) throw new LndError("notSimulated", name);
   return services as OnChain;

@@ -6,28 +6,28 @@ import { HtlcModifier } from "../invoices/htlc-modifier.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { HtlcInterceptor } from "../payments/htlc-interceptor.ts";
-import { HtlcSender, type HtlcSenderParts } from "../payments/htlc-sender.ts";
+import { HtlcSender, type HtlcSenderDeps } from "../payments/htlc-sender.ts";
 import { PaymentRegistry } from "../payments/payment-registry.ts";
 import { createPaymentStore } from "../payments/payment-store.ts";
 import { receiveUntil } from "../payments/receive-payments.ts";
 import { MissionControl } from "../routing/mission-control.ts";
-import { Paths } from "../routing/paths.ts";
+import { Pathfinder } from "../routing/pathfinder.ts";
 
-/** What a node sends, forwards and receives payments with. */
+/** A node's services for sending, forwarding and receiving payments. */
 export interface PaymentServices {
   readonly invoices: InvoiceRegistry;
   readonly payments: PaymentRegistry;
-  readonly paths: Paths;
+  readonly paths: Pathfinder;
   readonly missionControl: MissionControl;
   readonly htlcInterceptor: HtlcInterceptor;
   readonly htlcModifier: HtlcModifier;
   readonly receive: ReceivePayment;
-  /** Fails the held HTLCs that are about to expire at a new block's height. */
+  /** Fails held HTLCs that are about to expire. Called for each new block. */
   readonly expireHtlcs: (height: number) => void;
 }
 
-/** What creating them needs. */
-export interface PaymentServicesParts extends HtlcSenderParts {
+/** The dependencies of `createPaymentServices`. */
+export interface PaymentServicesDeps extends HtlcSenderDeps {
   readonly config: Pick<
     ResolvedLndConfig,
     "network" | "acceptsKeysend" | "holdExpiryDelta" | "payments"
@@ -39,12 +39,12 @@ export interface PaymentServicesParts extends HtlcSenderParts {
   readonly serverStarted: Promise<void>;
 }
 
-/** Creates the services; they work until the signal aborts. */
-export function createPaymentServices(parts: PaymentServicesParts): PaymentServices {
-  const { identity, config, store, clock, signal, log } = parts;
-  const { ledger } = parts.network;
-  const invoices = new InvoiceRegistry(createInvoiceStore(store), clock, parts.serverStarted);
-  const paths = new Paths(parts);
+/** Creates the payment services, which run until the signal aborts. */
+export function createPaymentServices(deps: PaymentServicesDeps): PaymentServices {
+  const { identity, config, store, clock, signal, log } = deps;
+  const { ledger } = deps.network;
+  const invoices = new InvoiceRegistry(createInvoiceStore(store), clock, deps.serverStarted);
+  const paths = new Pathfinder(deps);
   const missionControl = new MissionControl(identity, clock);
   const htlcInterceptor = new HtlcInterceptor({
     identity,
@@ -61,15 +61,15 @@ export function createPaymentServices(parts: PaymentServicesParts): PaymentServi
     htlcInterceptor,
     htlcModifier,
     payments: new PaymentRegistry({
-      ...parts,
-      store: createPaymentStore(store, parts.blockHeight),
+      ...deps,
+      store: createPaymentStore(store, deps.blockHeight),
       paths,
       missionControl,
-      sender: new HtlcSender(parts),
+      sender: new HtlcSender(deps),
       onFault: (error) => log("ERR", "CRTR", `Payment failed: ${error}`),
     }),
     receive: receiveUntil(signal, {
-      ...parts,
+      ...deps,
       invoices,
       ledger,
       modifier: htlcModifier,

@@ -3,87 +3,87 @@ import {
   type BucketPath,
   type KeyValueStore,
   type NodeKeys,
-  numberName,
+  numberKey,
   updateBuckets,
   viewBuckets,
 } from "@leaderlab/lnd-node";
-import { type AddressKind, addressOf } from "../chain/address.ts";
+import { type AddressKind, publicKeyToAddress } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
-import { scriptOfAddress } from "../chain/script.ts";
+import { addressToScript } from "../chain/script.ts";
 
-/** The purpose number of each kind of address. Mirrors: BIP 49, 84, 86. */
+/** The BIP 43 purpose for each address type. Mirrors: BIP 49, 84, 86. */
 export const purposes: { readonly [K in AddressKind]: number } = {
   nested: 49,
   witness: 84,
   taproot: 86,
 };
 
-/** An address that was handed out, and the place of its key. */
+/** An address that the wallet has issued, with its derivation path. */
 export interface IssuedAddress {
   readonly address: string;
   readonly kind: AddressKind;
   readonly branch: 0 | 1;
   readonly index: number;
   readonly publicKey: Uint8Array;
-  /** Its output script, in hexadecimal. */
+  /** The output script in hex. */
   readonly script: string;
 }
 
-/** The addresses of the default account, handed out one after the other. */
+/** Issues the addresses of the default account in sequence. */
 export interface AddressBook {
-  /** A new address; `isChange` for one of the wallet's change addresses. */
+  /** Returns a new address, from the change branch if `isChange` is set. */
   next(kind: AddressKind, isChange?: boolean): Promise<string>;
-  /** The last one handed out, or a first one: none of them has been paid. */
+  /** Returns the most recently issued address, or issues the first one. */
   unused(kind: AddressKind): Promise<string>;
-  /** Every address that was handed out, also by an earlier leader. */
+  /** Returns every address issued so far, including by earlier leaders. */
   issued(): Promise<readonly IssuedAddress[]>;
-  /** The index of the next key of one of lnd's own families, from 0 on. */
+  /** Returns the next index in one of lnd's key families, starting at 0. */
   nextKeyIndex(family: number): Promise<number>;
 }
 
 /**
- * The addresses of a wallet. The last index of each series is stored in the node's database, but read there only once:
- * from then on the node uses its own memory. So two nodes that serve one database at the same time hand out the same
- * addresses, and neither notices. Mirrors: btcwallet waddrmgr ScopedKeyManager, its account cache.
+ * Creates a wallet's address book. The last index of each branch is stored in the database, but it
+ * is read only once and then cached. So in a split brain, two nodes issue the same addresses
+ * without noticing, as with lnd. Mirrors: the account cache of btcwallet waddrmgr ScopedKeyManager.
  */
 export function createAddressBook(
   store: KeyValueStore,
   keys: NodeKeys,
   network: NetworkParams,
 ): AddressBook {
-  const addressAt = (kind: AddressKind, branch: 0 | 1, index: number): IssuedAddress => {
-    // lnd uses coin type 0 for the accounts of these purposes, on every network.
+  const deriveAddress = (kind: AddressKind, branch: 0 | 1, index: number): IssuedAddress => {
+    // lnd uses coin type 0 for these accounts on every network.
     const path = { purpose: purposes[kind], coinType: 0, account: 0 };
     const publicKey = keys.addressKey(path, branch, index);
-    const address = addressOf(publicKey, kind, network);
-    const script = scriptOfAddress(address, network) ?? "";
+    const address = publicKeyToAddress(publicKey, kind, network);
+    const script = addressToScript(address, network) ?? "";
     return { address, kind, branch, index, publicKey, script };
   };
-  const reached = new Map<string, number>();
+  const lastIndexes = new Map<string, number>();
   let queue: Promise<unknown> = Promise.resolve();
-  /** Advances a series by `step` indexes, but at least to the first one; returns the new index. */
+  /** Advances a counter by `step`, but to at least 0, and returns the new index. */
   const advance = (series: string, step: 0 | 1): Promise<number> => {
     const moved = queue.then(async () => {
       const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${series}`];
-      const known = reached.get(series);
+      const known = lastIndexes.get(series);
       const index = await updateBuckets(store, async (tx) => {
         const last = known ?? (await tx.get(path, "index"))?.readUInt32BE() ?? -1;
         const next = Math.max(0, last + step);
         if (next !== last) {
-          await tx.put(path, "index", Buffer.from(numberName(next, 4), "latin1"));
+          await tx.put(path, "index", Buffer.from(numberKey(next, 4), "latin1"));
         }
         return next;
       });
-      reached.set(series, index);
+      lastIndexes.set(series, index);
       return index;
     });
     queue = moved.catch(() => {});
     return moved;
   };
-  /** The last index of a series; -1: none was handed out. */
-  const lastOf = async (series: string): Promise<number> => {
+  /** Returns a counter's last index, or -1 if nothing has been issued. */
+  const getLastIndex = async (series: string): Promise<number> => {
     await queue;
-    const known = reached.get(series);
+    const known = lastIndexes.get(series);
     if (known !== undefined) return known;
     const path: BucketPath = ["walletdb", "waddrmgr", "scope", `last-${series}`];
     return viewBuckets(
@@ -92,51 +92,57 @@ export function createAddressBook(
     );
   };
   return {
-    issued: createIssuedList(lastOf, addressAt, derivedOf(keys, network)),
+    issued: createIssuedList(getLastIndex, deriveAddress, getAddressCache(keys, network)),
     async next(kind, isChange = false) {
       const branch = isChange ? 1 : 0;
-      return addressAt(kind, branch, await advance(`${purposes[kind]}-${branch}`, 1)).address;
+      return deriveAddress(kind, branch, await advance(`${purposes[kind]}-${branch}`, 1)).address;
     },
     nextKeyIndex: (family) => advance(`family-${family}`, 1),
-    unused: async (kind) => addressAt(kind, 0, await advance(`${purposes[kind]}-0`, 0)).address,
+    unused: async (kind) => deriveAddress(kind, 0, await advance(`${purposes[kind]}-0`, 0)).address,
   };
 }
 
-/** Addresses by series, in the order of their indexes. */
-type Derived = Map<string, IssuedAddress[]>;
+/** Derived addresses by purpose and branch, in index order. */
+type AddressCache = Map<string, IssuedAddress[]>;
 
-/** What was derived from a wallet's keys: the next leader in this process has it at once. */
-const derived = new WeakMap<NodeKeys, Map<string, Derived>>();
+/**
+ * Caches derived addresses per wallet and network, so that the next leader in this process can
+ * reuse them.
+ */
+const addressCaches = new WeakMap<NodeKeys, Map<string, AddressCache>>();
 
-function derivedOf(keys: NodeKeys, { name }: NetworkParams): Derived {
-  const byNetwork = derived.get(keys) ?? new Map<string, Derived>();
-  derived.set(keys, byNetwork);
+function getAddressCache(keys: NodeKeys, { name }: NetworkParams): AddressCache {
+  const byNetwork = addressCaches.get(keys) ?? new Map<string, AddressCache>();
+  addressCaches.set(keys, byNetwork);
   const known = byNetwork.get(name) ?? new Map<string, IssuedAddress[]>();
   byNetwork.set(name, known);
   return known;
 }
 
-/** Deriving one takes a millisecond or two. */
-const derivedPerTurn = 10;
+/**
+ * How many addresses are derived before yielding to the event loop. Each takes a millisecond or
+ * two.
+ */
+const derivationBatchSize = 10;
 
-/** Lists what was handed out; each address is derived once. */
+/** Creates `AddressBook.issued`, which derives each address only once. */
 function createIssuedList(
-  lastOf: (series: string) => Promise<number>,
-  addressAt: (kind: AddressKind, branch: 0 | 1, index: number) => IssuedAddress,
-  known: Derived,
+  getLastIndex: (series: string) => Promise<number>,
+  deriveAddress: (kind: AddressKind, branch: 0 | 1, index: number) => IssuedAddress,
+  known: AddressCache,
 ): AddressBook["issued"] {
   function* derive(list: IssuedAddress[], last: number, kind: AddressKind, branch: 0 | 1) {
     while (list.length <= last) {
-      list.push(addressAt(kind, branch, list.length));
+      list.push(deriveAddress(kind, branch, list.length));
       yield;
     }
   }
   const list = async (kind: AddressKind, branch: 0 | 1): Promise<readonly IssuedAddress[]> => {
     const series = `${purposes[kind]}-${branch}`;
-    const last = await lastOf(series);
+    const last = await getLastIndex(series);
     const all = known.get(series) ?? [];
     known.set(series, all);
-    await workInTurns(derive(all, last, kind, branch), derivedPerTurn);
+    await workInTurns(derive(all, last, kind, branch), derivationBatchSize);
     return all.slice(0, last + 1);
   };
   return async () => {

@@ -13,11 +13,11 @@ import type {
 import { LndError, type NodeKeys } from "@leaderlab/lnd-node";
 import type { AddressKind } from "../chain/address.ts";
 import type { NetworkParams } from "../chain/network-params.ts";
-import { scriptOfAddress } from "../chain/script.ts";
+import { addressToScript } from "../chain/script.ts";
 import { type AddressBook, type IssuedAddress, purposes } from "./addresses.ts";
 
-/** What the on-chain wallet needs. */
-export interface CoinsParts {
+/** The dependencies of the on-chain wallet. */
+export interface CoinsDeps {
   readonly ledger: Ledger | undefined;
   readonly addresses: AddressBook;
   readonly keys: NodeKeys;
@@ -26,78 +26,78 @@ export interface CoinsParts {
   readonly random: Random;
 }
 
-/** A coin of the wallet, and its address. */
+/** A UTXO of the wallet, with its address. */
 export interface WalletCoin extends Coin {
   readonly issued: IssuedAddress;
   readonly confirmations: number;
 }
 
-/** Which coins a transaction may spend, and at what fee. */
-export interface CoinChoice {
-  /** Satoshis per thousand weight units. */
+/** Coin selection options: which coins a transaction may spend, and at what fee rate. */
+export interface CoinSelectionOptions {
+  /** The fee rate in satoshis per 1,000 weight units. */
   readonly satPerKw: bigint;
   readonly minConfirmations: number;
-  /** Takes coins at random, not the largest first. */
+  /** Whether to pick coins at random instead of largest first. */
   readonly isRandom: boolean;
-  /** Only these; empty: any. */
+  /** The only coins that may be spent. Empty allows any. */
   readonly from?: readonly Outpoint[];
 }
 
-/** What is sent from the wallet. */
-export interface Sending
-  extends CoinChoice,
+/** Describes a transaction to build from the wallet's coins. */
+export interface SpendParams
+  extends CoinSelectionOptions,
     Pick<SpendOrder, "outputs" | "isAll" | "given" | "changeIndex"> {
-  /** The script for what is left over. Default: a new address of the wallet. */
-  readonly restTo?: string;
-  /** The kind of that address. Default: taproot. */
+  /** The script that receives the remainder. Default: a new change address. */
+  readonly remainderScript?: string;
+  /** The type of the change address. Default: taproot. */
   readonly changeKind?: "taproot" | "witness";
 }
 
-/** Scripts of the right size, for computing fees without using up an address. */
+/** Scripts of the right size, for estimating fees without using up an address. */
 export const placeholderScripts = { taproot: "00".repeat(34), witness: "00".repeat(22) } as const;
-/** Added to the hardened steps of a BIP 32 path. */
+/** The offset of hardened indexes in a BIP 32 path. */
 export const hardened = 2 ** 31;
 
-/** What a wallet keeps for the fees of channels that it may have to break. */
+/** The satoshis that the wallet reserves per anchor channel, to bump the fee of a force close. */
 const reservePerChannel = 10_000n;
-const mostReserve = 100_000n;
+const maxReserve = 100_000n;
 
 /**
- * The on-chain wallet: the addresses that the node has handed out, and what the ledger says that they have. Without a
+ * The on-chain wallet: the ledger's UTXOs for the addresses that the node has issued. Without a
  * ledger it is empty.
  */
 export class Coins {
-  readonly #parts: CoinsParts;
+  readonly #deps: CoinsDeps;
   #owned = new Map<string, IssuedAddress>();
   #queue: Promise<unknown> = Promise.resolve();
-  /** Scripts that the wallet watches, but cannot spend from. */
+  /** Watch-only scripts. */
   readonly imported: Set<string>;
 
-  constructor(parts: CoinsParts) {
-    this.#parts = parts;
-    this.imported = parts.ledger?.watchedBy(parts.identity) ?? new Set();
+  constructor(deps: CoinsDeps) {
+    this.#deps = deps;
+    this.imported = deps.ledger?.watchedBy(deps.identity) ?? new Set();
   }
 
-  /** Notes addresses that were handed out since. */
+  /** Picks up addresses that have been issued since the last call. */
   async refresh(): Promise<void> {
-    const { ledger, addresses } = this.#parts;
+    const { ledger, addresses } = this.#deps;
     if (ledger === undefined) return;
     const issued = await addresses.issued();
     if (issued.length === this.#owned.size) return;
-    this.#owned = new Map(issued.map((one) => [one.script, one] as const));
+    this.#owned = new Map(issued.map((entry) => [entry.script, entry] as const));
   }
 
-  /** The address of a script, when it is the wallet's own; as of the last refresh. */
-  ownerOf(script: string): IssuedAddress | undefined {
+  /** Returns the wallet's address for a script, as of the last `refresh`. */
+  findAddress(script: string): IssuedAddress | undefined {
     return this.#owned.get(script);
   }
 
-  /** Whether a script is the wallet's own or imported. */
+  /** Returns whether a script belongs to the wallet or is watch-only. */
   watches(script: string): boolean {
     return this.#owned.has(script) || this.imported.has(script);
   }
 
-  /** The wallet's own coins, including leased ones. */
+  /** Returns the wallet's own coins, including leased ones. */
   async list(): Promise<readonly WalletCoin[]> {
     await this.refresh();
     return [...this.#owned].flatMap(([script, issued]) =>
@@ -105,9 +105,9 @@ export class Coins {
     );
   }
 
-  /** The coins of a script, the oldest first. */
+  /** Returns the coins that pay to a script, oldest first. */
   at(script: string): readonly Omit<WalletCoin, "issued">[] {
-    const chain = this.#parts.ledger?.chain;
+    const chain = this.#deps.ledger?.chain;
     if (chain === undefined) return [];
     return chain.coinsOf(script).map((coin) => ({
       ...coin,
@@ -115,17 +115,17 @@ export class Coins {
     }));
   }
 
-  /** The wallet's own coins that are old enough and not leased. */
+  /** Returns the wallet's own coins that have enough confirmations and are not leased. */
   async available(minConfirmations: number): Promise<readonly WalletCoin[]> {
-    const leases = this.#parts.ledger?.leases;
+    const leases = this.#deps.ledger?.leases;
     return (await this.list()).filter(
       (coin) => coin.confirmations >= minConfirmations && leases?.of(coin) === undefined,
     );
   }
 
-  /** The transactions of an account, or of all; the oldest first. */
+  /** Returns the transactions of one account, or of all accounts, oldest first. */
   async history(account = ""): Promise<readonly ChainTransaction[]> {
-    const { ledger } = this.#parts;
+    const { ledger } = this.#deps;
     if (ledger === undefined) return [];
     await this.refresh();
     const found = new Map<string, ChainTransaction>();
@@ -134,55 +134,61 @@ export class Coins {
     for (const script of [...own, ...imported]) {
       for (const one of ledger.chain.historyOf(script)) found.set(one.txid, one);
     }
-    const place = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
-    return [...found.values()].sort((one, other) => place(one) - place(other));
+    const sortHeight = ({ height = Number.MAX_SAFE_INTEGER }: ChainTransaction) => height;
+    return [...found.values()].sort((a, b) => sortHeight(a) - sortHeight(b));
   }
 
-  /** What stays in the wallet for the fees of public channels with anchors. */
+  /** The amount that the wallet must reserve for its public anchor channels. */
   get reserve(): bigint {
-    const { ledger, identity } = this.#parts;
+    const { ledger, identity } = this.#deps;
     const open =
       ledger
         ?.channelsOf(identity)
         .filter(
           ({ status, terms, anchor }) => status !== "closed" && !terms.isPrivate && anchor > 0n,
         ) ?? [];
-    return reserveOf(BigInt(open.length) * reservePerChannel);
+    return capReserve(BigInt(open.length) * reservePerChannel);
   }
 
-  /** The reserve with so many channels more. */
-  reserveWith(more: number): bigint {
-    return reserveOf(this.reserve + BigInt(more) * reservePerChannel);
+  /** Returns the reserve if there were `additional` more channels. */
+  reserveWith(additional: number): bigint {
+    return capReserve(this.reserve + BigInt(additional) * reservePerChannel);
   }
 
-  /** What the wallet would lack of its reserve after a transaction that opens so many channels. */
+  /**
+   * Returns how far below its reserve the wallet would fall after a transaction that opens
+   * `newChannels`.
+   */
   async shortfall(
     { inputs, outputs }: Pick<Transaction, "inputs" | "outputs">,
     newChannels = 0,
   ): Promise<bigint> {
-    const spent = new Set(inputs.map(outpointText));
-    const kept = (await this.available(0)).filter((coin) => !spent.has(outpointText(coin)));
+    const spent = new Set(inputs.map(formatOutpoint));
+    const kept = (await this.available(0)).filter((coin) => !spent.has(formatOutpoint(coin)));
     const received = outputs.filter(({ script }) => this.#owned.has(script));
-    const missing = this.reserveWith(newChannels) - worthOf(kept) - worthOf(received);
+    const missing = this.reserveWith(newChannels) - sumAmounts(kept) - sumAmounts(received);
     return missing > 0n ? missing : 0n;
   }
 
-  /** Runs work that chooses coins and spends or leases them, one at a time. Mirrors: lnd WithCoinSelectLock. */
+  /** Runs `work` under the coin selection lock. Mirrors: lnd WithCoinSelectLock. */
   exclusively<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#queue.then(work);
     this.#queue = done.catch(() => {});
     return done;
   }
 
-  /** The coins that a transaction may spend. Rejects with LndError when a named one is not among them. */
+  /**
+   * Returns the coins that a transaction may spend. Rejects with an `LndError` if one in `from` is
+   * not eligible.
+   */
   async candidates({
     minConfirmations,
     isRandom,
     from = [],
-  }: CoinChoice): Promise<readonly WalletCoin[]> {
+  }: CoinSelectionOptions): Promise<readonly WalletCoin[]> {
     const all = await this.available(minConfirmations);
-    const byPoint = new Map(all.map((coin) => [outpointText(coin), coin]));
-    const named = from.map(outpointText).map((point) => {
+    const byPoint = new Map(all.map((coin) => [formatOutpoint(coin), coin]));
+    const named = from.map(formatOutpoint).map((point) => {
       const coin = byPoint.get(point);
       if (coin === undefined) throw new LndError("coinNotEligible", point);
       return coin;
@@ -190,23 +196,23 @@ export class Coins {
     if (new Set(named).size < named.length) throw new LndError("duplicateOutpoints");
     if (named.length > 0) return named;
     if (!isRandom) return all;
-    const drawn = all.map((coin) => ({ coin, rank: this.#parts.random.nextFloat() }));
-    return drawn.sort((one, other) => one.rank - other.rank).map(({ coin }) => coin);
+    const shuffled = all.map((coin) => ({ coin, rank: this.#deps.random.nextFloat() }));
+    return shuffled.sort((a, b) => a.rank - b.rank).map(({ coin }) => coin);
   }
 
-  /** Chooses coins, and changes nothing. Rejects with LndError. */
-  async plan(sending: Sending): Promise<Selection & { readonly order: SpendOrder }> {
-    const { ledger } = this.#parts;
+  /** Selects coins without changing anything. Rejects with an `LndError`. */
+  async plan(params: SpendParams): Promise<Selection & { readonly order: SpendOrder }> {
+    const { ledger } = this.#deps;
     if (ledger === undefined) throw new LndError("insufficientFunds");
-    for (const [index, output] of sending.outputs.entries()) {
-      if (index !== sending.changeIndex) checkOutput(output);
+    for (const [index, output] of params.outputs.entries()) {
+      if (index !== params.changeIndex) checkOutput(output);
     }
     const order = {
-      ...sending,
-      satPerVbyte: sending.satPerKw / 250n,
-      isOrdered: sending.isRandom,
-      change: sending.restTo ?? placeholderScripts[sending.changeKind ?? "taproot"],
-      coins: (await this.candidates(sending)).map((coin) => this.#own(coin)),
+      ...params,
+      satPerVbyte: params.satPerKw / 250n,
+      isOrdered: params.isRandom,
+      change: params.remainderScript ?? placeholderScripts[params.changeKind ?? "taproot"],
+      coins: (await this.candidates(params)).map((coin) => this.#withKeys(coin)),
     };
     try {
       return { ...ledger.selectCoins(order), order };
@@ -215,44 +221,48 @@ export class Coins {
     }
   }
 
-  /** The plan's order, with a new address if it has change. */
-  async order(sending: Sending): Promise<SpendOrder> {
-    const { order, outputs } = await this.plan(sending);
-    if (sending.restTo !== undefined || outputs.length === sending.outputs.length) return order;
-    return { ...order, change: await this.newChangeScript(sending.changeKind) };
+  /** Selects coins, and issues a change address if the transaction needs one. */
+  async order(params: SpendParams): Promise<SpendOrder> {
+    const { order, outputs } = await this.plan(params);
+    if (params.remainderScript !== undefined || outputs.length === params.outputs.length)
+      return order;
+    return { ...order, change: await this.newChangeScript(params.changeKind) };
   }
 
   async newChangeScript(kind: AddressKind = "taproot"): Promise<string> {
-    const { addresses, network } = this.#parts;
+    const { addresses, network } = this.#deps;
     const address = await addresses.next(kind, true);
     await this.refresh();
-    return scriptOfAddress(address, network) ?? "";
+    return addressToScript(address, network) ?? "";
   }
 
-  /** The wallet's coins with their keys, by their place. */
+  /** Returns a function that looks up the wallet's coins, with their keys, by outpoint. */
   async owned(): Promise<(outpoint: Outpoint) => OwnCoin | undefined> {
     const all = new Map(
       (await this.list()).map((coin) => [`${coin.txid}:${coin.index}`, coin] as const),
     );
     return ({ txid, index }) => {
       const coin = all.get(`${txid}:${index}`);
-      return coin === undefined ? undefined : this.#own(coin);
+      return coin === undefined ? undefined : this.#withKeys(coin);
     };
   }
 
-  /** Builds and signs a transaction. Rejects with LndError when there is too little, or too little would be left. */
-  async build(sending: Sending, newChannels = 0): Promise<Transaction> {
-    const { ledger } = this.#parts;
+  /**
+   * Builds and signs a transaction. Rejects with an `LndError` if the funds or the remaining
+   * reserve are insufficient.
+   */
+  async build(params: SpendParams, newChannels = 0): Promise<Transaction> {
+    const { ledger } = this.#deps;
     if (ledger === undefined) throw new LndError("insufficientFunds");
-    const transaction = await workInTurns(ledger.spendInSteps(await this.order(sending)), 1);
+    const transaction = await workInTurns(ledger.spendInSteps(await this.order(params)), 1);
     if ((await this.shortfall(transaction, newChannels)) > 0n)
       throw new LndError("reserveInvalidated");
     return transaction;
   }
 
-  /** Throws an LndError for a double spend. */
+  /** Broadcasts a transaction. Throws an `LndError` for a double spend. */
   publish(transaction: Transaction, label: string): void {
-    const { ledger, identity } = this.#parts;
+    const { ledger, identity } = this.#deps;
     try {
       ledger?.chain.checkSpend(transaction);
     } catch (error) {
@@ -262,30 +272,30 @@ export class Coins {
     ledger?.broadcast(transaction);
   }
 
-  /** Sends a transaction, and resolves with it. Rejects with LndError. */
-  send(sending: Sending, label: string): Promise<Transaction> {
+  /** Builds, signs and broadcasts a transaction. Rejects with an `LndError`. */
+  send(params: SpendParams, label: string): Promise<Transaction> {
     return this.exclusively(async () => {
-      const isSweep = sending.restTo !== undefined;
-      const transaction = await this.build(isSweep ? await this.#keepReserve(sending) : sending);
+      const isSweep = params.remainderScript !== undefined;
+      const transaction = await this.build(isSweep ? await this.#keepReserve(params) : params);
       this.publish(transaction, label);
       return transaction;
     });
   }
 
-  /** Adds an output with the reserve to a transaction that would empty the wallet. */
-  async #keepReserve(sending: Sending): Promise<Sending> {
-    const { coins: inputs, outputs } = await this.plan(sending);
-    if ((await this.shortfall({ inputs, outputs })) === 0n) return sending;
+  /** Adds an output for the reserve if a sweep would otherwise spend it. */
+  async #keepReserve(params: SpendParams): Promise<SpendParams> {
+    const { coins: inputs, outputs } = await this.plan(params);
+    if ((await this.shortfall({ inputs, outputs })) === 0n) return params;
     const kept = {
-      ...sending,
+      ...params,
       outputs: [{ amount: this.reserve, script: await this.newChangeScript() }],
     };
     if ((await this.plan(kept)).changeIndex < 0) throw new LndError("insufficientFunds");
     return kept;
   }
 
-  #own({ issued, ...coin }: WalletCoin): OwnCoin {
-    const { keys } = this.#parts;
+  #withKeys({ issued, ...coin }: WalletCoin): OwnCoin {
+    const { keys } = this.#deps;
     const { kind, branch, index } = issued;
     const path = { purpose: purposes[kind], coinType: 0, account: 0 };
     const privateKey = () => keys.spendKey(path, branch, index);
@@ -299,38 +309,41 @@ export class Coins {
   }
 }
 
-/** The sum of coins or outputs, in satoshis. */
-export function worthOf(coins: readonly { readonly amount: bigint }[]): bigint {
+/** Returns the total amount of coins or outputs, in satoshis. */
+export function sumAmounts(coins: readonly { readonly amount: bigint }[]): bigint {
   return coins.reduce((total, { amount }) => total + amount, 0n);
 }
 
-/** `TXID:INDEX` */
-export function outpointText({ txid, index }: Outpoint): string {
+/** Formats an outpoint as `TXID:INDEX`. */
+export function formatOutpoint({ txid, index }: Outpoint): string {
   return `${txid}:${index}`;
 }
 
-function reserveOf(wanted: bigint): bigint {
-  return wanted > mostReserve ? mostReserve : wanted;
+function capReserve(amount: bigint): bigint {
+  return amount > maxReserve ? maxReserve : amount;
 }
 
-/** All coins that there will ever be, in satoshis. */
-const mostAmount = 2_100_000_000_000_000n;
-/** What an input costs at least, and what an output has beside its script, in bytes. */
+/** The total supply of bitcoin, in satoshis. */
+const maxAmount = 2_100_000_000_000_000n;
+/** The minimum size of an input, and the size of an output without its script, in bytes. */
 const sizes = { input: 67, output: 9 } as const;
-/** An output must be worth three times what it costs to spend it. */
+/** An output is dust unless it is worth three times the cost of spending it. */
 const dustFactor = 3;
 
-/** Throws an LndError for an output that no node would relay. Mirrors: btcwallet txrules CheckOutput. */
+/**
+ * Throws an `LndError` for an output that no node would relay. Mirrors: btcwallet txrules
+ * CheckOutput.
+ */
 function checkOutput({ amount, script }: TxOutput): void {
   if (amount < 0n) throw new LndError("outputNegative");
-  if (amount > mostAmount) throw new LndError("outputTooLarge");
-  // OP_RETURN carries data, and is never spent.
+  if (amount > maxAmount) throw new LndError("outputTooLarge");
+  // OP_RETURN outputs are never spent, so they cannot be dust.
   if (script.startsWith("6a")) return;
   const bytes = script.length / 2 + sizes.output + sizes.input;
   if (amount < BigInt(dustFactor * bytes)) throw new LndError("outputDust");
 }
 
-/** Whether the ledger has refused something for a reason. */
+/** Returns whether an error is a `LedgerError` with the given reason. */
 function isLedgerError(error: unknown, reason: string): boolean {
   return error instanceof Error && error.name === "LedgerError" && "reason" in error
     ? error.reason === reason

@@ -4,18 +4,18 @@ import type { NetworkParams } from "../chain/network-params.ts";
 import { describeScript } from "../chain/script.ts";
 import type { Coins } from "./coins.ts";
 
-/** What describing transactions needs. */
-export interface TransactionViewParts {
+/** The wallet from whose point of view a transaction is described. */
+export interface TransactionViewContext {
   readonly ledger: Ledger;
   readonly coins: Coins;
   readonly network: NetworkParams;
   readonly identity: string;
 }
 
-/** Whether a transaction pays the wallet, or spends from it. */
+/** Returns whether a transaction pays the wallet or spends from it. */
 export function isOwn(
   { inputs, outputs }: ChainTransaction,
-  { ledger, coins }: TransactionViewParts,
+  { ledger, coins }: TransactionViewContext,
 ): boolean {
   return (
     outputs.some(({ script }) => coins.watches(script)) ||
@@ -23,23 +23,26 @@ export function isOwn(
   );
 }
 
-/** A transaction as the wallet sees it. Mirrors: lnd lnwallet btcwallet minedTransactionsToDetails. */
+/**
+ * Describes a transaction from the wallet's point of view. Mirrors: lnd lnwallet btcwallet
+ * minedTransactionsToDetails.
+ */
 export function describeTransaction(
   transaction: ChainTransaction,
-  parts: TransactionViewParts,
+  context: TransactionViewContext,
 ): lnd.TransactionInput {
-  const { ledger, coins, network } = parts;
+  const { ledger, coins, network } = context;
   const { txid, inputs, outputs, height, timestamp, raw } = transaction;
   const spent = inputs.filter((input) => isOwnOutput(input, ledger, coins));
-  const worth = (amounts: readonly bigint[]) => amounts.reduce((total, one) => total + one, 0n);
-  const spentSat = worth(spent.map((input) => ledger.chain.outputOf(input)?.amount ?? 0n));
+  const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n);
+  const spentSat = sum(spent.map((input) => ledger.chain.outputOf(input)?.amount ?? 0n));
   const received = outputs.filter(({ script }) => coins.watches(script));
-  const sentSat = worth(outputs.map(({ amount }) => amount));
+  const sentSat = sum(outputs.map(({ amount }) => amount));
   const isAllOwn = inputs.length > 0 && spent.length === inputs.length;
   const scripts = outputs.map(({ script }) => describeScript(script, network));
   return {
     tx_hash: txid,
-    amount: String(worth(received.map(({ amount }) => amount)) - spentSat),
+    amount: String(sum(received.map(({ amount }) => amount)) - spentSat),
     num_confirmations: height === undefined ? 0 : ledger.chain.tip.height - height + 1,
     block_hash: height === undefined ? "" : (ledger.chain.blockAt(height)?.hash ?? ""),
     block_height: height ?? 0,
@@ -55,7 +58,7 @@ export function describeTransaction(
       is_our_address: coins.watches(script),
     })),
     raw_tx_hex: Buffer.from(raw).toString("hex"),
-    label: labelOf(transaction, parts),
+    label: getLabel(transaction, context),
     previous_outpoints: inputs.map((input) => ({
       outpoint: `${input.txid}:${input.index}`,
       is_our_output: isOwnOutput(input, ledger, coins),
@@ -72,15 +75,21 @@ function isOwnOutput(
   return output !== undefined && coins.watches(output.script);
 }
 
-/** The label of a funding transaction that the node has published. */
+/** The label of a funding transaction that the node published. */
 export const fundingLabel = "0:openchannel";
 
-/** lnd adds a channel's id to the labels of its transactions when they are confirmed. */
-function labelOf({ txid, height }: ChainTransaction, { ledger, identity }: TransactionViewParts) {
-  const given = ledger.labelOf(identity, txid);
-  const channel = ledger.channelsIn(txid).find((one) => one.has(identity));
-  if (height === undefined || channel === undefined || channel.confirmedId === "0") return given;
+/**
+ * Returns a transaction's label. lnd appends the short channel id once a channel transaction
+ * confirms.
+ */
+function getLabel(
+  { txid, height }: ChainTransaction,
+  { ledger, identity }: TransactionViewContext,
+) {
+  const label = ledger.labelOf(identity, txid);
+  const channel = ledger.channelsIn(txid).find((channel) => channel.has(identity));
+  if (height === undefined || channel === undefined || channel.confirmedId === "0") return label;
   const id = `shortchanid-${channel.confirmedId}`;
-  if (given === fundingLabel) return `${given}:${id}`;
-  return given === "" && channel.closing?.txid === txid ? `0:closechannel:${id}` : given;
+  if (label === fundingLabel) return `${label}:${id}`;
+  return label === "" && channel.closing?.txid === txid ? `0:closechannel:${id}` : label;
 }

@@ -2,17 +2,17 @@ import type { Ledger, Outpoint, PsbtParts, Transaction, TxOutput } from "@leader
 import { type ChannelSettings, LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { NetworkParams } from "../chain/network-params.ts";
-import { scriptOfAddress } from "../chain/script.ts";
-import type { CoinChoice } from "./coins.ts";
+import { addressToScript } from "../chain/script.ts";
+import type { CoinSelectionOptions } from "./coins.ts";
 
-/** A fee rate of 1 sat/vbyte in satoshis per thousand weight units. */
+/** A fee rate of 1 sat/vbyte, in satoshis per 1,000 weight units. */
 export const oneSatPerVbyte = 250n;
-/** The lowest rate that is relayed, and the estimate for every target. */
+/** The minimum relay fee rate, which is also the estimate for every confirmation target. */
 export const floorSatPerKw = 253n;
 const psbtMagic = Buffer.from("psbt\xff", "latin1");
 const maxLabelBytes = 500;
 
-/** The ways in which requests name a fee. */
+/** The request fields that can set a fee rate. */
 interface FeeRequest {
   readonly sat_per_vbyte?: string | undefined;
   readonly sat_per_byte?: string;
@@ -20,7 +20,10 @@ interface FeeRequest {
   readonly target_conf?: number | undefined;
 }
 
-/** Satoshis per thousand weight units. Throws LndError. Mirrors: lnd lnrpc.CalculateFeeRate. */
+/**
+ * Returns a request's fee rate in sat/kw. Throws an `LndError` if fields conflict. Mirrors: lnd
+ * lnrpc.CalculateFeeRate.
+ */
 export function readFeeRate(request: FeeRequest): bigint {
   const { sat_per_vbyte = "0", sat_per_byte = "0", sat_per_kw = "0", target_conf = 0 } = request;
   if (sat_per_vbyte !== "0" && sat_per_byte !== "0") throw new LndError("twoByteRates");
@@ -30,7 +33,7 @@ export function readFeeRate(request: FeeRequest): bigint {
   return rate > floorSatPerKw ? rate : floorSatPerKw;
 }
 
-/** What requests that spend coins have in common. */
+/** The fields that all requests that spend coins have in common. */
 interface SpendRequest extends FeeRequest {
   readonly min_confs: number;
   readonly spend_unconfirmed: boolean;
@@ -38,11 +41,14 @@ interface SpendRequest extends FeeRequest {
   readonly outpoints?: readonly lnd.OutPoint[];
 }
 
-/** Throws LndError. Mirrors: lnd lnrpc.ExtractMinConfs. */
-export function readCoinChoice(
+/**
+ * Reads a request's coin selection options. Throws an `LndError` if they are invalid. Mirrors: lnd
+ * lnrpc.ExtractMinConfs.
+ */
+export function readCoinSelection(
   request: SpendRequest,
   { picksRandomCoins }: ChannelSettings,
-): CoinChoice {
+): CoinSelectionOptions {
   const {
     min_confs,
     spend_unconfirmed,
@@ -61,7 +67,10 @@ export function readCoinChoice(
   };
 }
 
-/** Throws LndError. Mirrors: lnd walletrpc.UnmarshallOutPoint. */
+/**
+ * Reads an outpoint. Throws an `LndError` if it is missing. Mirrors: lnd
+ * walletrpc.UnmarshallOutPoint.
+ */
 export function readOutpoint(outpoint: lnd.OutPoint | null): Outpoint {
   if (outpoint === null) throw new LndError("noOutpoint");
   const { txid_bytes: bytes, txid_str: text, output_index: index } = outpoint;
@@ -70,26 +79,31 @@ export function readOutpoint(outpoint: lnd.OutPoint | null): Outpoint {
   return { txid: txid.toString("hex"), index };
 }
 
-/** Throws LndError. Mirrors: lnd labels.ValidateAPI. */
+/**
+ * Returns a transaction label, or lnd's default. Throws an `LndError` if it is too long. Mirrors:
+ * lnd labels.ValidateAPI.
+ */
 export function readLabel(label: string): string {
   const bytes = Buffer.byteLength(label);
   if (bytes > maxLabelBytes) throw new LndError("labelTooLong", bytes, maxLabelBytes);
   return label || "external";
 }
 
-/** The script of an address that is to be paid. Throws LndError. */
+/**
+ * Returns the output script for an address. Throws an `LndError` if it is invalid on this network.
+ */
 export function readScript(address: string, network: NetworkParams): string {
-  const script = scriptOfAddress(address, network);
+  const script = addressToScript(address, network);
   if (script === undefined) throw new LndError("addressOtherNetwork", address, network.name);
   return script;
 }
 
-/** The same for an address that may be empty. */
+/** Like `readScript`, but returns undefined for an empty address. */
 export function readOptionalScript(address: string, network: NetworkParams): string | undefined {
   return address === "" ? undefined : readScript(address, network);
 }
 
-/** Outputs from amounts by address. Throws LndError. */
+/** Converts a map of amounts by address to outputs. Throws an `LndError` for an invalid address. */
 export function readOutputs(
   amounts: Readonly<Record<string, string>>,
   network: NetworkParams,
@@ -100,7 +114,7 @@ export function readOutputs(
   }));
 }
 
-/** Throws LndError for invalid bytes. */
+/** Parses a PSBT. Throws an `LndError` if it is invalid. */
 export function readPsbt(bytes: Uint8Array, ledger: Ledger): Required<PsbtParts> {
   if (bytes.length === 0) throw new LndError("refusedValue", "EOF");
   if (!psbtMagic.equals(bytes.subarray(0, psbtMagic.length))) throw new LndError("psbtMagic");
@@ -111,7 +125,7 @@ export function readPsbt(bytes: Uint8Array, ledger: Ledger): Required<PsbtParts>
   }
 }
 
-/** Throws LndError for invalid bytes. */
+/** Parses a raw transaction. Throws an `LndError` if it is invalid. */
 export function readTransaction(bytes: Uint8Array, ledger: Ledger): Transaction {
   try {
     return ledger.read(bytes);

@@ -1,35 +1,38 @@
 import type { Ledger, Outpoint, OwnCoin } from "@leaderlab/ledger";
-import { outpointText } from "./coins.ts";
+import { formatOutpoint } from "./coins.ts";
 
 /** The label of a transaction that sweeps an output into the wallet. */
 export const sweepLabel = "0:sweep";
-/** Less is not worth an output. */
-const leastOutput = 355n;
-/** Rounded up, for a transaction with one input and a taproot output. */
+/** The smallest output that a sweep creates, in satoshis. */
+const minOutput = 355n;
+/** The size of a transaction with one input of each type and a taproot output, rounded up. */
 const vbytes = { witness: 122n, nested: 145n, taproot: 111n } as const;
 
-/** What a user asks of a sweep. */
-export interface SweepOrder {
+/** The parameters of a sweep, from BumpFee. */
+export interface SweepParams {
   readonly coin: OwnCoin;
-  /** The wallet's script that gets the coin. */
+  /** The wallet script that receives the funds. */
   readonly script: string;
-  /** Satoshis per vbyte; 0: the least. */
+  /** The fee rate in sat/vbyte, or 0 for the minimum. */
   readonly requestedRate: bigint;
-  /** The highest fee, in satoshis. */
+  /** The maximum fee, in satoshis. */
   readonly budget: bigint;
   readonly deadline: number;
-  /** Publishes now, not at the next block. */
+  /** Whether to publish now instead of at the next block. */
   readonly isImmediate: boolean;
 }
 
-/** A sweep that is not confirmed yet. */
-export interface Sweep extends SweepOrder {
+/** A sweep that has not confirmed yet. */
+export interface Sweep extends SweepParams {
   attempts: number;
-  /** The last published transaction, and its satoshis per vbyte. */
+  /** The last published transaction, and its fee rate in sat/vbyte. */
   published?: { readonly txid: string; readonly rate: bigint };
 }
 
-/** Spends unconfirmed coins back to the wallet, so that the child pays for its parent. Mirrors: lnd sweep.UtxoSweeper. */
+/**
+ * Bumps fees with CPFP, by spending unconfirmed coins back to the wallet. Mirrors: lnd
+ * sweep.UtxoSweeper.
+ */
 export class Sweeper {
   readonly #ledger: Ledger;
   readonly #identity: string;
@@ -45,14 +48,14 @@ export class Sweeper {
   }
 
   of(outpoint: Outpoint): Sweep | undefined {
-    return this.#sweeps.get(outpointText(outpoint));
+    return this.#sweeps.get(formatOutpoint(outpoint));
   }
 
-  /** Adds a sweep, or changes the one of the same coin. */
-  offer(order: SweepOrder): void {
-    const sweep = { attempts: 0, ...this.of(order.coin), ...order };
-    this.#sweeps.set(outpointText(order.coin), sweep);
-    if (order.isImmediate) this.#publish(sweep);
+  /** Adds a sweep, or updates the existing one for the same coin. */
+  offer(params: SweepParams): void {
+    const sweep = { attempts: 0, ...this.of(params.coin), ...params };
+    this.#sweeps.set(formatOutpoint(params.coin), sweep);
+    if (params.isImmediate) this.#publish(sweep);
   }
 
   onBlock(): void {
@@ -62,14 +65,17 @@ export class Sweeper {
     }
   }
 
-  /** Publishes a sweep, or replaces it if the fee is higher. One that cannot pay its fee keeps waiting. */
+  /**
+   * Publishes a sweep, or replaces it if its fee rate has increased. One that cannot pay its fee
+   * stays pending.
+   */
   #publish(sweep: Sweep): void {
     const { coin, script, budget, published } = sweep;
     const { chain } = this.#ledger;
-    const spare = coin.amount - leastOutput;
+    const spare = coin.amount - minOutput;
     const affordable = (budget < spare ? budget : spare) / vbytes[coin.lock];
-    const wanted = sweep.requestedRate || 1n;
-    const rate = wanted < affordable ? wanted : affordable;
+    const requested = sweep.requestedRate || 1n;
+    const rate = requested < affordable ? requested : affordable;
     if (rate <= (published?.rate ?? 0n) || chain.outputOf(coin) === undefined) return;
     if (published !== undefined) chain.evict(published.txid);
     if (chain.spenderOf(coin) !== undefined) return;

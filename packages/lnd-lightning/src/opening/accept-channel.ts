@@ -2,9 +2,9 @@ import type { ChannelAcceptance, ChannelLimits, ChannelProposal, Ledger } from "
 import {
   type ChannelSettings,
   channelSizes,
-  demandsOf,
   LndError,
-  policyOf,
+  toChannelLimits,
+  toChannelPolicy,
 } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { readTxid } from "../chain/channel-point.ts";
@@ -14,8 +14,8 @@ import type { ChannelAcceptors } from "./channel-acceptors.ts";
 import { bothSupport } from "./channel-type.ts";
 import { checkLimits, commitFeePerKw, dustLimit, htlcCounts, overlay } from "./limits.ts";
 
-/** What a node needs to answer a proposal. */
-export interface FundeeParts {
+/** The dependencies for accepting an incoming channel. */
+export interface FundeeDeps {
   readonly ledger: Ledger;
   readonly identity: string;
   readonly network: NetworkParams;
@@ -23,7 +23,7 @@ export interface FundeeParts {
   readonly acceptors: ChannelAcceptors;
 }
 
-/** What acceptors have set; zero counts as not set. */
+/** The channel parameters that acceptors have set. Zero counts as unset. */
 interface Conditions extends Partial<ChannelLimits> {
   readonly closeScript?: string | undefined;
   readonly depth?: number;
@@ -32,83 +32,89 @@ interface Conditions extends Partial<ChannelLimits> {
 
 const maxErrorBytes = 500;
 
-/** Rejects with the LndError that the funder is sent. Mirrors: lnd funding fundeeProcessOpenChannel. */
+/**
+ * Decides on an incoming channel. Rejects with the `LndError` that is sent to the funder. Mirrors:
+ * lnd funding fundeeProcessOpenChannel.
+ */
 export async function acceptChannel(
   proposal: ChannelProposal,
-  parts: FundeeParts,
+  deps: FundeeDeps,
 ): Promise<ChannelAcceptance> {
-  const { ledger, identity, channelSettings: settings } = parts;
+  const { ledger, identity, channelSettings: settings } = deps;
   const { funder, capacity, pushed } = proposal;
   const pending = ledger
     .channelsOf(identity)
-    .filter((one) => one.status === "pending" && one.has(funder));
+    .filter((channel) => channel.status === "pending" && channel.has(funder));
   if (pending.length >= settings.maxPending) throw new LndError("tooManyPending");
   if (capacity > settings.maxSize)
     throw new LndError("aboveMaxChanSize", capacity, BigInt(settings.maxSize));
   if (capacity < settings.minSize)
     throw new LndError("belowMinChanSize", capacity, BigInt(settings.minSize));
   if (settings.rejectsPush && pushed > 0n) throw new LndError("pushRejected");
-  const { closeScript, depth, isZeroConf, ...demands } = await askAcceptors(proposal, parts);
+  const { closeScript, depth, isZeroConf, ...demands } = await askAcceptors(proposal, deps);
   const isMismatch = isZeroConf
     ? !bothSupport(ledger, [funder, identity], "alias")
     : proposal.wantsZeroConf;
   if (isMismatch) throw new LndError("peerInternalError");
   checkLimits(proposal.demands, capacity, settings.maxDelay);
   return {
-    demands: overlay(ledger.defaultLimits(capacity), demandsOf(settings), demands),
+    demands: overlay(ledger.defaultLimits(capacity), toChannelLimits(settings), demands),
     confirmations: isZeroConf
       ? 0
       : depth || settings.confirmations || defaultDepth(capacity + pushed),
     closeScript,
-    policy: policyOf(settings),
+    policy: toChannelPolicy(settings),
   };
 }
 
-/** More for a larger channel. Mirrors: lnd lnwallet.FundingConfsForAmounts. */
+/**
+ * Returns the required confirmations, which grow with the channel's size. Mirrors: lnd
+ * lnwallet.FundingConfsForAmounts.
+ */
 function defaultDepth(stake: bigint): number {
-  return Math.min(6, Math.max(1, Number((6n * stake) / channelSizes.most)));
+  return Math.min(6, Math.max(1, Number((6n * stake) / channelSizes.max)));
 }
 
-/** All of them must accept, and no two may contradict each other. */
+/** Merges the acceptors' responses. All must accept, and their parameters must not conflict. */
 async function askAcceptors(
   proposal: ChannelProposal,
-  { acceptors, ledger, network }: FundeeParts,
+  { acceptors, ledger, network }: FundeeDeps,
 ): Promise<Conditions> {
   let merged: Conditions = {};
-  for await (const answer of acceptors.ask(
+  for await (const response of acceptors.ask(
     proposal.pendingId,
     describeProposal(proposal, ledger),
   )) {
     const before = Object.entries(merged);
-    merged = overlay(merged, readAnswer(answer, network));
+    merged = overlay(merged, readAnswer(response, network));
     const hasConflict = before.some(([name, value]) => merged[name as keyof Conditions] !== value);
     if (hasConflict || (merged.isZeroConf && merged.depth)) throw new LndError("channelRejected");
   }
   return merged;
 }
 
-/** An invalid answer rejects the channel, as a missing one does. */
+/** Validates an acceptor's response. An invalid or missing one rejects the channel. */
 function readAnswer(
-  answer: lnd.ChannelAcceptResponse | undefined,
+  response: lnd.ChannelAcceptResponse | undefined,
   network: NetworkParams,
 ): Conditions {
   const rejected = new LndError("channelRejected");
-  if (answer === undefined || Buffer.byteLength(answer.error) > maxErrorBytes) throw rejected;
-  if (!answer.accept)
-    throw answer.error === "" ? rejected : new LndError("refusedValue", answer.error);
-  const reserve = BigInt(answer.reserve_sat);
-  if (answer.error !== "" || answer.max_htlc_count > htlcCounts.most) throw rejected;
+  if (response === undefined || Buffer.byteLength(response.error) > maxErrorBytes) throw rejected;
+  if (!response.accept)
+    throw response.error === "" ? rejected : new LndError("refusedValue", response.error);
+  const reserve = BigInt(response.reserve_sat);
+  if (response.error !== "" || response.max_htlc_count > htlcCounts.max) throw rejected;
   if (reserve !== 0n && reserve < dustLimit) throw rejected;
   try {
     return {
-      closeScript: readOptionalScript(answer.upfront_shutdown, network),
-      delay: answer.csv_delay,
+      closeScript: readOptionalScript(response.upfront_shutdown, network),
+      delay: response.csv_delay,
       reserve,
-      maxInFlightMsat: BigInt(answer.in_flight_max_msat),
-      minHtlcMsat: BigInt(answer.min_htlc_in),
-      maxHtlcs: answer.max_htlc_count,
-      depth: answer.min_accept_depth,
-      isZeroConf: answer.zero_conf,
+      maxInFlightMsat: BigInt(response.in_flight_max_msat),
+      minHtlcMsat: BigInt(response.min_htlc_in),
+      maxHtlcs: response.max_htlc_count,
+      depth: response.min_accept_depth,
+      isZeroConf: response.zero_conf,
     };
   } catch {
     throw rejected;

@@ -2,16 +2,16 @@ import type { Channel, Ledger, OpenOrder, Transaction, TxOutput } from "@leaderl
 import { LndError } from "@leaderlab/lnd-node";
 import { fundingLabel } from "../onchain/describe-transaction.ts";
 
-/** A channel that both sides have agreed on, and that has no funding yet. */
+/** A channel that both sides have agreed on, but that is not funded yet. */
 export interface Agreement {
   readonly terms: Omit<OpenOrder, "fund">;
-  /** What the funding transaction must pay. */
+  /** The output that the funding transaction must have. */
   readonly output: TxOutput;
-  /** Whether the wallet must keep a reserve for it. */
+  /** Whether the wallet must keep an anchor reserve for the channel. */
   readonly needsReserve: boolean;
 }
 
-/** Throws LndError when the two sides are not connected. */
+/** Throws an `LndError` unless the two sides are connected. */
 export function checkPeerOnline(
   ledger: Ledger,
   { funder, fundee }: Pick<OpenOrder, "funder" | "fundee">,
@@ -19,7 +19,10 @@ export function checkPeerOnline(
   if (!ledger.peers.has(funder, fundee)) throw new LndError("peerNotOnline", fundee);
 }
 
-/** Makes an agreed channel pending, and publishes its funding unless that is withheld. */
+/**
+ * Makes a negotiated channel pending, and publishes its funding transaction unless `isWithheld` is
+ * set.
+ */
 export function fundChannel(
   ledger: Ledger,
   { terms }: Agreement,

@@ -1,18 +1,21 @@
 import type { Clock } from "@leaderlab/clock";
-import { createNotices, Deferred, type Notices } from "@leaderlab/lnd-node";
+import { type Broadcast, createBroadcast, Deferred } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** Undefined: the client did not answer in time, or has left. */
+/** An acceptor's response, or undefined if it timed out or disconnected. */
 type Answer = lnd.ChannelAcceptResponse | undefined;
 
 /** A client of ChannelAcceptor. */
 interface Acceptor {
-  readonly questions: Notices<lnd.ChannelAcceptRequestInput>;
-  /** By the channel's temporary id. */
+  readonly requests: Broadcast<lnd.ChannelAcceptRequestInput>;
+  /** The responses that are awaited, by pending channel id. */
   readonly waiting: Map<string, Deferred<Answer>>;
 }
 
-/** The clients that decide about incoming channels. Mirrors: lnd chanacceptor.ChainedAcceptor, RPCAcceptor. */
+/**
+ * The ChannelAcceptor clients, which approve incoming channels. Mirrors: lnd
+ * chanacceptor.ChainedAcceptor, RPCAcceptor.
+ */
 export class ChannelAcceptors {
   readonly #acceptors = new Set<Acceptor>();
   readonly #clock: Clock;
@@ -23,38 +26,38 @@ export class ChannelAcceptors {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Serves a client until it leaves or ends its stream. */
+  /** Serves a client until it disconnects or ends its stream. */
   async *serve(
-    answers: AsyncIterable<lnd.ChannelAcceptResponse>,
+    responses: AsyncIterable<lnd.ChannelAcceptResponse>,
     signal: AbortSignal,
   ): AsyncGenerator<lnd.ChannelAcceptRequestInput> {
-    const acceptor: Acceptor = { questions: createNotices(), waiting: new Map() };
-    const questions = acceptor.questions.subscribe(signal);
+    const acceptor: Acceptor = { requests: createBroadcast(), waiting: new Map() };
+    const requests = acceptor.requests.subscribe(signal);
     const listen = async () => {
-      for await (const answer of answers) {
-        acceptor.waiting.get(answer.pending_chan_id.toString("hex"))?.resolve(answer);
+      for await (const response of responses) {
+        acceptor.waiting.get(response.pending_chan_id.toString("hex"))?.resolve(response);
       }
     };
     const listening = listen();
-    listening.then(questions.stop, questions.stop);
+    listening.then(requests.stop, requests.stop);
     this.#acceptors.add(acceptor);
     try {
-      yield* questions;
+      yield* requests;
       if (!signal.aborted) await listening;
     } finally {
       this.#acceptors.delete(acceptor);
-      for (const answer of acceptor.waiting.values()) answer.resolve(undefined);
+      for (const response of acceptor.waiting.values()) response.resolve(undefined);
     }
   }
 
-  /** Asks one client after the other. */
-  async *ask(pendingId: string, question: lnd.ChannelAcceptRequestInput): AsyncGenerator<Answer> {
-    for (const { questions, waiting } of this.#acceptors) {
-      const answer = new Deferred<Answer>();
-      const timer = this.#clock.setTimer(this.#timeoutMs, () => answer.resolve(undefined));
-      waiting.set(pendingId, answer);
-      questions.publish(question);
-      yield await answer.promise.finally(() => {
+  /** Sends a request to each client in turn, and yields their responses. */
+  async *ask(pendingId: string, request: lnd.ChannelAcceptRequestInput): AsyncGenerator<Answer> {
+    for (const { requests, waiting } of this.#acceptors) {
+      const response = new Deferred<Answer>();
+      const timer = this.#clock.setTimer(this.#timeoutMs, () => response.resolve(undefined));
+      waiting.set(pendingId, response);
+      requests.publish(request);
+      yield await response.promise.finally(() => {
         timer.cancel();
         waiting.delete(pendingId);
       });

@@ -2,7 +2,7 @@ import type { ChannelProposal, CommitmentType, Ledger } from "@leaderlab/ledger"
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** The feature bit that both nodes must announce. */
+/** The feature bit that both nodes must announce for each channel type or option. */
 const bits = {
   STATIC_REMOTE_KEY: 12,
   ANCHORS: 23,
@@ -12,10 +12,10 @@ const bits = {
   SIMPLE_TAPROOT: 181,
 } as const;
 
-/** A channel's commitments, and the options that are part of its type. */
+/** A channel's commitment type, and the options that are part of its type. */
 export type ChannelType = Pick<ChannelProposal, "commitment" | "wantsZeroConf" | "wantsAlias">;
 
-/** Whether two nodes announce a feature. */
+/** Returns whether both nodes announce a feature. */
 export function bothSupport(
   ledger: Ledger,
   sides: readonly string[],
@@ -24,7 +24,10 @@ export function bothSupport(
   return sides.every((side) => ledger.nodeOf(side)?.features?.includes(bits[feature]));
 }
 
-/** The type that a request asks for; undefined: any. Throws LndError. */
+/**
+ * Returns the channel type that a request asks for, or undefined for any. Throws an `LndError` if
+ * it is invalid.
+ */
 export function readChannelType(
   request: Pick<lnd.OpenChannelRequest, "commitment_type" | "zero_conf" | "scid_alias" | "private">,
 ): ChannelType | undefined {
@@ -43,19 +46,22 @@ export function readChannelType(
   return { commitment, wantsZeroConf: zero_conf, wantsAlias: scid_alias };
 }
 
-/** The wanted type, or the best one of two nodes. Throws LndError. Mirrors: lnd funding negotiateCommitmentType. */
+/**
+ * Returns the requested type, or else the best that both nodes support. Throws an `LndError` if it
+ * is unsupported. Mirrors: lnd funding negotiateCommitmentType.
+ */
 export function agreeOnType(
   ledger: Ledger,
   sides: readonly string[],
-  wanted: ChannelType | undefined,
+  requested: ChannelType | undefined,
 ): ChannelType {
   const has = (feature: keyof typeof bits) => bothSupport(ledger, sides, feature);
-  if (wanted === undefined) return plain(has("ANCHORS") ? "ANCHORS" : "STATIC_REMOTE_KEY");
-  const { commitment, wantsZeroConf, wantsAlias } = wanted;
+  if (requested === undefined) return plain(has("ANCHORS") ? "ANCHORS" : "STATIC_REMOTE_KEY");
+  const { commitment, wantsZeroConf, wantsAlias } = requested;
   if (!has(commitment) || (wantsZeroConf && !has("zeroConf")) || (wantsAlias && !has("alias"))) {
     throw new LndError("unsupportedChannelType");
   }
-  return wanted;
+  return requested;
 }
 
 function plain(commitment: CommitmentType): ChannelType {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import { settle } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../chain/channel-point.ts";
+import { formatChannelPoint } from "../chain/channel-point.ts";
 import { foreignAddress, startChannelLab } from "../testing/channel-lab.ts";
 
 const ln = lnd.lightning.methods;
@@ -55,7 +55,7 @@ test("unconfirmed coins are not available, and the funding's label gets the id w
   await assert.rejects(alice.open(bob), /need 0.00100000 BTC only have 0.00010000 BTC available/);
   await alice.open(bob, { spend_unconfirmed: true });
   const label = async () =>
-    (await alice.call(kit.GetTransaction, { txid: pointTextOf(point).slice(0, 64) })).label;
+    (await alice.call(kit.GetTransaction, { txid: formatChannelPoint(point).slice(0, 64) })).label;
   assert.equal(await label(), "0:openchannel");
   network.mine();
   assert.equal(await label(), `0:openchannel:shortchanid-${(await alice.channel(point)).chan_id}`);
@@ -142,7 +142,7 @@ test("the limits of a request bind the peer, and its fees are the funder's polic
   const { node1_policy, node2_policy } = await bob.call(ln.GetChanInfo, { chan_id });
   assert.deepEqual(
     [node1_policy, node2_policy]
-      .map((one) => `${one?.fee_base_msat} ${one?.min_htlc} ${one?.max_htlc_msat}`)
+      .map((item) => `${item?.fee_base_msat} ${item?.min_htlc} ${item?.max_htlc_msat}`)
       .sort(),
     ["42 1000 99000000", "7 2000 9000000"],
   );
@@ -209,13 +209,13 @@ test("an acceptor refuses channels, sets their terms, and allows zero-conf; sile
   const { next } = acceptor;
   await settle();
   const open = async (
-    answer: lnd.ChannelAcceptResponseInput,
+    response: lnd.ChannelAcceptResponseInput,
     request: lnd.OpenChannelRequestInput = {},
   ) => {
     const opening = alice.open(carol, request);
     const { pending_chan_id, funding_amt, wants_zero_conf } = await next();
     assert.deepEqual([funding_amt, wants_zero_conf], ["100000", request.zero_conf === true]);
-    acceptor.send({ pending_chan_id, ...answer });
+    acceptor.send({ pending_chan_id, ...response });
     return opening;
   };
   await assert.rejects(open({ error: "not today" }), /err=not today$/);

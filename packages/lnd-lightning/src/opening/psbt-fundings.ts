@@ -2,7 +2,7 @@ import type { Clock, Timer } from "@leaderlab/clock";
 import type { Channel, Ledger, PsbtParts, Transaction, TxOutput } from "@leaderlab/ledger";
 import { Deferred, LndError, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { type Coins, outpointText, worthOf } from "../onchain/coins.ts";
+import { type Coins, formatOutpoint, sumAmounts } from "../onchain/coins.ts";
 import { readPsbt, readTransaction } from "../onchain/read-spending.ts";
 import { type Agreement, fundChannel } from "./agreement.ts";
 
@@ -18,37 +18,38 @@ interface Funding {
   verified?: Required<PsbtParts>;
 }
 
-/** What fundings need of their node. */
-export interface PsbtFundingsParts {
+/** The dependencies of `PsbtFundings`. */
+export interface PsbtFundingsDeps {
   readonly ledger: Ledger;
   readonly coins: Coins;
   readonly clock: Clock;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
 }
 
 /**
- * The channels that wait for a transaction from outside. They outlive the call that began them, but not the process.
- * Each step throws LndError. Mirrors: lnd chanfunding.PsbtIntent.
+ * Tracks channels that are waiting for a funding PSBT from the client. They outlive the OpenChannel
+ * call, but not the process. Each step throws an `LndError` if it fails. Mirrors: lnd
+ * chanfunding.PsbtIntent.
  */
 export class PsbtFundings {
-  readonly #parts: PsbtFundingsParts;
-  /** By temporary id. */
+  readonly #deps: PsbtFundingsDeps;
+  /** Pending fundings by pending channel id. */
   readonly #waiting = new Map<string, Funding>();
 
-  constructor(parts: PsbtFundingsParts) {
-    this.#parts = parts;
-    parts.signal.addEventListener("abort", () => this.dropPeer(), { once: true });
+  constructor(deps: PsbtFundingsDeps) {
+    this.#deps = deps;
+    deps.signal.addEventListener("abort", () => this.dropPeer(), { once: true });
   }
 
-  /** Resolves when the channel is pending. */
+  /** Starts waiting for a PSBT. Resolves when the channel is pending. */
   begin(agreement: Agreement, isWithheld: boolean): Promise<Channel> {
     const { pendingId: id, fundee } = agreement.terms;
-    if (this.#parts.signal.aborted) throw new LndError("peerNotOnline", fundee);
+    if (this.#deps.signal.aborted) throw new LndError("peerNotOnline", fundee);
     if (this.#waiting.has(id)) throw new LndError("pendingIdTaken", id);
     if (this.#waiting.size >= maxWaiting) throw new LndError("tooManyPending");
     const channel = new Deferred<Channel>();
-    const timer = this.#parts.clock.setTimer(reservationMs, () => {
+    const timer = this.#deps.clock.setTimer(reservationMs, () => {
       const refusal = new LndError(
         "peerRefused",
         fundee,
@@ -65,7 +66,7 @@ export class PsbtFundings {
     this.#take(pending_chan_id.toString("hex")).channel.reject(new LndError("fundingCanceled"));
   }
 
-  /** Ends the fundings with a peer that has gone, or with all peers. */
+  /** Cancels the fundings with a peer that has disconnected, or with all peers. */
   dropPeer(peer?: string): void {
     for (const [id, { agreement }] of this.#waiting) {
       const { fundee } = agreement.terms;
@@ -79,21 +80,21 @@ export class PsbtFundings {
     funded_psbt,
     skip_finalize,
   }: lnd.FundingPsbtVerify): Promise<void> {
-    const { ledger, coins } = this.#parts;
+    const { ledger, coins } = this.#deps;
     const psbt = wrapError("fundingPsbtUnreadable", () => readPsbt(funded_psbt, ledger));
     const shortfall = await coins.shortfall(psbt, 1);
     const id = pending_chan_id.toString("hex");
     const funding = this.#waiting.get(id);
     if (funding === undefined) throw new LndError("noReservation", id);
     if (skip_finalize && !funding.isWithheld) throw new LndError("skipFinalizeAlone");
-    wrapError("psbtUnverified", () => checkPays(psbt, funding));
+    wrapError("psbtUnverified", () => checkFundingPsbt(psbt, funding));
     if (funding.agreement.needsReserve && shortfall > 0n) throw new LndError("reserveInvalidated");
     funding.verified = psbt;
     if (skip_finalize) this.#open(id, ledger.read(psbt.unsigned));
   }
 
   finalize({ pending_chan_id, signed_psbt, final_raw_tx }: lnd.FundingPsbtFinalize): void {
-    const { ledger } = this.#parts;
+    const { ledger } = this.#deps;
     const isRaw = final_raw_tx.length > 0;
     if (isRaw && signed_psbt.length > 0) throw new LndError("psbtAndRawTx");
     if (!isRaw && signed_psbt.length === 0) throw new LndError("nothingToFinalize");
@@ -116,7 +117,7 @@ export class PsbtFundings {
 
   #open(id: string, transaction: Transaction): void {
     const { agreement, isWithheld } = this.#find(id);
-    const channel = fundChannel(this.#parts.ledger, agreement, transaction, isWithheld);
+    const channel = fundChannel(this.#deps.ledger, agreement, transaction, isWithheld);
     this.#take(id).channel.resolve(channel);
   }
 
@@ -134,7 +135,7 @@ export class PsbtFundings {
   }
 }
 
-function checkPays(
+function checkFundingPsbt(
   { outputs, spent }: Required<PsbtParts>,
   { verified, agreement }: Funding,
 ): void {
@@ -145,7 +146,7 @@ function checkPays(
   const known = spent.filter((output) => output !== undefined);
   if (known.length < spent.length)
     throw new LndError("fundingInputUnknown", spent.indexOf(undefined));
-  if (worthOf(known) <= worthOf(outputs)) throw new LndError("fundingWithoutFee");
+  if (sumAmounts(known) <= sumAmounts(outputs)) throw new LndError("fundingWithoutFee");
 }
 
 function checkUnchanged(signed: Transaction, verified: Required<PsbtParts>): void {
@@ -153,10 +154,12 @@ function checkUnchanged(signed: Transaction, verified: Required<PsbtParts>): voi
     if (signed[part].length !== verified[part].length)
       throw new LndError("fundingCountDiffers", part);
   }
-  const output = signed.outputs.findIndex((one, at) => !isSameOutput(one, verified.outputs[at]));
+  const output = signed.outputs.findIndex(
+    (output, index) => !isSameOutput(output, verified.outputs[index]),
+  );
   if (output >= 0) throw new LndError("fundingOutputDiffers", output);
-  const points = verified.inputs.map(outpointText);
-  const input = signed.inputs.findIndex((one, at) => outpointText(one) !== points[at]);
+  const points = verified.inputs.map(formatOutpoint);
+  const input = signed.inputs.findIndex((input, index) => formatOutpoint(input) !== points[index]);
   if (input >= 0) throw new LndError("fundingInputDiffers", input);
 }
 

@@ -1,13 +1,12 @@
 import { GoValueError, parseGoInteger } from "@leaderlab/golang";
 import { LndError } from "@leaderlab/lnd-node";
 
-/** Thousandths of a satoshi in a bitcoin. */
 const msatPerBtc = 100_000_000_000n;
 
-/** Thousandths of a satoshi per unit. A pico-bitcoin is a tenth of one. */
+/** Millisatoshis per unit of each multiplier. The multiplier `p` is a tenth of a millisatoshi. */
 const msatPerUnit = { m: 100_000_000n, u: 100_000n, n: 100n } as const;
 
-/** An amount in the format of a payment request: `10u`, `15n`, `10p`, the shortest possible. */
+/** Encodes an amount in its shortest BOLT 11 form, such as `10u`, `15n` or `10p`. */
 export function encodeAmount(msat: bigint): string {
   if (msat % msatPerBtc === 0n) return String(msat / msatPerBtc);
   const pico = `${msat * 10n}p`;
@@ -17,7 +16,7 @@ export function encodeAmount(msat: bigint): string {
   return others.reduce((best, text) => (text.length < best.length ? text : best), pico);
 }
 
-/** Parses the amount after the prefix, to thousandths of a satoshi. Throws LndError. */
+/** Parses a BOLT 11 amount to millisatoshis. Throws an `LndError` if it is invalid. */
 export function decodeAmount(text: string): bigint {
   const unit = text.at(-1) ?? "";
   if (/[0-9]/.test(unit)) return BigInt.asUintN(64, readNumber(text) * msatPerBtc);

@@ -1,4 +1,4 @@
-/** A blinded path as a field of a payment request (bLIP 39), and in lnd's messages. */
+/** Converts blinded paths to and from payment request fields (bLIP 39) and RPC messages. */
 
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
@@ -6,9 +6,9 @@ import { bigSize } from "../encoding/big-size.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
 import type { BlindedPaymentPath } from "./payment-request.ts";
 
-const bytesOf = (hex: string) => Buffer.from(hex, "hex");
+const fromHex = (hex: string) => Buffer.from(hex, "hex");
 
-/** The bytes of the field, with an empty feature vector. */
+/** Encodes a blinded path as a payment request field, with an empty feature vector. */
 export function encodeBlindedPath(path: BlindedPaymentPath): Buffer {
   const policy = Buffer.alloc(28);
   policy.writeUInt32BE(path.baseFeeMsat >>> 0, 0);
@@ -17,20 +17,20 @@ export function encodeBlindedPath(path: BlindedPaymentPath): Buffer {
   policy.writeBigUInt64BE(BigInt(path.minHtlcMsat), 10);
   policy.writeBigUInt64BE(BigInt(path.maxHtlcMsat), 18);
   const hops = path.hops.flatMap(({ node, data }) => [
-    bytesOf(node),
+    fromHex(node),
     bigSize(BigInt(data.length / 2)),
-    bytesOf(data),
+    fromHex(data),
   ]);
-  return Buffer.concat([policy, bytesOf(path.blindingPoint), Buffer.of(path.hops.length), ...hops]);
+  return Buffer.concat([policy, fromHex(path.blindingPoint), Buffer.of(path.hops.length), ...hops]);
 }
 
-/** The reverse of `encodeBlindedPath`; features are skipped. Throws LndError. */
+/** Decodes a blinded path field, skipping its features. Throws an `LndError` if it is invalid. */
 export function decodeBlindedPath(bytes: Buffer): BlindedPaymentPath {
-  let at = 0;
+  let offset = 0;
   const take = (length: number) => {
-    if (at + length > bytes.length) throw new LndError("refusedValue", "unexpected EOF");
-    at += length;
-    return bytes.subarray(at - length, at);
+    if (offset + length > bytes.length) throw new LndError("refusedValue", "unexpected EOF");
+    offset += length;
+    return bytes.subarray(offset - length, offset);
   };
   const policy = take(28);
   take(policy.readUInt16BE(26));
@@ -51,15 +51,15 @@ export function decodeBlindedPath(bytes: Buffer): BlindedPaymentPath {
   };
 }
 
-/** A path in the form of lnd's responses. */
+/** Converts a blinded path to its RPC message. */
 export function describeBlindedPath(path: BlindedPaymentPath): lnd.BlindedPaymentPathInput {
   return {
     blinded_path: {
-      introduction_node: bytesOf(path.hops[0]?.node ?? ""),
-      blinding_point: bytesOf(path.blindingPoint),
+      introduction_node: fromHex(path.hops[0]?.node ?? ""),
+      blinding_point: fromHex(path.blindingPoint),
       blinded_hops: path.hops.map(({ node, data }) => ({
-        blinded_node: bytesOf(node),
-        encrypted_data: bytesOf(data),
+        blinded_node: fromHex(node),
+        encrypted_data: fromHex(data),
       })),
     },
     base_fee_msat: path.baseFeeMsat,
@@ -70,16 +70,16 @@ export function describeBlindedPath(path: BlindedPaymentPath): lnd.BlindedPaymen
   };
 }
 
-/** The reverse of `describeBlindedPath`. Throws LndError. */
-export function readBlindedPath(given: lnd.BlindedPaymentPath): BlindedPaymentPath {
-  const path = given.blinded_path;
+/** Reads a blinded path from an RPC message. Throws an `LndError` if it is invalid. */
+export function readBlindedPath(message: lnd.BlindedPaymentPath): BlindedPaymentPath {
+  const path = message.blinded_path;
   if (!path?.blinded_hops.length) throw new LndError("emptyBlindedPath");
   return {
-    baseFeeMsat: Number(given.base_fee_msat),
-    feeRate: given.proportional_fee_rate,
-    cltvDelta: given.total_cltv_delta & 0xffff,
-    minHtlcMsat: given.htlc_min_msat,
-    maxHtlcMsat: given.htlc_max_msat,
+    baseFeeMsat: Number(message.base_fee_msat),
+    feeRate: message.proportional_fee_rate,
+    cltvDelta: message.total_cltv_delta & 0xffff,
+    minHtlcMsat: message.htlc_min_msat,
+    maxHtlcMsat: message.htlc_max_msat,
     blindingPoint: parsePublicKey(path.blinding_point).toString("hex"),
     hops: path.blinded_hops.map((hop, index) => ({
       node: parsePublicKey(index === 0 ? path.introduction_node : hop.blinded_node).toString("hex"),

@@ -18,14 +18,16 @@ export interface DecodedRequest extends PaymentRequest {
   readonly minFinalCltvDelta: number;
 }
 
-/** The expected network of a request. */
+/** The network that a payment request must be for. */
 export interface RequestNetwork {
   readonly name: string;
-  /** `bcrt` of `lnbcrt`. */
+  /** The prefix after `ln`, such as `bcrt`. */
   readonly prefix: string;
 }
 
-/** Decodes a payment request. Throws LndError for the first error. Mirrors: lnd zpay32 Decode. */
+/**
+ * Decodes a payment request. Throws an `LndError` at the first problem. Mirrors: lnd zpay32 Decode.
+ */
 export function decodePaymentRequest(text: string, network: RequestNetwork): DecodedRequest {
   if (text.length > maxRequestLength) throw new LndError("requestTooLarge");
   const { prefix, words } = decodeBech32(text);
@@ -42,7 +44,7 @@ export function decodePaymentRequest(text: string, network: RequestNetwork): Dec
   const signed = Buffer.concat([Buffer.from(prefix), toBytes(signedWords, true)]);
   const signature = toBytes(words.slice(-signatureWords), true);
   const digest = sha256(signed);
-  const destination = payeeOf(fields.destination, digest, signature);
+  const destination = verifyPayee(fields.destination, digest, signature);
   const { paymentHash, description, descriptionHash } = fields;
   if (paymentHash === undefined) throw new LndError("requestWithoutHash");
   if (description !== undefined && descriptionHash !== undefined) {
@@ -64,11 +66,11 @@ export function decodePaymentRequest(text: string, network: RequestNetwork): Dec
   };
 }
 
-function payeeOf(named: Buffer | undefined, digest: Buffer, signature: Buffer): Buffer {
+function verifyPayee(declared: Buffer | undefined, digest: Buffer, signature: Buffer): Buffer {
   const compact = signature.subarray(0, 64);
-  if (named !== undefined) {
-    if (!verifyDigest(compact, digest, named)) throw new LndError("requestSignature");
-    return named;
+  if (declared !== undefined) {
+    if (!verifyDigest(compact, digest, declared)) throw new LndError("requestSignature");
+    return declared;
   }
   const recovered = recoverPublicKey(compact, signature[64] ?? 0, digest);
   if (recovered === undefined) throw new LndError("requestSignature");

@@ -6,7 +6,10 @@ import { describeBlindedPath } from "./blinded-path-field.ts";
 import { decodePaymentRequest } from "./decode-payment-request.ts";
 import { describeRouteHints } from "./route-hints.ts";
 
-/** A payment request in the form of lnd's responses. Throws LndError. Mirrors: lnd rpcserver.go DecodePayReq. */
+/**
+ * Decodes a payment request to the DecodePayReq response. Throws an `LndError` if it is invalid.
+ * Mirrors: lnd rpcserver.go DecodePayReq.
+ */
 export function describePaymentRequest(text: string, network: NetworkParams): lnd.PayReqInput {
   const { name, requestPrefix: prefix } = network;
   const request = decodePaymentRequest(text, { name, prefix });

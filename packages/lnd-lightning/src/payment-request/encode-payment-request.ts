@@ -6,7 +6,7 @@ import { encodeBlindedPath } from "./blinded-path-field.ts";
 import { fieldKinds, type HopHint, hopHintBytes, type PaymentRequest } from "./payment-request.ts";
 
 const timestampWords = 7;
-/** The largest length that fits into two words. */
+/** The largest field length, which must fit into two words. */
 const maxFieldWords = 1023;
 
 /**
@@ -21,7 +21,7 @@ export function encodePaymentRequest(request: PaymentRequest, sign: SignDigest):
   const words = [
     ...Array.from({ length: timestampWords - timestamp.length }, () => 0),
     ...timestamp,
-    ...fieldsOf(request),
+    ...encodeFields(request),
   ];
   const signed = Buffer.concat([Buffer.from(prefix), toBytes(words, true)]);
   const { signature, recoveryId } = sign(sha256(signed));
@@ -29,7 +29,7 @@ export function encodePaymentRequest(request: PaymentRequest, sign: SignDigest):
   return encodeBech32({ prefix, words: [...words, ...signatureWords] });
 }
 
-function fieldsOf(request: PaymentRequest): readonly number[] {
+function encodeFields(request: PaymentRequest): readonly number[] {
   const { description, descriptionHash, minFinalCltvDelta, expirySeconds, fallback } = request;
   return [
     ...field(fieldKinds.p, toWords(request.paymentHash)),
@@ -55,13 +55,13 @@ function fieldsOf(request: PaymentRequest): readonly number[] {
   ];
 }
 
-/** Type, length in two words, and the words themselves. */
+/** Encodes a tagged field: its type, its length in two words, and its data. */
 function field(kind: number, words: readonly number[]): readonly number[] {
   if (words.length > maxFieldWords) throw new LndError("fieldTooLong", words.length);
   return [kind, words.length >> 5, words.length & 31, ...words];
 }
 
-/** One hop of a route hint. */
+/** Encodes one hop of a route hint. */
 export function hopBytes(hop: HopHint): Buffer {
   const bytes = Buffer.alloc(hopHintBytes);
   bytes.set(hop.nodeId, 0);
@@ -72,12 +72,12 @@ export function hopBytes(hop: HopHint): Buffer {
   return bytes;
 }
 
-/** The bits of a feature vector, the lowest first, in as few words as possible. */
+/** Encodes feature bits as a big-endian vector, in as few words as possible. */
 function featureWords(features: readonly number[]): readonly number[] {
   const words = Array.from({ length: Math.floor(Math.max(...features) / 5) + 1 }, () => 0);
   for (const bit of features) {
-    const place = words.length - 1 - Math.floor(bit / 5);
-    words[place] = (words[place] ?? 0) | (1 << (bit % 5));
+    const index = words.length - 1 - Math.floor(bit / 5);
+    words[index] = (words[index] ?? 0) | (1 << (bit % 5));
   }
   return words;
 }

@@ -9,7 +9,7 @@ import { bech32, bech32m, createBase58check } from "@scure/base";
 import { readPoints, writeMulti } from "../backup/backup-format.ts";
 import { readAddress } from "../chain/address.ts";
 import { networkParams } from "../chain/network-params.ts";
-import { describeScript, scriptOfAddress } from "../chain/script.ts";
+import { addressToScript, describeScript } from "../chain/script.ts";
 import {
   decodeBech32,
   encodeBech32,
@@ -20,7 +20,7 @@ import {
 } from "../encoding/bech32-words.ts";
 import { compactSize } from "../encoding/compact-size.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
-import { signerOf, signMessage } from "../messages/signed-message.ts";
+import { recoverSigner, signMessage } from "../messages/signed-message.ts";
 import { decodeZbase32, encodeZbase32 } from "../messages/zbase32.ts";
 import { decodeAmount } from "./amount.ts";
 import { decodeBlindedPath, encodeBlindedPath } from "./blinded-path-field.ts";
@@ -69,8 +69,13 @@ test("BOLT 11's example of a cup of coffee is decoded, also in upper case", () =
     "lp53ut353s06fv3qfegext0eh0ymjpf39tuven09sam30g4vgpfna3rh";
   assertHas(describePaymentRequest(coffee.toUpperCase(), mainnet), {
     destination: "03e7156ae33b0a208d0744199163177e909e80176e55d97a2f221ede0f934dd9ad",
-    ...{ num_satoshis: "250000", timestamp: 1_496_314_658, expiry: 60, cltv_expiry: 18 },
-    ...{ description: "1 cup coffee", payment_addr: bytes(32, 0x11), fallback_addr: "" },
+    num_satoshis: "250000",
+    timestamp: 1_496_314_658,
+    expiry: 60,
+    cltv_expiry: 18,
+    description: "1 cup coffee",
+    payment_addr: bytes(32, 0x11),
+    fallback_addr: "",
   });
   assert.throws(
     () => describePaymentRequest(coffee, regtest),
@@ -87,8 +92,13 @@ test("of two fields the first counts; unknown ones and hashes of another length 
     field(1, toWords(bytes(32, 2))),
   ];
   assertHas(decodeWith(...skipped), {
-    ...{ payment_hash: "01".repeat(32), destination: key.toString("hex"), timestamp: "1" },
-    ...{ expiry: "3600", description_hash: "", fallback_addr: "", payment_addr: bytes(0) },
+    payment_hash: "01".repeat(32),
+    destination: key.toString("hex"),
+    timestamp: "1",
+    expiry: "3600",
+    description_hash: "",
+    fallback_addr: "",
+    payment_addr: bytes(0),
   });
   assertHas(decodeWith(field(19, toWords(key)), field(6, [1, 1])), {
     destination: key.toString("hex"),
@@ -188,14 +198,13 @@ test("a blinded path, a description of 639 bytes and a small time survive encodi
     data: "ab".repeat(length),
   }));
   const path = {
-    ...{
-      baseFeeMsat: 2 ** 32 - 1,
-      feeRate: 3,
-      cltvDelta: 65_535,
-      minHtlcMsat: "5",
-      maxHtlcMsat: String(2n ** 64n - 1n),
-    },
-    ...{ blindingPoint: key.toString("hex"), hops },
+    baseFeeMsat: 2 ** 32 - 1,
+    feeRate: 3,
+    cltvDelta: 65_535,
+    minHtlcMsat: "5",
+    maxHtlcMsat: String(2n ** 64n - 1n),
+    blindingPoint: key.toString("hex"),
+    hops,
   };
   const encoded = encodeBlindedPath(path);
   assert.equal(encoded.length, 28 + 33 + 1 + (33 + 1 + 252) + (33 + 3 + 253));
@@ -269,7 +278,7 @@ test("each standard address has its script, on each network", () => {
       [base58check.encode(Buffer.of(keyVersion, ...bytes(20))), `76a914${short}88ac`],
       [base58check.encode(Buffer.of(scriptVersion, ...bytes(20))), `a914${short}87`],
     ] as const) {
-      assert.equal(scriptOfAddress(address, network), script);
+      assert.equal(addressToScript(address, network), script);
       assert.equal(describeScript(script, network).address, address);
     }
   }
@@ -281,7 +290,7 @@ test("each standard address has its script, on each network", () => {
 });
 
 test("an address of version 1 with 20 bytes counts as P2WPKH, as in btcutil", () => {
-  assert.equal(scriptOfAddress(segwit(bech32m, 1, 20), mainnet), `0014${"01".repeat(20)}`);
+  assert.equal(addressToScript(segwit(bech32m, 1, 20), mainnet), `0014${"01".repeat(20)}`);
 });
 
 test("an address just beyond a limit of BIP 350 or base58 is refused for that reason", () => {
@@ -335,7 +344,7 @@ test("z-base-32 has the digits of its specification, and a signature's header is
     signMessage(message, false, (digest) => signDigest(secret, digest)),
   );
   const signers = [-8, -4, 0, 4].map((shift) =>
-    signerOf(message, encodeZbase32(Buffer.of(header + shift, ...rest))),
+    recoverSigner(message, encodeZbase32(Buffer.of(header + shift, ...rest))),
   );
   assert.deepEqual(signers, [undefined, key, key, undefined]);
 });

@@ -1,6 +1,6 @@
 import type { FallbackAddress } from "../chain/fallback-address.ts";
 
-/** One hop to a node that is not announced. */
+/** One hop of a route hint, which leads to a node without public channels. */
 export interface HopHint {
   /** A compressed public key, 33 bytes. */
   readonly nodeId: Buffer;
@@ -10,25 +10,25 @@ export interface HopHint {
   readonly cltvExpiryDelta: number;
 }
 
-/** A path to a payee that does not reveal it, with the summed policies of its hops. Bytes are hexadecimal digits. */
+/** A path that hides the payee, with the aggregated policy of its hops. Bytes are hex strings. */
 export interface BlindedPaymentPath {
   readonly baseFeeMsat: number;
-  /** Millionths of the amount. */
+  /** The fee rate in parts per million. */
   readonly feeRate: number;
-  /** Including the payee's own. */
+  /** The total CLTV delta, including the payee's. */
   readonly cltvDelta: number;
   readonly minHtlcMsat: string;
   readonly maxHtlcMsat: string;
   readonly blindingPoint: string;
-  /** Only the first, the introduction node, has its real key. */
+  /** Only the first hop, the introduction node, has its real public key. */
   readonly hops: readonly { readonly node: string; readonly data: string }[];
 }
 
 /** The content of a payment request (BOLT 11). */
 export interface PaymentRequest {
-  /** `lnbcrt` without `ln`. */
+  /** The prefix after `ln`, such as `bcrt`. */
   readonly networkPrefix: string;
-  /** Absent: any amount. */
+  /** The amount. If it is absent, the payer chooses one. */
   readonly amountMsat?: bigint;
   readonly timestampUnix: number;
   readonly paymentHash: Buffer;
@@ -42,11 +42,14 @@ export interface PaymentRequest {
   readonly blindedPaths?: readonly BlindedPaymentPath[];
   /** Feature bits, ascending. */
   readonly features: readonly number[];
-  /** The payee's public key as a field; missing in lnd's own requests, since the signature reveals it. */
+  /**
+   * The payee's public key. lnd omits this field, because the key can be recovered from the
+   * signature.
+   */
   readonly destination?: Buffer;
 }
 
-/** The field types, by the value of their letter. */
+/** The tagged field types, keyed by their bech32 letter. */
 export const fieldKinds = {
   p: 1,
   r: 3,
@@ -67,8 +70,8 @@ export const hopHintBytes = 51;
 /** The longest payment request that lnd accepts, in characters. */
 export const maxRequestLength = 7089;
 
-/** The expiry of a request without one. */
+/** The expiry if a request specifies none. */
 export const defaultExpirySeconds = 3600;
 
-/** The last hop's CLTV delta of a request without one. */
+/** The final CLTV delta if a request specifies none. */
 export const defaultFinalCltvDelta = 18;

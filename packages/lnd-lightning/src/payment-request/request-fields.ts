@@ -5,38 +5,41 @@ import { parsePublicKey } from "../encoding/parse-public-key.ts";
 import { decodeBlindedPath } from "./blinded-path-field.ts";
 import { fieldKinds, type HopHint, hopHintBytes, type PaymentRequest } from "./payment-request.ts";
 
-/** What stands before and after the fields. */
+/** The length of the timestamp, which precedes the tagged fields. */
 export const timestampWords = 7;
-/** See `timestampWords`. */
+/** The length of the signature, which follows the tagged fields. */
 export const signatureWords = 104;
 const hashWords = 52;
 const publicKeyWords = 53;
 
-/** The fields of a request as far as it has them. */
+/** The tagged fields that are present in a payment request. */
 export type RequestFields = { -readonly [F in keyof PaymentRequest]?: PaymentRequest[F] } & {
   routeHints: (readonly HopHint[])[];
 };
 
-/** The tagged fields; of a duplicate the first counts, and unknown ones are ignored. Throws LndError. */
+/**
+ * Parses the tagged fields. Ignores unknown fields and later duplicates. Throws an `LndError` for
+ * an invalid one.
+ */
 export function readRequestFields(
   words: readonly number[],
   readers: FieldReaders = allReaders,
 ): RequestFields {
   const fields: RequestFields = { routeHints: [] };
-  for (let at = 0; at < words.length; ) {
-    if (words.length - at < 3) throw new LndError("brokenTaggedField");
-    const [kind = 0, high = 0, low = 0] = words.slice(at, at + 3);
-    const end = at + 3 + (high << 5) + low;
+  for (let offset = 0; offset < words.length; ) {
+    if (words.length - offset < 3) throw new LndError("brokenTaggedField");
+    const [kind = 0, high = 0, low = 0] = words.slice(offset, offset + 3);
+    const end = offset + 3 + (high << 5) + low;
     if (end > words.length) throw new LndError("invalidFieldLength");
-    readers[kind]?.(fields, words.slice(at + 3, end));
-    at = end;
+    readers[kind]?.(fields, words.slice(offset + 3, end));
+    offset = end;
   }
   return fields;
 }
 
 /**
- * What an invoice shows of its request besides what is stored with it. The node has signed the request itself: nothing
- * is checked again, which costs a hundred times as much.
+ * Extracts the fields that an invoice does not store from its own payment request. Skips
+ * validation, which costs a hundred times as much, because the node signed the request itself.
  */
 export function readOwnRequest(
   text: string,
@@ -47,7 +50,10 @@ export function readOwnRequest(
 
 type ReadField = (fields: RequestFields, words: readonly number[]) => void;
 
-/** A field of which only the first occurrence counts; `read` returns undefined to ignore one. */
+/**
+ * Creates a reader for a field of which only the first occurrence counts. `read` returns undefined
+ * to skip one.
+ */
 function first<F extends keyof RequestFields>(
   name: F,
   read: (words: readonly number[]) => RequestFields[F] | undefined,
@@ -120,15 +126,15 @@ function readFallback(words: readonly number[]): FallbackAddress | undefined {
 }
 
 function readFeatures(words: readonly number[]): readonly number[] {
-  const bits = words.flatMap((word, place) =>
+  const bits = words.flatMap((word, index) =>
     [0, 1, 2, 3, 4]
       .filter((bit) => (word >> bit) & 1)
-      .map((bit) => (words.length - 1 - place) * 5 + bit),
+      .map((bit) => (words.length - 1 - index) * 5 + bit),
   );
   return bits.sort((a, b) => a - b);
 }
 
-/** The hops of a route hint. Throws LndError. */
+/** Decodes the hops of a route hint. Throws an `LndError` if they are invalid. */
 export function readHops(bytes: Buffer, readKey: (bytes: Buffer) => Buffer): readonly HopHint[] {
   if (bytes.length % hopHintBytes !== 0) throw new LndError("hopHintLength");
   if (bytes.length === 0) throw new LndError("emptyRouteHint");

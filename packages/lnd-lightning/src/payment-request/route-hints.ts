@@ -4,7 +4,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
 import type { HopHint } from "./payment-request.ts";
 
-/** Converts the route hints of a request. Throws LndError for a node id that is not a public key. */
+/** Reads route hints from an RPC request. Throws an `LndError` for an invalid node id. */
 export function readRouteHints(hints: readonly lnd.RouteHint[]): HopHint[][] {
   return hints.map(({ hop_hints }) =>
     hop_hints.map((hop) => ({
@@ -17,7 +17,7 @@ export function readRouteHints(hints: readonly lnd.RouteHint[]): HopHint[][] {
   );
 }
 
-/** Route hints in the form of lnd's responses. */
+/** Converts route hints to their RPC messages. */
 export function describeRouteHints(
   hints: readonly (readonly HopHint[])[],
 ): readonly lnd.RouteHint[] {
@@ -32,21 +32,22 @@ export function describeRouteHints(
   }));
 }
 
-/** The route hints of a request with their keys in canonical form. Throws LndError. */
+/** Validates route hints and normalizes their keys. Throws an `LndError` for an invalid node id. */
 export function checkRouteHints(hints: readonly lnd.RouteHint[]): readonly lnd.RouteHint[] {
   return describeRouteHints(readRouteHints(hints));
 }
 
 /**
- * Hints for a node's active private channels with public peers: those with the most inbound balance, until they can
- * carry twice the amount. Mirrors: lnd invoicesrpc.PopulateHopHints.
+ * Builds route hints for a node's active private channels with public peers. Picks those with the
+ * most inbound liquidity, until they cover twice the amount. Mirrors: lnd
+ * invoicesrpc.PopulateHopHints.
  */
 export function privateHints(ledger: Ledger, identity: string, amountMsat: bigint): HopHint[][] {
   const candidates = ledger
     .channelsOf(identity)
     .filter(({ terms, isActive }) => terms.isPrivate && isActive)
     .map((channel) => ({ channel, inboundMsat: channel.viewOf(identity).remoteMsat }))
-    .sort((one, other) => Number(other.inboundMsat - one.inboundMsat));
+    .sort((a, b) => Number(b.inboundMsat - a.inboundMsat));
   const hints: HopHint[][] = [];
   let coveredMsat = 0n;
   for (const { channel, inboundMsat } of candidates) {

@@ -1,7 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock, settle } from "@leaderlab/clock";
-import { createMemoryStore, createNotices, Deferred, KeyedQueue, until } from "@leaderlab/lnd-node";
+import {
+  createBroadcast,
+  createMemoryStore,
+  Deferred,
+  KeyedQueue,
+  until,
+} from "@leaderlab/lnd-node";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import { bigSize } from "../encoding/big-size.ts";
 import { encodeRecords } from "../htlc/custom-records.ts";
@@ -13,8 +19,8 @@ import type {
   PaymentRecord,
 } from "../htlc/payment-record.ts";
 import { MissionControl, pairResults } from "../routing/mission-control.ts";
-import type { PathOrder, Paths } from "../routing/paths.ts";
-import { answerConcurrently } from "../services/legacy/answer-concurrently.ts";
+import type { Pathfinder, RouteQuery } from "../routing/pathfinder.ts";
+import { mapConcurrently } from "../streams/map-concurrently.ts";
 import { failedAttempt } from "./failed-attempt.ts";
 import { checkAttempt, withReason, withResult } from "./payment-state.ts";
 import { createPaymentStore } from "./payment-store.ts";
@@ -23,16 +29,19 @@ import { ScriptedPayments } from "./scripted-payments.ts";
 
 const never = new AbortController().signal;
 const payment: PaymentRecord = {
-  ...{
-    index: 1,
-    hash: "01",
-    destination: "c",
-    paymentAddr: "",
-    valueMsat: "1000",
-    paymentRequest: "",
-  },
-  ...{ finalCltvDelta: 80, createdUnixMs: 0, preimage: "", attempts: [], firstHopRecords: {} },
-  ...{ status: "IN_FLIGHT", failureReason: "FAILURE_REASON_NONE" },
+  index: 1,
+  hash: "01",
+  destination: "c",
+  paymentAddr: "",
+  valueMsat: "1000",
+  paymentRequest: "",
+  finalCltvDelta: 80,
+  createdUnixMs: 0,
+  preimage: "",
+  attempts: [],
+  firstHopRecords: {},
+  status: "IN_FLIGHT",
+  failureReason: "FAILURE_REASON_NONE",
 };
 
 /** From a over b to c, for a fee of 10. */
@@ -95,11 +104,13 @@ test("a payment ends with its last attempt, and keeps its first reason", () => {
   assertHas(doomed, { status: "IN_FLIGHT", attempts: [{ status: "FAILED", endUnixMs: 5 }, {}] });
   assert.equal(withResult(doomed, 1, { preimage: "03" }, 6), doomed);
   assertHas(withResult(doomed, 2, { reason: "FAILURE_REASON_ERROR" }, 6), {
-    ...{ status: "FAILED", failureReason: "FAILURE_REASON_TIMEOUT" },
+    status: "FAILED",
+    failureReason: "FAILURE_REASON_TIMEOUT",
   });
   const paid = withResult(both, 1, { preimage: "03" }, 5);
   assertHas(withResult(paid, 2, { reason: "FAILURE_REASON_ERROR" }, 6), {
-    ...{ status: "SUCCEEDED", failureReason: "FAILURE_REASON_NONE" },
+    status: "SUCCEEDED",
+    failureReason: "FAILURE_REASON_NONE",
   });
 });
 
@@ -131,11 +142,11 @@ test("only the payee's refusal and the payer's own wrong expiry end a payment; a
 });
 
 test("a payment is halved down to 10,000 satoshis while parts are left, within what remains of its fee limit", async () => {
-  const plan = async (changes: Partial<PaymentRecord>, answer = "FAILURE_REASON_NO_ROUTE") => {
-    const orders: PathOrder[] = [];
+  const plan = async (changes: Partial<PaymentRecord>, response = "FAILURE_REASON_NO_ROUTE") => {
+    const orders: RouteQuery[] = [];
     const paths = {
-      find: async (order: PathOrder) => orders.push(order) && answer,
-    } as unknown as Paths;
+      find: async (order: RouteQuery) => orders.push(order) && response,
+    } as unknown as Pathfinder;
     const missionControl = new MissionControl("a", { unixNow: () => 0 });
     await planAttempt({ ...payment, ...changes }, { identity: "a", paths, missionControl });
     return { amounts: orders.map(({ amountMsat }) => Number(amountMsat)), order: orders[0] };
@@ -275,19 +286,19 @@ test("a test decides once about all parts of a payment, with their total", async
 });
 
 test("a stream's requests are answered as they finish, no more than the limit at once", async () => {
-  const answers = [0, 1, 2].map(() => new Deferred<string>());
+  const responses = [0, 1, 2].map(() => new Deferred<string>());
   const [begun, answered] = [[] as number[], [] as string[]];
   const requests = (async function* () {
     yield* [0, 1, 2];
   })();
   const reading = (async () => {
-    const answer = (index: number) => answers[begun.push(index) - 1]?.promise ?? assert.fail();
-    for await (const one of answerConcurrently(requests, 2, answer)) answered.push(one);
+    const response = (index: number) => responses[begun.push(index) - 1]?.promise ?? assert.fail();
+    for await (const one of mapConcurrently(requests, 2, response)) answered.push(one);
   })();
   await settle();
   assert.deepEqual(begun, [0, 1]);
   for (const index of [1, 2, 0]) {
-    answers[index]?.resolve(`answer ${index}`);
+    responses[index]?.resolve(`answer ${index}`);
     await settle();
   }
   await reading;
@@ -314,16 +325,16 @@ test("changes of one record run in order, also after one has failed", async () =
 });
 
 test("a subscriber may fall 10,000 notices behind, and no more", async () => {
-  const notices = createNotices<number>();
-  const slower = notices.subscribe(never)[Symbol.asyncIterator]();
-  notices.publish(-1);
-  const slow = notices.subscribe(never)[Symbol.asyncIterator]();
-  for (let count = 0; count < 10_000; count++) notices.publish(count);
+  const events = createBroadcast<number>();
+  const slower = events.subscribe(never)[Symbol.asyncIterator]();
+  events.publish(-1);
+  const slow = events.subscribe(never)[Symbol.asyncIterator]();
+  for (let count = 0; count < 10_000; count++) events.publish(count);
   assert.equal((await slow.next()).value, 0);
   await assert.rejects(slower.next(), { code: "RESOURCE_EXHAUSTED" });
   const gone = AbortSignal.abort();
   assert.deepEqual(
-    [await until(notices, () => false, gone), await until(notices, () => true, gone)],
+    [await until(events, () => false, gone), await until(events, () => true, gone)],
     [false, true],
   );
 });

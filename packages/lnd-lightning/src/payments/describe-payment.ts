@@ -4,8 +4,8 @@ import { describeShare } from "../htlc/amp.ts";
 import { bytesByType } from "../htlc/custom-records.ts";
 import {
   type AttemptFailure,
+  getLastHop,
   incomingMsat,
-  lastHopOf,
   type PaymentAttempt,
   type PaymentHop,
   type PaymentRecord,
@@ -15,20 +15,20 @@ import {
 
 const noPreimage = "00".repeat(32);
 
-/** A payment in the form of lnd's responses. Mirrors: lnd routerrpc MarshallPayment. */
+/** Converts a payment to its RPC message. Mirrors: lnd routerrpc MarshallPayment. */
 export function describePayment(payment: PaymentRecord, omitsHops = false): lnd.PaymentInput {
   const feeMsat = payment.attempts
     .filter(({ status }) => status === "SUCCEEDED")
     .reduce((sum, { route }) => sum + routeFeeMsat(route), 0n);
   return {
     payment_hash: payment.hash,
-    value: inSat(payment.valueMsat),
+    value: toSat(payment.valueMsat),
     creation_date: Math.floor(payment.createdUnixMs / 1000),
-    fee: inSat(feeMsat),
-    fee_sat: inSat(feeMsat),
+    fee: toSat(feeMsat),
+    fee_sat: toSat(feeMsat),
     fee_msat: String(feeMsat),
     payment_preimage: payment.preimage === "" ? noPreimage : payment.preimage,
-    value_sat: inSat(payment.valueMsat),
+    value_sat: toSat(payment.valueMsat),
     value_msat: payment.valueMsat,
     payment_request: payment.paymentRequest,
     status: payment.status,
@@ -40,7 +40,7 @@ export function describePayment(payment: PaymentRecord, omitsHops = false): lnd.
   };
 }
 
-/** One attempt of a payment. */
+/** Converts a payment attempt to its RPC message. */
 export function describeAttempt(attempt: PaymentAttempt, omitsHops = false): lnd.HTLCAttemptInput {
   const { failure, route } = attempt;
   return {
@@ -48,7 +48,7 @@ export function describeAttempt(attempt: PaymentAttempt, omitsHops = false): lnd
     status: attempt.status,
     attempt_time_ns: nanoseconds(attempt.startUnixMs),
     resolve_time_ns: nanoseconds(attempt.endUnixMs),
-    preimage: bytesOf(attempt.preimage),
+    preimage: fromHex(attempt.preimage),
     route: {
       ...describeRoute(route),
       first_hop_amount_msat: route.totalMsat,
@@ -62,33 +62,33 @@ function describeFailure(
   { code, sourceIndex, height, update }: AttemptFailure,
   route: PaymentRoute,
 ): lnd.FailureInput {
-  const isAboutAmount = code === "FEE_INSUFFICIENT" || code === "AMOUNT_BELOW_MINIMUM";
+  const isAmountFailure = code === "FEE_INSUFFICIENT" || code === "AMOUNT_BELOW_MINIMUM";
   return {
     code,
     failure_source_index: sourceIndex,
     ...(code === "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS" && { height }),
-    ...(isAboutAmount && { htlc_msat: String(incomingMsat(route, sourceIndex)) }),
+    ...(isAmountFailure && { htlc_msat: String(incomingMsat(route, sourceIndex)) }),
     ...(code.endsWith("INCORRECT_CLTV_EXPIRY") && {
       cltv_expiry: route.hops[sourceIndex - 2]?.expiry ?? route.totalTimeLock,
     }),
     ...(update && {
-      // A lab's channels are on regtest, and their updates are not signed.
+      // A lab's channels are on regtest, and their updates are unsigned.
       channel_update: {
         ...update,
-        chain_hash: bytesOf(genesisHash("regtest")).reverse(),
+        chain_hash: fromHex(genesisHash("regtest")).reverse(),
         signature: Buffer.alloc(64),
       },
     }),
   };
 }
 
-/** A route in the form of lnd's responses. */
+/** Converts a route to its RPC message. */
 export function describeRoute(route: PaymentRoute): lnd.RouteInput {
   return {
     total_time_lock: route.totalTimeLock,
-    total_fees: inSat(routeFeeMsat(route)),
+    total_fees: toSat(routeFeeMsat(route)),
     total_fees_msat: String(routeFeeMsat(route)),
-    total_amt: inSat(route.totalMsat),
+    total_amt: toSat(route.totalMsat),
     total_amt_msat: route.totalMsat,
     hops: route.hops.map((hop, index) => describeHop(hop, incomingMsat(route, index), route)),
   };
@@ -96,16 +96,16 @@ export function describeRoute(route: PaymentRoute): lnd.RouteInput {
 
 function describeHop(hop: PaymentHop, incoming: bigint, route: PaymentRoute): lnd.HopInput {
   const { forwardMsat, paymentAddr, totalMsat: total_amt_msat } = hop;
-  // The first hop of a blinded path shows the fee of the whole path.
-  const outgoing = BigInt(forwardMsat) || BigInt(lastHopOf(route).forwardMsat);
+  // The first hop of a blinded path reports the fee of the whole path.
+  const outgoing = BigInt(forwardMsat) || BigInt(getLastHop(route).forwardMsat);
   const feeMsat = incoming === 0n ? 0n : incoming - outgoing;
   return {
     chan_id: hop.chanId,
-    // lnd has the amount that passes here, not the channel's capacity.
-    chan_capacity: inSat(incoming),
-    amt_to_forward: inSat(forwardMsat),
+    // lnd reports the HTLC's amount here, not the channel's capacity.
+    chan_capacity: toSat(incoming),
+    amt_to_forward: toSat(forwardMsat),
     amt_to_forward_msat: forwardMsat,
-    fee: inSat(feeMsat),
+    fee: toSat(feeMsat),
     fee_msat: String(feeMsat),
     expiry: hop.expiry,
     pub_key: hop.pubKey,
@@ -113,18 +113,18 @@ function describeHop(hop: PaymentHop, incoming: bigint, route: PaymentRoute): ln
     custom_records: bytesByType(hop.records ?? {}),
     ...(paymentAddr === undefined
       ? { total_amt_msat }
-      : { mpp_record: { payment_addr: bytesOf(paymentAddr), total_amt_msat } }),
+      : { mpp_record: { payment_addr: fromHex(paymentAddr), total_amt_msat } }),
     ...(hop.amp && { amp_record: describeShare(hop.amp) }),
-    blinding_point: bytesOf(hop.blindingPoint),
-    encrypted_data: bytesOf(hop.encryptedData),
+    blinding_point: fromHex(hop.blindingPoint),
+    encrypted_data: fromHex(hop.encryptedData),
   };
 }
 
-function bytesOf(hex = ""): Buffer {
+function fromHex(hex = ""): Buffer {
   return Buffer.from(hex, "hex");
 }
 
-function inSat(msat: string | bigint): string {
+function toSat(msat: string | bigint): string {
   return String(BigInt(msat) / 1000n);
 }
 

@@ -7,8 +7,8 @@ import type {
 } from "../htlc/payment-record.ts";
 import type { AttemptResult } from "./payment-state.ts";
 
-/** The failures that come with the channel's policy (BOLT 4). */
-const withUpdate: ReadonlySet<WireFailure> = new Set([
+/** The failure codes that include a channel update (BOLT 4). */
+const codesWithUpdate: ReadonlySet<WireFailure> = new Set([
   "AMOUNT_BELOW_MINIMUM",
   "FEE_INSUFFICIENT",
   "INCORRECT_CLTV_EXPIRY",
@@ -17,7 +17,10 @@ const withUpdate: ReadonlySet<WireFailure> = new Set([
   "TEMPORARY_CHANNEL_FAILURE",
 ]);
 
-/** A failure as its payer sees it, with a reason when another route would not help. */
+/**
+ * Returns a failure as the payer sees it. `reason` is set if retrying over another route cannot
+ * help.
+ */
 export function failedAttempt(
   failure: AttemptFailure,
   { hops }: PaymentRoute,
@@ -29,19 +32,25 @@ export function failedAttempt(
     return { failure: { ...failure, code: "INVALID_ONION_BLINDING", sourceIndex: introduction } };
   }
   const hop = hops[failure.sourceIndex];
-  const update = hop && ledger && withUpdate.has(failure.code) ? updateOf(ledger, hop) : undefined;
-  return { failure: { ...failure, update }, reason: reasonOf(failure) };
+  const update =
+    hop && ledger && codesWithUpdate.has(failure.code)
+      ? buildChannelUpdate(ledger, hop)
+      : undefined;
+  return { failure: { ...failure, update }, reason: terminalReason(failure) };
 }
 
-function reasonOf({ code, sourceIndex }: AttemptFailure): FailureReason | undefined {
+function terminalReason({ code, sourceIndex }: AttemptFailure): FailureReason | undefined {
   if (code === "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS")
     return "FAILURE_REASON_INCORRECT_PAYMENT_DETAILS";
-  const isOwnMistake =
+  const isLocalFailure =
     sourceIndex === 0 && (code === "EXPIRY_TOO_SOON" || code === "EXPIRY_TOO_FAR");
-  return isOwnMistake ? "FAILURE_REASON_ERROR" : undefined;
+  return isLocalFailure ? "FAILURE_REASON_ERROR" : undefined;
 }
 
-function updateOf(ledger: Ledger, { chanId, pubKey: to }: PaymentHop): AttemptFailure["update"] {
+function buildChannelUpdate(
+  ledger: Ledger,
+  { chanId, pubKey: to }: PaymentHop,
+): AttemptFailure["update"] {
   const channel = ledger.channelOf(chanId);
   const from = channel?.peerOf(to) ?? "";
   const policy = channel?.policies.get(from);

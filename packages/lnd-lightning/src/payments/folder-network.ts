@@ -2,25 +2,26 @@ import { mkdirSync, renameSync, rmSync, statSync, unlinkSync } from "node:fs";
 import { createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { nameDigits } from "@leaderlab/lnd-node";
+import { socketNameDigits } from "@leaderlab/lnd-node";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
-import { answerPayment, dial, sendPayment } from "./payment-line.ts";
+import { answerPayment, dial, sendPayment } from "./payment-socket.ts";
 
-/** How many payments a node accepts at once; further payers retry. */
+/** How many payments a node accepts concurrently. Further payers retry. */
 const maxConnections = 1000;
 /** How often a waiting payer checks whether another node has replaced the payee. */
 const watchMs = 1000;
 /**
- * A network of nodes in different processes of one machine: each accepts payments on a unix socket in the folder, named
- * after the first digits of its public key. A node that joins with the same key, as the next leader of a cluster does,
- * replaces the socket atomically; the socket of a killed node refuses connections and is ignored.
+ * Creates a network for nodes in different processes on one machine. Each node listens on a unix
+ * socket in `folder`, named after the start of its public key. A node that joins with the same key,
+ * such as a cluster's next leader, replaces the socket atomically. The socket of a killed node
+ * refuses connections and is ignored.
  */
 export function createFolderNetwork(folder: string, clock: Clock): LightningNetwork {
-  const placeOf = (identity: string) => join(folder, identity.slice(0, nameDigits));
+  const socketPath = (identity: string) => join(folder, identity.slice(0, socketNameDigits));
   return {
     async join(identity, receive) {
       mkdirSync(folder, { recursive: true, mode: 0o700 });
-      const place = placeOf(identity);
+      const path = socketPath(identity);
       const connections = new Set<Socket>();
       const server = createServer((socket) => {
         connections.add(socket);
@@ -28,46 +29,46 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
         void answerPayment(socket, receive);
       });
       server.maxConnections = maxConnections;
-      const inode = await listenAt(server, place);
+      const inode = await listenAt(server, path);
       return () => {
         server.close();
         for (const socket of connections) socket.destroy();
-        // Another node may have taken over the same identity meanwhile.
-        if (inodeOf(place) === inode) unlinkSync(place);
+        // Another node may have taken over this identity in the meantime.
+        if (getInode(path) === inode) unlinkSync(path);
       };
     },
     async find(identity) {
-      const place = placeOf(identity);
-      const probe = await dial(place);
+      const path = socketPath(identity);
+      const probe = await dial(path);
       if (probe === undefined) return undefined;
       probe.destroy();
       return async (payment, signal) => {
-        const before = inodeOf(place);
+        const before = getInode(path);
         const hasMoved = async (ended: AbortSignal) => {
-          while (inodeOf(place) === before) await clock.sleep(watchMs, ended);
+          while (getInode(path) === before) await clock.sleep(watchMs, ended);
         };
-        return sendPayment(place, payment, { signal, hasMoved });
+        return sendPayment(path, payment, { signal, hasMoved });
       };
     },
   };
 }
 
 /**
- * Listens under a temporary name first, and then renames the socket: a server removes the name on which it listened
- * when it closes, which must not be its successor's.
+ * Listens under a temporary name and then renames the socket. A server unlinks the name that it
+ * listened on when it closes, and that must not remove its successor's socket.
  */
-async function listenAt(server: Server, place: string): Promise<number> {
-  const own = `${place}.new-${process.pid}`;
-  rmSync(own, { force: true });
+async function listenAt(server: Server, path: string): Promise<number> {
+  const temporaryPath = `${path}.new-${process.pid}`;
+  rmSync(temporaryPath, { force: true });
   await new Promise<void>((resolve, reject) => {
-    // Stays, so that a later connection error is not unhandled.
+    // This listener stays, so that a later server error does not crash the process.
     server.on("error", reject);
-    server.listen(own, resolve);
+    server.listen(temporaryPath, resolve);
   });
-  renameSync(own, place);
-  return statSync(place).ino;
+  renameSync(temporaryPath, path);
+  return statSync(path).ino;
 }
 
-function inodeOf(path: string): number | undefined {
+function getInode(path: string): number | undefined {
   return statSync(path, { throwIfNoEntry: false })?.ino;
 }

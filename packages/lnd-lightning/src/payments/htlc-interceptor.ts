@@ -7,16 +7,16 @@ import type {
 } from "@leaderlab/ledger";
 import { LndError, type PaymentConfig } from "@leaderlab/lnd-node";
 import type { routerrpc } from "@leaderlab/proto/lnd";
-import { hashOfHex } from "../htlc/amp.ts";
+import { sha256Hex } from "../htlc/amp.ts";
 import { accountableRecord, bytesByType, readRecords } from "../htlc/custom-records.ts";
 import { readPreimage } from "../invoices/draft-invoice.ts";
 import { rejectDelta } from "../invoices/htlc-sets.ts";
 import { ClientSlot } from "../streams/client-slot.ts";
 
-type Question = routerrpc.ForwardHtlcInterceptRequestInput;
-type Answer = routerrpc.ForwardHtlcInterceptResponse;
+type InterceptRequest = routerrpc.ForwardHtlcInterceptRequestInput;
+type InterceptResponse = routerrpc.ForwardHtlcInterceptResponse;
 
-/** An HTLC that expires in fewer blocks is not offered to the client. */
+/** An HTLC that expires in fewer blocks than this is failed without asking the client. */
 const interceptDelta = rejectDelta + 3;
 const onionBytes = 1366;
 const failureCodes = [
@@ -26,34 +26,37 @@ const failureCodes = [
   "INVALID_ONION_VERSION",
 ] as const;
 
-/** What an interceptor needs. */
-export interface HtlcInterceptorParts {
+/** The dependencies of an `HtlcInterceptor`. */
+export interface HtlcInterceptorDeps {
   readonly identity: string;
   readonly ledger: Ledger | undefined;
   readonly config: PaymentConfig;
-  /** Aborts when the node must stop: held HTLCs then wait for its successor. */
+  /** Aborts when the node shuts down. Held HTLCs then wait for the next leader. */
   readonly signal: AbortSignal;
 }
 
-/** Lets one client of Router.HtlcInterceptor decide about each forward. Mirrors: lnd htlcswitch.InterceptableSwitch. */
+/**
+ * Lets one client of Router.HtlcInterceptor decide on each forward. Mirrors: lnd
+ * htlcswitch.InterceptableSwitch.
+ */
 export class HtlcInterceptor implements Forwarder {
   readonly rejectsForwards: boolean;
   readonly allowsCircularRoutes: boolean;
-  readonly #parts: HtlcInterceptorParts;
-  readonly #client = new ClientSlot<Question>();
+  readonly #deps: HtlcInterceptorDeps;
+  readonly #client = new ClientSlot<InterceptRequest>();
 
-  constructor(parts: HtlcInterceptorParts) {
-    this.#parts = parts;
-    this.rejectsForwards = parts.config.rejectsForwards;
-    this.allowsCircularRoutes = parts.config.allowsCircularRoutes;
+  constructor(deps: HtlcInterceptorDeps) {
+    this.#deps = deps;
+    this.rejectsForwards = deps.config.rejectsForwards;
+    this.allowsCircularRoutes = deps.config.allowsCircularRoutes;
   }
 
   get #held(): readonly HeldForward[] {
-    return this.#parts.ledger?.payments.heldAt(this.#parts.identity) ?? [];
+    return this.#deps.ledger?.payments.heldAt(this.#deps.identity) ?? [];
   }
 
   intercept(forward: HeldForward): ReturnType<Forwarder["intercept"]> {
-    const { config, ledger } = this.#parts;
+    const { config, ledger } = this.#deps;
     if (!this.#client.isTaken) {
       return config.requiresInterceptor ? "TEMPORARY_CHANNEL_FAILURE" : "resume";
     }
@@ -63,21 +66,27 @@ export class HtlcInterceptor implements Forwarder {
     return "hold";
   }
 
-  /** Serves a client, beginning with the HTLCs that are already held. */
-  serve(answers: AsyncIterable<Answer>, signal: AbortSignal): AsyncIterable<Question> {
-    return this.#client.serve(answers, signal, {
-      whenTaken: () => new LndError("interceptorExists"),
+  /** Serves a client, starting with the HTLCs that are already held. */
+  serve(
+    responses: AsyncIterable<InterceptResponse>,
+    signal: AbortSignal,
+  ): AsyncIterable<InterceptRequest> {
+    return this.#client.serve(responses, signal, {
+      createBusyError: () => new LndError("interceptorExists"),
       onJoin: () => {
         for (const forward of this.#held) this.#client.send(describeForward(forward));
       },
-      onAnswer: (answer) => this.#resolve(answer),
+      onResponse: (response) => this.#resolve(response),
       onLeave: () => this.release(),
     });
   }
 
-  /** Forwards what was held for a client that has left, unless `--requireinterceptor` keeps it for the next one. */
+  /**
+   * Resumes the HTLCs held for a disconnected client, unless `--requireinterceptor` keeps them for
+   * the next.
+   */
   release(): void {
-    const { config, ledger, signal } = this.#parts;
+    const { config, ledger, signal } = this.#deps;
     if (config.requiresInterceptor || signal.aborted) return;
     for (const forward of this.#held) ledger?.payments.resume(forward);
   }
@@ -86,55 +95,55 @@ export class HtlcInterceptor implements Forwarder {
   failExpiring(height: number): void {
     for (const forward of this.#held) {
       if (forward.timeLock - rejectDelta > height) continue;
-      this.#parts.ledger?.payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
+      this.#deps.ledger?.payments.fail(forward, "TEMPORARY_CHANNEL_FAILURE");
     }
   }
 
-  #resolve(answer: Answer): void {
-    const { incoming_circuit_key: key, action } = answer;
+  #resolve(response: InterceptResponse): void {
+    const { incoming_circuit_key: key, action } = response;
     if (key === null) throw new LndError("circuitKeyMissing");
-    const payments = this.#parts.ledger?.payments;
+    const payments = this.#deps.ledger?.payments;
     const held = this.#held.find(
       ({ channelId, htlcIndex }) => channelId === key.chan_id && String(htlcIndex) === key.htlc_id,
     );
     if (!payments || !held)
-      throw new LndError("unknownForward", channelText(BigInt(key.chan_id)), key.htlc_id);
+      throw new LndError("unknownForward", formatChannelId(BigInt(key.chan_id)), key.htlc_id);
     if (action === "RESUME") payments.resume(held);
-    else if (action === "RESUME_MODIFIED") payments.resume(held, changesOf(answer));
-    else if (action === "FAIL") payments.fail(held, failureOf(answer));
-    else if (action === "SETTLE") payments.settle(held, preimageOf(answer, held));
+    else if (action === "RESUME_MODIFIED") payments.resume(held, readChanges(response));
+    else if (action === "FAIL") payments.fail(held, readFailureCode(response));
+    else if (action === "SETTLE") payments.settle(held, verifyPreimage(response, held));
     else throw new LndError("unknownResolveAction", action);
   }
 }
 
-/** Block, transaction and output, as in lnd's errors. */
-function channelText(id: bigint): string {
+/** Formats a short channel id as `BLOCK:TX:OUTPUT`, as in lnd's errors. */
+function formatChannelId(id: bigint): string {
   return [id >> 40n, (id >> 16n) & 0xffffffn, id & 0xffffn].join(":");
 }
 
-function changesOf(answer: Answer): ForwardChanges {
+function readChanges(response: InterceptResponse): ForwardChanges {
   return {
-    incomingMsat: BigInt(answer.in_amount_msat) || undefined,
-    outgoingMsat: BigInt(answer.out_amount_msat) || undefined,
-    wireRecords: readRecords(answer.out_wire_custom_records, "interceptorRecordType"),
+    incomingMsat: BigInt(response.in_amount_msat) || undefined,
+    outgoingMsat: BigInt(response.out_amount_msat) || undefined,
+    wireRecords: readRecords(response.out_wire_custom_records, "interceptorRecordType"),
   };
 }
 
-function failureOf({ failure_code }: Answer): WireFailure {
+function readFailureCode({ failure_code }: InterceptResponse): WireFailure {
   if (failure_code === "RESERVED") return "TEMPORARY_CHANNEL_FAILURE";
-  const code = failureCodes.find((one) => one === failure_code);
+  const code = failureCodes.find((code) => code === failure_code);
   if (code === undefined) throw new LndError("unsupportedFailureCode", failure_code);
   return code;
 }
 
-function preimageOf(answer: Answer, { hash }: HeldForward): string {
-  if (answer.preimage.length === 0) throw new LndError("preimageMissing");
-  const preimage = readPreimage(answer.preimage).toString("hex");
-  if (hashOfHex(preimage) !== hash) throw new LndError("preimageMismatch");
+function verifyPreimage(response: InterceptResponse, { hash }: HeldForward): string {
+  if (response.preimage.length === 0) throw new LndError("preimageMissing");
+  const preimage = readPreimage(response.preimage).toString("hex");
+  if (sha256Hex(preimage) !== hash) throw new LndError("preimageMismatch");
   return preimage;
 }
 
-function describeForward(forward: HeldForward): Question {
+function describeForward(forward: HeldForward): InterceptRequest {
   const { hop, timeLock } = forward;
   return {
     incoming_circuit_key: { chan_id: forward.channelId, htlc_id: forward.htlcIndex },
@@ -145,7 +154,7 @@ function describeForward(forward: HeldForward): Question {
     outgoing_amount_msat: String(hop.forwardMsat),
     outgoing_expiry: hop.expiry,
     custom_records: bytesByType(hop.records ?? {}),
-    // Onions are not simulated: only the size is right.
+    // Onions are not simulated, so only the size is right.
     onion_blob: Buffer.alloc(onionBytes),
     auto_fail_height: timeLock - rejectDelta,
     in_wire_custom_records: bytesByType({ ...accountableRecord, ...forward.wireRecords }),

@@ -11,95 +11,104 @@ import type {
 import { type IncomingPayment, payeeRefusal } from "../htlc/incoming-payment.ts";
 import type { LightningNetwork, Reply } from "../htlc/lightning-network.ts";
 import {
+  getLastHop,
   incomingMsat,
-  lastHopOf,
   type PaymentAttempt,
   type PaymentRecord,
   type PaymentRoute,
 } from "../htlc/payment-record.ts";
 import { unblind } from "../routing/blinded-route.ts";
-import { directChannel, ledgerWithChannels } from "../routing/paths.ts";
+import { directChannel, ledgerWithChannels } from "../routing/pathfinder.ts";
 import { failedAttempt } from "./failed-attempt.ts";
 import type { AttemptResult } from "./payment-state.ts";
 
-/** What a sender needs. */
-export interface HtlcSenderParts {
+/** The dependencies of an `HtlcSender`. */
+export interface HtlcSenderDeps {
   readonly identity: string;
   readonly network: LightningNetwork;
   readonly blockHeight: () => number;
   readonly clock: Pick<Clock, "sleep">;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
-  /** Called before a payment passes the node's channels. */
+  /** Called before a payment is sent over the node's channels, to reconnect to its peers. */
   readonly connect: () => void;
-  /** Called for payments that pass no channel of the ledger, which reports the others itself. */
+  /**
+   * Reports the HTLC events of direct payments. The ledger reports those of payments over channels.
+   */
   readonly onHtlc: (htlc: HtlcNotice) => void;
 }
 
 interface Delivery {
   readonly payment: PaymentRecord;
   readonly attempt: PaymentAttempt;
-  /** With real nodes in place of a blinded path. */
+  /** The route, with any blinded path resolved to real nodes. */
   readonly route: PaymentRoute;
 }
 
-/** How long a node waits before it looks for a lost peer again; lnd begins with a second, too. */
+/**
+ * How long a node waits before it looks for a disconnected payee again. lnd's backoff also starts
+ * at a second.
+ */
 const reconnectMs = 1000;
 
-/** Takes attempts to their payees: over channels, or directly as long as the network has none. */
+/** Delivers payment attempts: over channels, or directly while the network has none. */
 export class HtlcSender {
-  readonly #parts: HtlcSenderParts;
+  readonly #deps: HtlcSenderDeps;
 
-  constructor(parts: HtlcSenderParts) {
-    this.#parts = parts;
+  constructor(deps: HtlcSenderDeps) {
+    this.#deps = deps;
   }
 
   /**
-   * Sends an attempt, or asks again for the result of one that was sent. A failure on the way is returned at once, so
-   * that the next part can avoid it. Waits for as long as the payee is away; rejects when the node stops.
+   * Sends an attempt, or fetches the result of one that was already sent. A routing failure is
+   * returned synchronously, so that the next part can avoid it. Waits while the payee is offline,
+   * and rejects when the node shuts down.
    */
   send(payment: PaymentRecord, attempt: PaymentAttempt): AttemptResult | Promise<AttemptResult> {
-    const { identity, network } = this.#parts;
+    const { identity, network } = this.#deps;
     const route = unblind(attempt.route);
     const delivery = { payment, attempt, route };
     const ledger = ledgerWithChannels(network);
-    const isDirect = route.hops[0]?.chanId === directChannel(identity, lastHopOf(route).pubKey);
+    const isDirect = route.hops[0]?.chanId === directChannel(identity, getLastHop(route).pubKey);
     if (ledger === undefined || isDirect) return this.#sendDirectly(delivery);
-    this.#parts.connect();
+    this.#deps.connect();
     const sent = sentPayment(identity, delivery);
     return (
-      this.#resultOf(ledger.payments.send(sent), attempt) ?? this.#follow(ledger, sent, delivery)
+      this.#toResult(ledger.payments.send(sent), attempt) ?? this.#follow(ledger, sent, delivery)
     );
   }
 
-  /** The ledger has the money, so it alone decides the result. */
+  /**
+   * Waits for an attempt over channels. The ledger holds the funds, so it alone determines the
+   * result.
+   */
   async #follow(ledger: Ledger, sent: SentPayment, delivery: Delivery): Promise<AttemptResult> {
-    const { network, clock } = this.#parts;
-    const signal = this.#ownSignal();
+    const { network, clock } = this.#deps;
+    const signal = this.#attemptSignal();
     for (;;) {
-      const receive = await network.find(lastHopOf(delivery.route).pubKey);
+      const receive = await network.find(getLastHop(delivery.route).pubKey);
       signal.throwIfAborted();
       const progress = ledger.payments.send(sent);
-      const result = this.#resultOf(progress, delivery.attempt);
+      const result = this.#toResult(progress, delivery.attempt);
       if (result !== undefined) return result;
-      if (progress.status === "held") await untilMoved(ledger, progress, signal);
+      if (progress.status === "held") await waitForProgress(ledger, progress, signal);
       if (progress.status !== "arrived") continue;
       const reply = await receive?.(this.#incoming(delivery, progress), signal);
       signal.throwIfAborted();
       if (reply === undefined || reply.outcome === "lost") await clock.sleep(reconnectMs, signal);
-      // The payee has done the same, unless a program decided in its place.
+      // The payee has already settled it, unless `decidePayments` answered instead.
       else if (reply.outcome === "settled") ledger.payments.settle(progress, reply.preimage);
       else ledger.payments.fail(progress, payeeRefusal());
-      if (reply?.outcome === "failed") return this.#resultOfReply(reply, delivery.attempt);
+      if (reply?.outcome === "failed") return this.#replyToResult(reply, delivery.attempt);
     }
   }
 
   async #sendDirectly(delivery: Delivery): Promise<AttemptResult> {
-    const { identity, network, clock, onHtlc } = this.#parts;
-    const signal = this.#ownSignal();
+    const { identity, network, clock, onHtlc } = this.#deps;
+    const signal = this.#attemptSignal();
     const { payment, attempt, route } = delivery;
-    const { chanId: channelId, pubKey, forwardMsat, expiry } = lastHopOf(route);
-    // Only a client can have made up another channel.
+    const { chanId: channelId, pubKey, forwardMsat, expiry } = getLastHop(route);
+    // Only a client-supplied route can name a different channel.
     if (
       payment.isManual &&
       channelId !== directChannel(identity, pubKey) &&
@@ -131,20 +140,22 @@ export class HtlcSender {
           ? { kind: "settle", preimage: reply.preimage }
           : { kind: "forwardFail" },
       );
-      return this.#resultOfReply(reply, attempt);
+      return this.#replyToResult(reply, attempt);
     }
   }
 
-  /** One for each attempt: Node prints a warning when more than ten wait on the same signal. */
-  #ownSignal(): AbortSignal {
-    return AbortSignal.any([this.#parts.signal]);
+  /**
+   * Returns a separate signal per attempt, because Node warns about more than ten listeners on one.
+   */
+  #attemptSignal(): AbortSignal {
+    return AbortSignal.any([this.#deps.signal]);
   }
 
   #incoming(
     { payment, attempt, route }: Delivery,
     htlc: Omit<ArrivedHtlc, "status" | "node">,
   ): IncomingPayment {
-    const { paymentAddr = "", totalMsat, amp, records } = lastHopOf(route);
+    const { paymentAddr = "", totalMsat, amp, records } = getLastHop(route);
     const { channelId: chanId, htlcIndex, timeLock: expiryHeight, amountMsat, wireRecords } = htlc;
     return {
       hash: attempt.hash,
@@ -155,16 +166,16 @@ export class HtlcSender {
       records,
       wireRecords,
       paymentIndex: payment.index,
-      htlc: { chanId, htlcIndex, acceptHeight: this.#parts.blockHeight(), expiryHeight },
+      htlc: { chanId, htlcIndex, acceptHeight: this.#deps.blockHeight(), expiryHeight },
     };
   }
 
-  #resultOf(progress: HtlcProgress, attempt: PaymentAttempt): AttemptResult | undefined {
+  #toResult(progress: HtlcProgress, attempt: PaymentAttempt): AttemptResult | undefined {
     if (progress.status === "settled") return { preimage: progress.preimage };
     return progress.status === "failed" ? this.#failed(progress, attempt) : undefined;
   }
 
-  #resultOfReply(
+  #replyToResult(
     reply: Exclude<Reply, { outcome: "lost" }>,
     attempt: PaymentAttempt,
   ): AttemptResult {
@@ -180,7 +191,7 @@ export class HtlcSender {
     { code, sourceIndex }: Pick<FailedHtlc, "code" | "sourceIndex">,
     { route }: PaymentAttempt,
   ): AttemptResult {
-    const { network, blockHeight } = this.#parts;
+    const { network, blockHeight } = this.#deps;
     return failedAttempt({ code, sourceIndex, height: blockHeight() }, route, network.ledger);
   }
 }
@@ -204,8 +215,8 @@ function sentPayment(from: string, { payment, attempt, route }: Delivery): SentP
   };
 }
 
-/** Resolves when an HTLC has moved on, or the signal aborts. */
-function untilMoved({ payments }: Ledger, key: HtlcKey, signal: AbortSignal): Promise<void> {
+/** Resolves when an HTLC is forwarded or resolved, or when the signal aborts. */
+function waitForProgress({ payments }: Ledger, key: HtlcKey, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = () => {
       unwatch();

@@ -1,29 +1,29 @@
 import type { Network } from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
-import { childPreimage, hashOfHex } from "../htlc/amp.ts";
+import { childPreimage, sha256Hex } from "../htlc/amp.ts";
 import { blockPadding } from "../htlc/check-limits.ts";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { decodePaymentRequest } from "../payment-request/decode-payment-request.ts";
 import { blindedPayee } from "../routing/blinded-route.ts";
 
-/** A payment request, and what the payer adds. */
-export interface PaidRequest {
+/** Options of `payFromOutside`. */
+export interface ExternalPayment {
   readonly request: string;
   readonly chain: Network;
-  /** Default: the request's amount. */
+  /** The amount to pay. Default: the amount in the payment request. */
   readonly amountMsat?: bigint | undefined;
   readonly blockHeight: number;
-  /** Another number for each payment: a payee takes the same one again without a second payment. */
+  /** Must be unique per payment, because the payee treats a repeated index as a replay. */
   readonly htlcIndex: number;
 }
 
 /**
- * Pays a request without a node for the payer. Resolves with the preimage, for a hold invoice when it is
- * settled. Rejects with an Error when the payee refuses or is not on the network.
+ * Pays a payment request without a paying node. Resolves with the preimage once the invoice is
+ * settled. Rejects if the payee refuses the payment or is not on the network.
  */
 export async function payFromOutside(
   network: LightningNetwork,
-  { request, chain, amountMsat, blockHeight, htlcIndex }: PaidRequest,
+  { request, chain, amountMsat, blockHeight, htlcIndex }: ExternalPayment,
   signal: AbortSignal,
 ): Promise<string> {
   const { name, requestPrefix: prefix } = networkParams(chain);
@@ -35,15 +35,15 @@ export async function payFromOutside(
         pubKey: decoded.destination.toString("hex"),
         paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
       };
-  // An AMP payment in one part: its share is the root.
-  const share = hashOfHex(paymentAddr + htlcIndex.toString(16).padStart(16, "0"));
-  const amp = { setId: hashOfHex(share), share, childIndex: 0 };
+  // A single-part AMP payment, whose only share is the root seed.
+  const share = sha256Hex(paymentAddr + htlcIndex.toString(16).padStart(16, "0"));
+  const amp = { setId: sha256Hex(share), share, childIndex: 0 };
   const receive = await network.find(pubKey);
   if (receive === undefined) throw new Error("the payee is not on this network");
   const reply = await receive(
     {
       hash: decoded.paymentHash.toString("hex"),
-      ...(decoded.features.includes(30) && { amp, hash: hashOfHex(childPreimage(share, amp)) }),
+      ...(decoded.features.includes(30) && { amp, hash: sha256Hex(childPreimage(share, amp)) }),
       paymentAddr,
       amountMsat: amountMsat ?? decoded.amountMsat ?? 0n,
       htlc: {

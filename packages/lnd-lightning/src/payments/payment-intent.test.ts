@@ -120,7 +120,10 @@ test("a payment is split only when its payee is known to take parts", () => {
   const regtest = { name: "regtest", prefix: "bcrt" };
   const invoice = decodePaymentRequest(draftTestInvoice(clock).paymentRequest, regtest);
   const paying = (features: readonly number[]) => ({
-    ...{ dest: none, payment_hash: none, amt: "0", amp: true },
+    dest: none,
+    payment_hash: none,
+    amt: "0",
+    amp: true,
     payment_request: encodePaymentRequest({ ...invoice, features }, payeeKeys.sign),
   });
   const bits = [14, 16, 17, 30, 31];

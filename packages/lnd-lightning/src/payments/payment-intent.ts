@@ -14,34 +14,34 @@ import {
 } from "../htlc/check-limits.ts";
 import { accountableRecord, keysendType, readRecords } from "../htlc/custom-records.ts";
 import type { NewPayment, PaymentLimits } from "../htlc/payment-record.ts";
-import { amountOf, defaultCltvDelta } from "../invoices/invoice-terms.ts";
+import { defaultCltvDelta, readAmountMsat } from "../invoices/invoice-terms.ts";
 import {
   type DecodedRequest,
   decodePaymentRequest,
 } from "../payment-request/decode-payment-request.ts";
 import { checkRouteHints, describeRouteHints } from "../payment-request/route-hints.ts";
 
-/** The payer, the payee and the time. */
+/** The node that sends a payment. */
 export interface Payer {
-  /** In hexadecimal. */
+  /** The node's public key in hex. */
   readonly identity: string;
   readonly network: NetworkParams;
   readonly clock: Pick<Clock, "unixNow">;
 }
 
 /**
- * The payment that a request describes. Throws LndError. Mirrors: lnd routerrpc extractIntentFromSendRequest, including
- * the order of checks.
+ * Builds the payment that a SendPaymentV2 request describes. Throws an `LndError` if it is invalid.
+ * Mirrors: lnd routerrpc extractIntentFromSendRequest, including the order of checks.
  */
 export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer): NewPayment {
   checkRouteLimits(request);
-  const feeMsat = String(amountOf(request.fee_limit_sat, request.fee_limit_msat));
+  const feeMsat = String(readAmountMsat(request.fee_limit_sat, request.fee_limit_msat));
   const records = readRecords(request.dest_custom_records, "customRecordType");
   if (keysendType in records && request.max_shard_size_msat !== "0")
     throw new LndError("keysendInParts");
   const firstHopRecords = readRecords(request.first_hop_custom_records, "firstHopRecordType");
   const hints = checkRouteHints(request.route_hints);
-  const amountMsat = amountOf(request.amt, request.amt_msat);
+  const amountMsat = readAmountMsat(request.amt, request.amt_msat);
   const payment =
     request.payment_request === ""
       ? directIntent(request, amountMsat)
@@ -71,7 +71,7 @@ export function readIntent(request: routerrpc.SendPaymentRequest, payer: Payer):
 }
 
 interface Intent extends Omit<NewPayment, "createdUnixMs" | "firstHopRecords" | "limits"> {
-  /** Those that come from the payee. */
+  /** The limits that follow from the payee's invoice or features. */
   readonly limits: Partial<PaymentLimits>;
 }
 
@@ -95,7 +95,7 @@ function requestIntent(
   if (decoded.amountMsat !== undefined && amountMsat !== 0n) throw new LndError("amountSpecified");
   const isAmp = features.includes(30) || features.includes(31);
   if (isAmp && !request.amp) throw new LndError("ampFlagMissing");
-  const takesParts = isAmp || features.includes(16) || features.includes(17);
+  const supportsMpp = isAmp || features.includes(16) || features.includes(17);
   return {
     hash: decoded.paymentHash.toString("hex"),
     destination: decoded.destination.toString("hex"),
@@ -107,7 +107,7 @@ function requestIntent(
     limits: {
       hints: describeRouteHints(decoded.routeHints),
       blindedPaths,
-      ...(!takesParts && { maxParts: 1 }),
+      ...(!supportsMpp && { maxParts: 1 }),
     },
   };
 }
@@ -123,7 +123,7 @@ function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint)
   if (isAmp && lacks("AMP")) throw new LndError("ampUnsupported");
   if (!isAmp && hash.length !== 32) throw new LndError("hashLength", hash.length);
   const paymentAddr = readPaymentAddr(request.payment_addr);
-  const takesParts =
+  const supportsMpp =
     isAmp || (paymentAddr !== "" && (hasFeature(features, "MPP") || hasFeature(features, "AMP")));
   return {
     hash: hash.toString("hex"),
@@ -132,11 +132,11 @@ function directIntent(request: routerrpc.SendPaymentRequest, amountMsat: bigint)
     isAmp,
     limits: {
       isUnroutable: paymentAddr !== "" && lacks("PAYMENT_ADDR"),
-      ...(!takesParts && { maxParts: 1 }),
+      ...(!supportsMpp && { maxParts: 1 }),
     },
     valueMsat: String(amountMsat),
     paymentRequest: "",
-    // lnd uses only 16 bits of it.
+    // lnd truncates this to 16 bits.
     finalCltvDelta:
       request.final_cltv_delta === 0 ? defaultCltvDelta : request.final_cltv_delta & 0xffff,
   };

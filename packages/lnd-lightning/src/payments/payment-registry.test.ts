@@ -9,7 +9,7 @@ import type { InvoiceSecret } from "../invoices/draft-invoice.ts";
 import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import { MissionControl } from "../routing/mission-control.ts";
-import { Paths } from "../routing/paths.ts";
+import { Pathfinder } from "../routing/pathfinder.ts";
 import { draftTestInvoice, payeeKeys } from "../testing/draft-test-invoice.ts";
 import { describePayment } from "./describe-payment.ts";
 import { HtlcSender } from "./htlc-sender.ts";
@@ -31,7 +31,7 @@ function createLab() {
     new PaymentRegistry({
       store,
       ...payer,
-      paths: new Paths(payer),
+      paths: new Pathfinder(payer),
       sender: new HtlcSender({ ...payer, signal, connect: () => {}, onHtlc: () => {} }),
       missionControl: new MissionControl("payer", clock),
       random: createSeededRandom(1),

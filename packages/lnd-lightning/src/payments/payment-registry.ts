@@ -1,57 +1,63 @@
 import type { Clock, Random, Timer } from "@leaderlab/clock";
-import { createNotices, KeyedQueue, LndError } from "@leaderlab/lnd-node";
+import { createBroadcast, KeyedQueue, LndError } from "@leaderlab/lnd-node";
 import {
   type FailureReason,
-  lastHopOf,
+  getLastHop,
   type NewPayment,
   type PaymentAttempt,
   type PaymentRecord,
 } from "../htlc/payment-record.ts";
-import type { ListFrom } from "../invoices/invoice-store.ts";
+import type { ListCursor } from "../invoices/invoice-store.ts";
 import type { HtlcSender } from "./htlc-sender.ts";
 import {
   type AttemptResult,
+  changeCount,
   liveAttempts,
   needsAttempt,
-  progressOf,
   withReason,
   withResult,
 } from "./payment-state.ts";
 import type { PaymentStore } from "./payment-store.ts";
-import { type PlannedAttempt, type PlanParts, planAttempt } from "./plan-attempt.ts";
+import { type PlanDeps, type PlannedAttempt, planAttempt } from "./plan-attempt.ts";
 
-/** What payments need. */
-export interface PaymentRegistryParts extends PlanParts {
+/** The dependencies of a `PaymentRegistry`. */
+export interface PaymentRegistryDeps extends PlanDeps {
   readonly store: PaymentStore;
   readonly sender: HtlcSender;
   readonly clock: Pick<Clock, "unixNow" | "setTimer">;
   readonly random: Pick<Random, "nextBytes">;
-  /** Aborts when the node must stop: waiting payments stay in flight, and the next leader resumes them. */
+  /**
+   * Aborts when the node shuts down. Pending payments stay in flight, and the next leader resumes
+   * them.
+   */
   readonly signal: AbortSignal;
-  /** Called with a payment that could not be continued. */
+  /** Called with the error when a payment cannot be continued. */
   readonly onFault: (error: unknown) => void;
 }
 
 const endWaitMs = 1000;
 
-/** The node's payments and their subscribers. Each attempt is stored before it is sent. Mirrors: lnd ControlTower. */
+/**
+ * The node's payments and their subscribers. Each attempt is stored before it is sent. Mirrors: lnd
+ * ControlTower.
+ */
 export class PaymentRegistry {
-  readonly #parts: PaymentRegistryParts;
-  readonly #notices = createNotices<PaymentRecord>();
+  readonly #deps: PaymentRegistryDeps;
+  readonly #events = createBroadcast<PaymentRecord>();
   readonly #queue = new KeyedQueue();
-  /** The indexes of the payments that are in progress here. */
-  readonly #underWay = new Set<number>();
+  /** The indexes of the payments that this process is working on. */
+  readonly #active = new Set<number>();
 
-  constructor(parts: PaymentRegistryParts) {
-    this.#parts = parts;
+  constructor(deps: PaymentRegistryDeps) {
+    this.#deps = deps;
   }
 
   /**
-   * Begins a payment and continues it, whether or not a client listens; once `canceled` aborts, it begins no more
-   * attempts. Rejects with LndError when it cannot begin.
+   * Starts a payment, which continues in the background. No new attempts start once `canceled`
+   * aborts. Rejects with an `LndError` if the payment cannot start.
    */
   async begin(payment: NewPayment, canceled?: AbortSignal): Promise<PaymentRecord> {
-    const { store, random } = this.#parts;
+    const { store, random } = this.#deps;
     const secret = () => Buffer.from(random.nextBytes(32)).toString("hex");
     const complete = payment.isAmp
       ? {
@@ -61,12 +67,12 @@ export class PaymentRegistry {
           paymentAddr: payment.paymentAddr || secret(),
         }
       : payment;
-    const begun = await this.#change(complete, () => store.begin(complete));
-    this.#start(begun, canceled);
-    return begun;
+    const started = await this.#change(complete, () => store.begin(complete));
+    this.#start(started, canceled);
+    return started;
   }
 
-  /** Begins a payment, and yields each of its states. */
+  /** Starts a payment and yields each of its states. */
   send(
     payment: NewPayment,
     signal: AbortSignal,
@@ -76,74 +82,84 @@ export class PaymentRegistry {
   }
 
   /**
-   * Sends one attempt, and resolves when it has ended. A part joins a payment in flight. A failure ends the payment,
-   * unless it is temporary and `keepsOpen` is set. Rejects with LndError.
+   * Sends one attempt over a given route and resolves with its result. An MPP part joins the
+   * payment in flight. A failure fails the payment, unless it is temporary and `keepsOpen` is set.
+   * Rejects with an `LndError`.
    */
   async sendOver(
     payment: NewPayment,
     planned: PlannedAttempt,
     keepsOpen: boolean,
   ): Promise<PaymentAttempt> {
-    const { store, sender, clock } = this.#parts;
-    const isPart = lastHopOf(planned.route).totalMsat !== undefined;
-    const sending = await this.#change(payment, () =>
+    const { store, sender, clock } = this.#deps;
+    const isPart = getLastHop(planned.route).totalMsat !== undefined;
+    const params = await this.#change(payment, () =>
       store.attemptManually(payment, { ...planned, startUnixMs: clock.unixNow() }, isPart),
     );
-    const attempt = sending.attempts.at(-1) as PaymentAttempt;
-    const result = await sender.send(sending, attempt);
+    const attempt = params.attempts.at(-1) as PaymentAttempt;
+    const result = await sender.send(params, attempt);
     const isFatal = result.failure !== undefined && !keepsOpen;
     const reason = result.reason ?? (isFatal ? "FAILURE_REASON_ERROR" : undefined);
-    const ended = await this.#endAttempt(sending, attempt.id, { ...result, reason });
+    const ended = await this.#endAttempt(params, attempt.id, { ...result, reason });
     return ended.attempts.find(({ id }) => id === attempt.id) ?? attempt;
   }
 
   /**
-   * Continues payments that were in flight when a node with this database ended; not those that this one has begun,
-   * which may happen before its server has started.
+   * Resumes the payments that the database's previous owner left in flight. Skips those that this
+   * process has already started, which it can do before SERVER_ACTIVE.
    */
   async resume(): Promise<void> {
     for await (const payment of this.list({ offset: 0, isReversed: false })) {
-      for (const attempt of payment.attempts) this.#parts.missionControl.learn(attempt);
-      const isOurs = this.#underWay.has(payment.index);
-      if (payment.status === "IN_FLIGHT" && !isOurs) this.#start(payment);
+      for (const attempt of payment.attempts) this.#deps.missionControl.learn(attempt);
+      const isActive = this.#active.has(payment.index);
+      if (payment.status === "IN_FLIGHT" && !isActive) this.#start(payment);
     }
   }
 
   find(hash: string): Promise<PaymentRecord | undefined> {
-    return this.#parts.store.find(hash);
+    return this.#deps.store.find(hash);
   }
 
-  list(from: ListFrom): AsyncIterable<PaymentRecord> {
-    return this.#parts.store.list(from);
+  list(from: ListCursor): AsyncIterable<PaymentRecord> {
+    return this.#deps.store.list(from);
   }
 
-  /** Deletes a payment, or only its failed attempts; false when it does not exist. Rejects for one in flight. */
+  /**
+   * Deletes a payment, or only its failed attempts. Returns false if it does not exist, and rejects
+   * if it is in flight.
+   */
   delete(hash: string, isFailedAttemptsOnly = false): Promise<boolean> {
-    return this.#parts.store.delete(hash, isFailedAttemptsOnly);
+    return this.#deps.store.delete(hash, isFailedAttemptsOnly);
   }
 
-  /** The current state of a payment and its changes, until it has ended; nothing when it does not exist. */
+  /**
+   * Yields a payment's current state and every change until it is final. Yields nothing if it does
+   * not exist.
+   */
   track(hash: string, signal: AbortSignal): AsyncIterable<PaymentRecord> {
     return this.#follow(() => this.find(hash), signal);
   }
 
-  /** Waits until the end of a payment is stored, but for no more than a second: another part may still be held. */
+  /**
+   * Waits until a payment's final state is stored. Gives up after a second, because another part
+   * may still be held.
+   */
   async untilEnded(hash: string, signal: AbortSignal): Promise<void> {
     const waited = new AbortController();
     const states = this.track(hash, AbortSignal.any([signal, waited.signal]));
     let timer: Timer | undefined;
     await new Promise<void>((resolve) => {
-      timer = this.#parts.clock.setTimer(endWaitMs, resolve);
-      // A database that fails is reported by the payment itself.
+      timer = this.#deps.clock.setTimer(endWaitMs, resolve);
+      // The payment itself reports database failures.
       drain(states).then(resolve, () => resolve());
     });
     timer?.cancel();
     waited.abort();
   }
 
-  /** The changes of every payment from now on, beginning with those in flight. */
+  /** Yields the payments in flight, and then every change to any payment. */
   async *trackAll(signal: AbortSignal): AsyncIterable<PaymentRecord> {
-    const change = this.#notices.subscribe(signal);
+    const change = this.#events.subscribe(signal);
     try {
       for await (const payment of this.list({ offset: 0, isReversed: false })) {
         if (payment.status === "IN_FLIGHT") yield payment;
@@ -158,7 +174,7 @@ export class PaymentRegistry {
     first: () => Promise<PaymentRecord | undefined>,
     signal: AbortSignal,
   ): AsyncIterable<PaymentRecord> {
-    const change = this.#notices.subscribe(signal);
+    const change = this.#events.subscribe(signal);
     try {
       let last = await first();
       if (last !== undefined) yield last;
@@ -166,7 +182,7 @@ export class PaymentRegistry {
       for await (const payment of change) {
         if (payment.index !== last.index) continue;
         const hasEnded = payment.status !== "IN_FLIGHT";
-        if (!hasEnded && progressOf(payment) <= progressOf(last)) continue;
+        if (!hasEnded && changeCount(payment) <= changeCount(last)) continue;
         last = payment;
         yield payment;
         if (hasEnded) return;
@@ -177,19 +193,19 @@ export class PaymentRegistry {
   }
 
   #start(payment: PaymentRecord, canceled?: AbortSignal): void {
-    this.#underWay.add(payment.index);
+    this.#active.add(payment.index);
     this.#drive(payment, canceled)
       .catch((error) => {
-        if (!this.#parts.signal.aborted) this.#parts.onFault(error);
+        if (!this.#deps.signal.aborted) this.#deps.onFault(error);
       })
-      .finally(() => this.#underWay.delete(payment.index));
+      .finally(() => this.#active.delete(payment.index));
   }
 
-  /** Sends attempts until they add up to the amount, and replaces those that fail. */
-  async #drive(begun: PaymentRecord, canceled: AbortSignal | undefined): Promise<void> {
-    const { sender, signal } = this.#parts;
+  /** Sends attempts until they add up to the amount, and retries those that fail. */
+  async #drive(started: PaymentRecord, canceled: AbortSignal | undefined): Promise<void> {
+    const { sender, signal } = this.#deps;
     const waiting = new Map<number, Promise<readonly [id: number, AttemptResult]>>();
-    let payment = begun;
+    let payment = started;
     while (payment.status === "IN_FLIGHT" && !signal.aborted) {
       const unsent = liveAttempts(payment).find(
         ({ id, status }) => status === "IN_FLIGHT" && !waiting.has(id),
@@ -197,8 +213,8 @@ export class PaymentRegistry {
       if (unsent !== undefined) {
         const result = sender.send(payment, unsent);
         if (result instanceof Promise) {
-          const ending = result.then((late) => [unsent.id, late] as const);
-          // It may reject, when the node stops, before it is awaited.
+          const ending = result.then((settled) => [unsent.id, settled] as const);
+          // If the node shuts down, this may reject before it is awaited.
           ending.catch(() => {});
           waiting.set(unsent.id, ending);
         } else payment = await this.#endAttempt(payment, unsent.id, result);
@@ -215,13 +231,13 @@ export class PaymentRegistry {
     payment: PaymentRecord,
     canceled: AbortSignal | undefined,
   ): Promise<PaymentRecord> {
-    const { store, clock } = this.#parts;
+    const { store, clock } = this.#deps;
     const startUnixMs = clock.unixNow();
     if (canceled?.aborted) return this.#fail(payment, "FAILURE_REASON_CANCELED");
     if (startUnixMs - payment.createdUnixMs >= (payment.limits?.timeoutMs ?? Infinity)) {
       return this.#fail(payment, "FAILURE_REASON_TIMEOUT");
     }
-    const planned = await planAttempt(payment, this.#parts);
+    const planned = await planAttempt(payment, this.#deps);
     if (typeof planned === "string") return this.#fail(payment, planned);
     try {
       return await this.#change(payment, () => store.attempt(payment, { ...planned, startUnixMs }));
@@ -236,13 +252,13 @@ export class PaymentRegistry {
     id: number,
     result: AttemptResult,
   ): Promise<PaymentRecord> {
-    const { store, clock, missionControl } = this.#parts;
-    // lnd reports why a payment fails before it ends the attempt.
-    const doomed = withReason(payment, result.reason);
-    if (doomed !== payment && !payment.isManual) this.#notices.publish(doomed);
+    const { store, clock, missionControl } = this.#deps;
+    // lnd reports the failure reason before it resolves the attempt.
+    const failing = withReason(payment, result.reason);
+    if (failing !== payment && !payment.isManual) this.#events.publish(failing);
     return this.#change(payment, async () => {
-      const ended = await store.update(payment.hash, (now) =>
-        withResult(now, id, result, clock.unixNow()),
+      const ended = await store.update(payment.hash, (current) =>
+        withResult(current, id, result, clock.unixNow()),
       );
       for (const attempt of ended.attempts) if (attempt.id === id) missionControl.learn(attempt);
       return ended;
@@ -251,13 +267,13 @@ export class PaymentRegistry {
 
   #fail(payment: PaymentRecord, reason: FailureReason): Promise<PaymentRecord> {
     return this.#change(payment, () =>
-      this.#parts.store.update(payment.hash, (now) => withReason(now, reason)),
+      this.#deps.store.update(payment.hash, (current) => withReason(current, reason)),
     );
   }
 
   async #change({ hash }: NewPayment, write: () => Promise<PaymentRecord>): Promise<PaymentRecord> {
     const changed = await this.#queue.run(hash, write);
-    this.#notices.publish(changed);
+    this.#events.publish(changed);
     return changed;
   }
 }

@@ -1,48 +1,51 @@
-/** How attempts change a payment, as pure functions. Mirrors: lnd payments/db MPPayment. */
+/** Pure functions that apply attempts to a payment. Mirrors: lnd payments/db MPPayment. */
 import { LndError } from "@leaderlab/lnd-node";
 import {
   type FailureReason,
-  lastHopOf,
+  getLastHop,
   type PaymentAttempt,
   type PaymentRecord,
   type PaymentRoute,
 } from "../htlc/payment-record.ts";
 
-/** How an attempt ended. A reason ends the whole payment. */
+/** The result of an attempt. If `reason` is set, the whole payment fails. */
 export interface AttemptResult extends Pick<PaymentAttempt, "preimage" | "failure"> {
   readonly reason?: FailureReason | undefined;
 }
 
-/** A payment is one record, which must fit into one request to etcd. */
+/** A payment is stored as one record, which must fit into one etcd request. */
 export const maxAttempts = 1100;
 
-/** The attempts that are in flight or have succeeded. */
+/** Returns the attempts that are in flight or have succeeded. */
 export function liveAttempts({ attempts }: PaymentRecord): readonly PaymentAttempt[] {
   return attempts.filter(({ status }) => status !== "FAILED");
 }
 
-/** What has still to be sent. */
+/** Returns the amount that has not been sent yet. */
 export function remainingMsat(payment: PaymentRecord): bigint {
   return liveAttempts(payment).reduce(
-    (rest, { route }) => rest - BigInt(lastHopOf(route).forwardMsat),
+    (rest, { route }) => rest - BigInt(getLastHop(route).forwardMsat),
     BigInt(payment.valueMsat),
   );
 }
 
-/** Whether the node has to look for another route. */
+/** Returns whether the node has to find another route. */
 export function needsAttempt(payment: PaymentRecord): boolean {
   const isDecided = payment.preimage !== "" || payment.failureReason !== "FAILURE_REASON_NONE";
   return !isDecided && !payment.isManual && remainingMsat(payment) > 0n;
 }
 
-/** Throws LndError when an attempt does not fit the earlier ones. This is what keeps a payer from sending too much. */
+/**
+ * Throws an `LndError` if an attempt conflicts with earlier ones. This is what prevents
+ * overpayment.
+ */
 export function checkAttempt(payment: PaymentRecord, route: PaymentRoute): void {
   if (payment.status === "SUCCEEDED") throw new LndError("alreadyPaid");
   if (payment.preimage !== "") throw new LndError("paymentHasSettled");
   if (payment.failureReason !== "FAILURE_REASON_NONE") throw new LndError("paymentHasFailed");
   if (payment.attempts.length >= maxAttempts) throw new LndError("tooManyAttempts", maxAttempts);
-  const last = lastHopOf(route);
-  const other = lastHopOf(liveAttempts(payment)[0]?.route ?? route);
+  const last = getLastHop(route);
+  const other = getLastHop(liveAttempts(payment)[0]?.route ?? route);
   if (last.totalMsat && !other.totalMsat) throw new LndError("paymentNotInParts");
   if (last.paymentAddr !== other.paymentAddr) throw new LndError("partAddressMismatch");
   if (last.totalMsat !== other.totalMsat) throw new LndError("partTotalMismatch");
@@ -52,7 +55,7 @@ export function checkAttempt(payment: PaymentRecord, route: PaymentRoute): void 
   if (excess > 0n) throw new LndError("partsExceedAmount", value + excess, value);
 }
 
-/** Notes why a payment fails; the first reason stays. */
+/** Records why a payment fails. The first reason wins. */
 export function withReason(
   payment: PaymentRecord,
   reason: FailureReason | undefined,
@@ -63,7 +66,7 @@ export function withReason(
     : withStatus({ ...payment, failureReason: reason });
 }
 
-/** Ends an attempt; has no effect on one that has ended. */
+/** Records an attempt's result. Does nothing if the attempt is already resolved. */
 export function withResult(
   payment: PaymentRecord,
   id: number,
@@ -81,8 +84,8 @@ export function withResult(
   });
 }
 
-/** A number that grows with each change of a payment. */
-export function progressOf({ attempts, failureReason }: PaymentRecord): number {
+/** Returns a number that increases with each change to a payment. */
+export function changeCount({ attempts, failureReason }: PaymentRecord): number {
   const ended = attempts.filter(({ status }) => status !== "IN_FLIGHT");
   return attempts.length + ended.length + Number(failureReason !== "FAILURE_REASON_NONE");
 }

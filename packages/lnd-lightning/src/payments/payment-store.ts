@@ -1,19 +1,19 @@
 import {
   type BucketPath,
   type BucketTx,
-  hexName,
+  hexKey,
   type KeyValueStore,
   LndError,
-  numberName,
-  readInTurns,
+  numberKey,
   readRecord,
+  readRecordsAsync,
   updateBuckets,
   viewBuckets,
   writeRecord,
 } from "@leaderlab/lnd-node";
 import type { NewPayment, PaymentAttempt, PaymentRecord } from "../htlc/payment-record.ts";
-import type { ListFrom } from "../invoices/invoice-store.ts";
-import { checkAttempt, liveAttempts, progressOf } from "./payment-state.ts";
+import type { ListCursor } from "../invoices/invoice-store.ts";
+import { changeCount, checkAttempt, liveAttempts } from "./payment-state.ts";
 import { type StoredPayment, upgradePayment } from "./stored-payment.ts";
 
 type NewAttempt = Pick<PaymentAttempt, "route" | "hash" | "startUnixMs">;
@@ -26,30 +26,42 @@ const counters: BucketPath = ["channeldb", "payments-counters"];
 const pageSize = 1000;
 const lastIndex = Number.MAX_SAFE_INTEGER;
 
-/** The payments in the node's database: each change is one transaction. */
+/** The payments in the node's database. Each change is one transaction. */
 export interface PaymentStore {
-  /** Starts a payment, replacing a failed one. Rejects with LndError when one is in flight or has succeeded. */
+  /**
+   * Starts a payment, replacing a failed one with the same hash. Rejects with an `LndError` if one
+   * is in flight or has succeeded.
+   */
   begin(payment: NewPayment): Promise<PaymentRecord>;
   find(hash: string): Promise<PaymentRecord | undefined>;
   update(hash: string, change: (payment: PaymentRecord) => PaymentRecord): Promise<PaymentRecord>;
-  /** Adds an attempt, unless the payment has changed since it was planned. Rejects with LndError when it does not fit. */
+  /**
+   * Adds an attempt, unless the payment has changed since `planned` was read. Rejects with an
+   * `LndError` if it conflicts.
+   */
   attempt(planned: PaymentRecord, attempt: NewAttempt): Promise<PaymentRecord>;
-  /** Begins a payment with its first attempt; a part joins the payment in flight. Rejects with LndError. */
+  /**
+   * Starts a payment with its first attempt, or adds an MPP part to the payment in flight. Rejects
+   * with an `LndError`.
+   */
   attemptManually(
     payment: NewPayment,
     attempt: NewAttempt,
     isPart: boolean,
   ): Promise<PaymentRecord>;
-  /** Whether it existed. Rejects with LndError when it is in flight. */
+  /**
+   * Deletes a payment and returns whether it existed. Rejects with an `LndError` if it is in
+   * flight.
+   */
   delete(hash: string, isFailedAttemptsOnly: boolean): Promise<boolean>;
-  /** By index, page by page. */
-  list(from: ListFrom): AsyncIterable<PaymentRecord>;
+  /** Iterates over payments by index. */
+  list(from: ListCursor): AsyncIterable<PaymentRecord>;
 }
 
-/** The payments in a database. The height completes records of earlier releases. */
+/** Creates the payment store on top of a database. `blockHeight` is used to upgrade old records. */
 export function createPaymentStore(store: KeyValueStore, blockHeight: () => number): PaymentStore {
   const find = async (tx: Pick<BucketTx, "get">, hash: string) => {
-    const stored = readRecord<StoredPayment>(await tx.get(byHash, hexName(hash)));
+    const stored = readRecord<StoredPayment>(await tx.get(byHash, hexKey(hash)));
     return stored && upgradePayment(stored, blockHeight);
   };
   const write = (
@@ -62,9 +74,10 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
     update: (hash, change) => write(hash, async (_tx, before) => change(existing(before))),
     attempt: (planned, attempt) =>
       write(planned.hash, async (tx, before) => {
-        const now = existing(before);
-        const isSame = now.index === planned.index && progressOf(now) === progressOf(planned);
-        return isSame ? addAttempt(tx, now, attempt) : now;
+        const current = existing(before);
+        const isUnchanged =
+          current.index === planned.index && changeCount(current) === changeCount(planned);
+        return isUnchanged ? addAttempt(tx, current, attempt) : current;
       }),
     attemptManually: (payment, attempt, isPart) =>
       write(payment.hash, async (tx, before) => {
@@ -78,8 +91,8 @@ export function createPaymentStore(store: KeyValueStore, blockHeight: () => numb
         if (before.status === "IN_FLIGHT") throw new LndError("deleteInFlight", hash);
         if (isFailedAttemptsOnly) await put(tx, { ...before, attempts: liveAttempts(before) });
         else {
-          tx.delete(byHash, hexName(hash));
-          tx.delete(byIndex, numberName(before.index));
+          tx.delete(byHash, hexKey(hash));
+          tx.delete(byIndex, numberKey(before.index));
         }
         return true;
       }),
@@ -93,7 +106,7 @@ function existing(payment: PaymentRecord | undefined): PaymentRecord {
 }
 
 async function put(tx: BucketTx, payment: PaymentRecord): Promise<PaymentRecord> {
-  await tx.put(byHash, hexName(payment.hash), writeRecord(payment));
+  await tx.put(byHash, hexKey(payment.hash), writeRecord(payment));
   return payment;
 }
 
@@ -104,9 +117,9 @@ async function begin(
 ): Promise<PaymentRecord> {
   if (before?.status === "IN_FLIGHT") throw new LndError("paymentInFlight");
   if (before?.status === "SUCCEEDED") throw new LndError("alreadyPaid");
-  if (before !== undefined) tx.delete(byIndex, numberName(before.index));
-  const index = await nextOf(tx, "index", 1);
-  await tx.put(byIndex, numberName(index), Buffer.from(payment.hash, "hex"));
+  if (before !== undefined) tx.delete(byIndex, numberKey(before.index));
+  const index = await nextIndex(tx, "index", 1);
+  await tx.put(byIndex, numberKey(index), Buffer.from(payment.hash, "hex"));
   return {
     ...payment,
     index,
@@ -123,33 +136,37 @@ async function addAttempt(
   attempt: NewAttempt,
 ): Promise<PaymentRecord> {
   checkAttempt(payment, attempt.route);
-  // Earlier releases numbered attempts as their payments.
-  const id = await nextOf(tx, "attempt", payment.index);
+  // Older leaderlab versions used the payment index as the attempt id, so the counter starts there.
+  const id = await nextIndex(tx, "attempt", payment.index);
   const added = { ...attempt, id, status: "IN_FLIGHT", endUnixMs: 0 } as const;
   return { ...payment, attempts: [...payment.attempts, added] };
 }
 
-async function nextOf(tx: BucketTx, series: "index" | "attempt", first: number): Promise<number> {
+async function nextIndex(
+  tx: BucketTx,
+  series: "index" | "attempt",
+  first: number,
+): Promise<number> {
   const next = ((await tx.get(counters, series))?.readUInt32BE() ?? first - 1) + 1;
-  await tx.put(counters, series, Buffer.from(numberName(next, 4), "latin1"));
+  await tx.put(counters, series, Buffer.from(numberKey(next, 4), "latin1"));
   return next;
 }
 
 async function* listPayments(
   store: KeyValueStore,
-  { offset, isReversed }: ListFrom,
+  { offset, isReversed }: ListCursor,
   blockHeight: () => number,
 ): AsyncIterable<PaymentRecord> {
   let from = isReversed ? 0 : offset + 1;
   let to = isReversed && offset > 0 ? offset : lastIndex;
   for (;;) {
-    const range = { from: numberName(from), to: numberName(to), limit: pageSize, isReversed };
+    const range = { from: numberKey(from), to: numberKey(to), limit: pageSize, isReversed };
     const page = await viewBuckets(store, async (view) => {
       const found = await view.scan(byIndex, range);
       return Promise.all(found.map(({ value }) => view.get(byHash, value.toString("latin1"))));
     });
     let last: number | undefined;
-    for await (const record of readInTurns<StoredPayment>(page)) {
+    for await (const record of readRecordsAsync<StoredPayment>(page)) {
       last = record.index;
       yield upgradePayment(record, blockHeight);
     }

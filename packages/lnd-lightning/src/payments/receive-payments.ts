@@ -12,71 +12,80 @@ import { findHtlc } from "../invoices/htlc-sets.ts";
 import type { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { type SpontaneousSettings, spontaneousInvoice } from "../invoices/spontaneous-invoice.ts";
 
-/** What a payee needs. */
-export interface ReceiveParts extends SpontaneousSettings {
+/** The dependencies for receiving payments. */
+export interface ReceiveDeps extends SpontaneousSettings {
   readonly identity: string;
   readonly invoices: InvoiceRegistry;
   readonly modifier: HtlcModifier;
   readonly ledger: Ledger | undefined;
   readonly clock: Pick<Clock, "unixNow">;
-  /** Called for payments that pass no channel of the ledger, which reports the others itself. */
+  /**
+   * Reports the HTLC events of direct payments. The ledger reports those of payments over channels.
+   */
   readonly onHtlc: (htlc: HtlcNotice) => void;
   readonly onFault: (error: unknown) => void;
 }
 
-/** Accepts payments until the node ends: without a database their result would be unknown. */
-export function receiveUntil(ended: AbortSignal, parts: ReceiveParts): ReceivePayment {
+/**
+ * Returns the handler for incoming HTLCs. Once `ended` aborts, or if the database fails, it replies
+ * "lost".
+ */
+export function receiveUntil(ended: AbortSignal, deps: ReceiveDeps): ReceivePayment {
   return async (payment, signal) => {
-    const either = AbortSignal.any([signal, ended]);
+    const combined = AbortSignal.any([signal, ended]);
     const { chanId: channelId, htlcIndex } = payment.htlc;
-    const key: HtlcKey = { node: parts.identity, channelId, htlcIndex };
-    const payments = parts.ledger?.payments.has(key) ? parts.ledger.payments : undefined;
-    // When a channel of the route closes, the payer gets its money back: the invoice must not count it.
+    const key: HtlcKey = { node: deps.identity, channelId, htlcIndex };
+    const payments = deps.ledger?.payments.has(key) ? deps.ledger.payments : undefined;
+    // If a channel on the route closes, the payer gets a refund, so the invoice must not count this
+    // HTLC.
     const unwatch = payments?.watch(key, () => {
-      parts.invoices.cancelHtlc(payment).catch(parts.onFault);
+      deps.invoices.cancelHtlc(payment).catch(deps.onFault);
     });
     try {
       const isGone = () => payments?.has(key) === false;
-      const outcome = await judge(payment, parts, either, isGone).finally(unwatch);
-      if (either.aborted) return { outcome: "lost" };
-      if (payments === undefined) notifyDirect(payment, outcome, parts);
+      const outcome = await processHtlc(payment, deps, combined, isGone).finally(unwatch);
+      if (combined.aborted) return { outcome: "lost" };
+      if (payments === undefined) notifyDirect(payment, outcome, deps);
       else if (outcome.outcome === "settled") payments.settle(key, outcome.preimage);
       else payments.fail(key, payeeRefusal(outcome.detail));
       return outcome;
     } catch (error) {
-      if (!either.aborted) parts.onFault(error);
+      if (!combined.aborted) deps.onFault(error);
       return { outcome: "lost" };
     }
   };
 }
 
-/** Passes an HTLC to its invoice, after creating that for a spontaneous payment and asking the modifier. */
-async function judge(
+/**
+ * Passes an HTLC to its invoice. First creates the invoice for a spontaneous payment, and consults
+ * the HtlcModifier.
+ */
+async function processHtlc(
   payment: IncomingPayment,
-  parts: ReceiveParts,
+  deps: ReceiveDeps,
   signal: AbortSignal,
   isGone: () => boolean,
 ): Promise<PaymentOutcome> {
-  const { invoices, modifier } = parts;
-  const spontaneous = spontaneousInvoice(payment, parts, parts.clock.unixNow());
+  const { invoices, modifier } = deps;
+  const spontaneous = spontaneousInvoice(payment, deps, deps.clock.unixNow());
   if (spontaneous === undefined && !modifier.isConnected) return invoices.receive(payment, signal);
   const known = await invoices.findFor(payment);
-  // After a failover the same HTLC comes again, and must get the same answer.
+  // After a failover the same HTLC is replayed, and it must get the same result.
   if (known && findHtlc(known, payment)) return invoices.receive(payment, signal);
   if (typeof spontaneous === "string") return { outcome: "refused", detail: spontaneous };
   if (spontaneous && !known) await invoices.add(spontaneous).catch(ignoreDuplicate);
   const invoice = known ?? (await invoices.findFor(payment));
   if (invoice === undefined) return { outcome: "refused", detail: "UNKNOWN_INVOICE" };
-  const verdict = await modifier.ask(invoice, payment);
-  if (verdict === "refuse" || signal.aborted || isGone()) {
+  const decision = await modifier.intercept(invoice, payment);
+  if (decision === "refuse" || signal.aborted || isGone()) {
     return { outcome: "refused", detail: "EXTERNAL_VALIDATION_FAILED" };
   }
-  if (verdict === "cancelSet") return invoices.refuseSet(payment);
+  if (decision === "cancelSet") return invoices.refuseSet(payment);
   const totalMsat = payment.totalMsat ?? String(payment.amountMsat);
-  return invoices.receive({ ...payment, totalMsat, amountMsat: verdict }, signal);
+  return invoices.receive({ ...payment, totalMsat, amountMsat: decision }, signal);
 }
 
-/** Another part of the same payment was faster. */
+/** Ignores the error when another part of the same payment created the invoice first. */
 function ignoreDuplicate(error: unknown): void {
   const reason = error instanceof LndError ? error.reason : undefined;
   if (reason !== "duplicateInvoice" && reason !== "duplicatePaymentAddr") throw error;
@@ -85,7 +94,7 @@ function ignoreDuplicate(error: unknown): void {
 function notifyDirect(
   { htlc, amountMsat }: IncomingPayment,
   outcome: PaymentOutcome,
-  { onHtlc }: ReceiveParts,
+  { onHtlc }: ReceiveDeps,
 ): void {
   const circuit = {
     incomingChannel: htlc.chanId,

@@ -4,27 +4,27 @@ import type { FailureReason } from "../htlc/payment-record.ts";
 
 /** A payment that a node sends. */
 export interface OutgoingPayment {
-  /** In hexadecimal. */
+  /** The payment hash in hex. */
   readonly hash: string;
   /** The payee's public key, in hexadecimal. */
   readonly destination: string;
   readonly amountMsat: bigint;
 }
 
-/** The result of a payment: the preimage of its hash in hexadecimal, or why it fails. */
+/** The result of a payment: its preimage in hex, or the reason why it fails. */
 export type PaymentResult =
   | { readonly preimage: string }
   | { readonly failure: Exclude<FailureReason, "FAILURE_REASON_NONE"> };
 
-/** Decides about a payment; undefined leaves it to the network. */
+/** Decides a payment's result, or returns undefined to let the network deliver it. */
 export type DecidePayment = (payment: OutgoingPayment) => PaymentResult | undefined;
 
 const maxDecisions = 10_000;
 
-/** A network on which a program can decide the result of payments. */
+/** Wraps a network so that a test can decide the result of payments. */
 export class ScriptedPayments implements LightningNetwork {
   readonly #network: LightningNetwork;
-  /** By payment index: all parts of a payment get the same decision. */
+  /** Decisions by payment index, so that all parts of a payment get the same one. */
   readonly #decisions = new Map<number, PaymentResult | undefined>();
   #decide: DecidePayment | undefined;
 
@@ -36,7 +36,7 @@ export class ScriptedPayments implements LightningNetwork {
     return this.#network.ledger;
   }
 
-  /** Every payment from now on is decided by this function. */
+  /** Sets the function that decides all later payments. */
   decideWith(decide: DecidePayment): void {
     this.#decide = decide;
   }

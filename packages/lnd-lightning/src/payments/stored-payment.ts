@@ -6,22 +6,22 @@ import {
   withPayload,
 } from "../htlc/payment-record.ts";
 
-/** The first release stored only the channel: one hop without a fee. */
-interface FormerAttempt extends Omit<PaymentAttempt, "route" | "hash"> {
+/** An attempt as the first leaderlab release stored it: one channel, without a fee. */
+interface LegacyAttempt extends Omit<PaymentAttempt, "route" | "hash"> {
   readonly chanId: string;
   readonly route?: PaymentRoute;
 }
 
-/** A payment from before payments had parts: its last attempt, and those that failed before. */
-interface FormerPayment extends Omit<PaymentRecord, "attempts"> {
-  readonly attempt?: FormerAttempt;
-  readonly earlier?: readonly FormerAttempt[];
+/** A payment from before multi-part support: its last attempt, and earlier failed ones. */
+interface LegacyPayment extends Omit<PaymentRecord, "attempts"> {
+  readonly attempt?: LegacyAttempt;
+  readonly earlier?: readonly LegacyAttempt[];
 }
 
-/** A payment as any release has stored it. */
-export type StoredPayment = PaymentRecord | FormerPayment;
+/** A payment in any of its stored formats. */
+export type StoredPayment = PaymentRecord | LegacyPayment;
 
-/** Converts a stored payment to today's form. */
+/** Converts a stored payment to the current format. */
 export function upgradePayment(stored: StoredPayment, blockHeight: () => number): PaymentRecord {
   if ("attempts" in stored) return stored;
   const { attempt, earlier = [], ...payment } = stored;

@@ -1,11 +1,12 @@
 /**
- * Blinded paths have lnd's shape but not its cryptography. A hop's data is a route hint (for the last hop: the payee and
- * its payment address), masked with the public blinding point: opaque to clients, readable for the simulated network.
+ * Blinded paths have lnd's structure but not its cryptography. A hop's data is a route hint (for
+ * the last hop, the payee and its payment address), masked with the public blinding point. That
+ * makes it opaque to clients, but readable by the simulated network.
  */
 import { sha256 } from "@leaderlab/lnd-node/crypto";
 import {
+  getLastHop,
   incomingMsat,
-  lastHopOf,
   type PaymentHop,
   type PaymentRoute,
 } from "../htlc/payment-record.ts";
@@ -14,7 +15,7 @@ import { readHops } from "../payment-request/request-fields.ts";
 
 const million = 1_000_000n;
 
-/** Masks a hop's data, or unmasks it. */
+/** Masks or unmasks a hop's data. */
 export function maskHop(data: Buffer, blindingPoint: string, position: number): Buffer {
   const mask = Buffer.concat(
     [0, 1, 2].map((block) => sha256(`${blindingPoint} ${position} ${block}`)),
@@ -22,13 +23,16 @@ export function maskHop(data: Buffer, blindingPoint: string, position: number): 
   return Buffer.from(data.map((byte, index) => byte ^ (mask[index] ?? 0)));
 }
 
-/** Extends a route that ends at a path's first node. The payer knows no channel, amount or expiry inside the path. */
+/**
+ * Appends a blinded path to a route that ends at its introduction node. The inner hops have no
+ * channel, amount or expiry.
+ */
 export function appendBlindedPath(
   route: PaymentRoute,
   path: BlindedPaymentPath,
   amountMsat: bigint,
 ): PaymentRoute {
-  const { chanId, expiry } = lastHopOf(route);
+  const { chanId, expiry } = getLastHop(route);
   const blinded = path.hops.map(
     ({ node, data }, index): PaymentHop => ({
       chanId: "0",
@@ -47,7 +51,10 @@ export function appendBlindedPath(
   return { ...route, hops: [...route.hops.slice(0, -1), ...blinded] };
 }
 
-/** The route as the nodes on it read it. A path that no simulated node has made stays as it is, and leads nowhere. */
+/**
+ * Resolves a route's blinded path to real hops. A path that no simulated node created is left
+ * unchanged, and is unroutable.
+ */
 export function unblind(route: PaymentRoute): PaymentRoute {
   const start = route.hops.findIndex(({ blindingPoint }) => blindingPoint !== undefined);
   const first = route.hops[start];
@@ -64,7 +71,7 @@ export function unblind(route: PaymentRoute): PaymentRoute {
   let amountMsat = incomingMsat(route, start);
   let expiry = hops.at(-1)?.expiry ?? route.totalTimeLock;
   for (const relay of relays.flatMap((data) => readHops(data, (key) => key))) {
-    // The rest are dummy hops inside the payee.
+    // The remaining hops are dummy hops at the payee.
     if (relay.channelId === 0n) break;
     const divisor = million + BigInt(relay.feeProportionalMillionths);
     amountMsat = ((amountMsat - BigInt(relay.feeBaseMsat)) * million + divisor - 1n) / divisor;
@@ -77,10 +84,10 @@ export function unblind(route: PaymentRoute): PaymentRoute {
     });
     chanId = String(relay.channelId);
   }
-  return { ...route, hops: [...hops, { ...lastHopOf(route), chanId, ...readPayee(final) }] };
+  return { ...route, hops: [...hops, { ...getLastHop(route), chanId, ...readPayee(final) }] };
 }
 
-/** The node and the payment address that a path leads to. */
+/** Returns the node and payment address that a blinded path leads to. */
 export function blindedPayee({
   hops,
   blindingPoint,

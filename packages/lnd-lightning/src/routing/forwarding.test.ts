@@ -32,8 +32,8 @@ async function routeToCarol() {
   return route as lnd.RouteInput & { readonly total_time_lock: number };
 }
 
-const keyOf = (question: lnd.routerrpc.ForwardHtlcInterceptRequest) => ({
-  incoming_circuit_key: { ...question.incoming_circuit_key },
+const keyOf = (request: lnd.routerrpc.ForwardHtlcInterceptRequest) => ({
+  incoming_circuit_key: { ...request.incoming_circuit_key },
 });
 
 let probes = 0;
@@ -96,28 +96,33 @@ test("a forwarding node's failure has the amount or expiry that it got, and its 
   await alice.call(router.ResetMissionControl);
   const route = await routeToCarol();
   assertHas(route, {
-    ...{ total_fees: "1", total_fees_msat: "1050" },
+    total_fees: "1",
+    total_fees_msat: "1050",
     hops: [
       { fee_msat: "1050", chan_capacity: "6" },
       { fee_msat: "0", amt_to_forward: "5" },
     ],
   });
   assertHas(await probe({ ...route, total_amt_msat: 6049 }), {
-    ...{ code: "FEE_INSUFFICIENT", htlc_msat: "5000", cltv_expiry: 0, height: 0 },
+    code: "FEE_INSUFFICIENT",
+    htlc_msat: "5000",
+    cltv_expiry: 0,
+    height: 0,
     channel_update: {
-      ...{
-        chan_id: second.id,
-        base_fee: 1000,
-        fee_rate: 10_000,
-        time_lock_delta: 40,
-        message_flags: 1,
-      },
-      ...{ channel_flags: bob.key < carol.key ? 0 : 1, signature: bytes(64, 0) },
+      chan_id: second.id,
+      base_fee: 1000,
+      fee_rate: 10_000,
+      time_lock_delta: 40,
+      message_flags: 1,
+      channel_flags: bob.key < carol.key ? 0 : 1,
+      signature: bytes(64, 0),
     },
   });
   const cltv_expiry = route.total_time_lock - 1;
   assertHas(await probe({ ...route, total_time_lock: cltv_expiry }), {
-    ...{ code: "INCORRECT_CLTV_EXPIRY", cltv_expiry, htlc_msat: "0" },
+    code: "INCORRECT_CLTV_EXPIRY",
+    cltv_expiry,
+    htlc_msat: "0",
   });
   const now = String(lab.nowUnix());
   assertHas((await alice.call(router.QueryMissionControl)).pairs, [
@@ -145,7 +150,7 @@ test("a forwarding node's failure has the amount or expiry that it got, and its 
 test("an invalid answer ends an interceptor's stream, and its HTLC is forwarded", async () => {
   const route = await routeToCarol();
   const id = BigInt(first.id);
-  for (const [answer, text] of [
+  for (const [response, text] of [
     [{ incoming_circuit_key: undefined }, "CircuitKey missing"],
     [
       { incoming_circuit_key: { chan_id: first.id, htlc_id: 99 } },
@@ -157,13 +162,13 @@ test("an invalid answer ends an interceptor's stream, and its HTLC is forwarded"
   ] as const) {
     const interceptor = bob.bidi(router.HtlcInterceptor);
     const failure = probe(route);
-    const question = await interceptor.one();
-    assertHas(question, {
+    const request = await interceptor.one();
+    assertHas(request, {
       auto_fail_height: route.total_time_lock - 19,
       onion_blob: bytes(1366, 0),
     });
     assert.equal(await bob.bidi(router.HtlcInterceptor).ending(), "interceptor already exists");
-    interceptor.send({ ...keyOf(question), ...answer });
+    interceptor.send({ ...keyOf(request), ...response });
     assert.ok((await interceptor.ending()).includes(text), interceptor.end);
     assertHas(await failure, { failure_source_index: 2 });
   }
@@ -195,10 +200,10 @@ test("a payment whose client has left begins no more attempts, if it is cancelab
     [false, "FAILURE_REASON_NO_ROUTE"],
   ] as const) {
     const states = send(alice, { ...(await bill(carol, { value: 5 })), cancelable });
-    const question = await interceptor.one();
+    const request = await interceptor.one();
     states.cancel();
-    interceptor.send({ ...keyOf(question), action: "FAIL" });
-    assertHas((await alice.stream(router.TrackPaymentV2, question).take()).at(-1), {
+    interceptor.send({ ...keyOf(request), action: "FAIL" });
+    assertHas((await alice.stream(router.TrackPaymentV2, request).take()).at(-1), {
       failure_reason,
     });
   }
@@ -250,29 +255,21 @@ test("a blinded path sums the policies of its hops, each raised by a tenth, and 
   const limits = { htlc_max_msat: String(3_960_000_000 * 0.9) };
   assertHas(paths, [
     {
-      ...{
-        ...limits,
-        base_fee_msat: "2201",
-        proportional_fee_rate: 3,
-        total_cltv_delta: 88 + 88 + 83,
-      },
-      ...{
-        htlc_min_msat: "1100",
-        blinded_path: { introduction_node: carol.keyBytes, blinded_hops: [{}, {}, {}] },
-      },
+      ...limits,
+      base_fee_msat: "2201",
+      proportional_fee_rate: 3,
+      total_cltv_delta: 88 + 88 + 83,
+      htlc_min_msat: "1100",
+      blinded_path: { introduction_node: carol.keyBytes, blinded_hops: [{}, {}, {}] },
     },
     {
       // BOLT 4: each fee also applies to the fees behind it, rounded up.
-      ...{
-        ...limits,
-        base_fee_msat: String(1100 + 1100 + 13),
-        proportional_fee_rate: 11_000 + 1 + 1,
-      },
-      ...{
-        htlc_min_msat: "2200",
-        total_cltv_delta: 44 + 88 + 83,
-        blinded_path: { introduction_node: bob.keyBytes },
-      },
+      ...limits,
+      base_fee_msat: String(1100 + 1100 + 13),
+      proportional_fee_rate: 11_000 + 1 + 1,
+      htlc_min_msat: "2200",
+      total_cltv_delta: 44 + 88 + 83,
+      blinded_path: { introduction_node: bob.keyBytes },
     },
   ]);
   assertHas((await blind({ max_num_paths: 1 }, 1)).paths, [{ htlc_min_msat: "1" }]);
@@ -310,7 +307,8 @@ test("a route over a blinded path shows its whole fee at the first hop, and keep
   const { routes } = await alice.call(ln.QueryRoutes, query);
   assertHas(routes, [
     {
-      ...{ total_fees_msat: String(feeMsat), total_time_lock: lab.height() + 215 },
+      total_fees_msat: String(feeMsat),
+      total_time_lock: lab.height() + 215,
       hops: [
         { chan_id: first.id, fee_msat: String(feeMsat), amt_to_forward_msat: "0", expiry: 0 },
         { chan_id: "0", fee_msat: "0", blinding_point: bytes(0) },
@@ -339,7 +337,8 @@ test("a route over a blinded path shows its whole fee at the first hop, and keep
   const paid = await pay(alice, request);
   assertHas(paid, { status: "SUCCEEDED", fee_msat: String(feeMsat) });
   assertHas(await dave.call(ln.LookupInvoice, { r_hash: hex(paid.payment_hash) }), {
-    ...{ is_blinded: true, state: "SETTLED" },
+    is_blinded: true,
+    state: "SETTLED",
   });
   // Bob keeps 1100 + 1.1 % of what he forwards, rounded as in BOLT 4.
   const amt_out_msat = String(Math.ceil((1_000_000 + feeMsat - 1100) / 1.011));

@@ -1,8 +1,10 @@
 import type { Clock } from "@leaderlab/clock";
 import type { EdgeProbability } from "@leaderlab/ledger";
-import { incomingMsat, lastHopOf, type PaymentAttempt } from "../htlc/payment-record.ts";
+import { getLastHop, incomingMsat, type PaymentAttempt } from "../htlc/payment-record.ts";
 
-/** What one attempt showed about two neighbours. A failure of 0 applies to every amount. */
+/**
+ * What one attempt revealed about a pair of nodes. A failure with amount 0 applies to every amount.
+ */
 export interface PairResult {
   readonly from: string;
   readonly to: string;
@@ -10,7 +12,10 @@ export interface PairResult {
   readonly amountMsat: bigint;
 }
 
-/** The largest amount that has passed between two neighbours, and the last that has not. A time of 0 means never. */
+/**
+ * The history of a node pair: the largest amount that succeeded, and the last that failed. A time
+ * of 0 means never.
+ */
 export interface PairRecord {
   readonly from: string;
   readonly to: string;
@@ -20,17 +25,20 @@ export interface PairRecord {
   failUnixMs: number;
 }
 
-/** The defaults of lnd's a-priori estimator. */
+/** The defaults of lnd's apriori estimator. */
 export const apriori = {
   halfLifeSeconds: 3600,
   hopProbability: 0.6,
   capacityFraction: 0.9999,
 } as const;
-/** What has worked will almost certainly work again. */
+/** The success probability of an amount that has succeeded before. */
 const knownProbability = 0.95;
 const maxPairs = 10_000;
 
-/** Up to the node that reported a failure, each pair has worked. A node needs no history of its own channels' failures. */
+/**
+ * Returns an attempt's result for each pair: success up to the node that reported a failure. Local
+ * failures are not recorded.
+ */
 export function pairResults(
   { route, failure, status }: PaymentAttempt,
   identity: string,
@@ -41,17 +49,20 @@ export function pairResults(
   const dependsOnAmount = code === "TEMPORARY_CHANNEL_FAILURE" || code === "INVALID_ONION_BLINDING";
   return route.hops.slice(0, failedAt + 1).map(({ pubKey: to }, index) => {
     const isSuccess = index < failedAt;
-    const sentMsat = incomingMsat(route, index) || BigInt(lastHopOf(route).forwardMsat);
+    const sentMsat = incomingMsat(route, index) || BigInt(getLastHop(route).forwardMsat);
     const from = route.hops[index - 1]?.pubKey ?? identity;
     return { from, to, isSuccess, amountMsat: isSuccess || dependsOnAmount ? sentMsat : 0n };
   });
 }
 
-/** What a node has learnt from its payments. Mirrors: lnd routing.MissionControl. */
+/**
+ * Tracks payment results to estimate the success probability of routes. Mirrors: lnd
+ * routing.MissionControl.
+ */
 export class MissionControl {
   readonly #identity: string;
   readonly #clock: Pick<Clock, "unixNow">;
-  /** By `from`, then by `to`. */
+  /** Pair histories, keyed by `from` and then by `to`. */
   readonly #pairs = new Map<string, Map<string, PairRecord>>();
   #count = 0;
 
@@ -88,26 +99,29 @@ export class MissionControl {
     }
   }
 
-  /** An untried pair is judged by the other pairs of its first node; a failure fades with the half-life. */
+  /**
+   * Estimates an untried pair from the other pairs of its source node. Failures decay with the
+   * half-life.
+   */
   readonly probability: EdgeProbability = ({ from, to, capacityMsat }, amountMsat) => {
     if (from === this.#identity) return 1;
-    const hasWorked = (pair: PairRecord) => amountMsat <= pair.successMsat;
+    const hasSucceeded = (pair: PairRecord) => amountMsat <= pair.successMsat;
     const penalty = ({ failMsat, failUnixMs }: PairRecord) =>
       failUnixMs > 0 && amountMsat >= failMsat
         ? 2 ** (Math.min(0, failUnixMs - this.#clock.unixNow()) / 1000 / apriori.halfLifeSeconds)
         : 0;
-    const own = this.pair(from, to);
-    if (own && hasWorked(own)) return knownProbability;
+    const history = this.pair(from, to);
+    if (history && hasSucceeded(history)) return knownProbability;
     const siblings = [...(this.#pairs.get(from)?.values() ?? [])];
-    const successes = siblings.filter(hasWorked).length;
+    const successes = siblings.filter(hasSucceeded).length;
     const failures = siblings.reduce((sum, pair) => sum + penalty(pair), 0);
     const untried = apriori.hopProbability * capacityFactor(amountMsat, capacityMsat);
-    const ofNode = (untried + successes * knownProbability) / (1 + successes + failures);
-    return ofNode * (1 - (own ? penalty(own) : 0));
+    const nodeProbability = (untried + successes * knownProbability) / (1 + successes + failures);
+    return nodeProbability * (1 - (history ? penalty(history) : 0));
   };
 
   #add(from: string, to: string): PairRecord {
-    // Each blinded invoice brings new keys.
+    // Each blinded invoice introduces new keys, so the history needs a limit.
     if (this.#count++ >= maxPairs) this.reset();
     const pair = { from, to, successMsat: 0n, successUnixMs: 0, failMsat: 0n, failUnixMs: 0 };
     this.#pairs.set(from, (this.#pairs.get(from) ?? new Map()).set(to, pair));
@@ -115,7 +129,10 @@ export class MissionControl {
   }
 }
 
-/** Falls from 1 as the amount nears the capacity, which is 0 when unknown. */
+/**
+ * Returns a factor that falls from 1 as the amount approaches the capacity. A capacity of 0 means
+ * unknown.
+ */
 function capacityFactor(amountMsat: bigint, capacityMsat: bigint): number {
   if (capacityMsat === 0n) return 1;
   const share = Number(amountMsat) / Number(capacityMsat);

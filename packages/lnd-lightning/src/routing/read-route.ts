@@ -4,9 +4,12 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import type { AmpShare } from "../htlc/amp.ts";
 import { encodeRecords, readRecords } from "../htlc/custom-records.ts";
 import type { PaymentHop, PaymentRoute } from "../htlc/payment-record.ts";
-import { onionSize } from "./paths.ts";
+import { onionSize } from "./pathfinder.ts";
 
-/** A route as a client sends it. Throws LndError. Mirrors: lnd routerrpc UnmarshallRoute. */
+/**
+ * Reads a route from an RPC request. Throws an `LndError` if it is invalid. Mirrors: lnd routerrpc
+ * UnmarshallRoute.
+ */
 export function readRoute(
   route: lnd.Route,
   identity: string,
@@ -14,16 +17,17 @@ export function readRoute(
 ): PaymentRoute {
   if (route.hops.length === 0) throw new LndError("emptyRoute");
   let pubKey = identity;
-  let room: number = onionSize.bytes;
+  let availableBytes: number = onionSize.bytes;
   const hops = route.hops.map((hop): PaymentHop => {
-    pubKey = nodeOf(hop, pubKey, ledger);
+    pubKey = readHopNode(hop, pubKey, ledger);
     const records = readRecords(hop.custom_records, "customRecordType");
-    room -= onionSize.hopBytes + encodeRecords(records).length + hop.encrypted_data.length;
-    if (room < 0) throw new LndError("onionTooLarge", onionSize.bytes);
+    availableBytes -=
+      onionSize.hopBytes + encodeRecords(records).length + hop.encrypted_data.length;
+    if (availableBytes < 0) throw new LndError("onionTooLarge", onionSize.bytes);
     return {
       chanId: hop.chan_id,
       pubKey,
-      forwardMsat: msatOf(hop.amt_to_forward_msat, hop.amt_to_forward),
+      forwardMsat: readMsat(hop.amt_to_forward_msat, hop.amt_to_forward),
       expiry: hop.expiry,
       records,
       ...readBlinding(hop),
@@ -33,20 +37,20 @@ export function readRoute(
   });
   return {
     hops,
-    totalMsat: msatOf(route.total_amt_msat, route.total_amt),
+    totalMsat: readMsat(route.total_amt_msat, route.total_amt),
     totalTimeLock: route.total_time_lock,
   };
 }
 
-/** Older clients give only satoshis. */
-function msatOf(inMsat: string, inSat: string): string {
+/** Returns an amount in millisatoshis. Older clients set only the satoshi field. */
+function readMsat(inMsat: string, inSat: string): string {
   const msat = BigInt.asIntN(64, BigInt(inMsat) || BigInt(inSat) * 1000n);
   if (msat < 0n) throw new LndError("negativeAmount");
   return String(msat);
 }
 
-/** Without a key, the node is the channel's other end. */
-function nodeOf(
+/** Returns a hop's node. Without `pub_key`, it is the other end of the channel. */
+function readHopNode(
   { pub_key, chan_id }: lnd.Hop,
   previous: string,
   ledger: Ledger | undefined,

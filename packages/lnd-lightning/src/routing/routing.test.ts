@@ -40,7 +40,7 @@ async function intercept(node: PaymentNode) {
   const { next } = call;
   return {
     next,
-    async answer(response: lnd.routerrpc.ForwardHtlcInterceptResponseInput) {
+    async respond(response: lnd.routerrpc.ForwardHtlcInterceptResponseInput) {
       const held = await next();
       call.send({ incoming_circuit_key: { ...held.incoming_circuit_key }, ...response });
       return held;
@@ -137,14 +137,14 @@ test("an interceptor resumes, changes or fails a forward, and what it leaves beh
     [{ action: "FAIL" }, "TEMPORARY_CHANNEL_FAILURE at 1"],
     [{ action: "RESUME_MODIFIED", out_amount_msat: 999_000 }, "FINAL_INCORRECT_HTLC_AMOUNT at 2"],
   ] as const) {
-    const [result, held] = await Promise.all([probe(lab), client.answer(response)]);
+    const [result, held] = await Promise.all([probe(lab), client.respond(response)]);
     assert.deepEqual([result, held.incoming_amount_msat], [expected, "1001001"]);
   }
   const expiring = probe(lab);
   lab.network.mine((await client.next()).auto_fail_height - lab.network.height);
   assert.equal(await expiring, "TEMPORARY_CHANNEL_FAILURE at 1");
   const left = probe(lab);
-  await client.answer({ action: "SETTLE", preimage: Buffer.alloc(32) });
+  await client.respond({ action: "SETTLE", preimage: Buffer.alloc(32) });
   await assert.rejects(client.next(), /preimage does not match hash/);
   assert.equal(await left, reachedPayee);
 });
@@ -163,7 +163,7 @@ test("an interceptor settles a payment to a hinted channel that does not exist, 
     route_hints,
   });
   assert.equal(
-    (await client.answer({ action: "SETTLE", preimage })).outgoing_requested_chan_id,
+    (await client.respond({ action: "SETTLE", preimage })).outgoing_requested_chan_id,
     "42",
   );
   assert.equal((await paying).status, "SUCCEEDED");
@@ -198,7 +198,7 @@ test("a held forward is resumed by the next leader; --requireinterceptor keeps i
     const held = await client.next();
     const successor = await one.crash("bob");
     if (one === strict)
-      assert.deepEqual(await (await intercept(successor)).answer({ action: "RESUME" }), held);
+      assert.deepEqual(await (await intercept(successor)).respond({ action: "RESUME" }), held);
     assert.equal(await result, reachedPayee);
   }
 });
@@ -216,7 +216,7 @@ test("a blinded invoice hides its payee, and is paid in parts or over a queried 
   const decoded = await alice.call(DecodePayReq, { pay_req: second.payment_request });
   assert.ok(!JSON.stringify([paid, decoded]).includes(dave.key));
   assert.deepEqual(
-    decoded.blinded_paths.map((one) => one.blinded_path?.introduction_node),
+    decoded.blinded_paths.map((item) => item.blinded_path?.introduction_node),
     [carol.keyBytes],
   );
   const route = (await query({
@@ -269,7 +269,9 @@ test("a client's route is read with its missing keys and millisatoshis, and chec
     read({ pub_key: `${foreignKey}ff`, encrypted_data: bytes(1200), blinding_point: bytes(34) })
       .hops[1],
     {
-      ...{ pubKey: foreignKey, blindingPoint: "01".repeat(33), totalMsat: undefined },
+      pubKey: foreignKey,
+      blindingPoint: "01".repeat(33),
+      totalMsat: undefined,
     },
   );
   const amp_record = { root_share: bytes(32), set_id: bytes(32, 2), child_index: 3 };

@@ -22,10 +22,10 @@ async function run(node: MemoryNode, ...flags: string[]) {
 }
 
 const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
-const exitOf = (node: MemoryNode) => node.events.findLast((one) => one.kind === "exited")?.exit;
+const exitOf = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
 
 function assertLogged({ log }: MemoryNode, lines: readonly string[]): void {
-  const found = log.flatMap((line) => lines.filter((one) => line.startsWith(one)));
+  const found = log.flatMap((line) => lines.filter((item) => line.startsWith(item)));
   assert.deepEqual(found, lines);
 }
 
@@ -51,7 +51,10 @@ test("a migration delays the start, and a node without peers for neutrino never 
 
   const node = await start("--noseedbackup", "--bitcoin.node=neutrino", "--alias=ann");
   assertHas(await node.call(ln.GetInfo), {
-    ...{ block_height: 0, best_header_timestamp: "1296688602", wallet_synced: false, alias: "ann" },
+    block_height: 0,
+    best_header_timestamp: "1296688602",
+    wallet_synced: false,
+    alias: "ann",
     graph_cache_status: "GRAPH_CACHE_STATUS_LOADING",
   });
   node.process.overrides.turn({ blockHeight: 7, syncedToChain: true });
@@ -112,11 +115,11 @@ test("a password change with a new root key replaces the macaroons, and --noseed
 });
 
 const lab = createMemoryLab(clock);
-const served = await lab.start();
+const running = await lab.start();
 const infoRead = { entity: "info", action: "read" };
 
 test("a baked macaroon works until its root key is deleted", async (context) => {
-  await served.refuses(ln.BakeMacaroon, {}, [
+  await running.refuses(ln.BakeMacaroon, {}, [
     [{}, "permission list cannot be empty"],
     [{ permissions: [{ entity: "x", action: "read" }] }, "invalid permission entity"],
     [{ permissions: [{ entity: "info", action: "x" }] }, "invalid permission action. supported"],
@@ -124,10 +127,10 @@ test("a baked macaroon works until its root key is deleted", async (context) => 
     [{ permissions: [{ entity: "uri", action: ln.SendPaymentSync.path }] }, "an existing URI"],
   ]);
   const foreign = [{ entity: "x", action: "y" }];
-  await served.call(ln.BakeMacaroon, { permissions: foreign, allow_external_permissions: true });
+  await running.call(ln.BakeMacaroon, { permissions: foreign, allow_external_permissions: true });
   const permissions = [infoRead, { entity: "uri", action: ln.ListPeers.path }];
-  const { macaroon } = await served.call(ln.BakeMacaroon, { permissions, root_key_id: 9 });
-  assert.deepEqual((await served.call(ln.ListMacaroonIDs)).root_key_ids, ["0", "9"]);
+  const { macaroon } = await running.call(ln.BakeMacaroon, { permissions, root_key_id: 9 });
+  assert.deepEqual((await running.call(ln.ListMacaroonIDs)).root_key_ids, ["0", "9"]);
 
   const check = { macaroon: hex(macaroon), check_default_perms_from_full_method: true };
   const local = serialiseMacaroon(addCaveat(parseMacaroon(check.macaroon), "ipaddr ::1"));
@@ -135,25 +138,25 @@ test("a baked macaroon works until its root key is deleted", async (context) => 
     { ...check, fullMethod: ln.GetInfo.path },
     { macaroon: local, permissions: [infoRead] },
   ]) {
-    assert.deepEqual(await served.call(ln.CheckMacaroonPermissions, request), { valid: true });
+    assert.deepEqual(await running.call(ln.CheckMacaroonPermissions, request), { valid: true });
   }
-  await served.refuses(ln.CheckMacaroonPermissions, check, [
+  await running.refuses(ln.CheckMacaroonPermissions, check, [
     [{ permissions: [infoRead] }, "at the same time"],
     [{}, "without providing the full method name"],
     [{ fullMethod: "/x/y" }, "no permissions found for full method /x/y"],
     [{ fullMethod: ln.SendPaymentSync.path }, "no permissions found"],
   ]);
   await assert.rejects(
-    served.call(ln.CheckMacaroonPermissions, { ...check, fullMethod: ln.SendCoins.path }),
+    running.call(ln.CheckMacaroonPermissions, { ...check, fullMethod: ln.SendCoins.path }),
     { code: "INVALID_ARGUMENT", message: "permission denied" },
   );
-  await served.refuses(ln.DeleteMacaroonID, {}, [[{}, "cannot be deleted"]]);
+  await running.refuses(ln.DeleteMacaroonID, {}, [[{}, "cannot be deleted"]]);
   for (const deleted of [true, false]) {
-    assert.deepEqual(await served.call(ln.DeleteMacaroonID, { root_key_id: 9 }), { deleted });
+    assert.deepEqual(await running.call(ln.DeleteMacaroonID, { root_key_id: 9 }), { deleted });
   }
-  served.macaroon = macaroon;
-  context.after(() => Object.assign(served, { macaroon: undefined }));
-  await served.refuses(ln.GetInfo, {}, [[{}, "root key with id 9 doesn't exist"]]);
+  running.macaroon = macaroon;
+  context.after(() => Object.assign(running, { macaroon: undefined }));
+  await running.refuses(ln.GetInfo, {}, [[{}, "root key with id 9 doesn't exist"]]);
 });
 
 test("with --no-macaroons calls need none, and none is written or baked", async () => {
@@ -164,12 +167,12 @@ test("with --no-macaroons calls need none, and none is written or baked", async 
 
 test("DebugLevel lists the subsystems, and changes their levels", async () => {
   assert.match(
-    (await served.call(ln.DebugLevel, { show: true })).sub_systems,
+    (await running.call(ln.DebugLevel, { show: true })).sub_systems,
     /^ACSM ARPC .* CHST /,
   );
-  const { sub_systems } = await served.call(ln.DebugLevel, { level_spec: "warn,ARPC=trace" });
+  const { sub_systems } = await running.call(ln.DebugLevel, { level_spec: "warn,ARPC=trace" });
   assert.match(sub_systems, /^ACSM=WRN, ARPC=TRC, /);
-  await served.refuses(ln.DebugLevel, {}, [
+  await running.refuses(ln.DebugLevel, {}, [
     [{ level_spec: "loud" }, "the specified debug level [loud] is invalid"],
   ]);
 });
@@ -205,11 +208,11 @@ test("a middleware must register in time, with a name and exactly one mode", asy
   await watcher.one();
   const info = node.call(ln.GetInfo);
   for (const [index, direction] of (["request", "response"] as const).entries()) {
-    const question = await watcher.one();
-    assertHas(question, { request_id: "1", msg_id: String(index + 1) });
-    assertHas(question[direction], { stream_rpc: false, is_error: false });
+    const request = await watcher.one();
+    assertHas(request, { request_id: "1", msg_id: String(index + 1) });
+    assertHas(request[direction], { stream_rpc: false, is_error: false });
     watcher.send({ ref_msg_id: 99 });
-    watcher.send({ ref_msg_id: question.msg_id, feedback: { replace_response: true } });
+    watcher.send({ ref_msg_id: request.msg_id, feedback: { replace_response: true } });
   }
   assert.equal((await info).identity_pubkey, node.key);
   assert.deepEqual(await guard.take(), []);

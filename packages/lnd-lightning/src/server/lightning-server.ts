@@ -15,7 +15,7 @@ import {
 } from "../backup/channel-backup.ts";
 import { chainTip } from "../chain/chain-tip.ts";
 import { createLightningNetwork, type LightningNetwork } from "../htlc/lightning-network.ts";
-import type { NodeFacts } from "../node/describe-node.ts";
+import type { NodeInfo } from "../node/describe-node.ts";
 import { createNodeServices, type NodeServices } from "../node/node-services.ts";
 import { createLndEndpoints } from "../services/lnd-services.ts";
 import type { UsageCounter } from "../versions/api-usage.ts";
@@ -43,14 +43,14 @@ export function createLightningServer(
   const { config, clock, random, log } = node;
   const { release = masterRelease } = config;
   let services: NodeServices | undefined;
-  const facts = () => getNodeFacts(node, lightning, services);
+  const getNodeInfo = () => collectNodeInfo(node, lightning, services);
   return {
     createEndpoints: (builtIn) =>
       createLndEndpoints(builtIn, {
         ...node,
         release,
-        facts,
-        served() {
+        getNodeInfo,
+        getServices() {
           if (services === undefined) throw new LndError("serviceNotReady");
           return services;
         },
@@ -76,7 +76,7 @@ export function createLightningServer(
         random,
         log,
         lightning: lightning ?? createLightningNetwork(),
-        blockHeight: () => facts().tip.height,
+        blockHeight: () => getNodeInfo().tip.height,
       });
       return createHooks(node, wallet, services);
     },
@@ -107,11 +107,11 @@ function createHooks(
 }
 
 /** Collects the values that GetInfo reports. */
-function getNodeFacts(
+function collectNodeInfo(
   { config, overrides, hub, startedAt }: NodeContext,
   lightning: LightningNetwork | undefined,
   services: NodeServices | undefined,
-): NodeFacts {
+): NodeInfo {
   const { syncedToChain, blockHeight } = overrides.settings;
   const chain = lightning?.ledger?.chain;
   const tip = chain

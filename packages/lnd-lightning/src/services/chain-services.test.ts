@@ -132,8 +132,13 @@ test("a node without a chain knows one empty block, and has no coins, peers or c
     assert.equal(await stream.ending(), "OK");
   }
   assertHas(await lone.call(ln.GetInfo), {
-    ...{ synced_to_chain: false, synced_to_graph: false, wallet_synced: true, testnet: false },
-    ...{ alias: lone.key.slice(0, 20), block_hash: "1".padStart(64, "0"), uris: [] },
+    synced_to_chain: false,
+    synced_to_graph: false,
+    wallet_synced: true,
+    testnet: false,
+    alias: lone.key.slice(0, 20),
+    block_hash: "1".padStart(64, "0"),
+    uris: [],
     graph_cache_status: "GRAPH_CACHE_STATUS_LOADED",
   });
   assertHas(await lone.call(ln.DescribeGraph), {

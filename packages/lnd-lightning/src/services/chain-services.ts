@@ -3,76 +3,80 @@ import type { ChainBlock, ChainTransaction, Ledger } from "@leaderlab/ledger";
 import { LndError } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
+import { emptyStreamUntil } from "../streams/empty-stream.ts";
 import { untilStopped } from "../streams/until-stopped.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
-import { nothingUntil } from "./lightning/nothing-until.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
-/** An empty block: a header of zeros with the time of the node's start, and no transactions. */
+/** The size of a block header, and the offset of its timestamp. */
 const headerBytes = { all: 80, time: 68 } as const;
 const maxConfirmations = 144;
-const lastWords = "chain notifier shutting down";
+const shutdownMessage = "chain notifier shutting down";
 
-/** Hashes are shown with their last byte first. */
+/** Hashes are displayed in reverse byte order. */
 const hashBytes = (hash: string) => Buffer.from(hash, "hex").reverse();
 const hashText = (bytes: Uint8Array) => Buffer.from(bytes).reverse().toString("hex");
 
-/** Blocks. A node without a chain knows one, which it invented, and returns it for every request. */
-export function createChainKit({ facts, served }: LightningParts): Implementation {
-  const inventedHeader = () => {
+/**
+ * Creates the ChainKit service. A node without a ledger returns one fake, empty block for every
+ * request.
+ */
+export function createChainKit({ getNodeInfo, getServices }: HandlerDeps): Implementation {
+  const fakeHeader = () => {
     const bytes = Buffer.alloc(headerBytes.all);
-    bytes.writeUInt32LE(facts().tip.timestamp, headerBytes.time);
+    bytes.writeUInt32LE(getNodeInfo().tip.timestamp, headerBytes.time);
     return bytes;
   };
-  const blockOf = (ledger: Ledger, hash: Uint8Array): ChainBlock => {
+  const requireBlock = (ledger: Ledger, hash: Uint8Array): ChainBlock => {
     const block = ledger.chain.blockOf(hashText(hash));
     if (block === undefined) throw new LndError("blockNotFound");
     return block;
   };
   return implement(lnd.chainKit, {
     GetBestBlock: () => ({
-      block_hash: hashBytes(facts().tip.hash),
-      block_height: facts().tip.height,
+      block_hash: hashBytes(getNodeInfo().tip.hash),
+      block_height: getNodeInfo().tip.height,
     }),
     GetBlockHash({ block_height }) {
-      const { ledger } = served();
-      if (ledger === undefined) return { block_hash: hashBytes(facts().tip.hash) };
+      const { ledger } = getServices();
+      if (ledger === undefined) return { block_hash: hashBytes(getNodeInfo().tip.hash) };
       const block = ledger.chain.blockAt(Number(block_height));
       if (block === undefined) throw new LndError("blockOutOfRange");
       return { block_hash: hashBytes(block.hash) };
     },
     GetBlockHeader({ block_hash }) {
-      const { ledger } = served();
-      if (ledger === undefined) return { raw_block_header: inventedHeader() };
-      return { raw_block_header: blockOf(ledger, block_hash).header };
+      const { ledger } = getServices();
+      if (ledger === undefined) return { raw_block_header: fakeHeader() };
+      return { raw_block_header: requireBlock(ledger, block_hash).header };
     },
     GetBlock({ block_hash }) {
-      const { ledger } = served();
+      const { ledger } = getServices();
       if (ledger === undefined) {
-        return { raw_block: Buffer.concat([inventedHeader(), Buffer.from([0])]) };
+        return { raw_block: Buffer.concat([fakeHeader(), Buffer.from([0])]) };
       }
-      return { raw_block: ledger.encode(blockOf(ledger, block_hash)) };
+      return { raw_block: ledger.encode(requireBlock(ledger, block_hash)) };
     },
   });
 }
 
-/** News of blocks and transactions. */
-export function createChainNotifier({ facts, served }: LightningParts): Implementation {
-  /** Each new block, until the client or the node goes. */
+/** Creates the ChainNotifier service, which streams blocks, confirmations and spends. */
+export function createChainNotifier({ getNodeInfo, getServices }: HandlerDeps): Implementation {
+  /** Subscribes to new blocks until the call ends or the node shuts down. */
   const blocks = (call: AbortSignal) => {
-    const { streams, stopping } = served();
-    return untilStopped(streams.blocks, { call, stopping, lastWords });
+    const { streams, stopping } = getServices();
+    return untilStopped(streams.blocks, { call, stopping, shutdownMessage });
   };
   return implement(lnd.chainNotifier, {
     async *RegisterBlockEpochNtfn({ hash, height }, call) {
-      const { ledger } = served();
-      const { tip, isSyncedToChain } = facts();
-      const later = blocks(call.signal);
+      const { ledger } = getServices();
+      const { tip, isSyncedToChain } = getNodeInfo();
+      const newBlocks = blocks(call.signal);
       if (hash.length > 0 && ledger !== undefined) {
         for await (const missed of partsInTurns(ledger.chain.blocksAfter(height))) {
           for (const block of missed) yield { hash: hashBytes(block.hash), height: block.height };
         }
       } else if (isSyncedToChain) yield { hash: hashBytes(tip.hash), height: tip.height };
-      for await (const block of later) yield { hash: hashBytes(block.hash), height: block.height };
+      for await (const block of newBlocks)
+        yield { hash: hashBytes(block.hash), height: block.height };
     },
     async *RegisterConfirmationsNtfn(
       { txid, script, height_hint, num_confs, include_block },
@@ -80,45 +84,47 @@ export function createChainNotifier({ facts, served }: LightningParts): Implemen
     ) {
       if (num_confs < 1 || num_confs > maxConfirmations)
         throw new LndError("confirmationCount", maxConfirmations);
-      const { ledger } = served();
-      if (ledger === undefined) return yield* nothingUntil(call.signal);
-      const later = blocks(call.signal);
-      const isNamed = txid.some((byte) => byte !== 0);
+      const { ledger } = getServices();
+      if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
+      const newBlocks = blocks(call.signal);
+      const hasTxid = txid.some((byte) => byte !== 0);
       const find = () =>
-        isNamed
+        hasTxid
           ? ledger.chain.transaction(hashText(txid))
           : findPayment(ledger, script.toString("hex"), height_hint);
       const isDone = (found: ChainTransaction | undefined) =>
         found?.height !== undefined && ledger.chain.tip.height - found.height + 1 >= num_confs;
-      if (!isDone(find())) for await (const _block of later) if (isDone(find())) break;
+      if (!isDone(find())) for await (const _block of newBlocks) if (isDone(find())) break;
       const found = find();
       if (found !== undefined && isDone(found))
         yield { conf: describeConfirmed(found, ledger, include_block) };
-      yield* nothingUntil(call.signal);
+      yield* emptyStreamUntil(call.signal);
     },
     async *RegisterSpendNtfn({ outpoint, script, height_hint }, call) {
-      const { ledger } = served();
-      if (ledger === undefined) return yield* nothingUntil(call.signal);
-      const later = blocks(call.signal);
+      const { ledger } = getServices();
+      if (ledger === undefined) return yield* emptyStreamUntil(call.signal);
+      const newBlocks = blocks(call.signal);
       const find = () => findSpend(ledger, outpoint, script.toString("hex"), height_hint);
-      if (find() === undefined) for await (const _block of later) if (find() !== undefined) break;
+      if (find() === undefined)
+        for await (const _block of newBlocks) if (find() !== undefined) break;
       const found = find();
       if (found !== undefined) yield { spend: found };
-      yield* nothingUntil(call.signal);
+      yield* emptyStreamUntil(call.signal);
     },
   });
 }
 
-/** The latest confirmed transaction that pays a script, from a height on. */
+/** Returns the latest confirmed transaction that pays a script, at or after a height. */
 function findPayment(
   { chain }: Ledger,
   script: string,
-  since: number,
+  minHeight: number,
 ): ChainTransaction | undefined {
   return chain
     .historyOf(script)
     .findLast(
-      ({ height = -1, outputs }) => height >= since && outputs.some((one) => one.script === script),
+      ({ height = -1, outputs }) =>
+        height >= minHeight && outputs.some((output) => output.script === script),
     );
 }
 
@@ -132,37 +138,40 @@ function describeConfirmed(
     raw_tx: raw,
     block_hash: hashBytes(block.hash),
     block_height: height,
-    tx_index: block.transactions.findIndex((one) => one.txid === txid),
+    tx_index: block.transactions.findIndex((tx) => tx.txid === txid),
     ...(hasBlock && { raw_block: ledger.encode(block) }),
   };
 }
 
-/** The confirmed transaction that spends an outpoint, or the first that spends from a script. */
+/**
+ * Finds the confirmed transaction that spends an outpoint or, without one, the first that spends
+ * from a script.
+ */
 function findSpend(
   ledger: Ledger,
   outpoint: lnd.chainrpc.Outpoint | null,
   script: string,
-  since: number,
+  minHeight: number,
 ): lnd.chainrpc.SpendDetailsInput | undefined {
   const { chain } = ledger;
-  const isNamed = outpoint?.hash.some((byte) => byte !== 0) === true;
-  const spenders = isNamed
+  const hasTxid = outpoint?.hash.some((byte) => byte !== 0) === true;
+  const spenders = hasTxid
     ? [chain.spenderOf({ txid: hashText(outpoint.hash), index: outpoint.index })]
-    : chain.historyOf(script).filter(({ height = -1 }) => height >= since);
+    : chain.historyOf(script).filter(({ height = -1 }) => height >= minHeight);
   for (const spender of spenders) {
     if (spender?.height === undefined) continue;
-    const at = spender.inputs.findIndex((input) =>
-      isNamed
+    const inputIndex = spender.inputs.findIndex((input) =>
+      hasTxid
         ? input.txid === hashText(outpoint.hash) && input.index === outpoint.index
         : chain.outputOf(input)?.script === script,
     );
-    const spent = spender.inputs[at];
+    const spent = spender.inputs[inputIndex];
     if (spent === undefined) continue;
     return {
       spending_outpoint: { hash: hashBytes(spent.txid), index: spent.index },
       raw_spending_tx: spender.raw,
       spending_tx_hash: hashBytes(spender.txid),
-      spending_input_index: at,
+      spending_input_index: inputIndex,
       spending_height: spender.height,
     };
   }

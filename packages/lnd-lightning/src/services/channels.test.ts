@@ -39,23 +39,28 @@ test("each side sees a channel with its own balance first; the funder pays the c
   const limits = { csv_delay: 144, chan_reserve_sat: "10000", dust_limit_sat: "354" };
   assertHas(channels, [
     {
-      ...{
-        chan_id: first.id,
-        channel_point: first.text,
-        remote_pubkey: bob.key,
-        peer_alias: "bob",
-      },
-      ...{ local_balance: own, remote_balance: "100000", push_amount_sat: "100000", memo: "first" },
-      ...{
-        initiator: true,
-        active: true,
-        private: false,
-        static_remote_key: false,
-        close_address: "",
-      },
-      ...{ zero_conf: false, zero_conf_confirmed_scid: "0", lifetime: "5", uptime: "5" },
-      ...{ total_satoshis_sent: "0", total_satoshis_received: "0", fee_per_kw: "500" },
-      ...{ local_constraints: limits, remote_constraints: limits },
+      chan_id: first.id,
+      channel_point: first.text,
+      remote_pubkey: bob.key,
+      peer_alias: "bob",
+      local_balance: own,
+      remote_balance: "100000",
+      push_amount_sat: "100000",
+      memo: "first",
+      initiator: true,
+      active: true,
+      private: false,
+      static_remote_key: false,
+      close_address: "",
+      zero_conf: false,
+      zero_conf_confirmed_scid: "0",
+      lifetime: "5",
+      uptime: "5",
+      total_satoshis_sent: "0",
+      total_satoshis_received: "0",
+      fee_per_kw: "500",
+      local_constraints: limits,
+      remote_constraints: limits,
     },
   ]);
   assertHas((await bob.call(ln.ListChannels, { peer: alice.keyBytes })).channels, [
@@ -81,19 +86,16 @@ test("a private channel is only in the graphs of its two sides", async () => {
     [3, 2, 2],
   );
   assertHas(await bob.call(ln.GetNetworkInfo), {
-    ...{
-      graph_diameter: 2,
-      avg_out_degree: 4 / 3,
-      max_out_degree: 2,
-      num_nodes: 3,
-      num_channels: 2,
-    },
-    ...{ total_network_capacity: "1500000", avg_channel_size: 750_000 },
-    ...{
-      min_channel_size: "500000",
-      max_channel_size: "1000000",
-      median_channel_size_sat: "750000",
-    },
+    graph_diameter: 2,
+    avg_out_degree: 4 / 3,
+    max_out_degree: 2,
+    num_nodes: 3,
+    num_channels: 2,
+    total_network_capacity: "1500000",
+    avg_channel_size: 750_000,
+    min_channel_size: "500000",
+    max_channel_size: "1000000",
+    median_channel_size_sat: "750000",
   });
   assertHas(await alice.call(ln.GetNetworkInfo), {
     graph_diameter: 1,
@@ -107,7 +109,9 @@ test("a private channel is only in the graphs of its two sides", async () => {
   assert.deepEqual(await centrality(alice), { value: 0, normalized_value: 0 });
   assert.equal(await centrality(bob, []), undefined);
   assertHas(await bob.call(ln.GetNodeInfo, { pub_key: carol.key }), {
-    ...{ num_channels: 1, total_capacity: "500000", channels: [] },
+    num_channels: 1,
+    total_capacity: "500000",
+    channels: [],
     node: { addresses: [{ network: "tcp", addr: "10.0.0.3:9735" }] },
   });
   await bob.refuses(ln.GetNodeInfo, { pub_key: carol.key }, [
@@ -135,15 +139,17 @@ test("a forward is in the history and the fee report of the node between, for a 
     (await node.call(ln.ForwardingHistory, request)).forwarding_events;
   assertHas(await history({ peer_alias_lookup: true }), [
     {
-      ...{ timestamp: String(at), timestamp_ns: `${at}000000000`, peer_alias_in: "alice" },
-      ...{
-        chan_id_in: first.id,
-        amt_in: "50001",
-        amt_in_msat: "50001050",
-        fee: "1",
-        fee_msat: "1050",
-      },
-      ...{ chan_id_out: onward.id, amt_out: "50000", amt_out_msat: "50000000" },
+      timestamp: String(at),
+      timestamp_ns: `${at}000000000`,
+      peer_alias_in: "alice",
+      chan_id_in: first.id,
+      amt_in: "50001",
+      amt_in_msat: "50001050",
+      fee: "1",
+      fee_msat: "1050",
+      chan_id_out: onward.id,
+      amt_out: "50000",
+      amt_out_msat: "50000000",
     },
   ]);
   for (const [request, count] of [
@@ -227,15 +233,15 @@ test("a policy is accepted up to each of its limits, and the graph's subscribers
     const { failed_updates } = await node.call(ln.UpdateChannelPolicy, { ...base, ...request });
     return failed_updates.map(({ update_error }) => update_error).join();
   };
-  const least = (min_htlc_msat: number) => ({ min_htlc_msat, min_htlc_msat_specified: true });
-  assert.match(await update(least(0)), /0 mSAT is below min htlc parameter of 1 mSAT/);
+  const min = (min_htlc_msat: number) => ({ min_htlc_msat, min_htlc_msat_specified: true });
+  assert.match(await update(min(0)), /0 mSAT is below min htlc parameter of 1 mSAT/);
   assert.match(
     await update({ max_htlc_msat: 990_000_001 }),
     /above max pending amount of 990000000/,
   );
-  assert.match(await update({ ...least(2), max_htlc_msat: 1 }), /2 mSAT greater than max_htlc 1/);
+  assert.match(await update({ ...min(2), max_htlc_msat: 1 }), /2 mSAT greater than max_htlc 1/);
   assert.equal(await update({ chan_point: onward.point }), "not found");
-  assert.equal(await update({ ...least(1), max_htlc_msat: 1, time_lock_delta: 65_535 }), "");
+  assert.equal(await update({ ...min(1), max_htlc_msat: 1, time_lock_delta: 65_535 }), "");
   assert.equal(await update({ inbound_fee: {}, base_fee_msat: 2 ** 32 + 1000 }, bob), "");
   assertHas((await bob.call(ln.FeeReport)).channel_fees[0], { base_fee_msat: "1000" });
   const graph = bob.stream(ln.SubscribeChannelGraph);
@@ -245,12 +251,17 @@ test("a policy is accepted up to each of its limits, and the graph's subscribers
   await update({ fee_rate: 1e-6, max_htlc_msat: 990_000_000, inbound_fee });
   assertHas((await graph.one()).channel_updates, [
     {
-      ...{ chan_id: first.id, advertising_node: alice.key, connecting_node: bob.key },
+      chan_id: first.id,
+      advertising_node: alice.key,
+      connecting_node: bob.key,
       routing_policy: { fee_rate_milli_msat: "1", inbound_fee_base_msat: 2, last_update: 0 },
     },
   ]);
   assertHas((await alice.call(ln.FeeReport)).channel_fees[0], {
-    ...{ fee_rate: 1e-6, fee_per_mil: "1", inbound_base_fee_msat: 2, inbound_fee_per_mil: 3 },
+    fee_rate: 1e-6,
+    fee_per_mil: "1",
+    inbound_base_fee_msat: 2,
+    inbound_fee_per_mil: 3,
   });
   for (const action of ["DISABLE", "ENABLE"] as const) {
     await alice.call(router.UpdateChanStatus, { chan_point: first.point, action });
@@ -330,8 +341,13 @@ test("peers exchange custom messages, and their channels are inactive while they
     { uptime: "0" },
   ]);
   assertHas(await alice.call(ln.GetInfo), {
-    ...{ num_active_channels: 1, num_inactive_channels: 1, num_pending_channels: 0 },
-    ...{ num_peers: 1, synced_to_graph: true, synced_to_chain: true, wallet_synced: true },
+    num_active_channels: 1,
+    num_inactive_channels: 1,
+    num_pending_channels: 0,
+    num_peers: 1,
+    synced_to_graph: true,
+    synced_to_chain: true,
+    wallet_synced: true,
   });
   await alice.refuses(ln.CloseChannel, {}, [[{ channel_point: first.point }, "peer is offline"]]);
   await bob.process.kill();

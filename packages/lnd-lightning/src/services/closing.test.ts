@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertHas } from "@leaderlab/lnd-node/testing";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../chain/channel-point.ts";
+import { formatChannelPoint } from "../chain/channel-point.ts";
 import {
   bytes,
   createChainLab,
@@ -34,7 +34,9 @@ test("a pending channel counts down its confirmations, and is in the backup unti
     (await node.call(ln.PendingChannels)).pending_open_channels;
   assertHas(await pending(bob), [
     {
-      ...{ confirmations_until_active: 3, confirmation_height: 0, fee_per_kw: "500" },
+      confirmations_until_active: 3,
+      confirmation_height: 0,
+      fee_per_kw: "500",
       funding_expiry_blocks: 2016,
       channel: {
         local_balance: "7",
@@ -62,7 +64,7 @@ test("a pending channel counts down its confirmations, and is in the backup unti
   const { multi_chan_backup: multi, single_chan_backups: singles } = snapshot;
   const verify = async (request: lnd.ChanBackupSnapshotInput) =>
     (await alice.call(ln.VerifyChanBackup, request)).chan_points;
-  const all = [first.text, hidden.text, pointTextOf(point)];
+  const all = [first.text, hidden.text, formatChannelPoint(point)];
   assert.deepEqual(await verify({ multi_chan_backup: multi }), all);
   const file = alice.files.get("/lnd/data/chain/bitcoin/regtest/channel.backup");
   assert.deepEqual(await verify({ multi_chan_backup: { multi_chan_backup: file } }), all);

@@ -9,10 +9,13 @@ import { decodePaymentRequest } from "../payment-request/decode-payment-request.
 import { describeRouteHints } from "../payment-request/route-hints.ts";
 import { requireRoute } from "./lightning/query-routes.ts";
 
-/** An estimate accepts fees of up to one bitcoin. */
+/** The fee limit for estimates: one bitcoin. */
 const feeMsat = "100000000000";
 
-/** Router.EstimateRouteFee: from the graph for a node, by a probe for an invoice. Rejects with LndError. */
+/**
+ * Implements Router.EstimateRouteFee: from the graph for a destination, or with a probe for an
+ * invoice.
+ */
 export async function estimateRouteFee(
   services: NodeServices,
   request: routerrpc.RouteFeeRequest,
@@ -34,9 +37,9 @@ export async function estimateRouteFee(
   return describeFee(route);
 }
 
-/** Sends a payment with a random hash: when the payee refuses it, the route works. */
+/** Sends a payment with a random hash. If it is the payee that rejects it, the route works. */
 async function probe(
-  { network, payments, invoiceMaker }: NodeServices,
+  { network, payments, invoiceDeps }: NodeServices,
   request: routerrpc.RouteFeeRequest,
   signal: AbortSignal,
 ): Promise<routerrpc.RouteFeeResponseInput> {
@@ -44,13 +47,13 @@ async function probe(
   const decoded = decodePaymentRequest(request.payment_request, { name, prefix });
   if (!decoded.amountMsat) throw new LndError("estimateRequestAmount");
   const payment: NewPayment = {
-    hash: Buffer.from(invoiceMaker.random.nextBytes(32)).toString("hex"),
+    hash: Buffer.from(invoiceDeps.random.nextBytes(32)).toString("hex"),
     destination: decoded.destination.toString("hex"),
     paymentAddr: decoded.paymentAddr?.toString("hex") ?? "",
     valueMsat: String(decoded.amountMsat),
     paymentRequest: "",
     finalCltvDelta: decoded.minFinalCltvDelta,
-    createdUnixMs: invoiceMaker.clock.unixNow(),
+    createdUnixMs: invoiceDeps.clock.unixNow(),
     firstHopRecords: accountableRecord,
     limits: {
       feeMsat,

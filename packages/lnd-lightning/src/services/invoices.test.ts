@@ -40,8 +40,8 @@ test("invoices and payments are listed by index, time and state, from either end
   await bill(payee, { value: 4 });
   for (const [request, added, paid] of [
     [{}, [1, 2, 3, 4], [1, 2, 3]],
-    [{ index_offset: 1, most: 1 }, [2], [2]],
-    [{ reversed: true, most: 2 }, [3, 4], [2, 3]],
+    [{ index_offset: 1, max: 1 }, [2], [2]],
+    [{ reversed: true, max: 2 }, [3, 4], [2, 3]],
     [{ reversed: true, index_offset: 3 }, [1, 2], [1, 2]],
     [{ reversed: true, index_offset: 1 }, [], []],
     [{ creation_date_start: start + 2 }, [4], [3]],
@@ -50,11 +50,11 @@ test("invoices and payments are listed by index, time and state, from either end
     [{ index_offset: largestIndex }, [], []],
     [{ index_offset: largestIndex, reversed: true }, [1, 2, 3, 4], [1, 2, 3]],
   ] as const) {
-    const most = "most" in request ? request.most : 0;
+    const max = "max" in request ? request.max : 0;
     const complete = {
       include_incomplete: true,
-      num_max_invoices: most,
-      max_payments: most,
+      num_max_invoices: max,
+      max_payments: max,
       ...request,
     };
     const offsets = (list: readonly number[]) => ({
@@ -78,7 +78,8 @@ test("invoices and payments are listed by index, time and state, from either end
     total_num_payments: "3",
     payments: [
       {
-        ...{ creation_date: String(start), creation_time_ns: `${start}000000000` },
+        creation_date: String(start),
+        creation_time_ns: `${start}000000000`,
         htlcs: [{ route: { hops: [], total_amt: "1" } }],
       },
     ],
@@ -181,16 +182,21 @@ test("an invoice is checked in lnd's order, and shows the terms that it was give
   const largest = { ...terms, route_hints, memo: "x".repeat(1024), description_hash: bytes(32) };
   const added = await payee.call(ln.AddInvoice, { ...largest, value_msat: "10000000000000999" });
   assertHas(await payee.call(ln.LookupInvoice, { r_hash_str: added.r_hash.toString("hex") }), {
-    ...{ ...largest, value: "10000000000000", private: true, is_amp: false, is_blinded: false },
-    ...{
-      settled: false,
-      settle_date: "0",
-      is_keysend: false,
-      creation_date: String(lab.nowUnix()),
-    },
+    ...largest,
+    value: "10000000000000",
+    private: true,
+    is_amp: false,
+    is_blinded: false,
+    settled: false,
+    settle_date: "0",
+    is_keysend: false,
+    creation_date: String(lab.nowUnix()),
   });
   assertHas(await payer.call(ln.DecodePayReq, { pay_req: added.payment_request }), {
-    ...{ ...terms, route_hints, num_satoshis: "10000000000000", description: "" },
+    ...terms,
+    route_hints,
+    num_satoshis: "10000000000000",
+    description: "",
   });
   for (const [request, shown] of [
     [

@@ -4,16 +4,19 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { describeInvoice } from "../invoices/describe-invoice.ts";
 import { draftInvoice, readPreimage } from "../invoices/draft-invoice.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
-/** lnd's Invoices service: hold invoices, which are settled manually, and subscriptions to a single invoice. */
-export function createInvoicesService({ served }: LightningParts): Implementation {
+/**
+ * Creates lnd's Invoices service: hold invoices, single-invoice subscriptions and the HTLC
+ * modifier.
+ */
+export function createInvoicesService({ getServices }: HandlerDeps): Implementation {
   return implement(lnd.invoices, {
     async AddHoldInvoice(request) {
       const hash = readHash(request.hash);
-      const { invoices, invoiceMaker } = served();
+      const { invoices, invoiceDeps } = getServices();
       const readSecret = () => ({ kind: "hash", hash }) as const;
-      const added = await invoices.add(draftInvoice(request, readSecret, invoiceMaker));
+      const added = await invoices.add(draftInvoice(request, readSecret, invoiceDeps));
       return {
         add_index: added.addIndex,
         payment_request: added.paymentRequest,
@@ -22,24 +25,24 @@ export function createInvoicesService({ served }: LightningParts): Implementatio
     },
     async SettleInvoice({ preimage }) {
       const hash = sha256(readPreimage(preimage)).toString("hex");
-      await served().invoices.settle(hash, preimage.toString("hex"));
+      await getServices().invoices.settle(hash, preimage.toString("hex"));
       return {};
     },
     async CancelInvoice({ payment_hash }) {
-      await served().invoices.cancel(readHash(payment_hash).toString("hex"));
+      await getServices().invoices.cancel(readHash(payment_hash).toString("hex"));
       return {};
     },
     async LookupInvoiceV2(request) {
-      const { invoices, network } = served();
+      const { invoices, network } = getServices();
       const found = await findByReference(request, invoices);
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoices" : "invoiceNotLocated");
       }
-      return describeInvoice(found, network, shownSet(request));
+      return describeInvoice(found, network, selectSetId(request));
     },
-    HtlcModifier: (answers, call) => served().htlcModifier.serve(answers, call.signal),
+    HtlcModifier: (responses, call) => getServices().htlcModifier.serve(responses, call.signal),
     async *SubscribeSingleInvoice({ r_hash }, call) {
-      const { invoices, network } = served();
+      const { invoices, network } = getServices();
       for await (const invoice of invoices.follow(readHash(r_hash).toString("hex"), call.signal)) {
         yield describeInvoice(invoice, network);
       }
@@ -49,7 +52,7 @@ export function createInvoicesService({ served }: LightningParts): Implementatio
 
 async function findByReference(
   { payment_hash, payment_addr, set_id }: lnd.invoicesrpc.LookupInvoiceMsg,
-  invoices: ReturnType<LightningParts["served"]>["invoices"],
+  invoices: ReturnType<HandlerDeps["getServices"]>["invoices"],
 ) {
   if (payment_hash !== undefined) {
     const { length } = payment_hash;
@@ -63,8 +66,8 @@ async function findByReference(
   throw new LndError("invoiceRefUnset");
 }
 
-/** The AMP payment whose HTLCs are shown: undefined for all, empty for none. */
-function shownSet({
+/** Returns the AMP set whose HTLCs to include: undefined for all, or empty for none. */
+function selectSetId({
   lookup_modifier,
   payment_addr,
   set_id,

@@ -1,26 +1,32 @@
 import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
+import type { HandlerDeps } from "./handler-deps.ts";
 import { checkAccount } from "./lightning/chain-handlers.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
 
-/** Calls that derive keys and addresses. */
-export function keyHandlers({ served }: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+/** Returns WalletKit's handlers that derive keys and addresses. */
+export function keyHandlers({
+  getServices,
+}: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
     DeriveKey({ key_family, key_index }) {
       if (key_family < 0 || key_index < 0) throw new LndError("notSimulated", "a negative key");
-      return describeKey(served().keys.ofFamily(key_family, key_index), key_family, key_index);
+      return describeKey(
+        getServices().keys.familyPublicKey(key_family, key_index),
+        key_family,
+        key_index,
+      );
     },
     async DeriveNextKey({ key_family }) {
       if (key_family < 0) throw new LndError("accountNumber");
-      const { keys, addresses } = served();
+      const { keys, addresses } = getServices();
       const index = await addresses.nextKeyIndex(key_family);
-      return describeKey(keys.ofFamily(key_family, index), key_family, index);
+      return describeKey(keys.familyPublicKey(key_family, index), key_family, index);
     },
     async NextAddr({ account, type, change }) {
       checkAccount(account);
       if (type === "HYBRID_NESTED_WITNESS_PUBKEY_HASH") throw new LndError("nextAddressType", type);
-      const { addresses, coins } = served();
+      const { addresses, coins } = getServices();
       const kind =
         type === "NESTED_WITNESS_PUBKEY_HASH"
           ? "nested"

@@ -1,5 +1,6 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
+import type { HandlerDeps } from "./handler-deps.ts";
 import { backupHandlers } from "./lightning/backup-handlers.ts";
 import { chainHandlers } from "./lightning/chain-handlers.ts";
 import { channelHandlers } from "./lightning/channel-handlers.ts";
@@ -7,7 +8,6 @@ import { closingHandlers } from "./lightning/closing-handlers.ts";
 import { feeHandlers } from "./lightning/fee-handlers.ts";
 import { graphHandlers } from "./lightning/graph-handlers.ts";
 import { invoiceHandlers } from "./lightning/invoice-handlers.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
 import { macaroonHandlers } from "./lightning/macaroon-handlers.ts";
 import { messageHandlers } from "./lightning/message-handlers.ts";
 import { nodeHandlers } from "./lightning/node-handlers.ts";
@@ -17,23 +17,23 @@ import { peerHandlers } from "./lightning/peer-handlers.ts";
 import { policyHandlers } from "./lightning/policy-handlers.ts";
 import { sendingHandlers } from "./lightning/sending-handlers.ts";
 
-/** The simulated part of lnd's Lightning service. */
-export function createLightningService(parts: LightningParts): Implementation {
+/** Creates the simulated part of lnd's Lightning service. */
+export function createLightningService(deps: HandlerDeps): Implementation {
   return implement(lnd.lightning, {
-    ...nodeHandlers(parts),
-    ...chainHandlers(parts),
-    ...channelHandlers(parts),
-    ...openingHandlers(parts),
-    ...closingHandlers(parts),
-    ...policyHandlers(parts),
-    ...feeHandlers(parts),
-    ...sendingHandlers(parts),
-    ...peerHandlers(parts),
-    ...graphHandlers(parts),
-    ...backupHandlers(parts),
-    ...invoiceHandlers(parts),
-    ...paymentHandlers(parts),
-    ...macaroonHandlers(parts),
-    ...messageHandlers(parts),
+    ...nodeHandlers(deps),
+    ...chainHandlers(deps),
+    ...channelHandlers(deps),
+    ...openingHandlers(deps),
+    ...closingHandlers(deps),
+    ...policyHandlers(deps),
+    ...feeHandlers(deps),
+    ...sendingHandlers(deps),
+    ...peerHandlers(deps),
+    ...graphHandlers(deps),
+    ...backupHandlers(deps),
+    ...invoiceHandlers(deps),
+    ...paymentHandlers(deps),
+    ...macaroonHandlers(deps),
+    ...messageHandlers(deps),
   });
 }

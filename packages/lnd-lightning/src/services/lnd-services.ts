@@ -1,11 +1,11 @@
 import type { Endpoint } from "@leaderlab/rpc";
 import { refuseFields } from "../fields/refuse-fields.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 import { createInvoicesService } from "./invoices.ts";
 import { withLegacyPayments } from "./legacy/legacy-payments.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
 import { createLightningService } from "./lightning.ts";
 import { createRouterService } from "./router.ts";
-import { createSmallerServices } from "./smaller-services.ts";
+import { createSubservers } from "./subservers.ts";
 
 /**
  * Returns the endpoints of every lnd version, starting with the node's built-in ones. An endpoint
@@ -13,17 +13,17 @@ import { createSmallerServices } from "./smaller-services.ts";
  */
 export function createLndEndpoints(
   builtIn: readonly Endpoint[],
-  parts: LightningParts,
+  deps: HandlerDeps,
 ): readonly Endpoint[] {
   const services = [
-    createLightningService(parts),
-    createRouterService(parts),
-    createInvoicesService(parts),
-    ...createSmallerServices(parts),
+    createLightningService(deps),
+    createRouterService(deps),
+    createInvoicesService(deps),
+    ...createSubservers(deps),
   ];
   const endpoints = [...builtIn, ...services.flatMap((service) => service.endpoints)];
   return withLegacyPayments(
     endpoints.map((endpoint) => refuseFields(endpoint)),
-    parts,
+    deps,
   );
 }

@@ -8,15 +8,15 @@ import { InvoiceRegistry } from "../invoices/invoice-registry.ts";
 import { createInvoiceStore } from "../invoices/invoice-store.ts";
 import type { NodeServices } from "../node/node-services.ts";
 import { draftTestInvoice } from "../testing/draft-test-invoice.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 import { invoiceHandlers } from "./lightning/invoice-handlers.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
 
 const count = 1000;
 const clock = createVirtualClock();
 const store = createInvoiceStore(createMemoryStore());
 const invoices = new InvoiceRegistry(store, clock);
-const served = () => ({ invoices, network: networkParams("regtest") }) as NodeServices;
-const handlers = invoiceHandlers({ served } as LightningParts);
+const getServices = () => ({ invoices, network: networkParams("regtest") }) as NodeServices;
+const handlers = invoiceHandlers({ getServices } as HandlerDeps);
 
 before(async () => {
   const invoice = draftTestInvoice(clock);

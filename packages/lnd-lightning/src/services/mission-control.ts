@@ -2,7 +2,7 @@ import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { readVertex } from "../htlc/check-limits.ts";
 import { apriori, type PairRecord } from "../routing/mission-control.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
 const estimator = {
   half_life_seconds: apriori.halfLifeSeconds,
@@ -18,20 +18,20 @@ const settings = {
   apriori: { ...estimator, capacity_fraction: apriori.capacityFraction },
 } as const;
 
-/** Calls about what the node has learnt of channels. */
+/** Returns the Router's mission control handlers. */
 export function missionControlHandlers({
-  served,
-}: LightningParts): Handlers<lnd.routerrpc.RouterService> {
+  getServices,
+}: HandlerDeps): Handlers<lnd.routerrpc.RouterService> {
   return {
     QueryMissionControl: () => ({
-      pairs: served().missionControl.pairs.map((pair) => ({
+      pairs: getServices().missionControl.pairs.map((pair) => ({
         node_from: Buffer.from(pair.from, "hex"),
         node_to: Buffer.from(pair.to, "hex"),
         history: describePair(pair),
       })),
     }),
     QueryProbability({ from_node, to_node, amt_msat }) {
-      const { missionControl } = served();
+      const { missionControl } = getServices();
       const [from, to] = [readVertex(from_node), readVertex(to_node)];
       const pair = missionControl.pair(from, to);
       return {
@@ -40,7 +40,7 @@ export function missionControlHandlers({
       };
     },
     ResetMissionControl() {
-      served().missionControl.reset();
+      getServices().missionControl.reset();
       return {};
     },
     GetMissionControlConfig: () => ({ config: settings }),

@@ -148,8 +148,13 @@ test("keysend and AMP payments create their own invoices", async () => {
     dest_custom_records: { 5482373484: preimage },
   });
   assertHas(await payee.call(ln.LookupInvoice, { r_hash }), {
-    ...{ is_keysend: true, r_preimage: preimage, payment_addr: bytes(32, 0), amt_paid_sat: "8" },
-    ...{ expiry: "0", cltv_expiry: "19", settle_date: String(lab.nowUnix()) },
+    is_keysend: true,
+    r_preimage: preimage,
+    payment_addr: bytes(32, 0),
+    amt_paid_sat: "8",
+    expiry: "0",
+    cltv_expiry: "19",
+    settle_date: String(lab.nowUnix()),
     htlcs: [
       {
         mpp_total_amt_msat: "0",
@@ -165,7 +170,11 @@ test("keysend and AMP payments create their own invoices", async () => {
     lookup_modifier: "HTLC_SET_ONLY",
   });
   assertHas(invoice, {
-    ...{ is_amp: true, is_keysend: false, state: "SETTLED", value: "9", settle_index: "0" },
+    is_amp: true,
+    is_keysend: false,
+    state: "SETTLED",
+    value: "9",
+    settle_index: "0",
     htlcs: [
       { amt_msat: "5000", amp: { child_index: 0 } },
       { amt_msat: "4000", amp: { child_index: 1 } },
@@ -194,7 +203,7 @@ test("a modifier gets one HTLC at a time, and those that it leaves unanswered ar
   modifier.send({});
   assertHas(await modifier.one(), { exit_htlc_amt: "3000" });
   modifier.cancel();
-  const ends = await Promise.all(payments.map(async (one) => (await one.one()).status));
+  const ends = await Promise.all(payments.map(async (payment) => (await payment.one()).status));
   assert.deepEqual(ends, ["SUCCEEDED", "FAILED", "FAILED", "FAILED"]);
 });
 

@@ -8,16 +8,16 @@ import {
 } from "@leaderlab/lnd-node";
 import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
 const maxAliasBytes = 32;
 const maxAddresses = 1000;
 
-/** lnd's Peers service, which changes the node's announcement. */
-export function createPeersService({ served }: LightningParts): Implementation {
+/** Creates lnd's Peers service, which updates the node's announcement. */
+export function createPeersService({ getServices }: HandlerDeps): Implementation {
   return implement(lnd.peers, {
     UpdateNodeAnnouncement(request) {
-      const { announcement, ledger, identity } = served();
+      const { announcement, ledger, identity } = getServices();
       const alias = request.alias || announcement.alias;
       const color = request.color.toLowerCase() || announcement.color;
       if (!/^#[0-9a-f]{6}$/.test(color)) throw new LndError("announcedColor");
@@ -45,11 +45,11 @@ function updateAddresses(
   current: readonly string[],
   updates: readonly lnd.peersrpc.UpdateAddressAction[],
 ) {
-  const named = (wanted: lnd.peersrpc.UpdateAction) =>
+  const addressesFor = (kind: lnd.peersrpc.UpdateAction) =>
     new Set(
-      updates.filter(({ action }) => action === wanted).map(({ address }) => readAddress(address)),
+      updates.filter(({ action }) => action === kind).map(({ address }) => readAddress(address)),
     );
-  const [toAdd, toRemove] = [[...named("ADD")], named("REMOVE")];
+  const [toAdd, toRemove] = [[...addressesFor("ADD")], addressesFor("REMOVE")];
   const both = toAdd.find((address) => toRemove.has(address));
   if (both !== undefined) throw new LndError("addressAddedAndRemoved", both);
   const added = toAdd.filter((address) => !current.includes(address));
@@ -59,7 +59,10 @@ function updateAddresses(
     throw new LndError("notSimulated", `announcing more than ${maxAddresses} addresses`);
   return {
     addresses,
-    actions: [...removed.map((one) => `${one} removed`), ...added.map((one) => `${one} added`)],
+    actions: [
+      ...removed.map((address) => `${address} removed`),
+      ...added.map((address) => `${address} added`),
+    ],
   };
 }
 

@@ -3,29 +3,47 @@ import { LndError, type NodeKeys, rethrowAs, wrapError } from "@leaderlab/lnd-no
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { type OnChain, onChain } from "../node/on-chain.ts";
-import { type CoinChoice, hardened, outpointText, type Sending } from "../onchain/coins.ts";
+import {
+  type CoinSelectionOptions,
+  formatOutpoint,
+  hardened,
+  type SpendParams,
+} from "../onchain/coins.ts";
 import { planFunding } from "../onchain/plan-funding.ts";
-import { readCoinChoice, readOutpoint, readOutputs, readPsbt } from "../onchain/read-spending.ts";
-import { describeLease, isSame, lock, lockIdBytes, ownLockId } from "./lease-handlers.ts";
+import {
+  readCoinSelection,
+  readOutpoint,
+  readOutputs,
+  readPsbt,
+} from "../onchain/read-spending.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
+import {
+  describeLease,
+  internalLockId,
+  isSameOutpoint,
+  lock,
+  lockIdBytes,
+} from "./lease-handlers.ts";
 import { checkAccount } from "./lightning/chain-handlers.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
 
-type Choice = CoinChoice & Pick<Sending, "changeKind">;
+type Choice = CoinSelectionOptions & Pick<SpendParams, "changeKind">;
 
-/** Calls about partially signed transactions. */
-export function psbtHandlers({ served }: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+/** Returns WalletKit's PSBT handlers. */
+export function psbtHandlers({
+  getServices,
+}: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
     FundPsbt(request) {
-      const services = onChain(served(), "FundPsbt");
+      const services = onChain(getServices(), "FundPsbt");
       const { coin_select, custom_lock_id, change_type, max_fee_ratio } = request;
       if (request.fees === undefined) throw new LndError("noPsbtFee");
       if (![0, lockIdBytes].includes(custom_lock_id.length)) throw new LndError("customLockId");
       checkAccount(request.account);
       const choice: Choice = {
-        ...readCoinChoice(request, services.channelSettings),
+        ...readCoinSelection(request, services.channelSettings),
         changeKind: change_type === "CHANGE_ADDRESS_TYPE_P2TR" ? "taproot" : "witness",
       };
-      const id = custom_lock_id.toString("hex") || ownLockId;
+      const id = custom_lock_id.toString("hex") || internalLockId;
       const seconds = Number(request.lock_expiration_seconds);
       return services.coins.exclusively(async () => {
         const { psbt, coins, changeIndex } =
@@ -40,18 +58,18 @@ export function psbtHandlers({ served }: LightningParts): Handlers<lnd.walletrpc
       });
     },
     async SignPsbt({ funded_psbt }) {
-      const { ledger, coins, keys } = onChain(served(), "SignPsbt");
+      const { ledger, coins, keys } = onChain(getServices(), "SignPsbt");
       const { spent } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
       if (spent.includes(undefined))
         throw new LndError("inputWithoutUtxo", spent.indexOf(undefined));
       const coinOf = await coins.owned();
       const { psbt, signed } = wrapError("psbtUnsigned", () =>
-        ledger.psbt.sign(funded_psbt, coinOf, (path, key) => secretAt(keys, path, key)),
+        ledger.psbt.sign(funded_psbt, coinOf, (path, key) => findPrivateKey(keys, path, key)),
       );
       return { signed_psbt: psbt, signed_inputs: signed };
     },
     async FinalizePsbt({ funded_psbt, account }) {
-      const { ledger, coins } = onChain(served(), "FinalizePsbt");
+      const { ledger, coins } = onChain(getServices(), "FinalizePsbt");
       const { isFinal } = wrapError("psbtUnreadable", () => readPsbt(funded_psbt, ledger));
       if (isFinal) throw new LndError("psbtComplete");
       checkAccount(account);
@@ -70,14 +88,14 @@ function readTemplate(
 ): Uint8Array {
   if (psbt !== undefined) return psbt;
   if (raw === undefined) throw new LndError("noPsbtTemplate");
-  const parts = {
+  const template = {
     inputs: raw.inputs.map(readOutpoint),
     outputs: readOutputs(raw.outputs, network),
   };
-  return wrapError("psbtTemplate", () => ledger.psbt.create(parts));
+  return wrapError("psbtTemplate", () => ledger.psbt.create(template));
 }
 
-/** Spends exactly the template's inputs, or chooses coins when it has none. */
+/** Funds a PSBT with exactly its own inputs, or selects coins if it has none. */
 async function fundFromWallet(
   services: OnChain,
   psbt: Uint8Array,
@@ -86,15 +104,20 @@ async function fundFromWallet(
   const { inputs, outputs } = wrapError("psbtTemplate", () => readPsbt(psbt, services.ledger));
   if (inputs.length + outputs.length === 0) rethrowAs("psbtFunds")(new LndError("psbtEmpty"));
   const available = await services.coins.available(choice.minConfirmations);
-  const missing = inputs.findIndex((input) => !available.some((coin) => isSame(coin, input)));
+  const missing = inputs.findIndex(
+    (input) => !available.some((coin) => isSameOutpoint(coin, input)),
+  );
   if (missing >= 0) throw new LndError("psbtInput", missing);
-  const sending = { ...choice, outputs, from: inputs, isAll: inputs.length > 0 };
-  return fund(services, sending, { psbt, isSorted: true }).catch(
-    rethrowAs(sending.isAll ? "psbtFunds" : "psbtWithoutCoins"),
+  const params = { ...choice, outputs, from: inputs, isAll: inputs.length > 0 };
+  return fund(services, params, { psbt, isSorted: true }).catch(
+    rethrowAs(params.isAll ? "psbtFunds" : "psbtWithoutCoins"),
   );
 }
 
-/** Keeps the template's inputs, which may be another wallet's, and adds coins for what they do not cover. */
+/**
+ * Keeps the template's inputs, which may belong to another wallet, and adds coins to cover the
+ * rest.
+ */
 async function addCoins(
   services: OnChain,
   template: lnd.walletrpc.PsbtCoinSelect,
@@ -110,33 +133,33 @@ async function addCoins(
     throw new LndError("changeIndexRange", changeIndex);
   const available = await coins.available(choice.minConfirmations);
   const coinOf = await coins.owned();
-  const given = inputs.map((input, at) => {
-    if (available.some((coin) => isSame(coin, input)))
-      throw new LndError("inputNotLocked", outpointText(input));
-    const output = coinOf(input) ?? spent[at];
+  const given = inputs.map((input, index) => {
+    if (available.some((coin) => isSameOutpoint(coin, input)))
+      throw new LndError("inputNotLocked", formatOutpoint(input));
+    const output = coinOf(input) ?? spent[index];
     if (output === undefined) throw new LndError("inputWeightUnknown");
     return output;
   });
-  const sending = { ...choice, outputs, given, changeIndex };
-  await planFunding(coins, sending, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
-  return fund(services, sending, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
+  const params = { ...choice, outputs, given, changeIndex };
+  await planFunding(coins, params, maxFeeRatio || undefined).catch(rethrowAs("psbtCoinSelection"));
+  return fund(services, params, { psbt, isSorted: false }).catch(rethrowAs("psbtCoinSelection"));
 }
 
 async function fund(
   { ledger, coins }: OnChain,
-  sending: Sending,
+  params: SpendParams,
   template: { readonly psbt: Uint8Array; readonly isSorted: boolean },
 ): Promise<FundedPsbt> {
   const rawOf = (txid: string) => ledger.chain.transaction(txid)?.raw;
-  return ledger.psbt.fund(await coins.order(sending), {
+  return ledger.psbt.fund(await coins.order(params), {
     ...template,
     rawOf,
     coinOf: await coins.owned(),
   });
 }
 
-/** The private key at a BIP 32 path, if it belongs to the public one. */
-function secretAt(
+/** Returns the private key at a BIP 32 path, if it matches the public key. */
+function findPrivateKey(
   keys: NodeKeys,
   path: readonly number[],
   publicKey: Uint8Array,
@@ -145,8 +168,8 @@ function secretAt(
   const [branch, index = hardened] = path.slice(3);
   if (Math.min(purpose, coinType, account) < 0 || index >= hardened) return undefined;
   if (branch !== 0 && branch !== 1) return undefined;
-  const place = [{ purpose, coinType, account }, branch, index] as const;
-  return Buffer.from(publicKey).equals(keys.addressKey(...place))
-    ? keys.spendKey(...place)
+  const keyPath = [{ purpose, coinType, account }, branch, index] as const;
+  return Buffer.from(publicKey).equals(keys.addressKey(...keyPath))
+    ? keys.spendKey(...keyPath)
     : undefined;
 }

@@ -8,34 +8,36 @@ import { inContext } from "../signer/in-context.ts";
 import { inputHandlers } from "../signer/input-handlers.ts";
 import { musigHandlers } from "../signer/musig-handlers.ts";
 import {
+  getPrivateKey,
   parseCompressedKey,
-  secretAt,
   signDer,
   signSchnorr,
   taprootSecret,
 } from "../signer/signing-keys.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
-/** The node's identity, which signs when no other key is named. */
+/** The locator of the identity key, which is the default. */
 const identityKey = { key_family: 6, key_index: 0 } as const;
-/** The first byte of a recoverable signature by a compressed key, plus the recovery id. */
+/** The header byte of a compact signature with a compressed key. The recovery id is added to it. */
 const compactHeader = 31;
-/** How many keys of a family are searched for a public key; lnd searches 100,000. */
+/** How many keys of a family are scanned for a public key. lnd scans 100,000. */
 const maxScannedKeys = 200;
 
-/** lnd's Signer service. */
-export function createSigner({ served }: LightningParts): Implementation {
+/** Creates lnd's Signer service. */
+export function createSigner({ getServices }: HandlerDeps): Implementation {
   return implement(lnd.signer, {
-    ...inputHandlers(served),
-    ...musigHandlers(served),
-    SignMessage: (request) => ({ signature: signMessage(request, served().keys) }),
+    ...inputHandlers(getServices),
+    ...musigHandlers(getServices),
+    SignMessage: (request) => ({ signature: signMessage(request, getServices().keys) }),
     VerifyMessage: (request) => ({ valid: verifyMessage(request) }),
     DeriveSharedKey({ ephemeral_pubkey: key, key_loc, key_desc }) {
       if (key.length === 0) throw new LndError("noEphemeralKey");
       const other = inContext("error in ephemeral pubkey", () => parseCompressedKey(key));
       if (key_loc !== null && key_desc !== null) throw new LndError("keyLocatorTwice");
-      const { keys } = served();
-      const secret = key_desc ? scanFamily(keys, key_desc) : secretAt(keys, key_loc ?? identityKey);
+      const { keys } = getServices();
+      const secret = key_desc
+        ? scanFamily(keys, key_desc)
+        : getPrivateKey(keys, key_loc ?? identityKey);
       return { shared_key: sha256(secp256k1.getSharedSecret(secret, other, true)) };
     },
   });
@@ -47,8 +49,8 @@ function signMessage(request: lnd.signrpc.SignMessageReq, keys: NodeKeys): Uint8
   if (key_loc === null) throw new LndError("signNoKey");
   if (schnorr_sig && compact_sig) throw new LndError("schnorrCompact");
   if (request.tag.length > 0) checkTag(request);
-  const secret = secretAt(keys, key_loc);
-  const digest = digestOf(request.double_hash ? sha256(msg) : msg, request.tag);
+  const secret = getPrivateKey(keys, key_loc);
+  const digest = hashMessage(request.double_hash ? sha256(msg) : msg, request.tag);
   if (schnorr_sig)
     return signSchnorr(root.length > 0 ? taprootSecret(secret, root) : secret, digest);
   if (!compact_sig) return signDer(secret, digest);
@@ -69,7 +71,7 @@ function verifyMessage(request: lnd.signrpc.VerifyMessageReq): boolean {
   if (signature.length === 0) throw new LndError("verifyNoSignature");
   if (pubkey.length === 0) throw new LndError("verifyNoKey");
   if (!is_schnorr_sig && tag.length > 0) throw new LndError("tagWithoutSchnorr");
-  const digest = digestOf(msg, tag);
+  const digest = hashMessage(msg, tag);
   const parseKey = is_schnorr_sig ? parseXOnlyKey : parsePublicKey;
   const key = inContext("unable to parse pubkey", () => parseKey(pubkey));
   if (is_schnorr_sig) {
@@ -86,24 +88,27 @@ function parseXOnlyKey(bytes: Buffer): Buffer {
   return parsePublicKey(Buffer.of(2, ...bytes)).subarray(1);
 }
 
-/** The private key at a locator, or that of a public key in the locator's family. */
+/**
+ * Returns the private key for a descriptor: by its locator, or by scanning its family for the
+ * public key.
+ */
 function scanFamily(
   keys: NodeKeys,
   { key_loc, raw_key_bytes }: lnd.signrpc.KeyDescriptor,
 ): Uint8Array {
   if (key_loc === null) throw new LndError("descriptorWithoutLocator");
-  if (raw_key_bytes.length === 0) return secretAt(keys, key_loc);
+  if (raw_key_bytes.length === 0) return getPrivateKey(keys, key_loc);
   if (key_loc.key_index !== 0) throw new LndError("keyAndIndex");
-  const wanted = inContext("error in raw pubkey", () => parseCompressedKey(raw_key_bytes));
+  const target = inContext("error in raw pubkey", () => parseCompressedKey(raw_key_bytes));
   for (let key_index = 0; key_index < maxScannedKeys; key_index += 1) {
-    const secret = secretAt(keys, { ...key_loc, key_index });
-    if (wanted.equals(keys.ofFamily(key_loc.key_family, key_index))) return secret;
+    const secret = getPrivateKey(keys, { ...key_loc, key_index });
+    if (target.equals(keys.familyPublicKey(key_loc.key_family, key_index))) return secret;
   }
   throw new LndError("cannotDeriveKey");
 }
 
-/** With a tag, the hash cannot be used for anything else. Mirrors: BIP 340. */
-function digestOf(message: Buffer, tag: Buffer): Buffer {
+/** Returns a message's SHA-256, or its tagged hash if there is a tag. Mirrors: BIP 340. */
+function hashMessage(message: Buffer, tag: Buffer): Buffer {
   if (tag.length === 0) return sha256(message);
   const hashedTag = sha256(tag);
   return sha256(Buffer.concat([hashedTag, hashedTag, message]));

@@ -6,8 +6,8 @@ import type { NodeServices } from "../node/node-services.ts";
 import { describeTransaction } from "../onchain/describe-transaction.ts";
 import { readOutpoint } from "../onchain/read-spending.ts";
 import { sweepLabel } from "../onchain/sweeper.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 import { describeOutpoint } from "./lightning/chain-handlers.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
 
 /** Mirrors: lnd sweep.DefaultDeadlineDelta. */
 const defaultDeadline = 1008;
@@ -17,14 +17,14 @@ const witnessTypes = {
   taproot: "TAPROOT_PUB_KEY_SPEND",
 } as const;
 
-/** WalletKit's calls about sweeps. */
+/** Returns WalletKit's handlers for sweeps and fee bumps. */
 export function sweepHandlers({
-  served,
-}: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+  getServices,
+}: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
-    BumpFee: (request) => served().coins.exclusively(() => bumpFee(served(), request)),
+    BumpFee: (request) => getServices().coins.exclusively(() => bumpFee(getServices(), request)),
     PendingSweeps: () => ({
-      pending_sweeps: (served().sweeper?.pending ?? []).map((sweep) => ({
+      pending_sweeps: (getServices().sweeper?.pending ?? []).map((sweep) => ({
         outpoint: describeOutpoint(sweep.coin),
         witness_type: witnessTypes[sweep.coin.lock],
         amount_sat: Number(BigInt.asUintN(32, sweep.coin.amount)),
@@ -37,17 +37,17 @@ export function sweepHandlers({
       })),
     }),
     async ListSweeps({ verbose, start_height }) {
-      const { coins, ledger, identity } = served();
+      const { coins, ledger, identity } = getServices();
       if (ledger === undefined)
         return verbose ? { transaction_details: {} } : { transaction_ids: {} };
-      // A start of -1 means only unconfirmed ones.
+      // A start height of -1 selects only unconfirmed sweeps.
       const all = (await coins.history()).filter(
         ({ height }) => height === undefined || (start_height >= 0 && height >= start_height),
       );
       const sweeps = all.filter(({ txid }) => ledger.labelOf(identity, txid) === sweepLabel);
       if (!verbose) return { transaction_ids: { transaction_ids: sweeps.map(({ txid }) => txid) } };
-      const transactions = await mapInTurns(sweeps.reverse(), (one) =>
-        describeTransaction(one, { ...served(), ledger }),
+      const transactions = await mapInTurns(sweeps.reverse(), (tx) =>
+        describeTransaction(tx, { ...getServices(), ledger }),
       );
       return { transaction_details: { transactions, last_index: Math.max(0, all.length - 1) } };
     },

@@ -5,24 +5,28 @@ import { schnorr } from "@noble/curves/secp256k1.js";
 import { describeScript } from "../chain/script.ts";
 import { compactSize } from "../encoding/compact-size.ts";
 import { parsePublicKey } from "../encoding/parse-public-key.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
 const hashBytes = 32;
 const maxImported = 100_000;
 
-/** WalletKit's call that adds a taproot address to the account `imported`. */
+/**
+ * Returns the handler for ImportTapscript, which adds a taproot address to the `imported` account.
+ */
 export function tapscriptHandlers({
-  served,
-}: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+  getServices,
+}: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
     ImportTapscript(request) {
-      const { coins, network } = served();
+      const { coins, network } = getServices();
       const { internal_public_key: internal, full_key_only } = request;
       const point = wrapError("invalidInternalKey", () => {
         if (internal.length !== hashBytes) throw new LndError("schnorrKeyLength", internal.length);
         return parsePublicKey(Buffer.concat([Buffer.of(2), internal]));
       });
-      const key = full_key_only ? internal.toString("hex") : outputKey(point, rootOf(request));
+      const key = full_key_only
+        ? internal.toString("hex")
+        : outputKey(point, readMerkleRoot(request));
       const script = `5120${key}`;
       if (coins.watches(script)) throw new LndError("scriptImported", key);
       if (coins.imported.size >= maxImported)
@@ -33,14 +37,14 @@ export function tapscriptHandlers({
   };
 }
 
-/** In hexadecimal. Mirrors: BIP 341. */
+/** Returns the tweaked output key in hex. Mirrors: BIP 341. */
 function outputKey(internal: Buffer, root: Buffer): string {
   const { Point } = schnorr;
   const tweak = BigInt(`0x${hash("TapTweak", internal.subarray(1), root).toString("hex")}`);
   return Point.fromBytes(internal).add(Point.BASE.multiply(tweak)).toHex(true).slice(2);
 }
 
-function rootOf({
+function readMerkleRoot({
   full_tree,
   partial_reveal,
   root_hash_only,
@@ -53,21 +57,24 @@ function rootOf({
   if (proof.length % hashBytes !== 0)
     throw new LndError("inclusionProofLength", proof.length % hashBytes);
   let root = leafHash(leaf);
-  for (let at = 0; at < proof.length; at += hashBytes) {
-    root = branchHash([root, proof.subarray(at, at + hashBytes)]);
+  for (let i = 0; i < proof.length; i += hashBytes) {
+    root = branchHash([root, proof.subarray(i, i + hashBytes)]);
   }
   return root;
 }
 
-/** Leaves are paired, an odd one joins the last pair, and branches merge in a queue. Mirrors: btcd AssembleTaprootScriptTree. */
+/**
+ * Computes a script tree's root: leaves are paired, an odd one joins the last pair, and branches
+ * are merged through a queue. Mirrors: btcd AssembleTaprootScriptTree.
+ */
 function treeRoot(leaves: readonly Buffer[]): Buffer {
   if (leaves.length === 1) return leaves[0] as Buffer;
   const queue: Buffer[] = [];
-  for (let at = 0; at < leaves.length; at += 2) {
-    const pair = leaves.slice(at, at + 2);
+  for (let i = 0; i < leaves.length; i += 2) {
+    const pair = leaves.slice(i, i + 2);
     queue.push(branchHash(pair.length === 2 ? pair : [...queue.splice(-1), ...pair]));
   }
-  for (let at = 0; at + 1 < queue.length; at += 2) queue.push(branchHash(queue.slice(at, at + 2)));
+  for (let i = 0; i + 1 < queue.length; i += 2) queue.push(branchHash(queue.slice(i, i + 2)));
   return queue.at(-1) as Buffer;
 }
 
@@ -79,6 +86,6 @@ function branchHash(pair: readonly Buffer[]): Buffer {
   return hash("TapBranch", ...pair.toSorted(Buffer.compare));
 }
 
-function hash(tag: string, ...parts: readonly Buffer[]): Buffer {
-  return Buffer.from(schnorr.utils.taggedHash(tag, ...parts));
+function hash(tag: string, ...chunks: readonly Buffer[]): Buffer {
+  return Buffer.from(schnorr.utils.taggedHash(tag, ...chunks));
 }

@@ -2,24 +2,24 @@ import { LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { Handlers } from "@leaderlab/rpc";
 import { onChain } from "../node/on-chain.ts";
-import { worthOf } from "../onchain/coins.ts";
+import { sumAmounts } from "../onchain/coins.ts";
 import { describeTransaction } from "../onchain/describe-transaction.ts";
-import { readCoinChoice, readLabel, readTransaction } from "../onchain/read-spending.ts";
-import type { LightningParts } from "./lightning/lightning-parts.ts";
+import { readCoinSelection, readLabel, readTransaction } from "../onchain/read-spending.ts";
+import type { HandlerDeps } from "./handler-deps.ts";
 
-/** WalletKit's calls about transactions: reading, sending and labelling them. */
+/** Returns WalletKit's handlers that read, publish and label transactions. */
 export function transactionHandlers({
-  served,
-}: LightningParts): Handlers<lnd.walletrpc.WalletKitService> {
+  getServices,
+}: HandlerDeps): Handlers<lnd.walletrpc.WalletKitService> {
   return {
     async GetTransaction({ txid }) {
-      const { ledger, coins } = served();
-      const found = (await coins.history()).find((one) => one.txid === txid);
+      const { ledger, coins } = getServices();
+      const found = (await coins.history()).find((tx) => tx.txid === txid);
       if (ledger === undefined || found === undefined) throw new LndError("unknownTransaction");
-      return describeTransaction(found, { ...served(), ledger });
+      return describeTransaction(found, { ...getServices(), ledger });
     },
     async PublishTransaction({ tx_hex, label }) {
-      const { ledger, coins } = onChain(served(), "PublishTransaction");
+      const { ledger, coins } = onChain(getServices(), "PublishTransaction");
       if (tx_hex.length === 0) throw new LndError("nothingToPublish");
       const transaction = readTransaction(tx_hex, ledger);
       const unsigned = ledger.findUnsignedInput(transaction);
@@ -28,23 +28,23 @@ export function transactionHandlers({
       return {};
     },
     async SendOutputs(request) {
-      const { coins, channelSettings } = served();
+      const { coins, channelSettings } = getServices();
       if (request.outputs.length === 0) throw new LndError("noOutputsToCreate");
-      const choice = readCoinChoice(request, channelSettings);
+      const choice = readCoinSelection(request, channelSettings);
       const outputs = request.outputs.map(({ value, pk_script }) => ({
         amount: BigInt(value),
         script: pk_script.toString("hex"),
       }));
-      const left = worthOf(await coins.available(0)) - worthOf(outputs);
-      if (left < coins.reserve) throw new LndError("outputsOverReserve");
+      const remaining = sumAmounts(await coins.available(0)) - sumAmounts(outputs);
+      if (remaining < coins.reserve) throw new LndError("outputsOverReserve");
       const { raw } = await coins.send({ ...choice, outputs }, readLabel(request.label));
       return { raw_tx: raw };
     },
     async LabelTransaction({ txid, label, overwrite }) {
       if (label === "") throw new LndError("noLabel");
-      const { ledger, identity, coins } = served();
+      const { ledger, identity, coins } = getServices();
       const id = Buffer.from(txid).reverse().toString("hex");
-      const isOwn = (await coins.history()).some((one) => one.txid === id);
+      const isOwn = (await coins.history()).some((tx) => tx.txid === id);
       if (ledger === undefined || !isOwn) throw new LndError("unknownTransaction");
       if (ledger.labelOf(identity, id) !== "" && !overwrite) {
         throw new LndError("transactionLabelled");

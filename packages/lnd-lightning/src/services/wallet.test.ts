@@ -30,14 +30,19 @@ test("a transaction shows what the wallet gained or lost, its fee, and which par
   const sent = await news.one();
   // One P2WPKH input, one P2WPKH and one taproot output: 153 vbytes.
   assertHas(sent, {
-    ...{ tx_hash: txid, amount: "-10306", total_fees: "306", label: "external" },
-    ...{ num_confirmations: 0, block_height: 0, block_hash: "" },
+    tx_hash: txid,
+    amount: "-10306",
+    total_fees: "306",
+    label: "external",
+    num_confirmations: 0,
+    block_height: 0,
+    block_hash: "",
     previous_outpoints: [
       { outpoint: `${coin.txid}:${coin.outpoint.output_index}`, is_our_output: true },
     ],
   });
   assertHas(
-    sent.output_details.toSorted((one, other) => Number(one.amount) - Number(other.amount)),
+    sent.output_details.toSorted((a, b) => Number(a.amount) - Number(b.amount)),
     [
       { address: foreignAddress, output_type: "SCRIPT_TYPE_WITNESS_V0_PUBKEY_HASH" },
       { amount: "89694", is_our_address: true, output_type: "SCRIPT_TYPE_WITNESS_V1_TAPROOT" },
@@ -82,7 +87,7 @@ test("transactions and coins are selected by height, confirmations and offset", 
   assertHas(await node.call(ln.GetTransactions, { end_height: 1 }), { last_index: "0" });
 
   const coins = async (request: lnd.walletrpc.ListUnspentRequestInput) =>
-    (await node.call(kit.ListUnspent, request)).utxos.map((one) => +one.amount_sat).sort();
+    (await node.call(kit.ListUnspent, request)).utxos.map((utxo) => +utxo.amount_sat).sort();
   assert.deepEqual(await coins({}), [1000, 10_000, 19_694, 2000]);
   assert.deepEqual(await coins({ unconfirmed_only: true }), [10_000, 19_694]);
   assert.deepEqual(await coins({ min_confs: 2, max_confs: 2 }), [2000]);
@@ -144,7 +149,9 @@ test("a fee estimate takes the largest coin, or exactly the named ones, and spen
   const [small, large] = [await lab.fund(node, 50_000), await lab.fund(node, 60_000)];
   const request = { AddrToAmount: { [foreignAddress]: 10_000 }, target_conf: 1 };
   const inputsOf = async (more: lnd.EstimateFeeRequestInput) =>
-    (await node.call(ln.EstimateFee, { ...request, ...more })).inputs.map((one) => one.txid_str);
+    (await node.call(ln.EstimateFee, { ...request, ...more })).inputs.map(
+      (input) => input.txid_str,
+    );
   const drawn = async (more: lnd.EstimateFeeRequestInput) => {
     const seen = new Set<string>();
     for (let round = 0; round < 10; round++) seen.add(String(await inputsOf(more)));
@@ -339,9 +346,14 @@ test("a sweep waits for the next block unless it is immediate, and is listed unt
   assert.match(await bump({}), /CPFP-tx/);
   assertHas(await pending(), [
     {
-      ...{ witness_type: "TAPROOT_PUB_KEY_SPEND", amount_sat: 50_000, budget: "25000" },
-      ...{ broadcast_attempts: 0, sat_per_vbyte: "0", requested_sat_per_vbyte: "0" },
-      ...{ immediate: false, deadline_height: lab.height() + 1008 },
+      witness_type: "TAPROOT_PUB_KEY_SPEND",
+      amount_sat: 50_000,
+      budget: "25000",
+      broadcast_attempts: 0,
+      sat_per_vbyte: "0",
+      requested_sat_per_vbyte: "0",
+      immediate: false,
+      deadline_height: lab.height() + 1008,
     },
   ]);
   const deadline_height = lab.height() + 1;

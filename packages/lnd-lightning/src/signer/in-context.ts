@@ -1,6 +1,6 @@
 import { LndError } from "@leaderlab/lnd-node";
 
-/** Runs a step on a client's keys or signatures. Any failure becomes an LndError that starts with the context. */
+/** Runs `step`, and converts any error to an `LndError` whose message starts with `context`. */
 export function inContext<T>(context: string, step: () => T): T {
   try {
     return step();

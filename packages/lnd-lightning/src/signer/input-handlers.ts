@@ -8,10 +8,10 @@ import type { NodeServices } from "../node/node-services.ts";
 import type { IssuedAddress } from "../onchain/addresses.ts";
 import { inContext } from "./in-context.ts";
 import {
+  addressPrivateKey,
   addTweak,
   findSecret,
   revocationSecret,
-  secretOfAddress,
   signDer,
   signSchnorr,
   taprootSecret,
@@ -22,7 +22,7 @@ interface Input extends Omit<signrpc.SignDescriptor, "output"> {
   readonly tx: Sighasher;
   readonly spentOutputs: readonly signrpc.TxOut[];
   readonly value: bigint;
-  /** Of the output that it spends, in hexadecimal. */
+  /** The script of the output that the input spends, in hex. */
   readonly script: string;
 }
 
@@ -32,29 +32,29 @@ const methodNames: Readonly<Record<signrpc.SignMethod, string>> = {
   SIGN_METHOD_TAPROOT_KEY_SPEND: "taproot_key_spend",
   SIGN_METHOD_TAPROOT_SCRIPT_SPEND: "taproot_script_spend",
 };
-/** P2WPKH, P2WSH and P2SH. */
+/** Matches P2WPKH, P2WSH and P2SH scripts. */
 const segwitScript = /^(0014.{40}|0020.{64}|a914.{40}87)$/;
 const taprootScript = /^5120.{64}$/;
 const taprootSighashTypes = [0, 1, 2, 3, 0x81, 0x82, 0x83];
 
-/** The Signer's calls that sign inputs of a transaction. */
-export function inputHandlers(served: () => NodeServices): Handlers<signrpc.SignerService> {
+/** Returns the Signer's handlers that sign transaction inputs. */
+export function inputHandlers(getServices: () => NodeServices): Handlers<signrpc.SignerService> {
   return {
     async SignOutputRaw(request) {
       const raw_sigs: Uint8Array[] = [];
       for (const input of await readInputs(request)) {
         checkMethod(input);
-        raw_sigs.push(signInput(input, await findSecret(served(), input.key_desc)));
+        raw_sigs.push(signInput(input, await findSecret(getServices(), input.key_desc)));
       }
       return { raw_sigs };
     },
     async ComputeInputScript(request) {
-      const { keys, addresses } = served();
+      const { keys, addresses } = getServices();
       const issued = await addresses.issued();
       const input_scripts = (await readInputs(request)).map((input) => {
         const address = issued.find(({ script }) => script === input.script);
         if (address === undefined) throw new LndError("signForeignOutput");
-        return spendAddress(input, address, secretOfAddress(keys, address));
+        return spendAddress(input, address, addressPrivateKey(keys, address));
       });
       return { input_scripts };
     },
@@ -91,7 +91,7 @@ function checkMethod({ sign_method: method, script }: Input): void {
   if (!expected.test(script)) throw new LndError("signMethodMismatch", methodNames[method], script);
 }
 
-/** The signature, without a byte for the sighash type. */
+/** Signs an input. The signature has no trailing sighash byte. */
 function signInput(input: Input, base: Uint8Array): Uint8Array {
   const { witness_script: script, single_tweak, double_tweak, tap_tweak } = input;
   const revoked = () =>

@@ -5,14 +5,17 @@ import type { NodeServices } from "../node/node-services.ts";
 import { inContext } from "./in-context.ts";
 import { combineKeys } from "./musig-keys.ts";
 import { MusigSession } from "./musig-session.ts";
-import { secretAt } from "./signing-keys.ts";
+import { getPrivateKey } from "./signing-keys.ts";
 
 const maxSessions = 10_000;
 const publicNonceBytes = 66;
 const secretNonceBytes = 97;
 
-/** The Signer's calls for MuSig2. As in lnd, sessions are in memory: a restart or failover loses them. */
-export function musigHandlers(served: () => NodeServices): Handlers<signrpc.SignerService> {
+/**
+ * Returns the Signer's MuSig2 handlers. As in lnd, sessions live in memory, so a restart or
+ * failover loses them.
+ */
+export function musigHandlers(getServices: () => NodeServices): Handlers<signrpc.SignerService> {
   const sessions = new Map<string, MusigSession>();
   const close = ({ id }: MusigSession) => sessions.delete(id.toString("hex"));
   const inSession = <T>(id: Buffer, context: string, step: (session: MusigSession) => T): T => {
@@ -29,7 +32,7 @@ export function musigHandlers(served: () => NodeServices): Handlers<signrpc.Sign
       const { version } = request;
       return { combined_key: combinedKey.subarray(1), taproot_internal_key: internalKey, version };
     },
-    MuSig2CreateSession: (request) => createSession(request, served(), sessions),
+    MuSig2CreateSession: (request) => createSession(request, getServices(), sessions),
     MuSig2RegisterNonces({ session_id, other_signer_public_nonces: nonces }) {
       if (nonces.length === 0) throw new LndError("musigNoNonces");
       checkNonces(nonces);
@@ -39,8 +42,8 @@ export function musigHandlers(served: () => NodeServices): Handlers<signrpc.Sign
     },
     MuSig2RegisterCombinedNonce({ session_id, combined_public_nonce: nonce }) {
       checkLength("combined nonce", nonce, publicNonceBytes);
-      inSession(session_id, "error registering combined nonce", (one) =>
-        one.setCombinedNonce(nonce),
+      inSession(session_id, "error registering combined nonce", (item) =>
+        item.setCombinedNonce(nonce),
       );
       return {};
     },
@@ -77,19 +80,23 @@ async function createSession(
   node: NodeServices,
   sessions: Map<string, MusigSession>,
 ): Promise<signrpc.MuSig2SessionResponseInput> {
-  const { key_loc, other_signer_public_nonces: nonces, pregenerated_local_nonce: given } = request;
+  const {
+    key_loc,
+    other_signer_public_nonces: nonces,
+    pregenerated_local_nonce: localNonce,
+  } = request;
   const keys = await combineKeys(request);
   if (key_loc === null) throw new LndError("musigNoLocator");
   const others = keys.signers.length - 1;
   if (nonces.length > others) throw new LndError("musigManyNonces", nonces.length, others);
-  if (![0, secretNonceBytes].includes(given.length))
-    throw new LndError("musigLocalNonce", given.length);
+  if (![0, secretNonceBytes].includes(localNonce.length))
+    throw new LndError("musigLocalNonce", localNonce.length);
   checkNonces(nonces);
   if (sessions.size >= maxSessions) throw new LndError("musigManySessions", maxSessions);
-  const secret = secretAt(node.keys, key_loc);
+  const secret = getPrivateKey(node.keys, key_loc);
   const combined_key = keys.combinedKey.subarray(1);
   const { nonceGen, IndividualPubkey } = keys.library;
-  const entropy = node.invoiceMaker.random.nextBytes(32);
+  const entropy = node.invoiceDeps.random.nextBytes(32);
   const fresh = nonceGen(
     IndividualPubkey(secret),
     secret,
@@ -99,7 +106,11 @@ async function createSession(
     entropy,
   );
   return inContext("error registering session", () => {
-    const session = new MusigSession(keys, secret, given.length > 0 ? given : fresh.secret);
+    const session = new MusigSession(
+      keys,
+      secret,
+      localNonce.length > 0 ? localNonce : fresh.secret,
+    );
     const have_all_nonces = session.addNonces(nonces);
     sessions.set(session.id.toString("hex"), session);
     return {
@@ -128,11 +139,11 @@ function checkPartials(partials: readonly Buffer[]): void {
   }
 }
 
-function checkSize(what: string, { length }: Buffer, wanted: number): void {
-  if (length !== wanted) throw new LndError("musigSize", what, length, wanted);
+function checkSize(what: string, { length }: Buffer, expected: number): void {
+  if (length !== expected) throw new LndError("musigSize", what, length, expected);
 }
 
-/** The same check, where lnd words it differently. */
-function checkLength(what: string, { length }: Buffer, wanted: number): void {
-  if (length !== wanted) throw new LndError("musigLength", what, length, wanted);
+/** Like `checkSize`, for the cases in which lnd words the error differently. */
+function checkLength(what: string, { length }: Buffer, expected: number): void {
+  if (length !== expected) throw new LndError("musigLength", what, length, expected);
 }

@@ -7,19 +7,22 @@ import { inContext } from "./in-context.ts";
 
 /** The signers of a MuSig2 signature and their combined key. */
 export interface MusigKeys {
-  /** Loaded on first use. */
+  /** The MuSig2 implementation, which is loaded lazily. */
   readonly library: typeof musig2;
-  /** Sorted. */
+  /** The signers' public keys, sorted. */
   readonly signers: Buffer[];
   readonly tweaks: Uint8Array[];
   readonly isXOnly: boolean[];
-  /** Before the tweaks, 32 bytes. */
+  /** The 32-byte combined key before the tweaks. */
   readonly internalKey: Uint8Array;
-  /** After them, 33 bytes. */
+  /** The 33-byte combined key after the tweaks. */
   readonly combinedKey: Uint8Array;
 }
 
-/** Combines keys as BIP 327 does. As in lnd, a taproot tweak replaces the other tweaks. Rejects with LndError. */
+/**
+ * Aggregates keys as in BIP 327. As in lnd, a taproot tweak replaces the other tweaks. Rejects with
+ * an `LndError`.
+ */
 export async function combineKeys(request: signrpc.MuSig2CombineKeysRequest): Promise<MusigKeys> {
   const { version, taproot_tweak: taproot } = request;
   if (version !== "MUSIG2_VERSION_V100RC2") throw new LndError("musigVersion", version);

@@ -4,7 +4,7 @@ import { sha256 } from "@leaderlab/lnd-node/crypto";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import type { MusigKeys } from "./musig-keys.ts";
 
-/** One signer's state for one MuSig2 signature: collect nonces, sign once, collect partial signatures. */
+/** One signer's MuSig2 session: collect nonces, sign once, then collect partial signatures. */
 export class MusigSession {
   readonly id: Buffer;
   readonly publicNonce: Buffer;
@@ -17,11 +17,11 @@ export class MusigSession {
   #signed: { readonly digest: Buffer; readonly session: musig2.Session } | undefined;
 
   constructor(keys: MusigKeys, secret: Uint8Array, secretNonce: Uint8Array) {
-    const own = secp256k1.getPublicKey(secret);
-    if (!keys.signers.some((key) => key.equals(own))) throw new LndError("musigForeignKey");
+    const publicKey = secp256k1.getPublicKey(secret);
+    if (!keys.signers.some((key) => key.equals(publicKey))) throw new LndError("musigForeignKey");
     this.#keys = keys;
     this.#secret = secret;
-    // Signing erases the nonce, which must not change the client's request.
+    // Copy the nonce, because signing zeroes it and must not modify the client's request.
     this.#secretNonce = Uint8Array.from(secretNonce);
     const halves = [secretNonce.subarray(0, 32), secretNonce.subarray(32, 64)];
     this.publicNonce = Buffer.concat(halves.map((half) => secp256k1.getPublicKey(half)));
@@ -34,7 +34,7 @@ export class MusigSession {
     return this.#combinedNonce;
   }
 
-  /** Returns whether all nonces are known now. */
+  /** Adds public nonces, and returns whether all of them are now known. */
   addNonces(nonces: readonly Buffer[]): boolean {
     if (this.#combinedNonce !== undefined) throw new LndError("musigHasNonces");
     const missing = this.#keys.signers.length - this.#nonces.length;
@@ -50,7 +50,7 @@ export class MusigSession {
     this.#combinedNonce = nonce;
   }
 
-  /** This signer's partial signature. */
+  /** Returns this signer's partial signature. */
   sign(digest: Buffer): Uint8Array {
     const { library, signers, tweaks, isXOnly } = this.#keys;
     if (this.#combinedNonce === undefined) {
@@ -64,7 +64,7 @@ export class MusigSession {
     return partial;
   }
 
-  /** Returns the final signature once all partial ones are there. */
+  /** Adds partial signatures, and returns the final signature once all are present. */
   addPartials(partials: readonly Buffer[]): Uint8Array | undefined {
     const { signers, combinedKey } = this.#keys;
     const missing = signers.length - this.#partials.length;

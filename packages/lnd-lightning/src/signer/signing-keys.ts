@@ -8,19 +8,19 @@ import type { NodeServices } from "../node/node-services.ts";
 import { type IssuedAddress, purposes } from "../onchain/addresses.ts";
 
 const { Fn } = secp256k1.Point;
-const scalarOf = (bytes: Uint8Array) => Fn.create(bytesToNumberBE(bytes.subarray(0, 32)));
+const toScalar = (bytes: Uint8Array) => Fn.create(bytesToNumberBE(bytes.subarray(0, 32)));
 
-/** The private key at a locator. */
-export function secretAt(
+/** Returns the private key for a key locator. */
+export function getPrivateKey(
   keys: NodeKeys,
   { key_family, key_index }: signrpc.KeyLocator,
 ): Uint8Array {
   if (key_family < 0 || key_index < 0) throw new LndError("notSimulated", "a negative key");
-  return keys.secretOfFamily(key_family, key_index);
+  return keys.familyPrivateKey(key_family, key_index);
 }
 
-/** The private key of an address of the wallet. */
-export function secretOfAddress(
+/** Returns the private key for one of the wallet's addresses. */
+export function addressPrivateKey(
   keys: NodeKeys,
   { kind, branch, index }: IssuedAddress,
 ): Uint8Array {
@@ -33,54 +33,60 @@ export function parseCompressedKey(bytes: Buffer): Buffer {
   return parsePublicKey(bytes);
 }
 
-/** The private key of a descriptor: by its locator, or by its public key if the locator is zero. */
+/**
+ * Returns the private key for a descriptor: by its locator, or by its public key if the locator is
+ * zero.
+ */
 export async function findSecret(
   { keys, addresses }: NodeServices,
   descriptor: signrpc.KeyDescriptor | null,
 ): Promise<Uint8Array> {
   const locator = descriptor?.key_loc ?? { key_family: 0, key_index: 0 };
-  const secret = secretAt(keys, locator);
+  const secret = getPrivateKey(keys, locator);
   if (!descriptor?.raw_key_bytes.length) return secret;
   const publicKey = parseCompressedKey(descriptor.raw_key_bytes);
-  if (locator.key_family + locator.key_index > 0 || publicKey.equals(keys.ofFamily(0, 0)))
+  if (locator.key_family + locator.key_index > 0 || publicKey.equals(keys.familyPublicKey(0, 0)))
     return secret;
-  const derived = keys.secretOfDerived(publicKey);
+  const derived = keys.findPrivateKey(publicKey);
   if (derived !== undefined) return derived;
-  const issued = (await addresses.issued()).find((one) => publicKey.equals(one.publicKey));
-  if (issued !== undefined) return secretOfAddress(keys, issued);
+  const issued = (await addresses.issued()).find((entry) => publicKey.equals(entry.publicKey));
+  if (issued !== undefined) return addressPrivateKey(keys, issued);
   throw new LndError(
     "notSimulated",
     "finding a key that was not derived recently, without key_loc,",
   );
 }
 
-/** A key plus a tweak, as for the keys of one commitment. Mirrors: BOLT 3. */
+/** Adds a tweak to a private key, as for per-commitment keys. Mirrors: BOLT 3. */
 export function addTweak(secret: Uint8Array, tweak: Uint8Array): Uint8Array {
-  return Fn.toBytes(Fn.add(scalarOf(secret), scalarOf(tweak)));
+  return Fn.toBytes(Fn.add(toScalar(secret), toScalar(tweak)));
 }
 
-/** The revocation key of a base key and a commitment's secret. Mirrors: BOLT 3. */
+/** Derives the revocation key from a base key and a per-commitment secret. Mirrors: BOLT 3. */
 export function revocationSecret(base: Uint8Array, commitment: Uint8Array): Uint8Array {
   const half = (own: Uint8Array, other: Uint8Array) => {
     const points = [own, other].map((secret) => secp256k1.getPublicKey(secret));
-    return Fn.mul(scalarOf(own), scalarOf(sha256(Buffer.concat(points))));
+    return Fn.mul(toScalar(own), toScalar(sha256(Buffer.concat(points))));
   };
   return Fn.toBytes(Fn.add(half(base, commitment), half(commitment, base)));
 }
 
-/** The key of a taproot output; the root is empty for one without scripts. Mirrors: BIP 341. */
+/**
+ * Tweaks a private key for a taproot output. `scriptRoot` is empty without a script tree. Mirrors:
+ * BIP 341.
+ */
 export function taprootSecret(secret: Uint8Array, scriptRoot: Uint8Array): Uint8Array {
   const point = secp256k1.getPublicKey(secret);
-  const even = point[0] === 2 ? secret : Fn.toBytes(Fn.neg(scalarOf(secret)));
+  const even = point[0] === 2 ? secret : Fn.toBytes(Fn.neg(toScalar(secret)));
   return addTweak(even, schnorr.utils.taggedHash("TapTweak", point.subarray(1), scriptRoot));
 }
 
-/** A Schnorr signature without auxiliary randomness, so that runs are repeatable. */
+/** Creates a Schnorr signature without auxiliary randomness, so that runs are reproducible. */
 export function signSchnorr(secret: Uint8Array, digest: Uint8Array): Uint8Array {
   return schnorr.sign(digest, secret, new Uint8Array(32));
 }
 
-/** An ECDSA signature in DER. */
+/** Creates a DER-encoded ECDSA signature. */
 export function signDer(secret: Uint8Array, digest: Uint8Array): Uint8Array {
   return secp256k1.sign(digest, secret, { prehash: false, format: "der" });
 }

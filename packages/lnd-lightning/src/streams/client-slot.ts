@@ -1,45 +1,47 @@
-import { createNotices } from "@leaderlab/lnd-node";
+import { createBroadcast } from "@leaderlab/lnd-node";
 
-/** What a node does with the client in its slot. */
-export interface SlotHooks<Answer> {
-  /** The error for a second client. */
-  readonly whenTaken: () => Error;
+/** Callbacks for the client that occupies a `ClientSlot`. */
+export interface SlotHooks<Response> {
+  /** Creates the error for a second client. */
+  readonly createBusyError: () => Error;
   readonly onJoin?: () => void;
-  /** What it throws ends the stream. */
-  readonly onAnswer: (answer: Answer) => void;
+  /** Handles a response. If it throws, the stream ends. */
+  readonly onResponse: (response: Response) => void;
   readonly onLeave: () => void;
 }
 
-/** A stream on which the node asks and at most one client answers. */
-export class ClientSlot<Question> {
-  readonly #questions = createNotices<Question>();
+/**
+ * A bidirectional stream on which the node sends requests, and that at most one client may hold.
+ */
+export class ClientSlot<Request> {
+  readonly #requests = createBroadcast<Request>();
   #isTaken = false;
 
   get isTaken(): boolean {
     return this.#isTaken;
   }
 
-  send(question: Question): void {
-    this.#questions.publish(question);
+  send(request: Request): void {
+    this.#requests.publish(request);
   }
 
-  /** The questions for a client, until it stops answering or the signal aborts. */
-  async *serve<Answer>(
-    answers: AsyncIterable<Answer>,
+  /** Yields the requests for a client, until it ends its stream or the signal aborts. */
+  async *serve<Response>(
+    responses: AsyncIterable<Response>,
     signal: AbortSignal,
-    hooks: SlotHooks<Answer>,
-  ): AsyncIterable<Question> {
-    if (this.#isTaken) throw hooks.whenTaken();
+    hooks: SlotHooks<Response>,
+  ): AsyncIterable<Request> {
+    if (this.#isTaken) throw hooks.createBusyError();
     this.#isTaken = true;
-    const questions = this.#questions.subscribe(signal);
+    const requests = this.#requests.subscribe(signal);
     let hasLeft = false;
     const reading = (async () => {
-      for await (const answer of answers) if (!hasLeft) hooks.onAnswer(answer);
+      for await (const response of responses) if (!hasLeft) hooks.onResponse(response);
     })();
-    reading.then(questions.stop, questions.stop);
+    reading.then(requests.stop, requests.stop);
     try {
       hooks.onJoin?.();
-      yield* questions;
+      yield* requests;
       if (!signal.aborted) await reading;
     } finally {
       hasLeft = true;

@@ -1,30 +1,29 @@
 import type { HtlcNotice } from "@leaderlab/ledger";
-import { createNotices, type Notices } from "@leaderlab/lnd-node";
+import { type Broadcast, createBroadcast } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 
-/** What happens to a node on the chain and on the Lightning network, as its subscribers get it. */
+/** The on-chain and Lightning events that RPC clients can subscribe to. */
 export interface NodeStreams {
-  readonly blocks: Notices<{ readonly height: number; readonly hash: string }>;
-  readonly transactions: Notices<lnd.TransactionInput>;
-  readonly peers: Notices<lnd.PeerEventInput>;
-  readonly channels: Notices<lnd.ChannelEventUpdateInput>;
-  readonly graph: Notices<lnd.GraphTopologyUpdateInput>;
-  /** The backup of all channels has changed. */
-  readonly backups: Notices<void>;
-  readonly messages: Notices<lnd.CustomMessageInput>;
-  readonly htlcs: Notices<HtlcNotice>;
+  readonly blocks: Broadcast<{ readonly height: number; readonly hash: string }>;
+  readonly transactions: Broadcast<lnd.TransactionInput>;
+  readonly peers: Broadcast<lnd.PeerEventInput>;
+  readonly channels: Broadcast<lnd.ChannelEventUpdateInput>;
+  readonly graph: Broadcast<lnd.GraphTopologyUpdateInput>;
+  /** Signals that the multi-channel backup has changed. */
+  readonly backups: Broadcast<void>;
+  readonly messages: Broadcast<lnd.CustomMessageInput>;
+  readonly htlcs: Broadcast<HtlcNotice>;
 }
 
-/** Streams without subscribers. */
 export function createNodeStreams(): NodeStreams {
   return {
-    blocks: createNotices(),
-    transactions: createNotices(),
-    peers: createNotices(),
-    channels: createNotices(),
-    graph: createNotices(),
-    backups: createNotices(),
-    messages: createNotices(),
-    htlcs: createNotices(),
+    blocks: createBroadcast(),
+    transactions: createBroadcast(),
+    peers: createBroadcast(),
+    channels: createBroadcast(),
+    graph: createBroadcast(),
+    backups: createBroadcast(),
+    messages: createBroadcast(),
+    htlcs: createBroadcast(),
   };
 }

@@ -1,24 +1,27 @@
-import { LndError, type Notices } from "@leaderlab/lnd-node";
+import { type Broadcast, LndError } from "@leaderlab/lnd-node";
 
-/** When a stream ends. */
+/** Determines when a stream ends. */
 export interface StreamEnd {
-  /** The client goes away. */
+  /** Aborts when the client disconnects. */
   readonly call: AbortSignal;
-  /** The node stops. */
+  /** Aborts when the node shuts down. */
   readonly stopping: AbortSignal;
-  /** lnd's error for clients that are still there. */
-  readonly lastWords: string;
+  /** The error that lnd sends to clients that are still connected at shutdown. */
+  readonly shutdownMessage: string;
 }
 
-/** Notices until the client goes away; when the node stops first, the stream ends with an error, as in lnd. */
+/**
+ * Subscribes until the client disconnects. If the node shuts down first, the stream ends with an
+ * error, as in lnd.
+ */
 export function untilStopped<T>(
-  notices: Notices<T>,
-  { call, stopping, lastWords }: StreamEnd,
+  events: Broadcast<T>,
+  { call, stopping, shutdownMessage }: StreamEnd,
 ): AsyncIterable<T> {
-  const subscription = notices.subscribe(AbortSignal.any([call, stopping]));
+  const subscription = events.subscribe(AbortSignal.any([call, stopping]));
   return read();
   async function* read(): AsyncGenerator<T> {
     yield* subscription;
-    if (stopping.aborted && !call.aborted) throw new LndError("refusedValue", lastWords);
+    if (stopping.aborted && !call.aborted) throw new LndError("refusedValue", shutdownMessage);
   }
 }

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { durationMs } from "@leaderlab/golang";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../chain/channel-point.ts";
+import { formatChannelPoint } from "../chain/channel-point.ts";
 import { createChainLab, ln, scriptOf } from "./memory-lab.ts";
-import { MemoryNode, type MemoryNodeParts } from "./memory-node.ts";
+import { MemoryNode, type MemoryNodeOptions } from "./memory-node.ts";
 
 export { foreignAddress } from "./memory-lab.ts";
 
-/** A node of a test about channels. */
+/** An in-memory node with helpers for channel tests. */
 export class ChannelNode extends MemoryNode {
-  /** Opens a channel, of 100,000 satoshis unless the request says otherwise. */
+  /** Opens a channel. The default capacity is 100,000 satoshis. */
   open(to: MemoryNode, request: lnd.OpenChannelRequestInput = {}): Promise<lnd.ChannelPoint> {
     return this.call(ln.OpenChannelSync, {
       node_pubkey: to.keyBytes,
@@ -21,16 +21,16 @@ export class ChannelNode extends MemoryNode {
   async channel(point: lnd.ChannelPoint): Promise<lnd.Channel> {
     const { channels } = await this.call(ln.ListChannels);
     return (
-      channels.find((one) => one.channel_point === pointTextOf(point)) ??
+      channels.find((channel) => channel.channel_point === formatChannelPoint(point)) ??
       assert.fail("the channel is not open")
     );
   }
 }
 
-/** Starts nodes with their names as aliases, on one chain. */
+/** Starts nodes on one chain, with their names as aliases. */
 export async function startNamedNodes<Name extends string, Node extends MemoryNode>(
   names: readonly Name[],
-  create: new (parts: MemoryNodeParts) => Node,
+  create: new (options: MemoryNodeOptions) => Node,
   flags: readonly string[],
 ) {
   const lab = await createChainLab();
@@ -47,7 +47,7 @@ export async function startNamedNodes<Name extends string, Node extends MemoryNo
     },
     mine: (blocks = 1) => void ledger.mine(blocks),
     advance: (duration: string) => clock.advance(durationMs(duration)),
-    /** Pays a node or an address in a new block. */
+    /** Pays a node or an address, and mines a block. */
     async fund(to: string, satoshis: number) {
       if (to in nodes) await lab.fund(nodes[to as Name], satoshis, "TAPROOT_PUBKEY");
       else ledger.fund(scriptOf(to), BigInt(satoshis));
@@ -56,7 +56,7 @@ export async function startNamedNodes<Name extends string, Node extends MemoryNo
   return { lab, nodes, network, flagsOf };
 }
 
-/** Three nodes without coins and channels; alice is connected to the others. */
+/** Starts three nodes without coins or channels. Alice is connected to the other two. */
 export async function startChannelLab({ flags = [] }: { readonly flags?: readonly string[] } = {}) {
   const names = ["alice", "bob", "carol"] as const;
   const { lab, nodes, network } = await startNamedNodes(names, ChannelNode, flags);

@@ -7,7 +7,7 @@ import type { NewInvoice } from "../invoices/invoice-record.ts";
 /** The keys of the payee of test invoices. */
 export const payeeKeys = createNodeKeys(Buffer.alloc(16, 1), 1);
 
-/** An invoice of one satoshi that expires after a minute. */
+/** Creates an invoice for one satoshi that expires after a minute. */
 export function draftTestInvoice(
   clock: Pick<Clock, "unixNow">,
   secret: InvoiceSecret = { kind: "preimage", preimage: Buffer.alloc(32, 5) },
@@ -25,6 +25,6 @@ export function draftTestInvoice(
     is_amp: false,
     is_blinded: false,
   };
-  const maker = { keys: payeeKeys, network, clock, random: createSeededRandom(1) };
-  return draftInvoice(options, () => secret, maker);
+  const deps = { keys: payeeKeys, network, clock, random: createSeededRandom(1) };
+  return draftInvoice(options, () => secret, deps);
 }

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { createVirtualClock, settle } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../chain/channel-point.ts";
+import { formatChannelPoint } from "../chain/channel-point.ts";
 import { networkParams } from "../chain/network-params.ts";
-import { scriptOfAddress } from "../chain/script.ts";
+import { addressToScript } from "../chain/script.ts";
 import { createChainNetwork, createLightningNetwork } from "../htlc/lightning-network.ts";
 import { MemoryNode } from "./memory-node.ts";
 
@@ -15,23 +15,26 @@ export const [ln, kit, router, invoices] = [
   lnd.invoices.methods,
 ];
 
-/** So many equal bytes. */
+/** Returns a buffer filled with one value. */
 export const bytes = (length: number, value = 1) => Buffer.alloc(length, value);
 
-/** Decodes hexadecimal digits. */
+/** Decodes a hex string. */
 export const hex = (text: string) => Buffer.from(text, "hex");
 
-/** A regtest address of no node. */
+/** A regtest address that belongs to no node. */
 export const foreignAddress = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 
 /** The public key of the private key 1, which belongs to no node. */
 export const foreignKey = "0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
 
-/** The script of a regtest address. */
+/** Returns the output script for a regtest address. */
 export const scriptOf = (address: string) =>
-  scriptOfAddress(address, networkParams("regtest")) ?? assert.fail(`${address} has no script`);
+  addressToScript(address, networkParams("regtest")) ?? assert.fail(`${address} has no script`);
 
-/** Nodes in memory and virtual time that pay each other directly. Each start takes one second. */
+/**
+ * Creates a lab of in-memory nodes that pay each other directly. Each start advances the virtual
+ * clock by a second.
+ */
 export function createMemoryLab(
   clock = createVirtualClock(),
   lightning = createLightningNetwork(),
@@ -49,7 +52,7 @@ export function createMemoryLab(
     nowUnix: () => Math.floor(clock.unixNow() / 1000),
     serve,
     start: (...flags: string[]) => serve(new MemoryNode({ clock, lightning, seed: ++seed }), flags),
-    /** Kills the node, if it runs, and starts it again. */
+    /** Kills the node if it is running, and starts it again. */
     async restart(node: MemoryNode, ...flags: string[]) {
       await node.process.kill();
       await serve(node, flags);
@@ -57,7 +60,7 @@ export function createMemoryLab(
   };
 }
 
-/** The same with a chain of 100 blocks, coins and channels. */
+/** Like `createMemoryLab`, with a chain of 100 blocks, coins and channels. */
 export async function createChainLab() {
   const clock = createVirtualClock();
   const lightning = await createChainNetwork(clock);
@@ -66,16 +69,16 @@ export async function createChainLab() {
     ledger.mine(blocks);
     await settle();
   };
-  /** Pays the node in a new block. */
+  /** Pays a node and mines a block. */
   const fund = async (node: MemoryNode, satoshis: number, type?: lnd.AddressType) => {
     const { address } = await node.call(ln.NewAddress, { type });
     const script = scriptOf(address);
     const { txid, outputs } = ledger.fund(script, BigInt(satoshis));
-    const output_index = outputs.findIndex((one) => one.script === script);
+    const output_index = outputs.findIndex((output) => output.script === script);
     await settle();
     return { address, script, txid, outpoint: { txid_str: txid, output_index } };
   };
-  /** Opens a channel, by default of 1,000,000 satoshis, and finds six blocks. */
+  /** Opens a channel and mines six blocks. The default capacity is 1,000,000 satoshis. */
   const open = async (
     from: MemoryNode,
     to: MemoryNode,
@@ -87,19 +90,19 @@ export async function createChainLab() {
     const order = { ...request, node_pubkey: to.keyBytes, local_funding_amount };
     const point = await from.call(ln.OpenChannelSync, order);
     await mine(6);
-    const text = pointTextOf(point);
+    const text = formatChannelPoint(point);
     return { point, text, id: ledger.channelAt(text)?.id ?? assert.fail("no channel") };
   };
   const height = () => ledger.chain.tip.height;
   return { ...createMemoryLab(clock, lightning), ledger, mine, fund, open, height };
 }
 
-/** Begins a payment, with room for fees. */
+/** Starts a payment with a generous fee limit. */
 export function send(payer: MemoryNode, request: lnd.routerrpc.SendPaymentRequestInput) {
   return payer.stream(router.SendPaymentV2, { fee_limit_sat: 1000, ...request });
 }
 
-/** The state of a new payment once nothing more can happen. */
+/** Sends a payment, and returns its state once all pending work has settled. */
 export async function pay(
   payer: MemoryNode,
   request: lnd.routerrpc.SendPaymentRequestInput,
@@ -108,7 +111,7 @@ export async function pay(
   return (await states.take()).at(-1) ?? assert.fail(states.end);
 }
 
-/** The part of a payment's request that names a new invoice. */
+/** Adds an invoice, and returns the request field that pays it. */
 export async function bill(payee: MemoryNode, invoice: lnd.InvoiceInput) {
   const { payment_request } = await payee.call(ln.AddInvoice, invoice);
   return { payment_request };

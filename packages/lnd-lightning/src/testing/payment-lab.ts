@@ -7,9 +7,9 @@ import type { MemoryNode } from "./memory-node.ts";
 const { ListChannels, ChannelBalance } = lnd.lightning.methods;
 const names = ["alice", "bob", "carol", "dave"] as const;
 
-/** A node of a test about payments. */
+/** An in-memory node with helpers for payment tests. */
 export class PaymentNode extends ChannelNode {
-  /** The final state of a payment. */
+  /** Sends a payment and resolves with its final state. */
   pay(request: lnd.routerrpc.SendPaymentRequestInput): Promise<lnd.Payment> {
     const complete = { fee_limit_sat: 1000, no_inflight_updates: true, ...request };
     return this.stream(lnd.router.methods.SendPaymentV2, complete).next();
@@ -17,7 +17,10 @@ export class PaymentNode extends ChannelNode {
 
   async channelTo({ key }: MemoryNode): Promise<string> {
     const { channels } = await this.call(ListChannels);
-    return channels.find((one) => one.remote_pubkey === key)?.chan_id ?? assert.fail("no channel");
+    return (
+      channels.find((channel) => channel.remote_pubkey === key)?.chan_id ??
+      assert.fail("no channel")
+    );
   }
 
   async balanceMsat(): Promise<number> {
@@ -34,26 +37,29 @@ export class PaymentNode extends ChannelNode {
   }
 }
 
-/** Four nodes in stopped time: alice reaches dave over bob or carol. Each side of a channel has 500,000 satoshis. */
+/**
+ * Starts four nodes on a virtual clock. Alice reaches Dave through Bob or Carol, and each side of a
+ * channel has 500,000 satoshis.
+ */
 export async function startPaymentLab(flags: readonly string[] = []) {
   const { lab, nodes, network, flagsOf } = await startNamedNodes(names, PaymentNode, flags);
-  for (const between of [nodes.bob, nodes.carol]) {
-    await lab.open(nodes.alice, between, { push_sat: 500_000 });
-    await lab.open(between, nodes.dave, { push_sat: 500_000 });
+  for (const hop of [nodes.bob, nodes.carol]) {
+    await lab.open(nodes.alice, hop, { push_sat: 500_000 });
+    await lab.open(hop, nodes.dave, { push_sat: 500_000 });
   }
   let htlcIndex = 0;
   return Object.assign(nodes, {
     network,
-    /** Kills a node, cuts its calls, and starts its successor. */
+    /** Kills a node, cancels its calls, and starts a new process on its database. */
     async crash(name: keyof typeof nodes) {
       await nodes[name].process.kill();
       nodes[name].hangUp();
       return lab.serve(nodes[name], flagsOf(name));
     },
     payFromOutside(request: string) {
-      const paid = { request, blockHeight: lab.height(), htlcIndex: htlcIndex++ };
+      const payment = { request, blockHeight: lab.height(), htlcIndex: htlcIndex++ };
       const never = new AbortController().signal;
-      return payFromOutside(lab.lightning, { ...paid, chain: "regtest" }, never);
+      return payFromOutside(lab.lightning, { ...payment, chain: "regtest" }, never);
     },
   });
 }

@@ -117,7 +117,7 @@ export class UsageCounter {
     const [verb, path = ""] = name.split(" ");
     const isRequested = (method: MethodDefinition) =>
       method.path === name ||
-      method.bindings.some((one) => one.verb === verb && pathPattern(one).matches(path));
+      method.bindings.some((rule) => rule.verb === verb && pathPattern(rule).matches(path));
     const methods = Object.values(lnd).flatMap((service) => Object.values(service.methods));
     const method: MethodDefinition | undefined = methods.find(isRequested);
     if (method === undefined) return;
@@ -204,7 +204,7 @@ function routeName({ bindings: [first] }: Pick<MethodDefinition, "bindings">): s
 /** Reports whether a field changed by itself, rather than being added or removed with its method or parent field. */
 function hasOwnHistory(key: ApiKey, parent: ApiKey): boolean {
   return lndVersions.some(
-    (one) => apiStatus(key, one) !== "present" && apiStatus(parent, one) !== "absent",
+    (version) => apiStatus(key, version) !== "present" && apiStatus(parent, version) !== "absent",
   );
 }
 

@@ -4,14 +4,14 @@ import { type Endpoint, mapMessages } from "@leaderlab/rpc";
 import { behaviourChanges } from "./behaviour-changes.ts";
 import { VersionSchema } from "./version-schema.ts";
 
-/** Whether a version has a method, by its gRPC path. */
+/** Returns whether a version has a method, given its gRPC path. */
 export function hasMethod(version: string, path: string): boolean {
   return apiStatus(methodKey(path), version) !== "absent";
 }
 
 /**
- * An endpoint as a version of lnd has it. Handlers are written for master: they never see a field that the version
- * lacks, and their responses lose such fields.
+ * Adapts an endpoint to an lnd version. Handlers are written for master, so fields that the version
+ * lacks are removed from requests and responses.
  */
 export function asVersion(version: string, endpoint: Endpoint): Endpoint {
   const { method } = endpoint;
@@ -22,7 +22,7 @@ export function asVersion(version: string, endpoint: Endpoint): Endpoint {
   );
   const routed = { ...endpoint, method: { ...method, bindings } };
   const changes = behaviourChanges.filter(
-    (one) => one.method === method && isOlder(version, one.since),
+    (change) => change.method === method && isOlder(version, change.since),
   );
   if (version === "master" && !schema.differs(requestType) && !schema.differs(responseType))
     return routed;
@@ -42,7 +42,9 @@ interface OutgoingChannels {
   readonly outgoing_chan_ids?: readonly string[];
 }
 
-/** Moves the removed `outgoing_chan_id` into the list that replaced it, in requests that have both. */
+/**
+ * Moves the removed `outgoing_chan_id` into `outgoing_chan_ids`, for request types that have both.
+ */
 function withChannelList(request: OutgoingChannels): OutgoingChannels {
   const { outgoing_chan_id: single = "0", outgoing_chan_ids: list } = request;
   if (single === "0" || list === undefined) return request;

@@ -2,16 +2,19 @@ import { LndError } from "@leaderlab/lnd-node";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import { lightning, router } from "@leaderlab/proto/lnd";
 
-/** A request that lnd has answered differently since some version, although the .proto files do not show it. */
+/** A change in how lnd handles a request that the .proto files do not show. */
 export interface BehaviourChange<T extends MethodTypes = MethodTypes> {
   readonly method: MethodDefinition<T>;
-  /** Follows the method's name in a report. */
+  /** The condition, which follows the method's name in a report. */
   readonly when: string;
   readonly since: string;
-  /** What happens since then. */
+  /** Describes the new behaviour. */
   readonly note: string;
   applies(request: T["request"]): boolean;
-  /** The request for which today's handler does what older versions did. Throws their error. */
+  /**
+   * Rewrites a request so that the current handler behaves like older versions, or throws their
+   * error.
+   */
   asBefore(request: T["request"]): T["request"];
 }
 
@@ -25,7 +28,7 @@ export const behaviourChanges = [
     when: "without an option",
     since: "0.18",
     note: "fails instead of deleting everything; set all_payments",
-    applies: (one) => !one.all_payments && !one.failed_payments_only && !one.failed_htlcs_only,
+    applies: (item) => !item.all_payments && !item.failed_payments_only && !item.failed_htlcs_only,
     asBefore: (request) => ({ ...request, all_payments: true }),
   }),
   change({

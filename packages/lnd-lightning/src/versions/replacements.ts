@@ -3,7 +3,7 @@ import { chainKit, router } from "@leaderlab/proto/lnd";
 
 const { SendPaymentV2, SendToRouteV2, TrackPaymentV2 } = router.methods;
 
-/** What to call instead of each deprecated or removed method, by its name without the service. */
+/** The replacement for each deprecated or removed method, by method name. */
 export const methodReplacements: {
   readonly [name: string]: Pick<MethodDefinition, "path" | "bindings">;
 } = {
@@ -15,7 +15,7 @@ export const methodReplacements: {
   GetBlockHash: chainKit.methods.GetBlockHash,
 };
 
-/** What to set instead of each deprecated or removed request field, by its name without the message. */
+/** The replacement for each deprecated or removed request field, by field name. */
 export const fieldReplacements: { readonly [name: string]: string } = {
   amt_to_forward: "amt_to_forward_msat",
   dest_string: "dest",

@@ -22,19 +22,19 @@ export class VersionSchema implements Schema {
     );
   }
 
-  /** Shared by all nodes of a version. */
+  /** Returns the schema of a version. It is cached and shared by all nodes. */
   static of(version: string): VersionSchema {
     const found = VersionSchema.#byVersion.get(version) ?? new VersionSchema(version);
     VersionSchema.#byVersion.set(version, found);
     return found;
   }
 
-  /** Whether this version lacks a field of a message, at any depth. */
+  /** Returns whether this version lacks any field of a message, at any depth. */
   differs(type: string): boolean {
     return this.#differingFields(type).length > 0;
   }
 
-  /** A copy of a message without the fields that this version lacks. */
+  /** Returns a copy of a message without the fields that this version lacks. */
   restrict(type: string, message: unknown): unknown {
     if (message === undefined || message === null || !this.differs(type)) return message;
     const copy = { ...(message as Fields) };
@@ -48,7 +48,7 @@ export class VersionSchema implements Schema {
     return copy;
   }
 
-  /** None of lnd's messages contains itself. */
+  /** The recursion ends because none of lnd's messages contains itself. */
   #differingFields(type: string): readonly FieldSchema[] {
     const differs = (field: FieldSchema) =>
       !this.messages[type]?.includes(field) || this.differs(field.type);

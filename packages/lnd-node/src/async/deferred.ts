@@ -1,9 +1,10 @@
 /**
- * A promise that is settled from outside. An unhandled rejection is ignored, since the failure may no longer matter.
+ * A promise with its `resolve` and `reject` functions exposed. A rejection that nobody awaits is
+ * ignored, because the failure may no longer matter.
  */
 export class Deferred<T> {
   readonly promise: Promise<T>;
-  /** The first call settles the promise, later ones have no effect. */
+  /** Settles the promise. Only the first call to `resolve` or `reject` has an effect. */
   resolve: (value: T) => void = () => {};
   reject: (reason: Error) => void = () => {};
 

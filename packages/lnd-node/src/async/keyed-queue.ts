@@ -1,14 +1,17 @@
-/** Runs the changes of one record in order, so that the parts of a payment do not make each other's transactions retry. */
+/**
+ * Runs tasks with the same key one at a time. This keeps concurrent updates of one record, such as
+ * the shards of a payment, from causing transaction conflicts.
+ */
 export class KeyedQueue {
-  readonly #last = new Map<string, Promise<unknown>>();
+  readonly #tails = new Map<string, Promise<unknown>>();
 
   async run<T>(key: string, work: () => Promise<T>): Promise<T> {
-    const result = this.#last.get(key)?.then(work, work) ?? work();
-    this.#last.set(key, result);
+    const result = this.#tails.get(key)?.then(work, work) ?? work();
+    this.#tails.set(key, result);
     try {
       return await result;
     } finally {
-      if (this.#last.get(key) === result) this.#last.delete(key);
+      if (this.#tails.get(key) === result) this.#tails.delete(key);
     }
   }
 }

@@ -2,14 +2,17 @@ import { formatGoDuration, formatGoFloat } from "@leaderlab/golang";
 import { acceptedFlagTexts as texts } from "../errors/config-texts.ts";
 import type { FlagValues } from "./flag-values.ts";
 
-/** Returns lnd's error for a configuration, or undefined. */
+/** Returns lnd's error message for an invalid configuration, or undefined if it is valid. */
 export type ConfigCheck = (values: FlagValues) => string | undefined;
 
 const minutes = (count: bigint) => count * 60_000_000_000n;
 const largestChannel = 16_777_215;
 const largestWumboChannel = 1_000_000_000;
 
-/** lnd's checks before it requires a network, of settings that have no effect here, in its order. */
+/**
+ * Checks that lnd runs before it requires a network, in lnd's order. These settings have no effect
+ * here, but an invalid value must still be rejected.
+ */
 export const checksBeforeNetwork: readonly ConfigCheck[] = [
   (values) => notNegative(values, "autopilot.maxchannels"),
   (values) => notNegative(values, "autopilot.allocation"),
@@ -41,19 +44,19 @@ export const checksBeforeNetwork: readonly ConfigCheck[] = [
     values.get("nat") && values.get("externalhosts").length > 0 ? texts.natHosts : undefined,
 ];
 
-/** lnd's checks of such settings between its listeners and its database, in its order. */
+/** Checks that lnd runs after validating its listeners and before its database, in lnd's order. */
 export const checksBeforeDatabase: readonly ConfigCheck[] = [
   (values) => (values.get("minbackoff") > values.get("maxbackoff") ? texts.backoffs : undefined),
   (values) => {
-    const most = values.get("default-remote-max-htlcs");
-    return most > 483 ? texts.remoteHtlcs(most) : undefined;
+    const max = values.get("default-remote-max-htlcs");
+    return max > 483 ? texts.remoteHtlcs(max) : undefined;
   },
   (values) => commitInterval(values, "channel-commit-interval", minutes(60n)),
   (values) => commitInterval(values, "pending-commit-interval", minutes(5n)),
-  (values) => oldAndNew(values, "cpuprofile", "pprof.cpuprofile"),
-  (values) => oldAndNew(values, "profile", "pprof.profile"),
-  (values) => oldAndNew(values, "blockingprofile", "pprof.blockingprofile"),
-  (values) => oldAndNew(values, "mutexprofile", "pprof.mutexprofile"),
+  (values) => checkDeprecatedPair(values, "cpuprofile", "pprof.cpuprofile"),
+  (values) => checkDeprecatedPair(values, "profile", "pprof.profile"),
+  (values) => checkDeprecatedPair(values, "blockingprofile", "pprof.blockingprofile"),
+  (values) => checkDeprecatedPair(values, "mutexprofile", "pprof.mutexprofile"),
   (values) =>
     values.get("dust-threshold") !== 0 && values.get("channel-max-fee-exposure") !== 0
       ? texts.feeExposure
@@ -69,7 +72,7 @@ export const checksBeforeDatabase: readonly ConfigCheck[] = [
   (values) => towerSetting(values, "session-close-range"),
 ];
 
-/** lnd's checks of such settings after its health checks, in its order. */
+/** Checks that lnd runs after validating its health checks, in lnd's order. */
 export const checksAfterHealth: readonly ConfigCheck[] = [
   (values) =>
     values.get("rpcmiddleware.intercepttimeout") < 0n ? texts.interceptTimeout : undefined,
@@ -124,17 +127,23 @@ function checkChannelSizes(values: FlagValues): string | undefined {
 function commitInterval(
   values: FlagValues,
   name: "channel-commit-interval" | "pending-commit-interval",
-  most: bigint,
+  max: bigint,
 ) {
   const interval = values.get(name);
-  if (interval <= most) return undefined;
-  return texts.commitInterval(name, formatGoDuration(interval), formatGoDuration(most));
+  if (interval <= max) return undefined;
+  return texts.commitInterval(name, formatGoDuration(interval), formatGoDuration(max));
 }
 
 type ProfileFlag = "cpuprofile" | "profile" | "blockingprofile" | "mutexprofile";
 
-/** A text or number counts as set if it is not the zero value. */
-function oldAndNew(values: FlagValues, old: ProfileFlag, current: `pprof.${ProfileFlag}`) {
+/**
+ * Rejects a deprecated flag that is set together with its replacement. Zero values count as unset.
+ */
+function checkDeprecatedPair(
+  values: FlagValues,
+  old: ProfileFlag,
+  current: `pprof.${ProfileFlag}`,
+) {
   const isSet = (value: string | number) => value !== "" && value !== 0;
   return isSet(values.get(old)) && isSet(values.get(current))
     ? texts.oldAndNew(old, current)
@@ -146,8 +155,8 @@ function worker(values: FlagValues, kind: "read" | "write" | "sig") {
   return count <= 0 ? texts.workers(kind, count) : undefined;
 }
 
-function cacheSize(kind: string, size: number, least: number) {
-  return size < least ? texts.cacheSize(kind, size, least) : undefined;
+function cacheSize(kind: string, size: number, min: number) {
+  return size < min ? texts.cacheSize(kind, size, min) : undefined;
 }
 
 type TowerNumber =

@@ -1,9 +1,12 @@
 import type { FlagValues } from "./flag-values.ts";
 
-/** The feature bits that no flag removes. */
-const always = [0, 5, 7, 8, 12, 14, 17, 31, 44];
+/** Feature bits that no flag can turn off. */
+const requiredBits = [0, 5, 7, 8, 12, 14, 17, 31, 44];
 
-/** The feature bits of a node's announcement, ascending. Mirrors: lnd feature.NewManager, in a release build. */
+/**
+ * Returns the feature bits that the node announces, in ascending order. Mirrors: lnd
+ * feature.NewManager in a release build.
+ */
 export function announcedFeatures(values: FlagValues): readonly number[] {
   const hasAnchors = !values.get("protocol.no-anchors");
   const optional: readonly (readonly [isOn: boolean, ...bits: number[]])[] = [
@@ -21,5 +24,5 @@ export function announcedFeatures(values: FlagValues): readonly number[] {
     [hasAnchors && !values.get("protocol.no-script-enforced-lease"), 2023],
   ];
   const chosen = optional.flatMap(([isOn, ...bits]) => (isOn ? bits : []));
-  return [...always, ...chosen].sort((one, other) => one - other);
+  return [...requiredBits, ...chosen].sort((a, b) => a - b);
 }

@@ -5,18 +5,18 @@ import { ConfigError } from "./config-error.ts";
 import type { FlagValues } from "./flag-values.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
 
-/** The chain backend of a real lnd, or none. */
+/** The values of `--bitcoin.node`. */
 export type ChainBackend = "btcd" | "bitcoind" | "neutrino" | "nochainbackend";
 
-/** A backend's own configuration file, and the name of the password in it. */
+/** Each backend's config file, and the name of the password setting in it. */
 const sources = {
   btcd: { file: "btcd.conf", pass: "rpcpass" },
   bitcoind: { file: "bitcoin.conf", pass: "rpcpassword" },
 } as const;
 
 /**
- * Checks whether a real lnd would find its chain backend's credentials; `print` receives the lines that it prints to
- * stdout meanwhile. Throws ConfigError. Mirrors: lnd parseRPCParams.
+ * Checks that a real lnd would find its chain backend's credentials, and throws a `ConfigError` if
+ * not. `print` receives the lines that lnd writes to stdout meanwhile. Mirrors: lnd parseRPCParams.
  */
 export function checkChainBackend(
   values: FlagValues,
@@ -29,32 +29,36 @@ export function checkChainBackend(
     throw new ConfigError(configTexts.bitcoindSimnet);
   }
   const fail = (reason: string) => new ConfigError(configTexts.credentials(backend, reason));
-  const isGiven = backend === "btcd" ? btcdIsGiven : bitcoindIsGiven;
-  if (isGiven(values, environment, fail)) return;
+  const hasFlagCredentials = backend === "btcd" ? hasBtcdCredentials : hasBitcoindCredentials;
+  if (hasFlagCredentials(values, environment, fail)) return;
   if (values.get("bitcoin.simnet")) throw fail(configTexts.simnetCredentials);
   print(`Attempting automatic RPC configuration to ${backend}`);
-  const missing = searchFile(backend, values, environment);
+  const missing = checkBackendConfigFile(backend, values, environment);
   if (missing !== undefined) throw fail(missing);
   print(`Automatically obtained ${backend}'s RPC credentials`);
 }
 
 type Fail = (reason: string) => ConfigError;
 
-function btcdIsGiven(values: FlagValues, environment: LndEnvironment, fail: Fail): boolean {
-  const user = fillIn(values.get("btcd.rpcuser"), environment);
-  const pass = fillIn(values.get("btcd.rpcpass"), environment);
+function hasBtcdCredentials(values: FlagValues, environment: LndEnvironment, fail: Fail): boolean {
+  const user = expandEnvValue(values.get("btcd.rpcuser"), environment);
+  const pass = expandEnvValue(values.get("btcd.rpcpass"), environment);
   if ((user === "") !== (pass === "")) throw fail(configTexts.bothCredentials("btcd"));
   return user !== "";
 }
 
-function bitcoindIsGiven(values: FlagValues, environment: LndEnvironment, fail: Fail): boolean {
+function hasBitcoindCredentials(
+  values: FlagValues,
+  environment: LndEnvironment,
+  fail: Fail,
+): boolean {
   const [block, tx] = [values.get("bitcoind.zmqpubrawblock"), values.get("bitcoind.zmqpubrawtx")];
   if (block !== "" && block === tx) throw fail(configTexts.sameZmqAddress);
   if (!["", "ECONOMICAL", "CONSERVATIVE"].includes(values.get("bitcoind.estimatemode"))) {
     throw fail(configTexts.estimateMode);
   }
-  const user = fillIn(values.get("bitcoind.rpcuser"), environment);
-  const pass = fillIn(values.get("bitcoind.rpcpass"), environment);
+  const user = expandEnvValue(values.get("bitcoind.rpcuser"), environment);
+  const pass = expandEnvValue(values.get("bitcoind.rpcpass"), environment);
   const cookie = values.get("bitcoind.rpccookie");
   if (cookie !== "" && (user !== "" || pass !== "")) {
     throw fail(configTexts.cookieOrCredentials("bitcoind"));
@@ -69,8 +73,8 @@ function bitcoindIsGiven(values: FlagValues, environment: LndEnvironment, fail: 
   return false;
 }
 
-/** What is missing in the backend's own configuration file, or undefined when it contains credentials. */
-function searchFile(
+/** Returns an error message if the backend's own config file has no credentials. */
+function checkBackendConfigFile(
   backend: keyof typeof sources,
   values: FlagValues,
   environment: LndEnvironment,
@@ -88,8 +92,8 @@ function searchFile(
     return configTexts.credentialsNotFound(goReadError(path, error));
   }
   const zmq = backend === "bitcoind" ? ["zmqpubrawblock", "zmqpubrawtx"] : [];
-  const name = [...zmq, "rpcuser", source.pass].find((one) => !hasSetting(text, one));
-  // lnd's text for btcd's password names the user.
+  const name = [...zmq, "rpcuser", source.pass].find((item) => !hasSetting(text, item));
+  // When btcd's password is missing, lnd's message names `rpcuser`.
   const named = backend === "btcd" && name === source.pass ? "rpcuser" : name;
   return named && configTexts.credentialsNotFound(configTexts.notInConfig(named));
 }
@@ -98,8 +102,11 @@ function hasSetting(text: string, name: string): boolean {
   return new RegExp(`^\\s*${name}\\s*=\\s*\\S+`, "m").test(text);
 }
 
-/** Replaces `$NAME`, `${NAME}` or `${NAME:-default}` if it is the whole value. Mirrors: lnd supplyEnvValue. */
-function fillIn(text: string, environment: LndEnvironment): string {
+/**
+ * Expands a value that consists of `$NAME`, `${NAME}` or `${NAME:-default}`. Mirrors: lnd
+ * supplyEnvValue.
+ */
+function expandEnvValue(text: string, environment: LndEnvironment): string {
   const pattern = /^\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?::-(\S+))?\})$/;
   const match = pattern.exec(text);
   if (match === null) return text;

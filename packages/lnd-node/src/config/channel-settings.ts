@@ -8,28 +8,36 @@ import {
   normalizeAddresses,
 } from "./listen-address.ts";
 
-/** In satoshis. Mirrors: lnd funding.MinChanFundingSize, MaxBtcFundingAmount, MaxBtcFundingAmountWumbo. */
+/**
+ * Channel size limits in satoshis. Mirrors: lnd funding.MinChanFundingSize, MaxBtcFundingAmount,
+ * MaxBtcFundingAmountWumbo.
+ */
 export const channelSizes = {
-  least: 20_000n,
-  most: 16_777_215n,
-  mostWumbo: 1_000_000_000n,
+  min: 20_000n,
+  max: 16_777_215n,
+  maxWumbo: 1_000_000_000n,
 } as const;
 
-/** What a node's flags say about channels and coins. Like the whole configuration, it can be written as JSON. */
+/**
+ * The flags that affect channels and coin selection. JSON-serializable, like the rest of the
+ * config.
+ */
 export interface ChannelSettings {
   readonly allowsWumbo: boolean;
-  /** The sizes of channels that it accepts, in satoshis. */
+  /** The smallest channel that the node accepts, in satoshis. */
   readonly minSize: number;
   readonly maxSize: number;
-  /** For each peer. Deviates: there is no limit without the flag. */
+  /**
+   * The maximum number of pending channels per peer. Deviates: unlimited unless the flag is set.
+   */
   readonly maxPending: number;
   readonly rejectsPush: boolean;
-  /** 0: by the channel's size. */
+  /** Required confirmations. 0 scales them with the channel's size. */
   readonly confirmations: number;
   readonly acceptorTimeoutMs: number;
-  /** What it demands of its peers; 0: by the channel's size. */
+  /** Constraints that the node imposes on its peers. 0 scales a value with the channel's size. */
   readonly demands: Readonly<Record<"delay" | "minHtlcMsat" | "maxHtlcs", number>>;
-  /** The longest delay that it accepts for its own coins. */
+  /** The longest CSV delay, in blocks, that the node accepts on its own funds. */
   readonly maxDelay: number;
   readonly policy: Readonly<
     Record<"baseFeeMsat" | "feeRate" | "timeLockDelta" | "minHtlcMsat", number>
@@ -39,14 +47,14 @@ export interface ChannelSettings {
   readonly picksRandomCoins: boolean;
 }
 
-/** Reads the flags about channels and coins. */
+/** Reads the channel and coin selection flags. */
 export function readChannelSettings(values: FlagValues): ChannelSettings {
   const allowsWumbo = values.get("protocol.wumbo-channels");
   return {
     allowsWumbo,
     minSize: values.get("minchansize"),
     maxSize:
-      values.get("maxchansize") || Number(allowsWumbo ? channelSizes.mostWumbo : channelSizes.most),
+      values.get("maxchansize") || Number(allowsWumbo ? channelSizes.maxWumbo : channelSizes.max),
     maxPending: values.isSet("maxpendingchannels")
       ? values.get("maxpendingchannels")
       : Number.MAX_SAFE_INTEGER,
@@ -71,7 +79,10 @@ export function readChannelSettings(values: FlagValues): ChannelSettings {
   };
 }
 
-/** The addresses that a node announces. Throws ConfigError. Deviates: host names are not resolved. */
+/**
+ * Returns the addresses that the node announces. Throws a `ConfigError` for an invalid one.
+ * Deviates: host names are not resolved.
+ */
 export function readExternalAddresses(values: FlagValues): readonly string[] {
   if (values.get("nolisten")) return [];
   const texts = [...values.get("externalip"), ...values.get("externalhosts")];
@@ -84,13 +95,13 @@ export function readExternalAddresses(values: FlagValues): readonly string[] {
   }
 }
 
-/** What a node demands of its peers, in the ledger's types. */
-export function demandsOf({ demands }: ChannelSettings): Partial<ChannelLimits> {
+/** Converts the constraints that the node imposes on its peers to the ledger's types. */
+export function toChannelLimits({ demands }: ChannelSettings): Partial<ChannelLimits> {
   return { ...demands, minHtlcMsat: BigInt(demands.minHtlcMsat) };
 }
 
-/** The policy of a node's new channels, in the ledger's types. */
-export function policyOf({ policy }: ChannelSettings): Partial<ChannelPolicy> {
+/** Converts the routing policy of new channels to the ledger's types. */
+export function toChannelPolicy({ policy }: ChannelSettings): Partial<ChannelPolicy> {
   const { baseFeeMsat, feeRate, minHtlcMsat } = policy;
   return {
     ...policy,

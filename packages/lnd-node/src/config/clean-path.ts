@@ -2,10 +2,10 @@ import { goCleanPath } from "@leaderlab/golang";
 import type { LndEnvironment } from "./lnd-environment.ts";
 
 /**
- * Expands a leading `~` and environment variables, and removes `.`, `..` and double slashes; an empty path stays empty.
- * Mirrors: lnd CleanAndExpandPath.
+ * Expands a leading `~` and environment variables, and removes `.`, `..` and double slashes. An
+ * empty path stays empty. Mirrors: lnd CleanAndExpandPath.
  *
- * Deviates: paths are POSIX paths on every system, as on those where lnd was observed.
+ * Deviates: paths are treated as POSIX paths on every platform.
  */
 export function cleanAndExpandPath(
   path: string,
@@ -16,7 +16,7 @@ export function cleanAndExpandPath(
   return goCleanPath(expandVariables(home, environment.variables));
 }
 
-/** `${NAME}`, an unclosed brace, the shell's one-character variables, and `$NAME`. */
+/** Matches `${NAME}`, an unclosed brace, the shell's one-character variables, and `$NAME`. */
 const variable = /\$(?:\{([^}]*)\}|\{|([*#$@!?\-0-9])|([A-Za-z_][A-Za-z0-9_]*))/g;
 
 /** Expands `$NAME` and `${NAME}`; unset variables become empty. Mirrors: Go os.ExpandEnv. */

@@ -3,12 +3,12 @@ interface ConfigErrorOptions {
   readonly isUsage?: boolean;
 }
 
-/** A configuration that lnd refuses; the message is lnd's. */
+/** An invalid configuration. The message is the one that lnd prints. */
 export class ConfigError extends Error {
   override readonly name = "ConfigError";
-  /** Whether lnd's log is open by then, so that it contains the error too. */
+  /** Whether lnd has opened its log by this point, and so logs the error too. */
   readonly isLogged: boolean;
-  /** Whether lnd also points to its help. */
+  /** Whether lnd also prints its usage hint. */
   readonly isUsage: boolean;
 
   constructor(message: string, options: ConfigErrorOptions = {}) {

@@ -4,7 +4,14 @@ import { type LndConfigOutcome, loadLndConfig } from "./load-lnd-config.ts";
 
 export type { AcceptedConfig, ConfigExit, LndConfigOutcome } from "./load-lnd-config.ts";
 
-/** Like `loadLndConfig`, by default in the environment of this process. */
+/**
+ * Parses lnd's command line (without the program name) and the lnd.conf that it refers to. Like
+ * `loadLndConfig`, but `environment` defaults to the current process.
+ *
+ * @example
+ * const parsed = parseLndConfig(["--bitcoin.regtest", "--noseedbackup"]);
+ * if (parsed.outcome === "exit") console.error(parsed.stderr);
+ */
 export function parseLndConfig(
   argv: readonly string[],
   environment: LndEnvironment = systemEnvironment(),

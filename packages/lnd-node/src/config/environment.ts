@@ -7,7 +7,7 @@ import { appDir, type LndEnvironment } from "./lnd-environment.ts";
 
 export { appDir, type LndEnvironment } from "./lnd-environment.ts";
 
-/** The environment of this process, optionally with other variables. */
+/** Returns the environment of the current process. `variables` defaults to `process.env`. */
 export function systemEnvironment(
   programName = "lnd",
   variables: LndEnvironment["variables"] = process.env,

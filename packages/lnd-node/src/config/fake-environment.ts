@@ -1,23 +1,23 @@
 import { appDir, type LndEnvironment } from "./lnd-environment.ts";
 
-/** The parts of an environment that is not this process's. */
+/** Options of `createFakeEnvironment`. */
 export interface FakeEnvironment {
   readonly programName?: string;
   readonly variables?: LndEnvironment["variables"];
   readonly homeDir?: string;
   readonly hostName?: string;
-  /** The content of existing files, by path. */
+  /** File contents by path. Default: no files. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** An environment without a disk, on Linux: for tests, and for nodes that share one process. */
-export function createFakeEnvironment(parts: FakeEnvironment = {}): LndEnvironment {
-  const { homeDir = "/home/ann", variables = {}, files = {} } = parts;
+/** Creates an in-memory Linux environment, for tests and for nodes that share a process. */
+export function createFakeEnvironment(options: FakeEnvironment = {}): LndEnvironment {
+  const { homeDir = "/home/ann", variables = {}, files = {} } = options;
   return {
-    programName: parts.programName ?? "lnd",
+    programName: options.programName ?? "lnd",
     variables,
     homeDir,
-    hostName: parts.hostName ?? "host-1",
+    hostName: options.hostName ?? "host-1",
     appDir: (name) => appDir(name, "linux", { homeDir, variables }),
     fileExists: (path) => Object.hasOwn(files, path),
     readTextFile(path) {

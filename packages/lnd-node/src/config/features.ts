@@ -1,11 +1,11 @@
-/** lnd's name of a feature. */
+/** A feature as lnd describes it in responses. */
 interface FeatureName {
   readonly name: string;
   readonly is_required: boolean;
   readonly is_known: boolean;
 }
 
-/** Names by the even one of a feature's two bits. Mirrors: lnd lnwire.Features. */
+/** Feature names, keyed by the even (required) bit of each pair. Mirrors: lnd lnwire.Features. */
 const names: { readonly [evenBit: number]: string } = {
   0: "data-loss-protect",
   4: "upfront-shutdown-script",
@@ -38,7 +38,7 @@ const names: { readonly [evenBit: number]: string } = {
   2026: "taproot-overlay-chans",
 };
 
-/** Feature bits in the form of lnd's responses. */
+/** Converts feature bits to the map in lnd's responses. */
 export function describeFeatures(bits: readonly number[]): { readonly [bit: string]: FeatureName } {
   return Object.fromEntries(
     bits.map((bit) => {
@@ -51,14 +51,16 @@ export function describeFeatures(bits: readonly number[]): { readonly [bit: stri
   );
 }
 
-/** The features that a node sends to its peers: keysend and accountability are only announced in the graph. */
+/**
+ * Returns the features in the init message. Keysend and accountability appear only in the graph.
+ */
 export function peerFeatures(announced: readonly number[]): readonly number[] {
   return announced.filter((bit) => bit !== 55 && bit !== 261);
 }
 
-/** The features in an invoice. */
+/** The feature bits of a regular invoice. */
 export const invoiceFeatures = [8, 14, 17, 25] as const;
-/** The features in an AMP invoice, which can be paid several times. */
+/** The feature bits of an AMP invoice, which can be paid several times. */
 export const ampInvoiceFeatures = [8, 14, 30] as const;
-/** The features in an invoice with blinded paths, which has no payment address. */
+/** The feature bits of an invoice with blinded paths, which has no payment address. */
 export const blindedInvoiceFeatures = [8, 15, 17, 25, 262] as const;

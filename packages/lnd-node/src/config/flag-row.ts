@@ -1,8 +1,8 @@
 /**
- * The parsed type of a flag's value, by its Go type in lnd. Integers above 53 bits would lose digits; no flag that is
- * used here needs them. A duration is in nanoseconds, as in Go.
+ * Maps a flag's Go type to the type of its parsed value. Integers above 53 bits lose precision,
+ * which no supported flag needs. Durations are in nanoseconds, as in Go.
  */
-export interface FlagValueOf {
+export interface FlagValueByType {
   readonly bool: boolean;
   readonly string: string;
   readonly "[]string": readonly string[];
@@ -20,28 +20,31 @@ export interface FlagValueOf {
   readonly "lnwire.MilliSatoshi": number;
   readonly "btcutil.Amount": number;
   readonly "chainfee.SatPerVByte": number;
-  /** go-flags accepts any text for this one and lnd ignores it. */
+  /** go-flags accepts any value for this type, and lnd ignores it. */
   readonly "*contractcourt.BudgetConfig": undefined;
 }
 
-/** The Go type of a flag, as in lnd's error for an invalid value. */
-export type FlagType = keyof FlagValueOf;
+/** A flag's Go type, as lnd prints it in the error for an invalid value. */
+export type FlagType = keyof FlagValueByType;
 
-/** One flag. */
+/** The definition of a flag. */
 export interface FlagRow<N extends string = string, T extends FlagType = FlagType> {
   readonly name: N;
   readonly type: T;
   /**
-   * `used`: works as in lnd. `accepted`: exists in lnd and has no effect here; setting it gives a notice. `hidden`:
-   * accepted, and missing in lnd's help because it is deprecated. `testBuild`: not in lnd's releases.
+   * How the simulation treats the flag:
+   * - `used`: works as in lnd.
+   * - `accepted`: has no effect here, and setting it prints a notice.
+   * - `hidden`: accepted, but deprecated and so left out of the help.
+   * - `testBuild`: exists only in lnd's integration test builds.
    */
   readonly effect: "used" | "accepted" | "hidden" | "testBuild";
   readonly short: string | undefined;
-  /** As written on the command line; `$LNDDIR` and the like are expanded. */
+  /** The default, written as on the command line. Variables such as `$LNDDIR` are expanded. */
   readonly default: string;
-  /** The only allowed values; empty if there is no restriction. */
+  /** The allowed values, or an empty list if any value is allowed. */
   readonly choices: readonly string[];
-  /** One line for the help. */
+  /** The line in the help text. */
   readonly description: string;
 }
 
@@ -51,7 +54,7 @@ interface RowOptions {
   readonly choices?: readonly string[];
 }
 
-/** A flag that works here. */
+/** Defines a flag that works as in lnd. */
 export function used<const N extends string, const T extends FlagType>(
   name: N,
   type: T,
@@ -61,7 +64,7 @@ export function used<const N extends string, const T extends FlagType>(
   return row("used", name, type, { ...options, description });
 }
 
-/** A flag of lnd that has no effect here. */
+/** Defines a flag that is accepted but has no effect. */
 export function accepted<const N extends string, const T extends FlagType>(
   name: N,
   type: T,
@@ -71,7 +74,7 @@ export function accepted<const N extends string, const T extends FlagType>(
   return row("accepted", name, type, { ...options, default: defaultText });
 }
 
-/** A flag of lnd that has no effect here and is missing in its help. */
+/** Defines a deprecated flag that has no effect and is left out of the help. */
 export function hidden<const N extends string, const T extends FlagType>(
   name: N,
   type: T,
@@ -79,7 +82,7 @@ export function hidden<const N extends string, const T extends FlagType>(
   return row("hidden", name, type, {});
 }
 
-/** A flag that only lnd's builds for integration tests have: accepted with a warning, refused by `--sim.strict`. */
+/** Defines a flag of lnd's test builds. It causes a warning, or an error with `--sim.strict`. */
 export function testBuild<const N extends string, const T extends FlagType>(
   name: N,
   type: T,
@@ -104,15 +107,15 @@ function row<N extends string, T extends FlagType>(
   };
 }
 
-/** Flags with a common heading in the help, which is also a section of lnd.conf. */
+/** Flags that share a heading in the help and a section in lnd.conf. */
 export interface FlagGroup {
   readonly title: string;
   readonly rows: readonly FlagRow[];
-  /** Nested groups: a section of lnd.conf accepts their flags too. */
+  /** Nested groups, whose flags are also allowed in this group's section of lnd.conf. */
   readonly groups: readonly FlagGroup[];
 }
 
-/** A group of flags, with nested groups. */
+/** Defines a group of flags. */
 export function group(
   title: string,
   rows: readonly FlagRow[],
@@ -121,12 +124,12 @@ export function group(
   return { title, rows, groups };
 }
 
-/** A group and all nested groups, in lnd's order. */
+/** Returns a group and all of its nested groups, in lnd's order. */
 export function flatten(root: FlagGroup): readonly FlagGroup[] {
   return [root, ...root.groups.flatMap(flatten)];
 }
 
-/** The name of a flag in lnd's texts: `-C, --configfile`. */
+/** Formats a flag's name as in lnd's messages, such as `-C, --configfile`. */
 export function flagLabel(row: FlagRow): string {
   return row.short === undefined ? `--${row.name}` : `-${row.short}, --${row.name}`;
 }

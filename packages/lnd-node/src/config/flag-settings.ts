@@ -7,12 +7,12 @@ import {
   parseGoInteger,
 } from "@leaderlab/golang";
 import { flagTexts } from "../errors/flag-texts.ts";
-import { type FlagRow, type FlagType, type FlagValueOf, flagLabel } from "./flag-row.ts";
+import { type FlagRow, type FlagType, type FlagValueByType, flagLabel } from "./flag-row.ts";
 
 /** The value of a flag of any type. */
-export type FlagValue = FlagValueOf[FlagType];
+export type FlagValue = FlagValueByType[FlagType];
 
-/** A value that is not one of a flag's choices; the message is go-flags'. */
+/** A value that is not among a flag's choices. The message is the one that go-flags prints. */
 export class ChoiceError extends Error {
   override readonly name = "ChoiceError";
 }
@@ -22,8 +22,8 @@ const integers = (isSigned: boolean) => (bits: GoIntegerKind["bits"]) => (text: 
   Number(parseGoInteger(text, { bits, isSigned, anyBase: false }));
 const [signed, unsigned] = [integers(true), integers(false)];
 
-/** Parsers for the values of each type. A repeatable type gives a list with one value. */
-const readers: { readonly [T in FlagType]: (text: string) => FlagValueOf[T] } = {
+/** The parser for each type. A repeatable type yields a list of one value. */
+const readers: { readonly [T in FlagType]: (text: string) => FlagValueByType[T] } = {
   bool: (text) => (text === "" ? true : parseGoBool(text)),
   string: (text) => text,
   "[]string": (text) => [text],
@@ -50,7 +50,7 @@ function readPair(text: string): ReadonlyMap<string, number> {
   return new Map([[key, parseGoFloat(colon < 0 ? "" : text.slice(colon + 1))]]);
 }
 
-/** Types whose value may begin with a minus that does not start another flag. */
+/** Types whose value may start with a minus sign without being taken for another flag. */
 const signedTypes: readonly FlagType[] = [
   "int",
   "int32",
@@ -61,17 +61,17 @@ const signedTypes: readonly FlagType[] = [
   "chainfee.SatPerVByte",
 ];
 
-/** Whether a flag's value may be a negative number. Mirrors: go-flags isSignedNumber. */
+/** Returns whether a flag's value may be a negative number. Mirrors: go-flags isSignedNumber. */
 export function isSignedNumber(row: FlagRow): boolean {
   return signedTypes.includes(row.type);
 }
 
-/** The given flags with their values. */
+/** The flags that were set, with their values. */
 export type FlagSettings = Map<string, FlagValue>;
 
 /**
- * Adds a value to a flag: a repeatable flag collects them, any other keeps the last. Throws ChoiceError and
- * GoValueError. Mirrors: go-flags Option.set.
+ * Records a value for a flag. A repeatable flag collects all values; any other keeps the last.
+ * Throws a `ChoiceError` or `GoValueError`. Mirrors: go-flags Option.set.
  */
 export function setFlag(settings: FlagSettings, row: FlagRow, text: string): void {
   if (row.choices.length > 0 && !row.choices.includes(text)) {
@@ -79,20 +79,20 @@ export function setFlag(settings: FlagSettings, row: FlagRow, text: string): voi
   }
   const value = readers[row.type](text);
   const earlier = settings.get(row.name);
-  // Added in place: a copy for each of many values would take quadratic time.
+  // Append in place, because copying for each value would take quadratic time.
   if (Array.isArray(earlier) && Array.isArray(value)) earlier.push(...value);
   else if (earlier instanceof Map && value instanceof Map) {
     for (const [key, number] of value) earlier.set(key, number);
   } else settings.set(row.name, value);
 }
 
-/** The value of a flag that is not given: its default, or the zero value of its Go type. */
+/** Returns the value of an unset flag: its default, or the zero value of its Go type. */
 export function defaultValue(row: FlagRow, defaultText: string): FlagValue {
   if (defaultText !== "") return readers[row.type](defaultText);
   return zeroValues[row.type];
 }
 
-const zeroValues: { readonly [T in FlagType]: FlagValueOf[T] } = {
+const zeroValues: { readonly [T in FlagType]: FlagValueByType[T] } = {
   bool: false,
   string: "",
   "[]string": [],
@@ -113,7 +113,7 @@ const zeroValues: { readonly [T in FlagType]: FlagValueOf[T] } = {
   "*contractcourt.BudgetConfig": undefined,
 };
 
-/** Whether an error is about the value, and not a bug. */
+/** Returns whether an error was caused by an invalid value rather than by a bug. */
 export function isValueError(error: unknown): error is GoValueError | ChoiceError {
   return error instanceof GoValueError || error instanceof ChoiceError;
 }

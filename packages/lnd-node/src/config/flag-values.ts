@@ -1,32 +1,32 @@
-import type { FlagRow, FlagValueOf } from "./flag-row.ts";
+import type { FlagRow, FlagValueByType } from "./flag-row.ts";
 import { defaultValue, type FlagSettings, type FlagValue } from "./flag-settings.ts";
 import { type FlagName, lndFlagRow, type TypeOfFlag } from "./lnd-flags.ts";
 
-/** The values of all flags: from the command line, else the file, else the default. */
+/** The effective flag values: the command line overrides lnd.conf, which overrides the defaults. */
 export class FlagValues {
   private readonly layers: readonly FlagSettings[];
   private readonly resolveDefault: (row: FlagRow) => string;
 
-  /** Layers in order of precedence; `resolveDefault` expands variables in defaults. */
+  /** `layers` are in order of precedence. `resolveDefault` expands variables in a default. */
   constructor(layers: readonly FlagSettings[], resolveDefault: (row: FlagRow) => string) {
     this.layers = layers;
     this.resolveDefault = resolveDefault;
   }
 
-  /** The value of a flag. */
-  get<N extends FlagName>(name: N): FlagValueOf[TypeOfFlag<N>] {
+  /** Returns the value of a flag. */
+  get<N extends FlagName>(name: N): FlagValueByType[TypeOfFlag<N>] {
     const layer = this.layers.find((settings) => settings.has(name));
     const row = lndFlagRow(name);
     const value: FlagValue = layer?.get(name) ?? defaultValue(row, this.resolveDefault(row));
-    return value as FlagValueOf[TypeOfFlag<N>];
+    return value as FlagValueByType[TypeOfFlag<N>];
   }
 
-  /** Whether a flag was given, even with its default. */
+  /** Returns whether a flag was set explicitly, even if to its default. */
   isSet(name: FlagName): boolean {
     return this.layers.some((settings) => settings.has(name));
   }
 
-  /** The names of all given flags. */
+  /** Returns the names of all flags that were set explicitly. */
   namesSet(): ReadonlySet<string> {
     return new Set(this.layers.flatMap((settings) => [...settings.keys()]));
   }

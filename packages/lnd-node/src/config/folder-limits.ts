@@ -1,8 +1,11 @@
-/** Enough of a public key to distinguish the nodes of a lab, and short: a socket's path is limited. */
-export const nameDigits = 20;
-/** The smallest limit of any system for a socket's path, in bytes. */
+/**
+ * How many hex digits of a node's public key name its socket. Short, because socket paths are
+ * limited.
+ */
+export const socketNameDigits = 20;
+/** The longest unix socket path that every platform accepts, in bytes. */
 const maxPathBytes = 103;
-const suffixBytes = "/".length + nameDigits + ".new-12345678".length;
+const suffixBytes = "/".length + socketNameDigits + ".new-12345678".length;
 
-/** The longest folder path, in bytes, that leaves room for the names of sockets. */
+/** The longest folder path, in bytes, that leaves room for the socket names. */
 export const maxFolderBytes = maxPathBytes - suffixBytes;

@@ -9,12 +9,12 @@ import {
   setFlag,
 } from "./flag-settings.ts";
 
-/** A command line that cannot be read; the message is go-flags'. */
+/** An invalid command line. The message is the one that go-flags prints. */
 export class FlagError extends Error {
   override readonly name = "FlagError";
 }
 
-/** The only flag that every command line has; it is not allowed in lnd.conf. */
+/** The `--help` flag, which is allowed on the command line but not in lnd.conf. */
 export const helpRow = used("help", "bool", "Show this help message", { short: "h" });
 
 /** Finds flags by name. */
@@ -26,14 +26,14 @@ export interface FlagLookup {
 /** A parsed command line. */
 export interface ParsedFlags {
   readonly settings: FlagSettings;
-  /** Whether there was `-h` or `--help`; nothing after it is read. */
+  /** Whether `-h` or `--help` was given. Parsing stops there. */
   readonly wantsHelp: boolean;
-  /** Arguments that are neither flags nor their values, in order. lnd ignores them. */
+  /** Positional arguments, in order. lnd ignores them. */
   readonly rest: readonly string[];
 }
 
 /**
- * Parses a command line. Throws FlagError at the first error, as go-flags does. Flags before an error have no effect.
+ * Parses a command line. Throws a `FlagError` at the first error, as go-flags does.
  *
  * Mirrors: jessevdk/go-flags 1.4 with lnd's options (help, double dash), on POSIX.
  */
@@ -77,7 +77,7 @@ class FlagReader implements ParsedFlags {
     this.readValue(row, equals < 0 ? undefined : text.slice(equals + 1), true);
   }
 
-  /** `-C file`, `-C=file`, `-Cfile`, and combined switches: `-VC file`. */
+  /** Parses `-C file`, `-C=file`, `-Cfile`, and combined switches such as `-VC file`. */
   private readShort(text: string): void {
     let letters = Array.from(text);
     let argument: string | undefined;
@@ -131,7 +131,7 @@ class FlagReader implements ParsedFlags {
   }
 }
 
-/** Whether an argument is a flag: `-x…` or `--x…`, but not `-`, `--` or `---x`. */
+/** Returns whether an argument is a flag: `-x…` or `--x…`, but not `-`, `--` or `---x`. */
 function isOption(argument: string): boolean {
   return /^(-[^-]|--[^-])/s.test(argument);
 }

@@ -3,7 +3,7 @@ export type IpAddress = bigint;
 
 const mapped = 0xffffn << 32n;
 
-/** Parses an address; undefined if it is invalid. Mirrors: Go net.ParseIP. */
+/** Parses an IP address, or returns undefined if it is invalid. Mirrors: Go net.ParseIP. */
 export function parseIp(text: string): IpAddress | undefined {
   const v4 = parseV4(text);
   return v4 === undefined ? parseV6(text) : mapped | v4;
@@ -15,7 +15,7 @@ function parseV4(text: string): bigint | undefined {
   return isValid ? parts.reduce((value, part) => (value << 8n) | BigInt(part), 0n) : undefined;
 }
 
-/** Without leading zeros, which some programs read as octal. */
+/** Leading zeros are rejected, because some programs read them as octal. */
 const isByte = (part: string) => /^(0|[1-9][0-9]{0,2})$/.test(part) && Number(part) <= 255;
 
 function parseV6(text: string): bigint | undefined {
@@ -37,19 +37,22 @@ function parseV6(text: string): bigint | undefined {
 const v4AsHex = (value: bigint) =>
   `${(value >> 16n).toString(16)}:${(value & 0xffffn).toString(16)}`;
 
-/** Whether it is an IPv4 address, in any notation. */
+/** Returns whether an address is IPv4, however it was written. */
 export function isV4(address: IpAddress): boolean {
   return address >> 32n === 0xffffn;
 }
 
-/** A range of addresses with a common prefix. */
+/** A CIDR range. */
 export interface IpRange {
   readonly first: IpAddress;
-  /** Out of 128, also for IPv4. */
+  /** The prefix length out of 128 bits, for IPv4 as well. */
   readonly bits: number;
 }
 
-/** Parses a range such as `10.0.0.0/8`; undefined if it is invalid. Mirrors: Go net.ParseCIDR. */
+/**
+ * Parses a range such as `10.0.0.0/8`, or returns undefined if it is invalid. Mirrors: Go
+ * net.ParseCIDR.
+ */
 export function parseIpRange(text: string): IpRange | undefined {
   const [, address = "", length = ""] = /^(.*)\/([0-9]{1,3})$/s.exec(text) ?? [];
   const first = parseIp(address);
@@ -58,19 +61,19 @@ export function parseIpRange(text: string): IpRange | undefined {
   return first === undefined || bits > 128 ? undefined : { first, bits };
 }
 
-/** Whether a range contains an address. */
+/** Returns whether a range contains an address. */
 export function isInRange(address: IpAddress, range: IpRange): boolean {
   const rest = BigInt(128 - range.bits);
   return address >> rest === range.first >> rest;
 }
 
-function rangeOf(text: string): IpRange {
+function mustParseRange(text: string): IpRange {
   const range = parseIpRange(text);
-  if (range === undefined) throw new Error(`${text} is no range of addresses`);
+  if (range === undefined) throw new Error(`${text} is not a CIDR range`);
   return range;
 }
 
-const loopback = ["127.0.0.0/8", "::1/128"].map(rangeOf);
+const loopback = ["127.0.0.0/8", "::1/128"].map(mustParseRange);
 /** Mirrors: lnd lncfg.IsPrivate, which includes link-local multicast. */
 const privateRanges = [
   "10.0.0.0/8",
@@ -81,14 +84,14 @@ const privateRanges = [
   "fe80::/10",
   "ff02::/16",
   "fc00::/7",
-].map(rangeOf);
+].map(mustParseRange);
 
-/** Whether an address is only reachable from this machine. */
+/** Returns whether an address is a loopback address. */
 export function isLoopback(address: IpAddress): boolean {
   return loopback.some((range) => isInRange(address, range));
 }
 
-/** Whether an address is not reachable from the public network. */
+/** Returns whether an address is private or link-local. */
 export function isPrivate(address: IpAddress): boolean {
   return privateRanges.some((range) => isInRange(address, range));
 }

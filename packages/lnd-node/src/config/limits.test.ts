@@ -171,7 +171,8 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
         keepalive: { intervalMs: 2 * 3_600_000, timeoutMs: 20_000 },
         pings: { minIntervalMs: 5 * 60_000 },
       },
-      ...{ coinType: 0, externalAddresses: [] },
+      coinType: 0,
+      externalAddresses: [],
       channelSettings: {
         maxSize: 16_777_215,
         confirmations: 0,
@@ -181,10 +182,14 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
     },
   );
   assertHas(configOf("--protocol.wumbo-channels --externalip=a --externalhosts=b:1"), {
-    ...{ coinType: 1, externalAddresses: ["a:9735", "b:1"], channelSettings: { maxSize: 1e9 } },
+    coinType: 1,
+    externalAddresses: ["a:9735", "b:1"],
+    channelSettings: { maxSize: 1e9 },
   });
   assertHas(describeFlags(configOf("--db.etcd.pass=x --tlsextradomain=a --tlsextradomain=b")), {
-    ...{ "db.etcd.pass": "[redacted]", "db.postgres.dsn": "", tlsextradomain: "[a b]" },
+    "db.etcd.pass": "[redacted]",
+    "db.postgres.dsn": "",
+    tlsextradomain: "[a b]",
   });
   const conf = {
     path: "lnd.conf",
@@ -228,7 +233,7 @@ test("addresses are valid up to their last value", () => {
 });
 
 test("an integer flag has the range and the zero value of its Go type", () => {
-  for (const [type, least, most] of [
+  for (const [type, min, max] of [
     ["int32", -(2n ** 31n), 2n ** 31n - 1n],
     ...(["int", "int64", "btcutil.Amount", "chainfee.SatPerVByte"] as const).map(
       (type) => [type, -(2n ** 63n), 2n ** 63n - 1n] as const,
@@ -242,8 +247,8 @@ test("an integer flag has the range and the zero value of its Go type", () => {
   ] as const) {
     const row = accepted("x", type);
     const set = (value: bigint | string) => setFlag(new Map(), row, String(value));
-    for (const value of [least, most]) set(value);
-    for (const value of [least - 1n, most + 1n, "0x1"]) assert.throws(() => set(value), /parsing/);
+    for (const value of [min, max]) set(value);
+    for (const value of [min - 1n, max + 1n, "0x1"]) assert.throws(() => set(value), /parsing/);
     assert.equal(Number(defaultValue(row, "")), 0);
   }
 });

@@ -9,11 +9,11 @@ export const defaultPeerPort = 9735;
 export interface TcpAddress {
   /** An IP address, a host name, or empty for every interface. */
   readonly host: string;
-  /** 0 for any free port. */
+  /** The port, or 0 for any free port. */
   readonly port: number;
   /**
-   * lnd listens on one family only: `0.0.0.0:1` accepts no IPv6, and `:1` and `[::]:1` accept no IPv4. A host name's
-   * family is known when it is resolved.
+   * The IP version, or undefined for a host name. lnd listens on one family only: `0.0.0.0:1`
+   * accepts no IPv6, and `:1` and `[::]:1` accept no IPv4.
    */
   readonly family: 4 | 6 | undefined;
 }
@@ -26,14 +26,14 @@ export interface UnixAddress {
 /** An address to listen on. */
 export type ListenAddress = TcpAddress | UnixAddress;
 
-/** An address that lnd refuses; the message is lnd's. */
+/** An invalid address. The message is the one that lnd prints. */
 export class AddressError extends Error {
   override readonly name = "AddressError";
 }
 
 /**
- * Parses addresses, in order and without duplicates. Throws AddressError for the first invalid one. Mirrors: lnd
- * lncfg.NormalizeAddresses.
+ * Parses addresses and removes duplicates. Throws an `AddressError` for the first invalid one.
+ * Mirrors: lnd lncfg.NormalizeAddresses.
  */
 export function normalizeAddresses(
   texts: readonly string[],
@@ -41,14 +41,14 @@ export function normalizeAddresses(
 ): readonly ListenAddress[] {
   const addresses = new Map<string, ListenAddress>();
   for (const text of texts) {
-    const address = parseNamed(text, defaultPort);
+    const address = parseWithContext(text, defaultPort);
     const label = formatAddress(address);
     if (!addresses.has(label)) addresses.set(label, address);
   }
   return [...addresses.values()];
 }
 
-function parseNamed(text: string, defaultPort: number): ListenAddress {
+function parseWithContext(text: string, defaultPort: number): ListenAddress {
   try {
     return parseListenAddress(text, defaultPort);
   } catch (error) {
@@ -57,7 +57,7 @@ function parseNamed(text: string, defaultPort: number): ListenAddress {
   }
 }
 
-/** An address as Go prints it: `127.0.0.1:10009`, `[::1]:10009`, `:10009`, `/run/lnd.sock`. */
+/** Formats an address as Go does: `127.0.0.1:10009`, `[::1]:10009`, `:10009`, `/run/lnd.sock`. */
 export function formatAddress(address: ListenAddress): string {
   if ("socketPath" in address) return address.socketPath;
   const host = address.host.includes(":") ? `[${address.host}]` : address.host;
@@ -81,12 +81,12 @@ export function parseListenAddress(text: string, defaultPort: number): ListenAdd
   const address = parseTcp(isTcp ? rest : text, defaultPort);
   const isOtherFamily = network === "tcp4" ? address.family === 6 : address.family === 4;
   if (address.host !== "" && network !== "tcp" && isTcp && isOtherFamily) {
-    throw new AddressError(goTexts.address(hostOf(rest), goTexts.noSuitableAddress));
+    throw new AddressError(goTexts.address(getHost(rest), goTexts.noSuitableAddress));
   }
   return address;
 }
 
-function hostOf(text: string): string {
+function getHost(text: string): string {
   return splitHostPort(text)?.host ?? text;
 }
 
@@ -116,7 +116,10 @@ function withPort(text: string, defaultPort: number): { host: string; port: stri
   throw new AddressError(goTexts.address(`${text}:${defaultPort}`, goTexts.missingBracket));
 }
 
-/** Splits `host:port` and `[host]:port`; undefined for any other text. Mirrors: Go net.SplitHostPort. */
+/**
+ * Splits `host:port` or `[host]:port`, and returns undefined for anything else. Mirrors: Go
+ * net.SplitHostPort.
+ */
 function splitHostPort(text: string): { host: string; port: string } | undefined {
   const [, bracketed, plain, port] = /^(?:\[([^[\]]*)\]|([^:[\]]*)):([^:[\]]*)$/s.exec(text) ?? [];
   if (port === undefined) return undefined;
@@ -132,8 +135,8 @@ function parsePort(text: string): number {
 }
 
 /**
- * Whether an address may be reachable from the public network, so that lnd requires macaroons and TLS. An unresolved
- * host name counts as public. Mirrors: lnd lncfg.EnforceSafeAuthentication.
+ * Returns whether an address may be publicly reachable, in which case lnd requires macaroons and
+ * TLS. An unresolved host name counts as public. Mirrors: lnd lncfg.EnforceSafeAuthentication.
  */
 export function isPublic(address: ListenAddress): boolean {
   if ("socketPath" in address || address.host.includes("localhost")) return false;

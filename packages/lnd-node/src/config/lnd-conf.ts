@@ -9,12 +9,12 @@ import { flagTexts } from "../errors/flag-texts.ts";
 import { type FlagGroup, type FlagRow, flatten } from "./flag-row.ts";
 import { type FlagSettings, isValueError, setFlag } from "./flag-settings.ts";
 
-/** An invalid lnd.conf; the message is go-flags', with path and line. */
+/** An invalid lnd.conf. The message is the one that go-flags prints, with path and line number. */
 export class ConfError extends Error {
   override readonly name = "ConfError";
 }
 
-/** A section: its title and settings, wherever in the file they are. */
+/** Settings by section title. A section may appear several times in the file. */
 type Sections = ReadonlyMap<string, readonly ConfLine[]>;
 
 /**
@@ -36,7 +36,7 @@ export function readLndConf(path: string, text: string, flags: FlagGroup): FlagS
   return settings;
 }
 
-/** The configuration of a node. */
+/** Finds the group for a section title, ignoring case. If several match, the last one wins. */
 function findGroup(flags: FlagGroup, title: string): readonly FlagGroup[] {
   const lower = title.toLowerCase();
   return flatten(flags)
@@ -51,7 +51,7 @@ function setFromEntry(
   entry: ConfLine,
 ): void {
   const row =
-    rows.find((one) => one.name === entry.name) ?? rows.find((one) => one.short === entry.name);
+    rows.find((row) => row.name === entry.name) ?? rows.find((row) => row.short === entry.name);
   if (row === undefined) {
     throw new ConfError(flagTexts.atLine(path, entry.line, flagTexts.unknownOption(entry.name)));
   }
@@ -78,11 +78,11 @@ function readSections(path: string, text: string): Sections {
     return found;
   } catch (error) {
     if (!(error instanceof ConfLineError)) throw error;
-    throw new ConfError(flagTexts.atLine(path, error.line, reasonOf(error.problem)));
+    throw new ConfError(flagTexts.atLine(path, error.line, describeProblem(error.problem)));
   }
 }
 
-function reasonOf(problem: ConfProblem): string {
+function describeProblem(problem: ConfProblem): string {
   switch (problem.kind) {
     case "section":
       return flagTexts.malformedSection;

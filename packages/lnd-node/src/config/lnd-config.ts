@@ -18,26 +18,26 @@ import type { LndEnvironment } from "./lnd-environment.ts";
 import { type FlagName, lndFlagRows } from "./lnd-flags.ts";
 import type { LndRelease } from "./lnd-release.ts";
 import { type MiddlewareConfig, readMiddlewareConfig } from "./middleware-config.ts";
-import { coinTypeOf, type Network } from "./network.ts";
+import { getCoinType, type Network } from "./network.ts";
 import type { OverrideSettings } from "./override-settings.ts";
 import { readOverrides } from "./override-settings.ts";
 import { type PaymentConfig, readPaymentConfig } from "./payment-config.ts";
 import { readRelease } from "./read-release.ts";
 import type { CheckedSettings } from "./validate-config.ts";
 
-/** The value that grpc-go uses for 0. */
+/** The defaults that grpc-go substitutes for 0. */
 const grpcDefaults = { intervalMs: 7_200_000, timeoutMs: 20_000, minIntervalMs: 300_000 } as const;
 
-/** How often a check runs, and when it counts as failed. */
+/** How often a health check runs, and when it counts as failed. */
 export interface HealthCheckConfig {
   readonly intervalMs: number;
-  /** 0: no checks. */
+  /** How many attempts may fail in a row. 0 disables the check. */
   readonly attempts: number;
   readonly timeoutMs: number;
   readonly backoffMs: number;
 }
 
-/** Where the macaroon files are written. The macaroons of the invoices subserver have no flag of their own. */
+/** Where the macaroon files are written. No flag sets the path of `invoices`. */
 export interface MacaroonPaths {
   readonly admin: string;
   readonly readonly: string;
@@ -49,46 +49,59 @@ export interface MacaroonPaths {
   readonly chainnotifier: string;
 }
 
-/** How to reach etcd. */
+/** How to connect to etcd. */
 export interface EtcdBackendConfig {
-  /** Unchanged: the elector uses it as one address, only the database splits it at commas. */
+  /**
+   * `--db.etcd.host`. The elector treats it as one address; only the database splits it at commas.
+   */
   readonly host: string;
-  /** Empty: without authentication. */
+  /** The user name, or empty to connect without authentication. */
   readonly user: string;
   readonly password: string;
   readonly namespace: string;
   readonly disableTls: boolean;
-  /** Empty, or relative to the working directory; lnd expands neither `~` nor variables here. */
+  /**
+   * The client certificate, or empty for none. lnd expands neither `~` nor variables in this path.
+   */
   readonly certFile: string;
   readonly keyFile: string;
   readonly insecureSkipVerify: boolean;
 }
 
-/** The databases that lnd has. */
+/** The values of `--db.backend`. */
 export type DatabaseBackend = "bolt" | "etcd" | "postgres" | "sqlite";
 
-/** Everything that a node needs before it starts. Paths may be relative to the working directory. */
+/**
+ * A node's configuration, as `parseLndConfig` returns it. Paths may be relative to the working
+ * directory.
+ */
 export interface LndConfig {
-  /** `--sim.strict` */
+  /** `--sim.strict`: reject everything that a real lnd rejects. */
   readonly strict: boolean;
-  /** `--sim.version`; without it, master. */
+  /** `--sim.version`: the lnd release to simulate. Default: master. */
   readonly release?: LndRelease;
   readonly middleware?: MiddlewareConfig;
-  /** The `--sim.…` flags that can be changed while the node runs. */
+  /** The initial values of the `--sim.*` overrides, which can be changed while the node runs. */
   readonly knobs: OverrideSettings;
-  /** A folder in which other processes' nodes are found for payments; empty: none. */
+  /**
+   * `--sim.lightning-network`: a folder through which nodes in different processes pay each other,
+   * or empty for none.
+   */
   readonly lightningNetworkDir: string;
   readonly network: Network;
-  /** The coin type in key paths. */
+  /** The BIP 44 coin type in key paths: 0 on mainnet, otherwise 1. */
   readonly coinType: 0 | 1;
-  /** Without one, and without `--sim.strict`, the backend that needs no chain. */
+  /** `--bitcoin.node`. Default: `nochainbackend`. */
   readonly chainBackend: ChainBackend;
-  /** The feature bits that the node announces. */
+  /**
+   * The feature bits that the node announces. Default: those of an lnd without `--protocol.*`
+   * flags.
+   */
   readonly features?: readonly number[];
   /** `--accept-keysend` */
   readonly acceptsKeysend: boolean;
   readonly payments?: PaymentConfig;
-  /** `--bitcoin.defaultchanconfs`; 0: as many as lnd wants for a channel's size. */
+  /** `--bitcoin.defaultchanconfs`. 0 scales the confirmations with the channel's size. */
   readonly channelConfirmations: number;
   readonly channelSettings?: ChannelSettings;
   /** `--externalip`, as `HOST:PORT`. */
@@ -100,24 +113,24 @@ export interface LndConfig {
   readonly debugLevels: DebugLevels;
   readonly lndDir: string;
   readonly dataDir: string;
-  /** `<dataDir>/chain/bitcoin/<network>`, with the wallet and the macaroons. */
+  /** `<dataDir>/chain/bitcoin/<network>`, which holds the wallet and the macaroons. */
   readonly networkDir: string;
-  /** Every folder that lnd creates before it starts, with mode 0700, in its order. */
+  /** The folders that lnd creates at startup with mode 0700, in order. */
   readonly folders: readonly string[];
   readonly rpc: {
     readonly listeners: readonly ListenAddress[];
-    /** When a silent gRPC client is pinged, and how long it may take to respond. */
+    /** The idle time after which a gRPC client is pinged, and how long it may take to respond. */
     readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number };
-    /** How often gRPC clients may ping, and whether also without an open call. */
+    /** How often gRPC clients may ping, and whether they may do so without an open call. */
     readonly pings: { readonly minIntervalMs: number; readonly permitWithoutStream: boolean };
   };
   readonly rest: {
-    /** None with `--norest`. */
+    /** The REST addresses. Empty with `--norest`. */
     readonly listeners: readonly ListenAddress[];
     readonly isTls: boolean;
-    /** Origins from which browsers may call; `*` for any. */
+    /** The origins that CORS allows, or `*` for any. */
     readonly corsOrigins: readonly string[];
-    /** 0: no pings. */
+    /** The interval between WebSocket pings. 0 disables them. */
     readonly wsPingIntervalMs: number;
     readonly wsPongWaitMs: number;
     readonly httpHeaderTimeoutMs: number;
@@ -127,31 +140,31 @@ export interface LndConfig {
     readonly keyPath: string;
     readonly extraIps: readonly string[];
     readonly extraDomains: readonly string[];
-    /** Create a new certificate when the configured names have changed. */
+    /** Whether to regenerate the certificate when the configured names have changed. */
     readonly autoRefresh: boolean;
-    /** Omit the host name and the interfaces' addresses. */
+    /** Whether to leave the host name and interface addresses out of the certificate. */
     readonly disableAutofill: boolean;
     readonly certDurationMs: number;
   };
   readonly macaroons: { readonly isEnabled: boolean; readonly paths: MacaroonPaths };
   readonly wallet: {
-    /** Create and open a wallet without showing its seed. */
+    /** Whether to create and unlock a wallet automatically, without showing its seed. */
     readonly noSeedBackup: boolean;
-    /** Empty: wait for the WalletUnlocker. */
+    /** The file with the wallet password, or empty to wait for a WalletUnlocker call. */
     readonly unlockPasswordFile: string;
     readonly unlockAllowCreate: boolean;
   };
   readonly db: {
     readonly backend: DatabaseBackend;
     readonly etcd: EtcdBackendConfig;
-    /** Without it, lnd's defaults. */
+    /** Options of the bolt backend. Default: lnd's defaults. */
     readonly bolt?: {
-      /** How long to wait while another process has the database open; 0: forever. */
+      /** How long to wait for another process to release the database. 0 waits forever. */
       readonly lockTimeoutMs: number;
     };
     readonly postgres: {
       readonly dsn: string;
-      /** 0: no limit. */
+      /** The statement timeout. 0 disables it. */
       readonly timeoutMs: number;
       readonly maxConnections: number;
     };
@@ -177,7 +190,10 @@ function readNetworkDir(values: FlagValues, environment: LndEnvironment): string
   throw new ConfigError(configTexts.simulation(flag, folder, reason));
 }
 
-/** The configuration for validated values. Mirrors: lnd ValidateConfig, where it completes paths. */
+/**
+ * Builds the configuration from validated flag values. Mirrors: the path handling in lnd
+ * ValidateConfig.
+ */
 export function buildLndConfig(
   values: FlagValues,
   checked: CheckedSettings,
@@ -192,7 +208,7 @@ export function buildLndConfig(
     knobs: readOverrides(values),
     lightningNetworkDir: readNetworkDir(values, environment),
     network,
-    coinType: coinTypeOf(network),
+    coinType: getCoinType(network),
     chainBackend: values.isSet("bitcoin.node")
       ? (values.get("bitcoin.node") as ChainBackend)
       : "nochainbackend",
@@ -242,11 +258,11 @@ export function buildLndConfig(
   return config;
 }
 
-/** The flags behind each configuration. */
+/** The flag values that each configuration was built from. */
 const flagValues = new WeakMap<LndConfig, FlagValues>();
 const secretFlag = /pass|dsn|pw$|macaroonrootkey/i;
 
-/** Every flag with its value as text, without passwords. */
+/** Returns every flag's value as a string, with passwords redacted. */
 export function describeFlags(config: LndConfig): Readonly<Record<string, string>> {
   const values = flagValues.get(config);
   if (values === undefined) return {};
@@ -287,22 +303,26 @@ function buildPaths(values: FlagValues, network: Network, environment: LndEnviro
   const join = goJoinPath;
   const clean = (path: string) => cleanAndExpandPath(path, environment);
   const lndDir = clean(values.get("lnddir"));
-  // A custom folder overrides the flags for the files in it, even when they are given too.
-  const isOwn = lndDir !== environment.appDir("lnd");
-  const dataDir = isOwn ? join(lndDir, "data") : clean(values.get("datadir"));
+  // A custom lnddir overrides the flags for the files inside it, even if those are set.
+  const isCustomDir = lndDir !== environment.appDir("lnd");
+  const dataDir = isCustomDir ? join(lndDir, "data") : clean(values.get("datadir"));
   const networkDir = join(dataDir, "chain", "bitcoin", network);
-  const certPath = isOwn ? join(lndDir, "tls.cert") : clean(values.get("tlscertpath"));
-  const keyPath = isOwn ? join(lndDir, "tls.key") : clean(values.get("tlskeypath"));
-  const orIn = (path: string, name: string) => (path === "" ? join(networkDir, name) : path);
+  const certPath = isCustomDir ? join(lndDir, "tls.cert") : clean(values.get("tlscertpath"));
+  const keyPath = isCustomDir ? join(lndDir, "tls.key") : clean(values.get("tlskeypath"));
+  const orInNetworkDir = (path: string, name: string) =>
+    path === "" ? join(networkDir, name) : path;
   const paths: MacaroonPaths = {
-    admin: orIn(clean(values.get("adminmacaroonpath")), "admin.macaroon"),
-    readonly: orIn(clean(values.get("readonlymacaroonpath")), "readonly.macaroon"),
-    invoice: orIn(clean(values.get("invoicemacaroonpath")), "invoice.macaroon"),
+    admin: orInNetworkDir(clean(values.get("adminmacaroonpath")), "admin.macaroon"),
+    readonly: orInNetworkDir(clean(values.get("readonlymacaroonpath")), "readonly.macaroon"),
+    invoice: orInNetworkDir(clean(values.get("invoicemacaroonpath")), "invoice.macaroon"),
     invoices: join(networkDir, "invoices.macaroon"),
-    router: orIn(values.get("routerrpc.routermacaroonpath"), "router.macaroon"),
-    signer: orIn(values.get("signrpc.signermacaroonpath"), "signer.macaroon"),
-    walletkit: orIn(values.get("walletrpc.walletkitmacaroonpath"), "walletkit.macaroon"),
-    chainnotifier: orIn(values.get("chainrpc.notifiermacaroonpath"), "chainnotifier.macaroon"),
+    router: orInNetworkDir(values.get("routerrpc.routermacaroonpath"), "router.macaroon"),
+    signer: orInNetworkDir(values.get("signrpc.signermacaroonpath"), "signer.macaroon"),
+    walletkit: orInNetworkDir(values.get("walletrpc.walletkitmacaroonpath"), "walletkit.macaroon"),
+    chainnotifier: orInNetworkDir(
+      values.get("chainrpc.notifiermacaroonpath"),
+      "chainnotifier.macaroon",
+    ),
   };
   const files = [certPath, keyPath, paths.admin, paths.readonly, paths.invoice];
   return {

@@ -1,21 +1,21 @@
 import { goJoinPath } from "@leaderlab/golang";
 
-/** What a configuration depends on besides the command line. Tests use a fake one. */
+/** Everything besides the command line that a configuration depends on. Tests use a fake one. */
 export interface LndEnvironment {
-  /** As in `Use lnd -h to show usage` and `lnd version …`. */
+  /** The program name in messages such as `Use lnd -h to show usage`. */
   readonly programName: string;
   readonly variables: Readonly<Record<string, string | undefined>>;
-  /** From the user database, since lnd ignores $HOME. */
+  /** The home directory from the user database. lnd ignores $HOME. */
   readonly homeDir: string;
   readonly hostName: string;
-  /** Where an application with this name (`lnd`, `btcd`) keeps its files on this system. */
+  /** Returns the data directory of an application, such as `lnd` or `btcd`. */
   appDir(name: string): string;
-  /** The text of a file. Throws what node:fs throws, and a ConfigError for a file that is too large. */
+  /** Reads a file. Throws the errors of node:fs, or a `ConfigError` if the file is too large. */
   readTextFile(path: string): string;
   fileExists(path: string): boolean;
 }
 
-/** Mirrors: btcutil.AppDataDir. */
+/** Returns an application's data directory on a platform. Mirrors: btcutil.AppDataDir. */
 export function appDir(
   name: string,
   platform: NodeJS.Platform,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createFakeEnvironment } from "./fake-environment.ts";
 import { defaultValue } from "./flag-settings.ts";
-import { flagsOfLeaderGuide, lndFlagRow, lndFlagRows } from "./lnd-flags.ts";
+import { leaderGuideSpellings, lndFlagRow, lndFlagRows } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
 import { resolveDefault } from "./resolve-default.ts";
 
@@ -52,7 +52,7 @@ test("the flags of clusters and databases have lnd's types and defaults", () => 
 });
 
 test("the guide's old names lead to flags and are not flags themselves", () => {
-  for (const [written, name] of flagsOfLeaderGuide) {
+  for (const [written, name] of leaderGuideSpellings) {
     assert.equal(lndFlagRow(name).effect, "used");
     assert.ok(!lndFlagRows.some((row) => row.name === written));
   }

@@ -83,7 +83,7 @@ export const lndFlags: FlagGroup = group("Application Options", applicationRows.
 
 type RowsIn<T extends Readonly<Record<string, readonly FlagRow[]>>> = T[keyof T][number];
 
-/** Any of the rows, with its literal name and type. */
+/** The union of all flag definitions, with their literal names and types. */
 type KnownRow =
   | RowsIn<typeof applicationRows>
   | RowsIn<typeof chain>
@@ -101,33 +101,33 @@ export type FlagName = KnownRow["name"];
 export type TypeOfFlag<N extends FlagName> = Extract<KnownRow, { readonly name: N }>["type"];
 
 /** All flags, in lnd's order. */
-export const lndFlagRows: readonly FlagRow[] = flatten(lndFlags).flatMap((one) => one.rows);
+export const lndFlagRows: readonly FlagRow[] = flatten(lndFlags).flatMap((group) => group.rows);
 
 const rowsByName = new Map(lndFlagRows.map((row) => [row.name, row]));
 const rowsByShort = new Map([...lndFlagRows, helpRow].map((row) => [row.short, row]));
 
 /**
- * Flags in lnd's guide to leader election that have another name today, so that the guide's command line works
- * unchanged. Mirrors: lnd docs/leader_election.md.
+ * Flags that lnd's leader election guide spells differently from lnd itself. Accepting them lets
+ * the guide's command line work unchanged. Mirrors: lnd docs/leader_election.md.
  */
-export const flagsOfLeaderGuide: ReadonlyMap<string, FlagName> = new Map([
+export const leaderGuideSpellings: ReadonlyMap<string, FlagName> = new Map([
   ["db.etcd.certfile", "db.etcd.cert_file"],
   ["db.etcd.keyfile", "db.etcd.key_file"],
 ]);
 
-/** Finds lnd's flags, optionally by the guide's old names. */
+/** Returns a lookup of lnd's flags, which can also accept the guide's spellings. */
 export function lookUpLndFlags(options: { readonly allowGuideSpellings: boolean }): FlagLookup {
   return {
     byName: (name) => {
       if (name === helpRow.name) return helpRow;
-      const spelled = options.allowGuideSpellings ? flagsOfLeaderGuide.get(name) : undefined;
+      const spelled = options.allowGuideSpellings ? leaderGuideSpellings.get(name) : undefined;
       return rowsByName.get(spelled ?? name);
     },
     byShort: (letter) => rowsByShort.get(letter),
   };
 }
 
-/** One of lnd's flags by name. */
+/** Returns the definition of a flag. */
 export function lndFlagRow(name: FlagName): FlagRow {
   const row = rowsByName.get(name);
   if (row === undefined) throw new Error(`no flag ${name}`);

@@ -4,12 +4,12 @@ import type { LndEnvironment } from "./lnd-environment.ts";
 import { lndFlags } from "./lnd-flags.ts";
 import { resolveDefault } from "./resolve-default.ts";
 
-/** The column of descriptions; after a longer flag the description follows directly. */
+/** The column at which descriptions start, unless the flag is longer. */
 const descriptionColumn = 46;
 
 /**
- * The help text: every flag in lnd's groups and order. Flags without effect here say so instead of their description;
- * those that lnd hides are hidden.
+ * Returns the help text, with lnd's groups and order. A flag that has no effect here says so in
+ * place of its description.
  */
 export function lndHelp(environment: LndEnvironment): string {
   const groups = flatten(lndFlags).map(({ title, rows }) => ({ title, rows }));

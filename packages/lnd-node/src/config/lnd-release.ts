@@ -1,29 +1,32 @@
 import { lndReleases, lndVersions } from "@leaderlab/proto/lnd-history";
 import { lndBuild } from "./lnd-version.ts";
 
-/** The lnd that a node simulates. */
+/** The lnd release that a node simulates. */
 export interface LndRelease {
-  /** Whose API it has: `0.19`, or `master`. */
+  /** The API version, such as `0.19` or `master`. */
   readonly api: string;
-  /** What it reports: 19 and 3 for 0.19.3-beta. */
+  /** The minor version that the node reports: 19 for 0.19.3-beta. */
   readonly minor: number;
   readonly patch: number;
 }
 
-/** The default: lnd's development branch. */
+/** The default release: lnd's development branch. */
 export const masterRelease: LndRelease = {
   api: "master",
   minor: lndBuild.app_minor,
   patch: lndBuild.app_patch,
 };
 
-/** The environment variable with the default of `--sim.version`. */
+/** The environment variable that sets the default of `--sim.version`. */
 export const versionVariable = "LEADERLAB_LND_VERSION";
 
 /** The valid versions, for help and error messages. */
 export const versionChoices = `${lndVersions[0]} to ${lndVersions.at(-2)}, or master`;
 
-/** Parses `0.19`, `0.19.1`, `v0.19.1-beta` or `master`; undefined for a version that is not simulated. */
+/**
+ * Parses `0.19`, `0.19.1`, `v0.19.1-beta` or `master`. Returns undefined for an unsupported
+ * version.
+ */
 export function parseLndRelease(text: string): LndRelease | undefined {
   if (text === "master") return masterRelease;
   const [, minor, patch] = /^v?0\.(\d\d)(?:\.(\d\d?)(?:-beta)?)?$/.exec(text) ?? [];
@@ -34,19 +37,19 @@ export function parseLndRelease(text: string): LndRelease | undefined {
   return describeBuild(release).version === lndBuild.version ? masterRelease : release;
 }
 
-/** Whether one of `lndVersions` is older than another. */
+/** Returns whether `version` is older than `other`. Both must be in `lndVersions`. */
 export function isOlder(version: string, other: string): boolean {
   return lndVersions.indexOf(version) < lndVersions.indexOf(other);
 }
 
-/** GetVersion's response. A release's commit is its tag. */
+/** Returns the GetVersion response. A release reports its tag as its commit. */
 export function describeBuild({ api, minor, patch }: LndRelease) {
   const version = `0.${minor}.${patch}-beta`;
   const commit = api === "master" ? "" : `v${version}`;
   return { ...lndBuild, version, commit, app_minor: minor, app_patch: patch };
 }
 
-/** The version in `--version` and GetInfo. */
+/** Returns the version string of `--version` and GetInfo. */
 export function versionText(release: LndRelease): string {
   const { version, commit } = describeBuild(release);
   return `${version} commit=${commit}`;

@@ -1,8 +1,8 @@
 import type * as lnd from "@leaderlab/proto/lnd";
 
 /**
- * The simulated version of lnd, as reported by GetVersion and lncli, which have the same release. Its build tags list
- * the services, which clients rely on; the first tag reveals that this is not lnd. There is no commit.
+ * The build info that GetVersion and lncli report. Clients use the build tags to detect subservers;
+ * the first tag shows that this is not a real lnd.
  */
 export const lndBuild = {
   commit: "",
@@ -27,5 +27,5 @@ export const lndBuild = {
   ],
 } as const satisfies lnd.VersionInput;
 
-/** The version in `--version` and GetInfo. */
+/** The version string of `--version` and GetInfo. */
 export const lndVersion = `${lndBuild.version} commit=${lndBuild.commit}`;

@@ -13,86 +13,95 @@ import { FlagError, type ParsedFlags, parseFlags } from "./go-flags.ts";
 import { ConfError, readLndConf } from "./lnd-conf.ts";
 import { buildLndConfig, type ResolvedLndConfig } from "./lnd-config.ts";
 import type { LndEnvironment } from "./lnd-environment.ts";
-import { flagsOfLeaderGuide, lndFlagRows, lndFlags, lookUpLndFlags } from "./lnd-flags.ts";
+import { leaderGuideSpellings, lndFlagRows, lndFlags, lookUpLndFlags } from "./lnd-flags.ts";
 import { lndHelp } from "./lnd-help.ts";
 import { versionText } from "./lnd-release.ts";
 import { readRelease } from "./read-release.ts";
 import { resolveDefault } from "./resolve-default.ts";
 import { type ConfigOutput, validateConfig } from "./validate-config.ts";
 
-/** A line of lnd's log, without its time. */
+/** A line of lnd's log, without its timestamp. */
 export interface LogLine {
   readonly level: LogLevel;
   readonly subsystem: string;
   readonly text: string;
 }
 
-/** A valid command line. */
+/** The result of parsing a valid command line. */
 export interface AcceptedConfig {
   readonly outcome: "config";
   readonly config: ResolvedLndConfig;
   /** Lines that lnd prints to stdout before its log. */
   readonly stdout: readonly string[];
-  /** What lnd logs while it reads its configuration. */
+  /** Lines that lnd logs while it loads its configuration. */
   readonly log: readonly LogLine[];
-  /** One for each point that lnd would refuse. None with `--sim.strict`. */
+  /** A warning for each setting that a real lnd would reject. Always empty with `--sim.strict`. */
   readonly warnings: readonly string[];
-  /** One for each given flag that has no effect here. */
+  /** A notice for each flag that was set but has no effect here. */
   readonly notices: readonly string[];
 }
 
-/** A command line after which lnd exits at once: invalid, or a request for help or the version. */
+/** The result of a command line that makes lnd exit at once: an error, `--help` or `--version`. */
 export interface ConfigExit {
   readonly outcome: "exit";
   readonly exitCode: 0 | 1;
-  /** Without line ends. The log's lines go to stdout too, after these. */
+  /** Lines for stdout, without line endings. The lines of `log` are printed after these. */
   readonly stdout: readonly string[];
   readonly stderr: readonly string[];
   readonly log: readonly LogLine[];
-  /** What lnd does not say: the flag that a mistyped one was meant to be. */
+  /** A suggestion for a mistyped flag. A real lnd gives none. */
   readonly hint?: string;
 }
 
-/** The result of a command line and an lnd.conf. */
+/** The result of parsing a command line and an lnd.conf. */
 export type LndConfigOutcome = AcceptedConfig | ConfigExit;
 
 /**
- * Reads lnd's command line, without the program's name, and the lnd.conf that it refers to: the file overrides
- * defaults, the command line overrides the file. Never throws because of user input.
+ * Parses lnd's command line (without the program name) and the lnd.conf that it refers to. The
+ * command line overrides the file, which overrides the defaults. Never throws for invalid input.
  *
- * The guide's old names of two flags are accepted and the network may be missing, with one warning each; with
- * `--sim.strict` they are refused with lnd's texts. Mirrors: lnd LoadConfig.
+ * A missing network, and the two misspelled flags in lnd's leader election guide, each cause a
+ * warning. With `--sim.strict` they fail as in lnd. Mirrors: lnd LoadConfig.
  */
 export function loadLndConfig(
   argv: readonly string[],
   environment: LndEnvironment,
 ): LndConfigOutcome {
-  const said = new Said();
+  const output = new CollectedOutput();
   try {
-    return readConfig(argv, environment, said);
+    return readConfig(argv, environment, output);
   } catch (error) {
     if (error instanceof FlagError) {
-      // go-flags prints it, and lnd again.
+      // The message appears twice: go-flags prints it, and then lnd does.
       const stderr = [error.message, configTexts.failedToLoad(error.message)];
-      return { outcome: "exit", exitCode: 1, stdout: [], stderr, log: [], ...hintAt(error, argv) };
+      return {
+        outcome: "exit",
+        exitCode: 1,
+        stdout: [],
+        stderr,
+        log: [],
+        ...suggestFlag(error, argv),
+      };
     }
     if (error instanceof ConfError || error instanceof ConfigError) {
-      return refusal(error, environment, said);
+      return toErrorExit(error, environment, output);
     }
     throw error;
   }
 }
 
-function hintAt({ message }: FlagError, argv: readonly string[]): Pick<ConfigExit, "hint"> {
+function suggestFlag({ message }: FlagError, argv: readonly string[]): Pick<ConfigExit, "hint"> {
   if (argv.includes("--sim.strict")) return {};
   const [, name] = /^unknown flag `(.+)'$/.exec(message) ?? [];
   const names = lndFlagRows.map((row) => row.name);
-  const meant = name === undefined ? undefined : nearest(name, names);
-  return meant === undefined || meant === name ? {} : { hint: `did you mean --${meant}?` };
+  const suggestion = name === undefined ? undefined : nearest(name, names);
+  return suggestion === undefined || suggestion === name
+    ? {}
+    : { hint: `did you mean --${suggestion}?` };
 }
 
-/** lnd's output so far. */
-class Said implements ConfigOutput {
+/** Collects what lnd prints and logs. */
+class CollectedOutput implements ConfigOutput {
   readonly stdout: string[] = [];
   readonly lines: LogLine[] = [];
 
@@ -108,34 +117,34 @@ class Said implements ConfigOutput {
 function readConfig(
   argv: readonly string[],
   environment: LndEnvironment,
-  said: Said,
+  output: CollectedOutput,
 ): LndConfigOutcome {
-  const flags = readFlags(argv, asksForStrict(argv));
+  const flags = readFlags(argv, hasStrictFlag(argv));
   if (flags.wantsHelp) return exitWith(lndHelp(environment));
-  const ofFlags = valuesOf([flags.settings], environment);
-  if (ofFlags.get("version")) {
-    const version = versionText(readRelease(ofFlags, environment));
+  const commandLine = toFlagValues([flags.settings], environment);
+  if (commandLine.get("version")) {
+    const version = versionText(readRelease(commandLine, environment));
     return exitWith(`${environment.programName} version ${version}`);
   }
-  const file = readConfFile(ofFlags, environment);
-  const values = valuesOf([flags.settings, file.settings], environment);
+  const file = readConfFile(commandLine, environment);
+  const values = toFlagValues([flags.settings, file.settings], environment);
   const strict = values.get("sim.strict");
-  // Only now is it known whether the file sets strict; the guide's old names are then refused.
+  // lnd.conf may have turned on strict mode, so parse again to reject the guide's spellings.
   if (strict) readFlags(argv, true);
   const testFlags = givenFlags(values, "testBuild");
   if (strict && testFlags[0]) throw new FlagError(flagTexts.unknownFlag(testFlags[0]));
   if (values.get("debuglevel") === "show") {
     return exitWith(`Supported subsystems [${subsystems.join(" ")}]`);
   }
-  const checked = validateConfig(values, environment, { strict, output: said });
-  if (file.problem !== undefined) said.log("WRN", file.problem);
-  logDeprecations(values, said);
+  const checked = validateConfig(values, environment, { strict, output });
+  if (file.problem !== undefined) output.log("WRN", file.problem);
+  logDeprecations(values, output);
   const assumed = checked.isNetworkAssumed ? [simulationTexts.assumedNetwork] : [];
   return {
     outcome: "config",
     config: buildLndConfig(values, checked, environment),
-    stdout: said.stdout,
-    log: said.lines,
+    stdout: output.stdout,
+    log: output.lines,
     warnings: strict
       ? []
       : [...guideWarnings(argv), ...assumed, ...testFlags.map(simulationTexts.testBuildFlag)],
@@ -143,7 +152,7 @@ function readConfig(
   };
 }
 
-function valuesOf(layers: readonly FlagSettings[], environment: LndEnvironment): FlagValues {
+function toFlagValues(layers: readonly FlagSettings[], environment: LndEnvironment): FlagValues {
   return new FlagValues(layers, (row) => resolveDefault(row, environment));
 }
 
@@ -151,8 +160,8 @@ function readFlags(argv: readonly string[], strict: boolean): ParsedFlags {
   return parseFlags(argv, lookUpLndFlags({ allowGuideSpellings: !strict }));
 }
 
-/** Whether the command line sets strict, which must be known before it is parsed. */
-function asksForStrict(argv: readonly string[]): boolean {
+/** Returns whether the command line has `--sim.strict`, which must be known before parsing it. */
+function hasStrictFlag(argv: readonly string[]): boolean {
   return beforeDoubleDash(argv).includes("--sim.strict");
 }
 
@@ -161,22 +170,22 @@ function beforeDoubleDash(argv: readonly string[]): readonly string[] {
   return end < 0 ? argv : argv.slice(0, end);
 }
 
-/** One warning for each of the guide's old names that was used, in the guide's order. */
+/** Returns a warning for each flag that was spelled as in lnd's leader election guide. */
 function guideWarnings(argv: readonly string[]): readonly string[] {
   const isWritten = (name: string) =>
-    beforeDoubleDash(argv).some((one) => one === `--${name}` || one.startsWith(`--${name}=`));
-  return [...flagsOfLeaderGuide]
+    beforeDoubleDash(argv).some((item) => item === `--${name}` || item.startsWith(`--${name}=`));
+  return [...leaderGuideSpellings]
     .filter(([written]) => isWritten(written))
     .map(([written, name]) => simulationTexts.guideSpelling(written, name));
 }
 
 interface ConfFile {
   readonly settings: FlagSettings;
-  /** Why it could not be read, which does not prevent the start. */
+  /** Why the file could not be read. lnd logs this and starts anyway. */
   readonly problem: string | undefined;
 }
 
-/** The file that the command line names, which must exist, or the one in lnd's folder, which may be missing. */
+/** Reads `--configfile`, which must exist, or else the optional lnd.conf in lnd's folder. */
 function readConfFile(values: FlagValues, environment: LndEnvironment): ConfFile {
   const lndDir = cleanAndExpandPath(values.get("lnddir"), environment);
   const defaultDir = environment.appDir("lnd");
@@ -197,9 +206,9 @@ function readConfFile(values: FlagValues, environment: LndEnvironment): ConfFile
   return { settings: readLndConf(path, text, lndFlags), problem: undefined };
 }
 
-function logDeprecations(values: FlagValues, said: Said): void {
+function logDeprecations(values: FlagValues, output: CollectedOutput): void {
   for (const name of givenFlags(values, "hidden")) {
-    said.log("WRN", `Config '${name}' is deprecated, please remove it`);
+    output.log("WRN", `Config '${name}' is deprecated, please remove it`);
   }
 }
 
@@ -214,20 +223,20 @@ function exitWith(text: string): ConfigExit {
   return { outcome: "exit", exitCode: 0, stdout: [text], stderr: [], log: [] };
 }
 
-function refusal(
+function toErrorExit(
   error: ConfError | ConfigError,
   environment: LndEnvironment,
-  said: Said,
+  output: CollectedOutput,
 ): ConfigExit {
   const stderr: string[] = [];
   if (error instanceof ConfigError && error.isUsage) {
     const usage = configTexts.incorrectUsage(environment.programName);
     stderr.push(usage);
-    said.log("WRN", `Incorrect usage: ${usage}`);
+    output.log("WRN", `Incorrect usage: ${usage}`);
   }
   if (error instanceof ConfigError && error.isLogged) {
-    said.log("WRN", `Error validating config: ${error.message}`);
+    output.log("WRN", `Error validating config: ${error.message}`);
   }
   stderr.push(configTexts.failedToLoad(error.message));
-  return { outcome: "exit", exitCode: 1, stdout: said.stdout, stderr, log: said.lines };
+  return { outcome: "exit", exitCode: 1, stdout: output.stdout, stderr, log: output.lines };
 }

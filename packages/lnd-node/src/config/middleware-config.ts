@@ -5,11 +5,10 @@ import type { FlagValues } from "./flag-values.ts";
 export interface MiddlewareConfig {
   readonly isEnabled: boolean;
   readonly timeoutMs: number;
-  /** Until all of these are registered, calls that need a macaroon fail. */
+  /** Until all of these have registered, calls that need a macaroon fail. */
   readonly mandatory: readonly string[];
 }
 
-/** Reads the flags. */
 export function readMiddlewareConfig(values: FlagValues): MiddlewareConfig {
   return {
     isEnabled: values.get("rpcmiddleware.enable"),

@@ -8,14 +8,14 @@ const networks = ["mainnet", "testnet", "testnet4", "regtest", "simnet", "signet
 /** The name of a network in paths and in GetInfo. */
 export type Network = (typeof networks)[number];
 
-/** The configured network, or undefined. Throws ConfigError for more than one. */
+/** Returns the configured network, if any. Throws a `ConfigError` if several are set. */
 export function chosenNetwork(values: FlagValues): Network | undefined {
   const chosen = networks.filter((network) => values.get(`bitcoin.${network}`));
   if (chosen.length > 1) throw new ConfigError(configTexts.severalNetworks);
   return chosen[0];
 }
 
-/** The coin type of a network in BIP44 paths. Mirrors: lnd chainreg/chainparams.go. */
-export function coinTypeOf(network: Network): 0 | 1 {
+/** Returns a network's BIP 44 coin type. Mirrors: lnd chainreg/chainparams.go. */
+export function getCoinType(network: Network): 0 | 1 {
   return network === "mainnet" ? 0 : 1;
 }

@@ -5,14 +5,15 @@ import type { FlagValues } from "./flag-values.ts";
 import { type OverrideRow, overrideTable } from "./override-table.ts";
 
 /**
- * Behaviour of a simulated node that lnd's own flags cannot configure, for testing probes, proxies and timeouts; the
- * table says what each setting does. Everything can be set with `--sim.…` at the start and changed while the node runs.
+ * Behaviour that lnd's own flags cannot configure, for testing probes, proxies and timeouts. Each
+ * setting has a `--sim.*` flag and can be changed while the node runs; `overrideTable` describes
+ * them.
  */
 export type OverrideSettings = {
   readonly [Name in keyof typeof overrideTable]: (typeof overrideTable)[Name]["initial"];
 };
 
-/** Invalid changes; the message lists the allowed values. */
+/** An invalid override. The message lists the allowed values. */
 export class OverrideError extends Error {
   override readonly name = "KnobError";
 }
@@ -25,24 +26,24 @@ export const overrideNames = Object.fromEntries(
   rows.map(([name]) => [name, true]),
 ) as OptionTable<OverrideSettings>;
 
-/** A node that behaves like lnd. */
+/** The defaults, with which a node behaves like lnd. */
 export const noOverrides = Object.fromEntries(
   rows.map(([name, { initial }]) => [name, initial]),
 ) as unknown as OverrideSettings;
 
-/** The settings of the `--sim.…` flags. Throws ConfigError, which lists the allowed values. */
+/** Reads the `--sim.*` flags. Throws a `ConfigError` that lists the allowed values. */
 export function readOverrides(values: FlagValues): OverrideSettings {
-  const given = rows.map(([name, { flag, initial, ofFlag }]) => {
+  const given = rows.map(([name, { flag, initial, fromFlag }]) => {
     const flagName = flag.name as Parameters<FlagValues["get"]>[0];
     if (!values.isSet(flagName)) return [name, initial];
     const value = values.get(flagName);
-    return [name, [value].flat().length === 0 ? initial : readFlag(flagName, value, ofFlag)];
+    return [name, [value].flat().length === 0 ? initial : readFlag(flagName, value, fromFlag)];
   });
   return Object.fromEntries(given);
 }
 
 function readFlag(name: string, value: unknown, read: (value: never) => unknown): unknown {
-  // A list is read one by one, so that an error names the text that is wrong.
+  // Check each value of a repeated flag separately, so that the error names the invalid one.
   for (const one of Array.isArray(value) ? value : [value]) {
     try {
       read((Array.isArray(value) ? [one] : one) as never);

@@ -1,21 +1,21 @@
 import { parseGoDuration, toMs } from "@leaderlab/golang";
 import { type WalletState, walletStates } from "../state/wallet-state.ts";
-import { type FlagRow, type FlagType, type FlagValueOf, used } from "./flag-row.ts";
+import { type FlagRow, type FlagType, type FlagValueByType, used } from "./flag-row.ts";
 
-/** One setting that lnd does not have: its `--sim.…` flag, its default and its checks. */
+/** The definition of an override: its `--sim.*` flag, its default and its validation. */
 export interface OverrideRow<
   Value = unknown,
   Name extends string = string,
   Type extends FlagType = FlagType,
 > {
   readonly flag: FlagRow<Name, Type>;
-  /** How lnd itself behaves. */
+  /** The default, which matches lnd's behaviour. */
   readonly initial: Value;
-  /** The allowed values in JSON, as words that follow "takes". */
+  /** Describes the allowed JSON values. Completes the error message "NAME takes …". */
   readonly takes: string;
   isValid(json: unknown): boolean;
-  /** The value of the flag, if it is given. Throws an Error that says what is allowed. */
-  ofFlag(value: FlagValueOf[Type]): Value;
+  /** Converts the flag's value. Throws an error that says what is allowed. */
+  fromFlag(value: FlagValueByType[Type]): Value;
 }
 
 const choices = Object.keys(walletStates);
@@ -27,15 +27,15 @@ const isDuration = (value: unknown) =>
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-const durations = "milliseconds from 0 to a day's";
+const durations = "milliseconds from 0 to 86400000";
 
-/** A wallet state, or null. */
+/** Defines an override whose value is a wallet state or null. */
 function stateOrNull<const Name extends string>(name: Name, help: string) {
   return row(used(name, "string", help, { choices }), {
     initial: null as WalletState | null,
     takes: `null or one of ${choices.join(", ")}`,
     isValid: (json) => json === null || isState(json),
-    ofFlag: (state) => state as WalletState,
+    fromFlag: (state) => state as WalletState,
   });
 }
 
@@ -44,11 +44,11 @@ function stateOrNull<const Name extends string>(name: Name, help: string) {
  * set by its flag, over the API, and in scenarios.
  */
 export const overrideTable = {
-  /** The node stays in this state; null: it starts normally. */
-  holdIn: stateOrNull("sim.hold-in", "Go no further"),
-  /** The node exits with code 1 when it would leave this state; null: it does not. */
-  failIn: stateOrNull("sim.fail-in", "Fail on leaving it"),
-  /** An additional delay before the node leaves a state. */
+  /** The state in which the node stays, or null to start normally. */
+  holdIn: stateOrNull("sim.hold-in", "Stay in this state"),
+  /** The state in which the node exits with code 1 instead of moving on, or null for none. */
+  failIn: stateOrNull("sim.fail-in", "Exit in this state"),
+  /** An extra delay before the node leaves each state. */
   stateDelayMs: row(
     used("sim.delay", "[]string", "STATE:DURATION, how much longer to stay in a state; repeatable"),
     {
@@ -56,36 +56,38 @@ export const overrideTable = {
       takes: `an object of ${durations}, by state`,
       isValid: (json) =>
         isRecord(json) && Object.entries(json).every(([key, ms]) => isState(key) && isDuration(ms)),
-      ofFlag: (texts) => Object.fromEntries(texts.map(readStateDelay)),
+      fromFlag: (texts) => Object.fromEntries(texts.map(readStateDelay)),
     },
   ),
-  /** How long the database migrates after the election, while the node still reports WAITING_TO_START. */
+  /**
+   * How long the database migration takes after the election. The node stays in WAITING_TO_START.
+   */
   migrationMs: row(
     used(
       "sim.migration-time",
       "time.Duration",
       "How long the database migrates after the election",
     ),
-    { initial: 0, takes: durations, isValid: isDuration, ofFlag: milliseconds },
+    { initial: 0, takes: durations, isValid: isDuration, fromFlag: milliseconds },
   ),
   /** GetInfo's synced_to_chain. */
   syncedToChain: row(used("sim.synced-to-chain", "bool", "GetInfo's synced_to_chain"), {
     initial: false,
     takes: "true or false",
     isValid: (json) => typeof json === "boolean",
-    ofFlag: (isSynced) => isSynced,
+    fromFlag: (isSynced) => isSynced,
   }),
-  /** GetInfo's block_height; null: that of the chain backend. */
+  /** GetInfo's block_height, or null to use the chain backend's. */
   blockHeight: row(used("sim.block-height", "uint32", "GetInfo's block_height"), {
     initial: null as number | null,
     takes: "null or a whole number below 2^32",
     isValid: (json) =>
       json === null || (Number.isInteger(json) && Number(json) >= 0 && Number(json) < 2 ** 32),
-    ofFlag: (height) => height,
+    fromFlag: (height) => height,
   }),
   /**
-   * The delay of responses, by method (`GetInfo`, `Lightning.GetInfo`, or `*` for all); null: calls hang until the
-   * client gives up. Running calls are not affected.
+   * The response delay by method (`GetInfo`, `Lightning.GetInfo`, or `*` for all). With null, calls
+   * hang until the client gives up. Calls in progress are not affected.
    */
   callDelayMs: row(
     used("sim.rpc-delay", "[]string", "METHOD:DURATION or METHOD:hang, * for all; repeatable"),
@@ -94,7 +96,7 @@ export const overrideTable = {
       takes: `an object of ${durations}, or null for a call that hangs, by method`,
       isValid: (json) =>
         isRecord(json) && Object.values(json).every((ms) => ms === null || isDuration(ms)),
-      ofFlag: (texts) => Object.fromEntries(texts.map(readCallDelay)),
+      fromFlag: (texts) => Object.fromEntries(texts.map(readCallDelay)),
     },
   ),
 } as const;
@@ -115,7 +117,7 @@ function readStateDelay(text: string): readonly [string, number] {
 function readCallDelay(text: string): readonly [string, number | null] {
   const [method, duration] = split(text);
   if (!/^(\*|(\w+\.)?\w+)$/.test(method)) {
-    throw new Error("METHOD is as GetInfo or Lightning.GetInfo, or *");
+    throw new Error("METHOD must be a name such as GetInfo or Lightning.GetInfo, or *");
   }
   return [method, duration === "hang" ? null : milliseconds(parseGoDuration(duration))];
 }
@@ -128,5 +130,5 @@ function split(text: string): readonly [string, string] {
 function milliseconds(nanoseconds: bigint): number {
   const ms = toMs(nanoseconds);
   if (ms >= 0) return ms;
-  throw new Error("a duration is not negative");
+  throw new Error("the duration must not be negative");
 }

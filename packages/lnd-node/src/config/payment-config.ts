@@ -8,7 +8,6 @@ export interface PaymentConfig {
   readonly requiresInterceptor: boolean;
 }
 
-/** Reads the flags about payments. */
 export function readPaymentConfig(values: FlagValues): PaymentConfig {
   return {
     acceptsAmp: values.get("accept-amp"),

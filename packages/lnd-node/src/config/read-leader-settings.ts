@@ -5,13 +5,15 @@ import { readLndConf } from "./lnd-conf.ts";
 import type { HealthCheckConfig } from "./lnd-config.ts";
 import { type FlagName, lndFlagRow, lndFlags } from "./lnd-flags.ts";
 
-/** The settings that decide how long a leader leads and how soon it notices that it no longer does. */
+/**
+ * The settings that determine how long a lease lasts and how soon a leader notices that it lost it.
+ */
 export interface LeaderSettings {
   readonly sessionTtlSeconds: number;
   readonly leaderCheck: HealthCheckConfig;
 }
 
-/** The flags of `LeaderSettings`, as lnd spells them. */
+/** The lnd flags that make up `LeaderSettings`. */
 export const leaderSettingFlags = [
   "cluster.leader-session-ttl",
   "healthcheck.leader.interval",
@@ -21,8 +23,9 @@ export const leaderSettingFlags = [
 ] as const satisfies readonly FlagName[];
 
 /**
- * Reads these settings from flags and, if given, an lnd.conf; flags take precedence, and the defaults are lnd's. The
- * rest of the file only has to be readable. Throws ConfError with path and line, and a GoValueError for a flag's value.
+ * Reads the leader settings from flags and an optional lnd.conf. Flags take precedence, and the
+ * defaults are lnd's. Other settings in the file are parsed but not validated. Throws a `ConfError`
+ * with path and line, or a `GoValueError` for an invalid flag value.
  */
 export function readLeaderSettings(
   conf: { readonly path: string; readonly text: string } | undefined,
@@ -34,19 +37,19 @@ export function readLeaderSettings(
     const text = flags[name];
     if (text !== undefined) setFlag(settings, lndFlagRow(name), text);
   }
-  const settingOf = (name: FlagName) => {
+  const getSetting = (name: FlagName) => {
     const row = lndFlagRow(name);
     return settings.get(name) ?? defaultValue(row, row.default);
   };
-  const spanOf = (name: FlagName) => toMs(settingOf(name) as bigint);
-  const ttl = settingOf("cluster.leader-session-ttl") as number;
+  const getDurationMs = (name: FlagName) => toMs(getSetting(name) as bigint);
+  const ttl = getSetting("cluster.leader-session-ttl") as number;
   return {
     sessionTtlSeconds: sessionTtlSeconds(ttl),
     leaderCheck: {
-      intervalMs: spanOf("healthcheck.leader.interval"),
-      attempts: settingOf("healthcheck.leader.attempts") as number,
-      timeoutMs: spanOf("healthcheck.leader.timeout"),
-      backoffMs: spanOf("healthcheck.leader.backoff"),
+      intervalMs: getDurationMs("healthcheck.leader.interval"),
+      attempts: getSetting("healthcheck.leader.attempts") as number,
+      timeoutMs: getDurationMs("healthcheck.leader.timeout"),
+      backoffMs: getDurationMs("healthcheck.leader.backoff"),
     },
   };
 }

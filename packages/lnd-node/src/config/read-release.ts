@@ -9,7 +9,10 @@ import {
   versionVariable,
 } from "./lnd-release.ts";
 
-/** The release that `--sim.version` names, or else the environment. Throws ConfigError. */
+/**
+ * Returns the release set by `--sim.version` or the environment. Throws a `ConfigError` if it is
+ * invalid.
+ */
 export function readRelease(values: FlagValues, { variables }: LndEnvironment): LndRelease {
   const given = values.get("sim.version");
   const text = given || variables[versionVariable] || "master";

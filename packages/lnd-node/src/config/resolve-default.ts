@@ -7,7 +7,7 @@ const applications: { readonly [variable: string]: string } = {
   $BITCOINDIR: "bitcoin",
 };
 
-/** A flag's default, with this system's application folders. */
+/** Returns a flag's default, with variables such as `$LNDDIR` expanded for this platform. */
 export function resolveDefault(row: FlagRow, environment: Pick<LndEnvironment, "appDir">): string {
   return row.default.replace(/^\$[A-Z]+/, (variable) => {
     const application = applications[variable];

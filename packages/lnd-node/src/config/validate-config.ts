@@ -23,10 +23,10 @@ import {
 import type { LndEnvironment } from "./lnd-environment.ts";
 import { chosenNetwork, type Network } from "./network.ts";
 
-/** Results of the checks that are needed later. */
+/** Values computed during validation that `buildLndConfig` needs. */
 export interface CheckedSettings {
   readonly network: Network;
-  /** Whether no network was configured. */
+  /** Whether regtest was assumed because no network was set. */
   readonly isNetworkAssumed: boolean;
   readonly rpcListeners: readonly ListenAddress[];
   /** Empty with `--norest`. */
@@ -34,9 +34,9 @@ export interface CheckedSettings {
   readonly debugLevels: DebugLevels;
 }
 
-/** Receives lnd's output while it reads its configuration, for the subsystem LTND. */
+/** Receives lnd's output while it loads its configuration. Log lines belong to subsystem LTND. */
 export interface ConfigOutput {
-  /** A plain line on stdout. */
+  /** Prints a plain line to stdout. */
   print(line: string): void;
   log(level: LogLevel, text: string): void;
 }
@@ -45,10 +45,9 @@ const defaultRpcPort = 10009;
 const defaultRestPort = 8080;
 
 /**
- * Checks a configuration like lnd and in its order, except for checks of unsimulated parts that need more than a
- * comparison: Tor's addresses, gossip's peers, the profiler's port. Throws ConfigError at the first error. With
- * `strict` a network and the chain backend's credentials are required; `output` receives what lnd prints and logs
- * meanwhile.
+ * Validates a configuration in the same order as lnd, and throws a `ConfigError` at the first
+ * problem. With `strict`, a network and the chain backend's credentials are required. Tor
+ * addresses, pinned gossip peers and the profiler's port are not validated.
  *
  * Mirrors: lnd ValidateConfig.
  */
@@ -141,18 +140,18 @@ function checkPasswordFile(values: FlagValues, environment: LndEnvironment): voi
 function checkSafety(values: FlagValues, { rpcListeners, restListeners }: Listeners): void {
   const hasMacaroons = !values.get("no-macaroons");
   const hasTls = !values.get("no-rest-tls");
-  const places = [
+  const listeners = [
     ...rpcListeners.map((address) => ({ kind: "RPC" as const, address, hasTls: true })),
     ...restListeners.map((address) => ({ kind: "REST" as const, address, hasTls })),
   ];
-  for (const place of places) {
-    if (!isPublic(place.address)) continue;
-    const label = formatAddress(place.address);
+  for (const listener of listeners) {
+    if (!isPublic(listener.address)) continue;
+    const label = formatAddress(listener.address);
     if (!hasMacaroons) {
-      throw new ConfigError(configTexts.unsafeMacaroons(place.kind, label), { isLogged: true });
+      throw new ConfigError(configTexts.unsafeMacaroons(listener.kind, label), { isLogged: true });
     }
-    if (!place.hasTls) {
-      throw new ConfigError(configTexts.unsafeTls(place.kind, label), { isLogged: true });
+    if (!listener.hasTls) {
+      throw new ConfigError(configTexts.unsafeTls(listener.kind, label), { isLogged: true });
     }
   }
 }
@@ -181,14 +180,14 @@ function checkDatabase(values: FlagValues): string | undefined {
   return undefined;
 }
 
-/** The elector's name was already checked as a choice. Mirrors: lnd lncfg.Cluster.Validate. */
+/** Mirrors: lnd lncfg.Cluster.Validate. The elector's name has already been checked as a choice. */
 function checkCluster(values: FlagValues): string | undefined {
   const isOn = values.get("cluster.enable-leader-election");
   const prefix = values.get("cluster.etcd-election-prefix");
   return isOn && prefix === "" ? configTexts.noElectionPrefix : undefined;
 }
 
-/** The leader's check is not included. Mirrors: lnd lncfg.HealthCheckConfig.Validate. */
+/** Mirrors: lnd lncfg.HealthCheckConfig.Validate, which skips the leader check. */
 const healthChecks: readonly ConfigCheck[] = [
   (values) => checkHealth(values, "chainbackend", "chain backend"),
   (values) => checkHealth(values, "diskspace", "disk space"),
@@ -201,7 +200,7 @@ const healthChecks: readonly ConfigCheck[] = [
 ];
 
 const second = 1_000_000_000n;
-const least = { backoff: second, timeout: second, interval: 60n * second };
+const min = { backoff: second, timeout: second, interval: 60n * second };
 
 function checkHealth(
   values: FlagValues,
@@ -211,8 +210,8 @@ function checkHealth(
   if (values.get(`healthcheck.${name}.attempts`) === 0) return undefined;
   for (const setting of ["backoff", "timeout", "interval"] as const) {
     const value = values.get(`healthcheck.${name}.${setting}`);
-    if (value >= least[setting]) continue;
-    const [text, minimum] = [formatGoDuration(value), formatGoDuration(least[setting])];
+    if (value >= min[setting]) continue;
+    const [text, minimum] = [formatGoDuration(value), formatGoDuration(min[setting])];
     return configTexts.belowMinimum(label, setting, text, minimum);
   }
   return undefined;

@@ -1,4 +1,4 @@
-/** The cost of deriving a key: scrypt's parameters, and the length of the key. */
+/** scrypt's cost parameters, and the key length in bytes. */
 export interface KeyDerivationCost {
   readonly N: number;
   readonly r: number;

@@ -1,4 +1,7 @@
-/** The hashes and ciphers of wallets, invoices and macaroons. `portable-crypto.ts` has the same for browsers. */
+/**
+ * Hashes and ciphers for wallets, invoices and macaroons. `portable-crypto.ts` is the browser
+ * version.
+ */
 import {
   createCipheriv,
   createDecipheriv,
@@ -13,23 +16,23 @@ import type { DeriveKey } from "./derive-key.ts";
 const tagBytes = 16;
 const maxScryptBytes = 64 * 1024 * 1024;
 
-/** A hash of data that comes in pieces. */
+/** An incremental SHA-256. */
 export interface Sha256 {
-  update(piece: Uint8Array | string): void;
-  /** The hash of all pieces so far; more can follow. */
+  update(chunk: Uint8Array | string): void;
+  /** Returns the hash of the data so far. More data can be added afterwards. */
   digest(): Buffer;
 }
 
-/** Begins a SHA-256. */
+/** Creates an incremental SHA-256. */
 export function createSha256(): Sha256 {
   const hash = createHash("sha256");
-  return { update: (piece) => void hash.update(piece), digest: () => hash.copy().digest() };
+  return { update: (chunk) => void hash.update(chunk), digest: () => hash.copy().digest() };
 }
 
-/** The SHA-256 of all pieces in a row; a text counts as UTF-8. */
-export function sha256(...pieces: readonly (Uint8Array | string)[]): Buffer {
+/** Returns the SHA-256 of the concatenated arguments. Strings are encoded as UTF-8. */
+export function sha256(...chunks: readonly (Uint8Array | string)[]): Buffer {
   const hash = createHash("sha256");
-  for (const piece of pieces) hash.update(piece);
+  for (const chunk of chunks) hash.update(chunk);
   return hash.digest();
 }
 
@@ -43,20 +46,20 @@ export function hmacSha512(key: Uint8Array, data: Uint8Array): Buffer {
   return createHmac("sha512", key).update(data).digest();
 }
 
-/** The compressed public key of a private key of secp256k1. */
+/** Returns the compressed secp256k1 public key for a private key. */
 export function publicKeyOf(privateKey: Uint8Array): Buffer {
   const curve = createECDH("secp256k1");
   curve.setPrivateKey(privateKey);
   return curve.getPublicKey(null, "compressed");
 }
 
-/** AES-256-GCM: the ciphertext and 16 bytes of tag. */
-export function encryptAesGcm(key: Uint8Array, nonce: Uint8Array, clear: Uint8Array): Buffer {
+/** Encrypts with AES-256-GCM. Returns the ciphertext followed by a 16-byte tag. */
+export function encryptAesGcm(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Buffer {
   const cipher = createCipheriv("aes-256-gcm", key, nonce);
-  return Buffer.concat([cipher.update(clear), cipher.final(), cipher.getAuthTag()]);
+  return Buffer.concat([cipher.update(plaintext), cipher.final(), cipher.getAuthTag()]);
 }
 
-/** The reverse of `encryptAesGcm`; throws if the key does not match. */
+/** Reverses `encryptAesGcm`. Throws if the key is wrong. */
 export function decryptAesGcm(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): Buffer {
   const decipher = createDecipheriv("aes-256-gcm", key, nonce);
   decipher.setAuthTag(sealed.subarray(-tagBytes));
@@ -66,7 +69,7 @@ export function decryptAesGcm(key: Uint8Array, nonce: Uint8Array, sealed: Uint8A
 /** Compares secrets of the same length in constant time. */
 export const isSameSecret: (one: Uint8Array, other: Uint8Array) => boolean = timingSafeEqual;
 
-/** scrypt, on its own thread. */
+/** Derives a key with scrypt, in the thread pool. */
 export const scryptKey: DeriveKey = (secret, salt, { bytes, ...cost }) =>
   new Promise((resolve, reject) => {
     const options = { ...cost, maxmem: maxScryptBytes };

@@ -1,4 +1,4 @@
-/** The functions of `node-crypto.ts` without Node, with the same results. Bundlers for browsers choose this file. */
+/** The browser version of `node-crypto.ts`, with identical results. */
 import { gcm } from "@noble/ciphers/aes.js";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { hmac } from "@noble/hashes/hmac.js";
@@ -9,28 +9,28 @@ import type { Sha256 } from "./node-crypto.ts";
 
 export type { Sha256 } from "./node-crypto.ts";
 
-const bytesOf = (piece: Uint8Array | string) =>
-  typeof piece === "string" ? Buffer.from(piece) : piece;
+const toBytes = (chunk: Uint8Array | string) =>
+  typeof chunk === "string" ? Buffer.from(chunk) : chunk;
 
-/** Begins a SHA-256. */
+/** Creates an incremental SHA-256. */
 export function createSha256(): Sha256 {
   const hash = nobleSha256.create();
   return {
-    update: (piece) => void hash.update(bytesOf(piece)),
+    update: (chunk) => void hash.update(toBytes(chunk)),
     digest: () => Buffer.from(hash.clone().digest()),
   };
 }
 
-/** The SHA-256 of all pieces in a row; a text counts as UTF-8. */
-export function sha256(...pieces: readonly (Uint8Array | string)[]): Buffer {
+/** Returns the SHA-256 of the concatenated arguments. Strings are encoded as UTF-8. */
+export function sha256(...chunks: readonly (Uint8Array | string)[]): Buffer {
   const hash = nobleSha256.create();
-  for (const piece of pieces) hash.update(bytesOf(piece));
+  for (const chunk of chunks) hash.update(toBytes(chunk));
   return Buffer.from(hash.digest());
 }
 
 /** HMAC with SHA-256. */
 export function hmacSha256(key: Uint8Array | string, data: Uint8Array): Buffer {
-  return Buffer.from(hmac(nobleSha256, bytesOf(key), data));
+  return Buffer.from(hmac(nobleSha256, toBytes(key), data));
 }
 
 /** HMAC with SHA-512. */
@@ -38,17 +38,17 @@ export function hmacSha512(key: Uint8Array, data: Uint8Array): Buffer {
   return Buffer.from(hmac(sha512, key, data));
 }
 
-/** The compressed public key of a private key of secp256k1. */
+/** Returns the compressed secp256k1 public key for a private key. */
 export function publicKeyOf(privateKey: Uint8Array): Buffer {
   return Buffer.from(secp256k1.getPublicKey(privateKey));
 }
 
-/** AES-256-GCM: the ciphertext and 16 bytes of tag. */
-export function encryptAesGcm(key: Uint8Array, nonce: Uint8Array, clear: Uint8Array): Buffer {
-  return Buffer.from(gcm(key, nonce).encrypt(clear));
+/** Encrypts with AES-256-GCM. Returns the ciphertext followed by a 16-byte tag. */
+export function encryptAesGcm(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Buffer {
+  return Buffer.from(gcm(key, nonce).encrypt(plaintext));
 }
 
-/** The reverse of `encryptAesGcm`; throws if the key does not match. */
+/** Reverses `encryptAesGcm`. Throws if the key is wrong. */
 export function decryptAesGcm(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): Buffer {
   return Buffer.from(gcm(key, nonce).decrypt(sealed));
 }
@@ -60,6 +60,6 @@ export function isSameSecret(one: Uint8Array, other: Uint8Array): boolean {
   return difference === 0;
 }
 
-/** scrypt, in pieces between which other work can run. */
+/** Derives a key with scrypt, yielding to the event loop as it goes. */
 export const scryptKey: DeriveKey = async (secret, salt, { bytes, ...cost }) =>
   Buffer.from(await scryptAsync(secret, salt, { ...cost, dkLen: bytes }));

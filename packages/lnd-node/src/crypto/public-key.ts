@@ -1,16 +1,19 @@
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 
-/** Signs 32 bytes: returns a 64-byte signature and the recovery id. */
+/** Signs a 32-byte digest, and returns a 64-byte signature and its recovery id. */
 export type SignDigest = (digest: Buffer) => {
   readonly signature: Buffer;
   readonly recoveryId: number;
 };
 
-/** Who made the latest signatures in this process: recovering a key takes longer than the rest of a payment. */
+/**
+ * Caches the signer of recent signatures, because key recovery takes longer than the rest of a
+ * payment.
+ */
 const signers = new Map<string, string>();
 const maxSigners = 2000;
 
-function signedText(signature: Buffer, recoveryId: number, digest: Buffer): string {
+function cacheKey(signature: Buffer, recoveryId: number, digest: Buffer): string {
   return Buffer.concat([Buffer.of(recoveryId), signature, digest]).toString("latin1");
 }
 
@@ -23,13 +26,13 @@ export function verifyDigest(signature: Buffer, digest: Buffer, publicKey: Buffe
   }
 }
 
-/** Recovers the signer's compressed public key; undefined for an invalid signature. */
+/** Recovers the signer's compressed public key, or returns undefined for an invalid signature. */
 export function recoverPublicKey(
   signature: Buffer,
   recoveryId: number,
   digest: Buffer,
 ): Buffer | undefined {
-  const known = signers.get(signedText(signature, recoveryId, digest));
+  const known = signers.get(cacheKey(signature, recoveryId, digest));
   if (known !== undefined) return Buffer.from(known, "hex");
   try {
     const recoverable = Buffer.concat([Buffer.from([recoveryId]), signature]);
@@ -39,7 +42,7 @@ export function recoverPublicKey(
   }
 }
 
-/** A recoverable signature. Deterministic (RFC 6979). */
+/** Creates a deterministic (RFC 6979), recoverable signature. */
 export function signDigest(
   privateKey: Uint8Array,
   digest: Buffer,
@@ -56,6 +59,6 @@ export function signAs(
 ): ReturnType<typeof signDigest> {
   const signed = signDigest(privateKey, digest);
   if (signers.size >= maxSigners) signers.delete(signers.keys().next().value ?? "");
-  signers.set(signedText(signed.signature, signed.recoveryId, digest), publicKey.toString("hex"));
+  signers.set(cacheKey(signed.signature, signed.recoveryId, digest), publicKey.toString("hex"));
   return signed;
 }

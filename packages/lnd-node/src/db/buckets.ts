@@ -1,16 +1,16 @@
 import { sha256 } from "#crypto";
 import type { KeyValueStore, KeyValueTx, ScanOptions } from "./key-value-store.ts";
 
-/** lnd's databases: each is a tree of buckets with its own name. */
+/** The names of lnd's databases. Each is a tree of buckets. */
 export type DatabaseName = "walletdb" | "macaroondb" | "channeldb";
 
-/** The path from a database's root to a bucket, at least one name long. */
+/** A database name, followed by the names of one or more nested buckets. */
 export type BucketPath = readonly [DatabaseName, string, ...string[]];
 
 /** A transaction over buckets of named values. */
 export interface BucketTx {
   get(path: BucketPath, name: string): Promise<Buffer | undefined>;
-  /** Reads many values of a bucket: each counts as read by this transaction. */
+  /** Prefetches several values of a bucket and adds them to the transaction's read set. */
   readAll(path: BucketPath, names: readonly string[]): Promise<void>;
   /** Puts a value and creates missing buckets in its path. */
   put(path: BucketPath, name: string, value: Buffer): Promise<void>;
@@ -18,50 +18,54 @@ export interface BucketTx {
 }
 
 /**
- * Runs work in one transaction over buckets; see KeyValueStore.update.
+ * Runs `work` in one transaction over buckets; see `KeyValueStore.update`.
  *
- * A bucket tree over flat keys, in lnd's layout: a key is the database's name, the 32-byte id of the containing bucket,
- * the item's own name and one byte, 0x00 for a value and 0xff for a bucket. The value of a bucket is its id, the
- * SHA-256 of its key without the database's name; the id of the root is the SHA-256 of "@". For example
+ * Buckets map to flat keys as in lnd. A key consists of the database name, the 32-byte id of the
+ * parent bucket, the item's name, and a final byte: 0x00 for a value, 0xff for a bucket. A bucket's
+ * value is its id, the SHA-256 of its key without the database name. The root's id is the SHA-256
+ * of "@".
  *
  *     macaroondb · c3641f85… · macrootkeys · ff   =  78313977…   the bucket
  *     macaroondb · 78313977… · 0 · 00             =  …           a value in it
  *
- * Mirrors: lnd kvdb/etcd bucket.go, as seen in its keys.
+ * Mirrors: lnd kvdb/etcd bucket.go.
  */
 export function updateBuckets<T>(
   store: KeyValueStore,
   work: (tx: BucketTx) => Promise<T>,
 ): Promise<T> {
-  return store.update((flat) => work(bucketsOver(flat)));
+  return store.update((flat) => work(createBucketTx(flat)));
 }
 
-/** A value in a bucket and its name, one character per byte. */
+/** A value in a bucket, with its name as a latin1 string. */
 export interface NamedValue {
   readonly name: string;
   readonly value: Buffer;
 }
 
-/** Buckets at one moment; see KeyValueStore.view. */
+/** A read-only snapshot of the buckets; see `KeyValueStore.view`. */
 export interface BucketView {
   get(path: BucketPath, name: string): Promise<Buffer | undefined>;
-  /** Values of a bucket in the order of their names, in a half-open range of names. */
+  /**
+   * Returns a bucket's values with names from `from` (inclusive) to `to` (exclusive), sorted by
+   * name.
+   */
   scan(
     path: BucketPath,
     range: { readonly from: string; readonly to: string } & ScanOptions,
   ): Promise<readonly NamedValue[]>;
 }
 
-/** Reads buckets as they are at one moment. */
+/** Runs `work` on a read-only snapshot of the buckets. */
 export function viewBuckets<T>(
   store: KeyValueStore,
   work: (view: BucketView) => Promise<T>,
 ): Promise<T> {
   return store.view((flat) =>
     work({
-      get: (path, name) => flat.get(keyOf(path, name)),
+      get: (path, name) => flat.get(valueKey(path, name)),
       async scan(path, { from, to, ...options }) {
-        const start = bucketStart(path);
+        const start = bucketPrefix(path);
         const found = await flat.scan(
           Buffer.concat([start, nameBytes(from)]),
           Buffer.concat([start, nameBytes(to)]),
@@ -82,39 +86,41 @@ const valueMark = Buffer.from([0x00]);
 const bucketMark = Buffer.from([0xff]);
 const rootId = sha256(Buffer.from("@"));
 
-/** How many buckets' prefixes are kept; each takes a hash for every step of its path. */
-const maxKept = 256;
-const starts = new Map<string, Buffer>();
+/** How many bucket prefixes are cached. Computing one takes a hash for each level of its path. */
+const maxCachedPrefixes = 256;
+const prefixCache = new Map<string, Buffer>();
 
-/** The common prefix of the keys of a bucket's values. */
-function bucketStart(path: BucketPath): Buffer {
+/** Returns the key prefix of a bucket's values. */
+function bucketPrefix(path: BucketPath): Buffer {
   const name = pathName(path);
-  const known = starts.get(name);
+  const known = prefixCache.get(name);
   if (known !== undefined) return known;
   const [database, ...buckets] = path;
   const id = buckets.reduce((parent, bucket) => sha256(bucketKey(parent, bucket)), rootId);
   const start = Buffer.concat([Buffer.from(database), id]);
-  const oldest = starts.keys().next().value;
-  if (starts.size >= maxKept && oldest !== undefined) starts.delete(oldest);
-  starts.set(name, start);
+  const oldest = prefixCache.keys().next().value;
+  if (prefixCache.size >= maxCachedPrefixes && oldest !== undefined) prefixCache.delete(oldest);
+  prefixCache.set(name, start);
   return start;
 }
 
-/** The path as one text. A bucket's name may contain any character. */
+/**
+ * Encodes a path as a cache key. Names are length-prefixed, because they may contain any character.
+ */
 function pathName(path: BucketPath): string {
   return path.map((name) => `${name.length} ${name}`).join("/");
 }
 
-function keyOf(path: BucketPath, name: string): Buffer {
-  return Buffer.concat([bucketStart(path), nameBytes(name), valueMark]);
+function valueKey(path: BucketPath, name: string): Buffer {
+  return Buffer.concat([bucketPrefix(path), nameBytes(name), valueMark]);
 }
 
-function bucketsOver(flat: KeyValueTx): BucketTx {
-  const made = new Set<string>();
-  const makeBuckets = async (path: BucketPath): Promise<void> => {
+function createBucketTx(flat: KeyValueTx): BucketTx {
+  const created = new Set<string>();
+  const ensureBuckets = async (path: BucketPath): Promise<void> => {
     const name = pathName(path);
-    if (made.has(name)) return;
-    made.add(name);
+    if (created.has(name)) return;
+    created.add(name);
     const [database, ...buckets] = path;
     let parent = rootId;
     for (const bucket of buckets) {
@@ -126,17 +132,17 @@ function bucketsOver(flat: KeyValueTx): BucketTx {
     }
   };
   return {
-    get: (path, name) => flat.get(keyOf(path, name)),
+    get: (path, name) => flat.get(valueKey(path, name)),
     async readAll(path, names) {
-      const keys = names.map((name) => keyOf(path, name));
+      const keys = names.map((name) => valueKey(path, name));
       await flat.prepare?.(keys);
       for (const key of keys) await flat.get(key);
     },
     async put(path, name, value) {
-      await makeBuckets(path);
-      flat.put(keyOf(path, name), value);
+      await ensureBuckets(path);
+      flat.put(valueKey(path, name), value);
     },
-    delete: (path, name) => flat.delete(keyOf(path, name)),
+    delete: (path, name) => flat.delete(valueKey(path, name)),
   };
 }
 
@@ -144,7 +150,7 @@ function bucketKey(parent: Buffer, name: string): Buffer {
   return Buffer.concat([parent, nameBytes(name), bucketMark]);
 }
 
-/** Names are byte strings: one character per byte, so that binary names work. */
+/** Names are latin1 strings, so that they can hold binary data. */
 function nameBytes(name: string): Buffer {
   return Buffer.from(name, "latin1");
 }

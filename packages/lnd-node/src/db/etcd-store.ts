@@ -7,7 +7,7 @@ import {
   type RequestOp,
   untilAvailable,
 } from "@leaderlab/election";
-import { CallLimit } from "./call-limit.ts";
+import { CallTimeout } from "./call-timeout.ts";
 import {
   DatabaseError,
   type KeyValue,
@@ -19,16 +19,16 @@ import {
 
 /** lnd's timeout for each call to etcd. */
 const callTimeoutMs = 30_000;
-/** How often a transaction is retried before the conflict is an error; lnd itself has no limit. */
+/** How often a conflicting transaction is attempted before it fails. lnd itself has no limit. */
 const maxAttempts = 100;
 
-/** A read that etcd did not answer, or refused. */
+/** A read that etcd rejected or did not answer. */
 export class EtcdReadError extends DatabaseError {}
 
 export interface EtcdStoreOptions {
   readonly client: EtcdClient;
   readonly clock: Clock;
-  /** Added before every key unchanged: lnd adds a slash to a configured namespace. */
+  /** The prefix of every key: lnd's namespace, including the trailing slash. */
   readonly prefix: string;
   /** Cancels pending calls. */
   readonly signal: AbortSignal;
@@ -37,16 +37,16 @@ export interface EtcdStoreOptions {
 }
 
 /**
- * The replicated store: lnd's software transactional memory over etcd. The first read of a transaction fixes its
- * revision, and later reads use that revision. The commit is one etcd transaction that compares the mod revision of
- * everything that was read (unchanged) and written (not newer than the reads); its else branch reads the read set
- * again. So a transaction of many keys needs a large enough `--max-txn-ops` in etcd.
+ * Creates a store backed by etcd, using lnd's software transactional memory (STM). A transaction's
+ * first read pins the revision for all later reads. The commit is a single etcd transaction that
+ * compares the mod revision of every key that was read or written, and reads the read set again on
+ * failure. Large transactions therefore need a high enough `--max-txn-ops` in etcd.
  *
  * Mirrors: lnd kvdb/etcd stm.
  */
-export function createEtcdStore(given: EtcdStoreOptions): KeyValueStore {
-  const limit = new CallLimit({ ...given, timeoutMs: callTimeoutMs });
-  const options = { ...given, limit };
+export function createEtcdStore(storeOptions: EtcdStoreOptions): KeyValueStore {
+  const limit = new CallTimeout({ ...storeOptions, timeoutMs: callTimeoutMs });
+  const options = { ...storeOptions, limit };
   return {
     async update(work) {
       for (let attempt = 1; ; attempt++) {
@@ -63,8 +63,8 @@ export function createEtcdStore(given: EtcdStoreOptions): KeyValueStore {
         try {
           return await work(new EtcdView(options));
         } catch (error) {
-          const isGone = error instanceof DatabaseError && compacted.test(error.message);
-          if (!isGone || attempt === maxAttempts) throw error;
+          const isCompacted = error instanceof DatabaseError && compacted.test(error.message);
+          if (!isCompacted || attempt === maxAttempts) throw error;
         }
       }
     },
@@ -72,12 +72,12 @@ export function createEtcdStore(given: EtcdStoreOptions): KeyValueStore {
   };
 }
 
-/** The options with what the calls of one store share. */
+/** The options, plus the timeout helper that all calls of a store share. */
 interface OpenStoreOptions extends EtcdStoreOptions {
-  readonly limit: CallLimit;
+  readonly limit: CallTimeout;
 }
 
-/** A view whose revision has been compacted meanwhile starts again. */
+/** A view is retried if its revision has been compacted in the meantime. */
 const compacted = /required revision has been compacted/;
 
 /** Reads etcd at the revision of the first read. */
@@ -89,7 +89,7 @@ class Snapshot {
     this.#options = options;
   }
 
-  /** Undefined before the first read. */
+  /** The pinned revision, or undefined before the first read. */
   get revision(): number | undefined {
     return this.#revision;
   }
@@ -142,8 +142,8 @@ function prefixed({ prefix }: OpenStoreOptions, key: Buffer): Buffer {
 }
 
 /**
- * One call to etcd within its timeout, which includes waiting for an unavailable etcd. Mirrors: the wording of lnd's
- * kvdb/etcd.
+ * Makes one call to etcd. Time spent waiting for an unavailable etcd counts towards the timeout.
+ * Mirrors: the error messages of lnd's kvdb/etcd.
  */
 async function callEtcd<T>(
   { clock, limit }: OpenStoreOptions,
@@ -171,7 +171,7 @@ interface ReadEntry {
 
 interface WriteEntry {
   readonly key: Buffer;
-  /** Undefined: the key is deleted. */
+  /** The new value, or undefined to delete the key. */
   readonly value: Buffer | undefined;
 }
 
@@ -194,7 +194,7 @@ class EtcdTx implements KeyValueTx {
     return known.value;
   }
 
-  /** One request for the range from the first key to the last, which may have others in between. */
+  /** Prefetches keys with one range request, which may also return other keys between them. */
   async prepare(keys: readonly Buffer[]): Promise<void> {
     const sorted = keys.toSorted(Buffer.compare);
     const [first, last] = [sorted[0], sorted.at(-1)];
@@ -205,7 +205,7 @@ class EtcdTx implements KeyValueTx {
     });
     const found = new Map(kvs.map((kv) => [Buffer.from(kv.key).toString("latin1"), kv]));
     for (const key of keys) {
-      this.#note(key, found.get(prefixed(this.#options, key).toString("latin1")));
+      this.#recordRead(key, found.get(prefixed(this.#options, key).toString("latin1")));
     }
   }
 
@@ -217,7 +217,7 @@ class EtcdTx implements KeyValueTx {
     this.#writes.set(key.toString("latin1"), { key, value: undefined });
   }
 
-  /** Whether the transaction was applied; false when something that it read has changed. */
+  /** Commits, and returns false if a key that was read has changed since. */
   async commit(): Promise<boolean> {
     const bound = (this.#snapshot.revision ?? Number.MAX_SAFE_INTEGER - 1) + 1;
     const compare: Compare[] = [
@@ -251,10 +251,10 @@ class EtcdTx implements KeyValueTx {
 
   async #fetch(key: Buffer): Promise<ReadEntry> {
     const [kv] = await this.#snapshot.range({ key: prefixed(this.#options, key) });
-    return this.#note(key, kv);
+    return this.#recordRead(key, kv);
   }
 
-  #note(key: Buffer, kv: EtcdKeyValue | undefined): ReadEntry {
+  #recordRead(key: Buffer, kv: EtcdKeyValue | undefined): ReadEntry {
     const value = kv && Buffer.from(kv.value);
     const entry = { key, value, modRevision: kv?.modRevision ?? 0 };
     this.#reads.set(key.toString("latin1"), entry);

@@ -13,18 +13,19 @@ import { realDisk, type StoreDisk } from "./store-disk.ts";
 
 /** Options of a file store. */
 export interface FileStoreOptions extends LockOptions {
-  /** Default: this machine's. */
+  /** The file system to use. Default: the real one. */
   readonly disk?: StoreDisk;
-  /** Called with a line for the user when the file may lack something. */
+  /** Called with a warning for the user if the file may be missing transactions. */
   readonly onNotice?: ((text: string) => void) | undefined;
 }
 
 /**
- * The local store, which replaces lnd's bolt: all data is in memory, and every transaction is appended to one file. A
- * transaction is on the disk when it resolves; one that the disk refuses changes nothing.
+ * Opens the local store that stands in for lnd's bolt database. All data is held in memory, and
+ * each transaction is appended to a log file. A transaction is durable once it resolves, and has no
+ * effect if the write fails.
  *
- * Rejects with a DatabaseError when another process keeps the file for longer than the timeout, and for a damaged file,
- * which stays unchanged.
+ * Rejects with a `DatabaseError` if another process holds the lock for longer than the timeout, or
+ * if the file is corrupt. A corrupt file is left unchanged.
  */
 export async function openFileStore(
   path: string,
@@ -65,7 +66,7 @@ class FileStore implements KeyValueStore {
     this.#checkOpen();
     const committed = this.#last.then(() => this.#commit(work));
     this.#last = committed.then(
-      () => this.#log.tidyUp(this.#entries),
+      () => this.#log.afterCommit(this.#entries),
       () => {},
     );
     return committed;

@@ -1,31 +1,34 @@
-/** Keys and values as bytes: the interface of all database backends. */
+/** The interface that all database backends implement. Keys and values are bytes. */
 export interface KeyValueStore {
   /**
-   * Runs `work` in one transaction and commits its puts and deletes atomically. The work may run again when another
-   * client changed what it had read, so it must have no side effects. Rejects with a DatabaseError, or with whatever
-   * the work threw (then nothing is committed).
+   * Runs `work` in one transaction and commits its writes atomically. `work` is retried if another
+   * client changes what it read, so it must have no side effects. Rejects with a `DatabaseError`,
+   * or with whatever `work` threw, in which case nothing is committed.
    */
   update<T>(work: (tx: KeyValueTx) => Promise<T>): Promise<T>;
   /**
-   * Runs `work` on the store as it is at one moment. The work may run again. Rejects with a DatabaseError, or with
-   * whatever the work threw.
+   * Runs `work` on a read-only snapshot. `work` may be retried. Rejects with a `DatabaseError`, or
+   * with whatever `work` threw.
    */
   view<T>(work: (view: KeyValueView) => Promise<T>): Promise<T>;
   /** Closes files and connections. */
   close(): Promise<void>;
 }
 
-/** The store at one moment. */
+/** A read-only snapshot of a store. */
 export interface KeyValueView {
   get(key: Buffer): Promise<Buffer | undefined>;
-  /** The keys from `start` up to, not including, `end`, with their values: at most `limit` of them, in order. */
+  /**
+   * Returns up to `limit` entries with keys from `start` (inclusive) to `end` (exclusive), in
+   * order.
+   */
   scan(start: Buffer, end: Buffer, options: ScanOptions): Promise<readonly KeyValue[]>;
 }
 
 /** The limit and direction of a scan. */
 export interface ScanOptions {
   readonly limit: number;
-  /** From the end to the start. */
+  /** Whether to scan in descending order. Default false. */
   readonly isReversed?: boolean;
 }
 
@@ -35,16 +38,18 @@ export interface KeyValue {
   readonly value: Buffer;
 }
 
-/** A transaction's view: its own writes over the store as it was at its first read. */
+/** A transaction. Reads see its own writes on top of the snapshot taken at its first read. */
 export interface KeyValueTx {
   get(key: Buffer): Promise<Buffer | undefined>;
-  /** Reads many keys at once, so that `get` has them. Absent where one after the other is as quick. */
+  /**
+   * Prefetches several keys for later `get` calls. Only backends that benefit from it implement it.
+   */
   prepare?(keys: readonly Buffer[]): Promise<void>;
   put(key: Buffer, value: Buffer): void;
   delete(key: Buffer): void;
 }
 
-/** An error of the database itself; the message is the backend's. Callers receive it, as in lnd. */
+/** An error from the database backend. As in lnd, its message is passed on to RPC clients. */
 export class DatabaseError extends Error {
   override readonly name = "DatabaseError";
   readonly code = "UNKNOWN";

@@ -1,9 +1,9 @@
 import { goFileError } from "@leaderlab/golang";
 import { boltTexts } from "../errors/bolt-texts.ts";
-import { isFirstFormat, readFirstFormat } from "./first-format.ts";
 import { DatabaseError } from "./key-value-store.ts";
+import { isLegacyJson, readLegacyJson } from "./legacy-json-format.ts";
 import {
-  LogDamage,
+  CorruptLogError,
   type LogEnd,
   readLog,
   type Writes,
@@ -14,18 +14,15 @@ import {
 import { SortedEntries } from "./sorted-entries.ts";
 import type { StoreDisk, StoreFile } from "./store-disk.ts";
 
-/**
- * A log is rewritten without outdated entries when it is at least twice as long as the new one would be, and longer by
- * this much.
- */
+/** A log is compacted once it exceeds twice its compacted size by this many bytes. */
 const minWasteBytes = 64 * 1024;
-/** The number of entries in one line of a rewritten log. */
+/** The number of entries per line in a compacted log. */
 const entriesPerLine = 1000;
 
 interface OpenFile {
   readonly file: StoreFile;
   readonly end: LogEnd;
-  /** The length at which the log is rewritten. */
+  /** The length at which the log is compacted. */
   readonly compactAtLength: number;
 }
 
@@ -36,8 +33,9 @@ export interface OpenedLog {
 }
 
 /**
- * Opens a log, or creates it; converts one in an earlier format. Rejects with a DatabaseError for a damaged file, which
- * stays unchanged. `onNotice` is called with a line for the user when the file may lack something.
+ * Opens or creates a log, and converts it if it has an older format. Rejects with a `DatabaseError`
+ * for a corrupt file, which is left unchanged. `onNotice` receives a warning for the user if the
+ * file may be missing transactions.
  */
 export async function openLogFile(
   disk: StoreDisk,
@@ -45,16 +43,16 @@ export async function openLogFile(
   onNotice: (text: string) => void = () => {},
 ): Promise<OpenedLog> {
   try {
-    // A crash left an incomplete rewritten log.
-    await disk.remove(newName(path));
+    // Remove any partial file that a crash left behind during compaction.
+    await disk.remove(temporaryPath(path));
     const bytes = await disk.read(path);
-    if (bytes !== undefined && !isFirstFormat(bytes))
+    if (bytes !== undefined && !isLegacyJson(bytes))
       return await openLog(disk, path, bytes, onNotice);
-    const entries = SortedEntries.from(bytes === undefined ? new Map() : readFirstFormat(bytes));
-    return { log: new LogFile(disk, path, await writeWhole(disk, path, entries)), entries };
+    const entries = SortedEntries.from(bytes === undefined ? new Map() : readLegacyJson(bytes));
+    return { log: new LogFile(disk, path, await writeCompacted(disk, path, entries)), entries };
   } catch (error) {
     const text =
-      error instanceof LogDamage
+      error instanceof CorruptLogError
         ? boltTexts.damaged(path, error.offset, error.message)
         : goFileError("open", path, error);
     throw new DatabaseError(text, { cause: error });
@@ -62,8 +60,9 @@ export async function openLogFile(
 }
 
 /**
- * The file behind a store: transactions one after the other, each synced before it counts; see log-format. A log is
- * only ever replaced by a complete and synced one. One call at a time.
+ * An append-only transaction log; `log-format.ts` describes its format. Each transaction is synced
+ * before it is acknowledged, and the file is only ever replaced by a complete, synced one. Calls
+ * must not overlap.
  */
 export class LogFile {
   readonly #disk: StoreDisk;
@@ -71,10 +70,12 @@ export class LogFile {
   #file: StoreFile;
   #end: LogEnd;
   #compactAtLength: number;
-  /** Whether the file's name is certainly on the disk too: a rename may have been the last thing before a crash. */
+  /**
+   * Whether the directory entry has been synced. Until then, a crash could undo the last rename.
+   */
   #isNameSynced = false;
-  /** Whether a failed write may have left something after the end. */
-  #hasRemains = false;
+  /** Whether a failed write may have left bytes after the end of the log. */
+  #hasPartialWrite = false;
 
   constructor(disk: StoreDisk, path: string, file: OpenFile) {
     this.#disk = disk;
@@ -84,42 +85,42 @@ export class LogFile {
     this.#compactAtLength = file.compactAtLength;
   }
 
-  /** Resolves when the transaction is on the disk. Rejects with a DatabaseError when it is not. */
+  /** Appends a transaction and syncs it. Rejects with a `DatabaseError` if that fails. */
   async append(writes: Writes): Promise<void> {
     const { bytes, end } = writeTransaction(writes, this.#end);
     try {
-      await this.#removeRemains();
-      this.#hasRemains = true;
+      await this.#discardPartialWrite();
+      this.#hasPartialWrite = true;
       await this.#file.write(bytes, this.#end.length);
       await this.#file.sync();
       if (!this.#isNameSynced) await this.#disk.syncName(this.#path);
     } catch (error) {
-      await this.#removeRemains().catch(() => {});
+      await this.#discardPartialWrite().catch(() => {});
       throw new DatabaseError(goFileError("write", this.#path, error), { cause: error });
     }
     this.#isNameSynced = true;
-    this.#hasRemains = false;
+    this.#hasPartialWrite = false;
     this.#end = end;
   }
 
   /**
-   * After each transaction: stores how long the log is now, which shows later whether it was cut off. Rewrites the log
-   * when most of it is outdated, so that its size stays proportional to its entries and the average cost of a
-   * transaction stays constant. Without room for that, the log is used unchanged.
+   * Runs after each transaction. Records the log's length in its header, so that truncation can be
+   * detected later. Compacts the log once most of it is obsolete, which keeps the amortized cost of
+   * a transaction constant. If compaction fails, the old log stays in use.
    */
-  async tidyUp(entries: SortedEntries): Promise<void> {
+  async afterCommit(entries: SortedEntries): Promise<void> {
     await this.#storeLength().catch(() => {});
     if (this.#end.length < this.#compactAtLength) return;
-    this.#compactAtLength = compactAtLength(lengthOf(entries));
+    this.#compactAtLength = compactAtLength(estimateLength(entries));
     if (this.#end.length < this.#compactAtLength) return;
     try {
-      const next = await writeWhole(this.#disk, this.#path, entries);
+      const next = await writeCompacted(this.#disk, this.#path, entries);
       const previous = this.#file;
       this.#file = next.file;
       this.#end = next.end;
       this.#compactAtLength = next.compactAtLength;
       this.#isNameSynced = false;
-      this.#hasRemains = false;
+      this.#hasPartialWrite = false;
       await previous.close();
     } catch {
       this.#compactAtLength = compactAtLength(this.#end.length);
@@ -127,7 +128,7 @@ export class LogFile {
   }
 
   async close(): Promise<void> {
-    // So that the length is on the disk too.
+    // Make the length in the header durable too.
     await this.#file.sync().catch(() => {});
     await this.#file.close();
   }
@@ -137,11 +138,11 @@ export class LogFile {
     await this.#file.write(bytes, offset);
   }
 
-  async #removeRemains(): Promise<void> {
-    if (!this.#hasRemains) return;
+  async #discardPartialWrite(): Promise<void> {
+    if (!this.#hasPartialWrite) return;
     await this.#file.truncate(this.#end.length);
     await this.#file.sync();
-    this.#hasRemains = false;
+    this.#hasPartialWrite = false;
   }
 }
 
@@ -159,11 +160,11 @@ async function openLog(
     }
   });
   const entries = SortedEntries.from(found);
-  if (end.isFormer) {
+  if (end.isLegacy) {
     if (end.length < bytes.length) {
       onNotice(boltTexts.unfinished(path, end.length, await keepCopy(disk, path, bytes)));
     }
-    return { log: new LogFile(disk, path, await writeWhole(disk, path, entries)), entries };
+    return { log: new LogFile(disk, path, await writeCompacted(disk, path, entries)), entries };
   }
   const file = await disk.open(path);
   try {
@@ -172,11 +173,11 @@ async function openLog(
     await file.close();
     throw error;
   }
-  const opened = { file, end, compactAtLength: compactAtLength(lengthOf(entries)) };
+  const opened = { file, end, compactAtLength: compactAtLength(estimateLength(entries)) };
   return { log: new LogFile(disk, path, opened), entries };
 }
 
-/** Keeps a file that may have been cut off, and returns the copy's path. */
+/** Saves a copy of a file that may have been truncated, and returns the copy's path. */
 async function keepCopy(disk: StoreDisk, path: string, bytes: Buffer): Promise<string> {
   const copy = `${path}.unfinished`;
   const file = await disk.create(copy);
@@ -189,19 +190,19 @@ async function keepCopy(disk: StoreDisk, path: string, bytes: Buffer): Promise<s
   return copy;
 }
 
-/** Replaces the file by a log of these entries, once that is complete and synced. */
-async function writeWhole(
+/** Atomically replaces the file with a compacted log of these entries. */
+async function writeCompacted(
   disk: StoreDisk,
   path: string,
   entries: SortedEntries,
 ): Promise<OpenFile> {
-  const temporary = newName(path);
+  const temporary = temporaryPath(path);
   const file = await disk.create(temporary);
   try {
     const header = writeHeader();
     await file.write(header.bytes, 0);
     let { end } = header;
-    for (const writes of inLines(entries)) {
+    for (const writes of splitIntoLines(entries)) {
       const line = writeTransaction(writes, end);
       await file.write(line.bytes, end.length);
       end = line.end;
@@ -218,7 +219,7 @@ async function writeWhole(
   }
 }
 
-function* inLines(entries: SortedEntries): Iterable<Writes> {
+function* splitIntoLines(entries: SortedEntries): Iterable<Writes> {
   let line = new Map<string, Buffer>();
   for (const { key, value } of entries) {
     line.set(key.toString("latin1"), value);
@@ -229,8 +230,8 @@ function* inLines(entries: SortedEntries): Iterable<Writes> {
   if (line.size > 0) yield line;
 }
 
-/** The approximate length of a log that contains each of these entries once. */
-function lengthOf(entries: SortedEntries): number {
+/** Estimates the length of a compacted log of these entries. */
+function estimateLength(entries: SortedEntries): number {
   let bytes = 0;
   for (const { key, value } of entries) bytes += ((key.length + value.length) * 4) / 3 + 10;
   return bytes;
@@ -238,4 +239,4 @@ function lengthOf(entries: SortedEntries): number {
 
 const compactAtLength = (length: number) => 2 * length + minWasteBytes;
 
-const newName = (path: string) => `${path}.new`;
+const temporaryPath = (path: string) => `${path}.new`;

@@ -1,7 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { LogDamage, readLog, type Writes, writeHeader, writeTransaction } from "./log-format.ts";
+import {
+  CorruptLogError,
+  readLog,
+  type Writes,
+  writeHeader,
+  writeTransaction,
+} from "./log-format.ts";
 
 /** Few keys, so that transactions overwrite and delete what earlier ones put; any bytes. */
 const key = fc.constantFrom("a", "b", "\xff\x00", "");
@@ -58,10 +64,10 @@ test("a log that is cut at any byte of what was acknowledged is refused", () => 
       const { file } = writeLog(all, length);
       assert.deepEqual(readAll(file), { found: all, length });
       for (let cut = 0; cut < length; cut++) {
-        assert.throws(() => readAll(file.subarray(0, cut)), LogDamage, `cut at ${cut}`);
+        assert.throws(() => readAll(file.subarray(0, cut)), CorruptLogError, `cut at ${cut}`);
       }
       const zeros = Buffer.from(file).fill(0, length - 1);
-      assert.throws(() => readAll(zeros), LogDamage);
+      assert.throws(() => readAll(zeros), CorruptLogError);
     }),
     { numRuns: 30 },
   );
@@ -99,7 +105,7 @@ test("a bit that flips in a transaction or the first line is found, at its line"
         const lineStart = ends.findLast((end) => end <= byte) ?? 0;
         if (lineStart === 0 && byte >= firstLineBytes) continue;
         const isFound = (error: unknown) =>
-          error instanceof LogDamage && error.offset === lineStart;
+          error instanceof CorruptLogError && error.offset === lineStart;
         assert.throws(() => readAll(damaged), isFound, `bit ${bit}`);
       }
     }),
@@ -115,7 +121,7 @@ test("a line that is missing, doubled or in another's place is found", () => {
     file.subarray(start, ends[index]),
   ) as [Buffer, Buffer, Buffer, Buffer];
   for (const lines of [[one, three], [one, one, two], [two, one, three], [three]]) {
-    assert.throws(() => readAll(Buffer.concat([header, ...lines])), LogDamage);
+    assert.throws(() => readAll(Buffer.concat([header, ...lines])), CorruptLogError);
   }
 });
 

@@ -1,17 +1,17 @@
 import { createHash } from "node:crypto";
 
-/** The writes of one transaction: values by key (one character per byte), undefined for deletions. */
+/** A transaction's writes: values by latin1 key, with undefined for a deletion. */
 export type Writes = ReadonlyMap<string, Buffer | undefined>;
 
-/** The end of a log: its length, and the input for the checksum of its next line. */
+/** The end of a log: its length, and the checksum that the next line chains from. */
 export interface LogEnd {
   readonly length: number;
   readonly checksum: string;
 }
 
-/** A log that was modified outside of leaderlab. The message says what is wrong at `offset`, in bytes. */
-export class LogDamage extends Error {
-  override readonly name = "LogDamage";
+/** A corrupt log. The message says what is wrong at byte `offset`. */
+export class CorruptLogError extends Error {
+  override readonly name = "CorruptLogError";
   readonly offset: number;
 
   constructor(offset: number, message: string) {
@@ -21,14 +21,14 @@ export class LogDamage extends Error {
 }
 
 const header = '{"format":"leaderlab key-value log 3"}';
-/** The header of files without a length line. */
-const formerHeader = '{"format":"leaderlab key-value log 2"}';
+/** The header of format 2, which has no length line. */
+const legacyHeader = '{"format":"leaderlab key-value log 2"}';
 const brokenLine = "the line there is not as it was written";
-const foreignStart = "it does not begin as a database of leaderlab";
+const notADatabase = "it does not begin as a database of leaderlab";
 const checksumDigits = 16;
 const newline = 0x0a;
 
-/** The two lines that every log begins with. The second one says how long the log certainly is; see `writeLength`. */
+/** Returns the two header lines. The second records the log's minimum length; see `writeLength`. */
 export function writeHeader(length = 0): { readonly bytes: Buffer; readonly end: LogEnd } {
   const first = writeLine(header, { length: 0, checksum: "" });
   const second = writeLength(length);
@@ -37,8 +37,8 @@ export function writeHeader(length = 0): { readonly bytes: Buffer; readonly end:
 }
 
 /**
- * The second line, to be written over the old one when everything up to this length is on the disk. A file that is
- * shorter was cut off. All lengths take the same number of bytes.
+ * Returns the fixed-width length line and its offset. It is overwritten in place once the log is
+ * durable up to `length`, so a shorter file must have been truncated.
  */
 export function writeLength(length: number): { readonly bytes: Buffer; readonly offset: number } {
   const { bytes, end } = writeLine(header, { length: 0, checksum: "" });
@@ -49,15 +49,16 @@ export function writeLength(length: number): { readonly bytes: Buffer; readonly 
 const lengthDigits = 16;
 
 /**
- * A transaction as the next line of a log. A line is a checksum, a colon and JSON: a pair of base64 for each value that
- * is put, a key alone for each that is deleted. For example
+ * Encodes a transaction as the next line of a log. A line is a checksum, a colon and a JSON array,
+ * with a base64 pair for each put and a lone key for each delete:
  *
  *     5b0c…:{"format":"leaderlab key-value log 3"}
  *     77d2…:{"length":"0000000000000164"}
  *     e1f7…:[["YQ==","MQ=="],["Yg==","Mg=="]]     a = 1, b = 2
  *     09ad…:[["YQ=="]]                            a is deleted
  *
- * The checksum covers the one before it (for the first transaction, the first line's), so a line that is missing, doubled or left over from another time shows.
+ * Each checksum includes the previous one (for the first transaction, that of the first line), so
+ * missing, duplicated and stale lines are detected.
  */
 export function writeTransaction(writes: Writes, end: LogEnd) {
   const pairs = Array.from(writes, ([name, value]) => {
@@ -67,16 +68,16 @@ export function writeTransaction(writes: Writes, end: LogEnd) {
   return writeLine(JSON.stringify(pairs), end);
 }
 
-/** What a log was like when it was read. */
+/** The result of reading a log. */
 export interface ReadLogEnd extends LogEnd {
-  /** Whether it has no length line, so that nothing tells an interrupted write from a file that was cut off. */
-  readonly isFormer: boolean;
+  /** Whether the log has format 2, in which a torn write cannot be told apart from truncation. */
+  readonly isLegacy: boolean;
 }
 
 /**
- * Reads a log and passes on its transactions in order. An incomplete last line, which a crash leaves and which was
- * never acknowledged, is ignored: the log ends before it. Throws LogDamage for any other difference from what was
- * written, and when the file is shorter than it once was.
+ * Reads a log and calls `onTransaction` for each transaction, in order. A torn last line is
+ * ignored, because a crash left it and it was never acknowledged. Throws a `CorruptLogError` for
+ * any other damage, including truncation.
  */
 export function readLog(file: Buffer, onTransaction: (writes: Writes) => void): ReadLogEnd {
   const start = readStart(file);
@@ -86,37 +87,37 @@ export function readLog(file: Buffer, onTransaction: (writes: Writes) => void): 
     const text = readLine(rest, end.checksum);
     if (text === undefined) {
       if (file.length < start.knownLength) break;
-      if (end.length >= start.knownLength && isUnfinished(rest, end.checksum)) break;
-      throw new LogDamage(end.length, brokenLine);
+      if (end.length >= start.knownLength && isTornWrite(rest, end.checksum)) break;
+      throw new CorruptLogError(end.length, brokenLine);
     }
     onTransaction(readTransaction(text));
     end = endAfter(text, end);
   }
   if (file.length < start.knownLength) {
     const reason = `the file was cut off, and has ${file.length} of at least ${start.knownLength} bytes`;
-    throw new LogDamage(Math.min(end.length, file.length), reason);
+    throw new CorruptLogError(Math.min(end.length, file.length), reason);
   }
-  return { ...end, isFormer: start.isFormer };
+  return { ...end, isLegacy: start.isLegacy };
 }
 
-/** The end of the first lines, and how long the log is at least. */
+/** Parses the header lines, and returns where they end and the log's minimum length. */
 function readStart(file: Buffer): ReadLogEnd & { readonly knownLength: number } {
   const text = readLine(file, "");
-  if (text === undefined) throw new LogDamage(0, foreignStart);
+  if (text === undefined) throw new CorruptLogError(0, notADatabase);
   const first = endAfter(text, { length: 0, checksum: "" });
-  if (text === formerHeader) return { ...first, isFormer: true, knownLength: first.length };
-  if (text !== header) throw new LogDamage(0, `its format is ${text}, not ${header}`);
+  if (text === legacyHeader) return { ...first, isLegacy: true, knownLength: first.length };
+  if (text !== header) throw new CorruptLogError(0, `its format is ${text}, not ${header}`);
   const { length } = writeHeader().end;
   const second = readLine(file.subarray(first.length, length), first.checksum);
-  // A crash may have interrupted it: then the length is unknown, and only that.
+  // A crash may have torn the length line. In that case the minimum length is unknown.
   const knownLength = second === undefined ? length : Number(JSON.parse(second).length);
-  return { length, checksum: first.checksum, isFormer: false, knownLength };
+  return { length, checksum: first.checksum, isLegacy: false, knownLength };
 }
 
 function endAfter(text: string, { length, checksum }: LogEnd): LogEnd {
   return {
     length: length + checksumDigits + 1 + text.length + 1,
-    checksum: checksumOf(text, checksum),
+    checksum: computeChecksum(text, checksum),
   };
 }
 
@@ -125,7 +126,9 @@ function writeLine(text: string, end: LogEnd) {
   return { bytes: Buffer.from(`${next.checksum}:${text}\n`, "latin1"), end: next };
 }
 
-/** The text of the first line; undefined when it is incomplete. */
+/**
+ * Returns the payload of the first line, or undefined if it is incomplete or fails its checksum.
+ */
 function readLine(bytes: Buffer, previous: string): string | undefined {
   const length = bytes.indexOf(newline);
   return length < 0 ? undefined : readChecked(bytes.subarray(0, length), previous);
@@ -133,17 +136,18 @@ function readLine(bytes: Buffer, previous: string): string | undefined {
 
 function readChecked(line: Buffer, previous: string): string | undefined {
   const text = line.toString("latin1", checksumDigits + 1);
-  const isWhole =
-    line.toString("latin1", 0, checksumDigits + 1) === `${checksumOf(text, previous)}:`;
-  return isWhole ? text : undefined;
+  const isIntact =
+    line.toString("latin1", 0, checksumDigits + 1) === `${computeChecksum(text, previous)}:`;
+  return isIntact ? text : undefined;
 }
 
 /**
- * Whether the rest of a log looks like one write that a crash interrupted: its beginning, or its whole length with
- * zeros for what did not reach the disk. A line that only lost its end was complete before. A flipped bit never creates
- * a zero, because no character here has a single bit.
+ * Returns whether the tail of a log looks like a torn write: a prefix of a line, or a full line
+ * with zeros where blocks did not reach the disk. A line that lacks only its newline does not
+ * count. A single flipped bit cannot produce a zero, since every character used has at least two
+ * bits set.
  */
-function isUnfinished(rest: Buffer, previous: string): boolean {
+function isTornWrite(rest: Buffer, previous: string): boolean {
   const lineEnd = rest.indexOf(newline);
   if (lineEnd >= 0 && lineEnd < rest.length - 1) return false;
   if (rest.includes(0)) return true;
@@ -160,7 +164,7 @@ function readTransaction(text: string): Writes {
   );
 }
 
-function checksumOf(text: string, previous: string): string {
+function computeChecksum(text: string, previous: string): string {
   const hash = createHash("sha256").update(previous).update(text, "latin1");
   return hash.digest("hex").slice(0, checksumDigits);
 }

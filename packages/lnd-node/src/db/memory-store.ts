@@ -2,13 +2,13 @@ import { KeyedQueue } from "../async/keyed-queue.ts";
 import type { KeyValueStore, KeyValueTx } from "./key-value-store.ts";
 import { scanMap } from "./scan-map.ts";
 
-/** A store in memory, whose content can be inspected and copied. */
+/** An in-memory store whose contents can be inspected and copied. */
 export interface MemoryStore extends KeyValueStore {
-  /** By key, one character per byte. */
+  /** The values, by latin1 key. */
   readonly entries: Map<string, Buffer>;
 }
 
-/** A store with these entries at the start; default: none. */
+/** Creates an in-memory store with the given entries. Default: none. */
 export function createMemoryStore(
   initial: Iterable<readonly [key: string, value: Buffer]> = [],
 ): MemoryStore {

@@ -1,6 +1,6 @@
 import type { KeyValueStore, KeyValueTx } from "./key-value-store.ts";
 
-/** A store that calls back after each transaction that changed something. */
+/** Wraps a store so that `onCommit` is called after each transaction that wrote something. */
 export function observeCommits(store: KeyValueStore, onCommit: () => void): KeyValueStore {
   return {
     async update(work) {

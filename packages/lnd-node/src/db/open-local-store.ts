@@ -8,33 +8,36 @@ import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import { openPostgresStore } from "./postgres-store.ts";
 import { realDisk, type StoreDisk } from "./store-disk.ts";
 
-/** lnd's `--db.bolt.dbtimeout`. */
+/** The default of `--db.bolt.dbtimeout`. */
 const defaultLockTimeoutMs = 60_000;
 
-/** What opening a database of this machine needs. */
-export interface LocalStoreParts {
+/** The dependencies of `openLocalStore`. */
+export interface LocalStoreDeps {
   readonly clock: Clock;
   readonly random: Pick<Random, "nextFloat">;
   readonly signal: AbortSignal;
   readonly log?: Log | undefined;
 }
 
-/** Opens a bolt file or a Postgres. Rejects with a DatabaseError in lnd's words, or with the signal's reason. */
+/**
+ * Opens the bolt or Postgres backend. Rejects with a `DatabaseError` that has lnd's message, or
+ * with the signal's reason.
+ */
 export async function openLocalStore(
   config: LndConfig,
-  parts: LocalStoreParts,
+  deps: LocalStoreDeps,
   disk: StoreDisk = realDisk,
 ): Promise<KeyValueStore> {
   const { backend, bolt, postgres } = config.db;
   try {
-    if (backend === "postgres") return await openPostgresStore({ ...postgres, ...parts });
-    const { clock, signal, log } = parts;
+    if (backend === "postgres") return await openPostgresStore({ ...postgres, ...deps });
+    const { clock, signal, log } = deps;
     const timeoutMs = bolt?.lockTimeoutMs ?? defaultLockTimeoutMs;
     const onNotice = (text: string) => log?.("WRN", "LTND", text);
     const options = { clock, timeoutMs, signal, onNotice, disk };
     return await openFileStore(join(config.networkDir, "wallet.db"), options);
   } catch (error) {
-    parts.signal.throwIfAborted();
+    deps.signal.throwIfAborted();
     const text = backend === "postgres" ? startupTexts.postgresBackend : startupTexts.boltBackend;
     throw new DatabaseError(text((error as Error).message), { cause: error });
   }

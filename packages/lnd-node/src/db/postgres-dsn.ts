@@ -9,7 +9,7 @@ export interface PostgresDsn {
   readonly user: string;
   readonly password: string;
   readonly database: string;
-  /** Undefined: without TLS. A path is empty when it is not given. */
+  /** The TLS settings, or undefined to connect without TLS. An unset path is empty. */
   readonly tls:
     | Readonly<Record<"mode" | "rootCertPath" | "certPath" | "keyPath", string>>
     | undefined;
@@ -17,7 +17,7 @@ export interface PostgresDsn {
 
 const defaults = { host: "localhost", port: "5432", user: "postgres" } as const;
 const schemes = /^postgres(?:ql)?:\/\//;
-/** One `name=value`; a value with spaces is in single quotes, in which a backslash escapes. */
+/** Matches one `name=value` pair. A value may be single-quoted, with backslash escapes. */
 const pair = /\s*([a-z_]+)\s*=\s*(?:'((?:\\.|[^'\\])*)'|([^\s']*))\s*/y;
 
 /**
@@ -54,7 +54,7 @@ function fromUrl(dsn: string): Settings {
   try {
     url = new URL(dsn.replace(schemes, "postgres://"));
   } catch {
-    throw refusal(dsn, "URL", `parse ${goQuote(hidden(dsn))}: ${goTexts.invalidSyntax}`);
+    throw parseError(dsn, "URL", `parse ${goQuote(redact(dsn))}: ${goTexts.invalidSyntax}`);
   }
   const given: [string, string][] = [
     ["host", decode(url.hostname).replace(/^\[|\]$/g, "")],
@@ -73,7 +73,7 @@ function fromPairs(dsn: string): Settings {
   for (let at = 0; at < dsn.length; at = pair.lastIndex) {
     pair.lastIndex = at;
     const found = pair.exec(dsn);
-    if (found === null) throw refusal(dsn, "keyword/value", "invalid keyword/value");
+    if (found === null) throw parseError(dsn, "keyword/value", "invalid keyword/value");
     const [, name = "", quoted, plain = ""] = found;
     settings[name] = quoted?.replaceAll(/\\(.)/g, "$1") ?? plain;
   }
@@ -83,7 +83,7 @@ function fromPairs(dsn: string): Settings {
 function readPort(dsn: string, text: string): number {
   const port = /^\d+$/.test(text) ? Number(text) : 0;
   if (port > 0 && port <= 65535) return port;
-  throw refusal(dsn, schemes.test(dsn) ? "URL" : "keyword/value", "invalid port");
+  throw parseError(dsn, schemes.test(dsn) ? "URL" : "keyword/value", "invalid port");
 }
 
 function decode(text: string): string {
@@ -94,12 +94,12 @@ function decode(text: string): string {
   }
 }
 
-function refusal(dsn: string, form: "URL" | "keyword/value", reason: string): DatabaseError {
-  return new DatabaseError(postgresTexts.cannotParse(hidden(dsn), form, reason));
+function parseError(dsn: string, form: "URL" | "keyword/value", reason: string): DatabaseError {
+  return new DatabaseError(postgresTexts.cannotParse(redact(dsn), form, reason));
 }
 
-/** The text without its password. */
-function hidden(dsn: string): string {
+/** Replaces the password in a DSN. */
+function redact(dsn: string): string {
   return dsn
     .replace(/^(postgres(?:ql)?:\/\/[^:/@]*:)[^@]*@/, "$1xxxxxx@")
     .replace(/(password\s*=\s*)('(?:\\.|[^'\\])*'|\S*)/, "$1xxxxxx");

@@ -2,9 +2,9 @@ import { goDialError, goTexts } from "@leaderlab/golang";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import type { PostgresDsn } from "./postgres-dsn.ts";
 
-/** Serialization failure and deadlock: the transaction had no effect and can be retried. */
+/** The SQLSTATEs for serialization failure and deadlock. The transaction can safely be retried. */
 const retryable = new Set(["40001", "40P01"]);
-/** Invalid authorization and invalid password. */
+/** The SQLSTATEs for invalid authorization and invalid password. */
 const authentication = new Set(["28000", "28P01"]);
 
 interface PostgresError extends Error {
@@ -15,33 +15,34 @@ interface PostgresError extends Error {
   readonly port?: number;
 }
 
-/** Whether a transaction failed only because of a concurrent one. */
+/** Returns whether a transaction failed only because of a concurrent one. */
 export function isConflict(error: unknown): boolean {
   return retryable.has((error as PostgresError).code ?? "");
 }
 
-/** Why a statement failed, with the text of lnd's driver. Mirrors: pgx v5 pgconn.PgError. */
+/** Formats a statement's error as lnd's driver does. Mirrors: pgx v5 pgconn.PgError. */
 export function statementFailure(error: unknown): string {
   const { severity, message, code } = error as PostgresError;
   if (severity === undefined || code === undefined) return message ?? String(error);
   return postgresTexts.statement(severity, message, code);
 }
 
-/** Why the connection failed, with the text of lnd's driver. Mirrors: pgx v5 pgconn.ConnectError. */
+/** Formats a connection error as lnd's driver does. Mirrors: pgx v5 pgconn.ConnectError. */
 export function connectFailure(error: unknown, dsn: PostgresDsn): string {
   const { user, database, host, port } = dsn;
-  // Node collects the errors of all addresses of a name; the driver tries IPv4 first and reports that.
+  // Node reports an error for each address of a host name. pgx tries IPv4 first and reports that
+  // one.
   const found = error instanceof AggregateError ? (error.errors as PostgresError[]) : [];
   const ipv4 = found.find(({ address }) => address?.includes(".")) ?? found[0];
   const failure = ipv4 ?? (error as PostgresError);
   const reason =
     failure.code === "ENOTFOUND"
       ? postgresTexts.resolving(goTexts.lookup(host, goTexts.noSuchHost))
-      : postgresTexts.place(failure.address ?? host, port, host, reasonOf(failure, dsn));
+      : postgresTexts.atAddress(failure.address ?? host, port, host, describeFailure(failure, dsn));
   return postgresTexts.cannotConnect(user, database, reason);
 }
 
-function reasonOf(failure: PostgresError, { host, port }: PostgresDsn): string {
+function describeFailure(failure: PostgresError, { host, port }: PostgresDsn): string {
   const problem = certificateProblem(failure.code ?? "", host);
   if (problem !== undefined) return postgresTexts.handshake(goTexts.distrusted(problem));
   if (failure.severity === undefined) {

@@ -7,22 +7,22 @@ import { postgresTexts } from "../errors/postgres-texts.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
 import { connectFailure, statementFailure } from "./postgres-failure.ts";
-import { tlsOptionsOf } from "./postgres-tls.ts";
+import { getTlsOptions } from "./postgres-tls.ts";
 import { PostgresTx, postgresTables } from "./postgres-tx.ts";
 import { retryConflicts } from "./retry-conflicts.ts";
 
-/** A database that does not respond is given up after this time. */
+/** How long to wait for a connection. */
 const connectTimeoutMs = 30_000;
-/** The maximum size of an unlimited pool (`--db.postgres.maxconnections=0`). */
+/** The pool size with `--db.postgres.maxconnections=0`, which means unlimited in lnd. */
 const maxConnections = 100;
-/** Any number that others are unlikely to lock. */
+/** The advisory lock that guards table creation. The value is arbitrary. */
 const tablesLock = 0x6c6e_646b;
 
 export interface PostgresStoreOptions {
   readonly dsn: string;
-  /** How long a statement may take; 0 for no limit. */
+  /** The statement timeout. 0 disables it. */
   readonly timeoutMs: number;
-  /** 0: no limit. */
+  /** The pool size. 0 means unlimited. */
   readonly maxConnections: number;
   readonly clock: Clock;
   readonly random: Pick<Random, "nextFloat">;
@@ -31,19 +31,20 @@ export interface PostgresStoreOptions {
 }
 
 /**
- * The store in a Postgres: a table for each of lnd's databases, and serializable transactions. It does not check who
- * leads: two nodes may use it at the same time, like two lnds. Rejects with a DatabaseError in the driver's words when
- * the database cannot be reached.
+ * Opens a store backed by Postgres, with a table for each of lnd's databases and serializable
+ * transactions. Like lnd, it does not check leadership, so two nodes can use it at once. Rejects
+ * with a `DatabaseError` if the database cannot be reached.
  *
- * Mirrors: lnd kvdb/postgres. Deviates: the tables have lnd's names, and the columns key and value.
+ * Mirrors: lnd kvdb/postgres. Deviates: the tables have lnd's names, but only a key and a value
+ * column.
  */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<KeyValueStore> {
   const dsn = parsePostgresDsn(options.dsn);
-  // Loaded here, because most nodes use another database.
+  // Loaded lazily, because most nodes use another backend.
   const { Pool } = createRequire(import.meta.url)("pg") as typeof pg;
   const pool = new Pool({
     ...dsn,
-    ssl: tlsOptionsOf(dsn),
+    ssl: getTlsOptions(dsn),
     max: options.maxConnections > 0 ? options.maxConnections : maxConnections,
     ...(options.timeoutMs > 0 && { statement_timeout: options.timeoutMs }),
   });
@@ -72,7 +73,7 @@ class PostgresStore implements KeyValueStore {
 
   async createTables(): Promise<void> {
     await this.#transact(async (client) => {
-      // Two nodes that start at once would create the same table twice.
+      // Without the lock, two nodes that start together would both try to create a table.
       await client.query("SELECT pg_advisory_xact_lock($1)", [tablesLock]);
       for (const table of postgresTables) {
         await client.query(
@@ -115,7 +116,7 @@ class PostgresStore implements KeyValueStore {
       isBroken = false;
       return result;
     } catch (error) {
-      isBroken = !(await rolledBack(client));
+      isBroken = !(await tryRollback(client));
       throw error;
     } finally {
       client.release(isBroken);
@@ -130,7 +131,7 @@ class PostgresStore implements KeyValueStore {
       return await withDeadline(
         clock,
         connectTimeoutMs,
-        (signal) => Promise.race([connecting, rejection(signal)]),
+        (signal) => Promise.race([connecting, rejectOnAbort(signal)]),
         stopped,
       );
     } catch (error) {
@@ -144,8 +145,8 @@ class PostgresStore implements KeyValueStore {
   }
 }
 
-/** Whether the connection can be reused. */
-async function rolledBack(client: pg.PoolClient): Promise<boolean> {
+/** Rolls back, and returns whether the connection can be reused. */
+async function tryRollback(client: pg.PoolClient): Promise<boolean> {
   try {
     await client.query("ROLLBACK");
     return true;
@@ -155,13 +156,13 @@ async function rolledBack(client: pg.PoolClient): Promise<boolean> {
 }
 
 function asDatabaseError(error: unknown): unknown {
-  // An error of the work itself goes to the caller.
+  // Errors thrown by the caller's own code pass through unchanged.
   if (error instanceof LndError || error instanceof DatabaseError) return error;
   const isDriver = error instanceof Error && "code" in error;
   return isDriver ? new DatabaseError(statementFailure(error), { cause: error }) : error;
 }
 
-function rejection(signal: AbortSignal): Promise<never> {
+function rejectOnAbort(signal: AbortSignal): Promise<never> {
   return new Promise((_resolve, reject) => {
     const fail = () => reject(signal.reason as Error);
     if (signal.aborted) fail();

@@ -8,10 +8,11 @@ import type { PostgresDsn } from "./postgres-dsn.ts";
 const maxPemBytes = 4 * 1024 * 1024;
 
 /**
- * The TLS options of a connection. `verify-ca` checks the certificate's chain, as does `require` with a root
- * certificate; `verify-full` also checks the host name. Throws a DatabaseError for a file that cannot be read.
+ * Returns the TLS options for a DSN. `verify-ca` verifies the certificate chain, as does `require`
+ * with a root certificate; `verify-full` also verifies the host name. Throws a `DatabaseError` if a
+ * file cannot be read.
  */
-export function tlsOptionsOf({ host, tls }: PostgresDsn): ConnectionOptions | false {
+export function getTlsOptions({ host, tls }: PostgresDsn): ConnectionOptions | false {
   if (tls === undefined) return false;
   const { mode, rootCertPath, certPath, keyPath } = tls;
   const isSystem = rootCertPath === "system";

@@ -5,7 +5,7 @@ import type { KeyValue, KeyValueTx, KeyValueView, ScanOptions } from "./key-valu
 const databases: readonly DatabaseName[] = ["channeldb", "macaroondb", "walletdb"];
 
 /** One table for each of lnd's databases, with lnd's names. */
-export const postgresTables: readonly string[] = databases.map(tableOf);
+export const postgresTables: readonly string[] = databases.map(tableName);
 
 interface Row {
   readonly key: Buffer;
@@ -17,22 +17,23 @@ interface Write {
   readonly value: Buffer | undefined;
 }
 
-/** A read that is sent together with the others of its turn. */
-interface Waiting {
+/** A read that is waiting to be sent in the next batch. */
+interface PendingRead {
   readonly key: Buffer;
   readonly resolve: (value: Buffer | undefined) => void;
   readonly reject: (error: unknown) => void;
 }
 
 /**
- * A transaction's view of the tables. Reads of the same turn are sent as one statement, and all writes as one statement
- * per table at the end: a wallet of 1,200 records needs only a few round trips.
+ * A transaction over the tables. Reads issued in the same tick are batched into one statement, and
+ * writes are sent at the end with one statement per table. A wallet of 1,200 records thus takes
+ * only a few round trips.
  */
 export class PostgresTx implements KeyValueTx, KeyValueView {
   readonly #client: ClientBase;
-  /** By key, one character per byte; undefined: deleted. */
+  /** Pending writes by latin1 key, with undefined for a deletion. */
   readonly #writes = new Map<string, Buffer | undefined>();
-  #waiting: Waiting[] = [];
+  #pendingReads: PendingRead[] = [];
 
   constructor(client: ClientBase) {
     this.#client = client;
@@ -42,19 +43,19 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
     const name = key.toString("latin1");
     if (this.#writes.has(name)) return this.#writes.get(name);
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ key, resolve, reject });
-      if (this.#waiting.length === 1) queueMicrotask(() => void this.#read());
+      this.#pendingReads.push({ key, resolve, reject });
+      if (this.#pendingReads.length === 1) queueMicrotask(() => void this.#read());
     });
   }
 
-  /** Does not include this transaction's own writes: only views scan, and they do not write. */
+  /** Ignores this transaction's own writes. That is safe, because only read-only views scan. */
   async scan(
     start: Buffer,
     end: Buffer,
     { limit, isReversed = false }: ScanOptions,
   ): Promise<readonly KeyValue[]> {
     const found: Row[] = [];
-    for (const [table] of byTable([{ key: start }])) {
+    for (const [table] of groupByTable([{ key: start }])) {
       const { rows } = await this.#client.query<Row>(
         `SELECT key, value FROM ${table} WHERE key >= $1 AND key < $2 ` +
           `ORDER BY key ${isReversed ? "DESC" : "ASC"} LIMIT $3`,
@@ -78,11 +79,11 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
     const writes = [...this.#writes].map(
       ([name, value]): Write => ({ key: Buffer.from(name, "latin1"), value }),
     );
-    for (const [table, ofTable] of byTable(writes)) {
-      const gone = ofTable.filter(({ value }) => value === undefined);
-      const put = ofTable.filter((write): write is Row => write.value !== undefined);
+    for (const [table, items] of groupByTable(writes)) {
+      const deletes = items.filter(({ value }) => value === undefined);
+      const put = items.filter((write): write is Row => write.value !== undefined);
       const text = `DELETE FROM ${table} WHERE key = ANY($1)`;
-      if (gone.length > 0) await this.#client.query(text, [gone.map(({ key }) => key)]);
+      if (deletes.length > 0) await this.#client.query(text, [deletes.map(({ key }) => key)]);
       if (put.length === 0) continue;
       await this.#client.query(
         `INSERT INTO ${table} (key, value) SELECT * FROM unnest($1::bytea[], $2::bytea[]) ` +
@@ -92,39 +93,39 @@ export class PostgresTx implements KeyValueTx, KeyValueView {
     }
   }
 
-  /** Answers the reads of one turn. Never rejects: the individual reads do. */
+  /** Sends the current batch of reads. Never rejects; a failure rejects each read instead. */
   async #read(): Promise<void> {
-    const waiting = this.#waiting;
-    this.#waiting = [];
+    const pendingReads = this.#pendingReads;
+    this.#pendingReads = [];
     try {
       const found = new Map<string, Buffer>();
-      for (const [table, ofTable] of byTable(waiting)) {
+      for (const [table, items] of groupByTable(pendingReads)) {
         const { rows } = await this.#client.query<Row>(
           `SELECT key, value FROM ${table} WHERE key = ANY($1)`,
-          [ofTable.map(({ key }) => key)],
+          [items.map(({ key }) => key)],
         );
         for (const { key, value } of rows) found.set(key.toString("latin1"), value);
       }
-      for (const { key, resolve } of waiting) resolve(found.get(key.toString("latin1")));
+      for (const { key, resolve } of pendingReads) resolve(found.get(key.toString("latin1")));
     } catch (error) {
-      for (const { reject } of waiting) reject(error);
+      for (const { reject } of pendingReads) reject(error);
     }
   }
 }
 
-function tableOf(database: string): string {
+function tableName(database: string): string {
   return `${database}_kv`;
 }
 
 /** Groups keys by table, in the order of the tables' names, so that two transactions lock in the same order. */
-function byTable<T extends { readonly key: Buffer }>(
+function groupByTable<T extends { readonly key: Buffer }>(
   items: readonly T[],
 ): ReadonlyMap<string, readonly T[]> {
   const tables = new Map<string, T[]>();
   for (const database of databases) {
     const name = Buffer.from(database);
-    const own = items.filter(({ key }) => key.subarray(0, name.length).equals(name));
-    if (own.length > 0) tables.set(tableOf(database), own);
+    const matching = items.filter(({ key }) => key.subarray(0, name.length).equals(name));
+    if (matching.length > 0) tables.set(tableName(database), matching);
   }
   return tables;
 }

@@ -4,28 +4,28 @@ import { DatabaseError } from "./key-value-store.ts";
 import { isConflict } from "./postgres-failure.ts";
 
 /**
- * How often a transaction that runs into another one is tried at most. Mirrors: lnd kvdb/sqlbase DefaultNumTxRetries.
+ * The maximum number of attempts per transaction. Mirrors: lnd kvdb/sqlbase DefaultNumTxRetries.
  */
 const maxAttempts = 50;
-/** The first wait is between half and one and a half times this. Mirrors: lnd sqldb randRetryDelay. */
+/** The first backoff delay, before ±50% jitter. Mirrors: lnd sqldb randRetryDelay. */
 const firstDelayMs = 50;
 const maxDelayMs = 1000;
 
-/** What retries need. */
-export interface RetryParts {
+/** The dependencies of `retryConflicts`. */
+export interface RetryDeps {
   readonly clock: Pick<Clock, "sleep">;
   readonly random: Pick<Random, "nextFloat">;
-  /** Cancels the waiting: then the transaction fails with its conflict. */
+  /** Cancels the backoff, which makes the transaction fail with its conflict error. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Retries a transaction while it fails only because of a concurrent one, with waits that double up to a second. Rejects
- * with a DatabaseError when it never succeeds, and with any other error of the transaction.
+ * Retries a transaction after serialization conflicts, with exponential backoff of up to a second.
+ * Rejects with a `DatabaseError` when the attempts run out. Any other error is passed on at once.
  */
 export async function retryConflicts<T>(
   transact: () => Promise<T>,
-  { clock, random, signal }: RetryParts,
+  { clock, random, signal }: RetryDeps,
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {

@@ -1,6 +1,6 @@
 import type { KeyValue, ScanOptions } from "./key-value-store.ts";
 
-/** The entries of a map of keys (one character per byte) in a range; see KeyValueView.scan. */
+/** Implements `KeyValueView.scan` for a map with latin1 keys. */
 export function scanMap(
   entries: ReadonlyMap<string, Buffer>,
   start: Buffer,

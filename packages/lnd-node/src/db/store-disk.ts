@@ -4,32 +4,32 @@ import { dirname } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { readDatabaseFile } from "@leaderlab/files";
 
-/** The files of a store. Every method rejects with what node:fs throws, with its `code`. */
+/** The file operations that a store needs. Methods reject with node:fs errors, including `code`. */
 export interface StoreDisk {
-  /** A file's bytes, or undefined when it does not exist. */
+  /** Reads a file, or returns undefined if it does not exist. */
   read(path: string): Promise<Buffer | undefined>;
   /** Opens an existing file for writing. */
   open(path: string): Promise<StoreFile>;
-  /** Creates an empty file that only its owner can read, and replaces one with that name. */
+  /** Creates or truncates a file that only its owner can read. */
   create(path: string): Promise<StoreFile>;
   rename(from: string, to: string): Promise<void>;
-  /** Removes a file; a missing one is no error. */
+  /** Removes a file if it exists. */
   remove(path: string): Promise<void>;
-  /** Resolves when a file's name is on the disk, for example after a rename. */
+  /** Syncs the file's directory, which makes a rename durable. */
   syncName(path: string): Promise<void>;
 }
 
 /** A file that is open for writing. */
 export interface StoreFile {
-  /** Writes all bytes at an offset of the file; when it rejects, a part may have been written. */
+  /** Writes all bytes at an offset. If it rejects, some of them may have been written. */
   write(bytes: Uint8Array, offset: number): Promise<void>;
   truncate(length: number): Promise<void>;
-  /** Resolves when the written bytes are on the disk. */
+  /** Resolves when the written bytes are durable. */
   sync(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** The disk of this machine. */
+/** The real file system. */
 export const realDisk: StoreDisk = {
   async read(path) {
     try {
@@ -54,8 +54,8 @@ export const realDisk: StoreDisk = {
 };
 
 /**
- * The same for files that are removed with their lab. What is written survives the end of a process, but not a power
- * failure: syncs and trips through the thread pool would take much of the time of a payment.
+ * The real file system without fsync, for temporary folders. Data survives a process crash but not
+ * a power failure. Syncs and the thread pool would otherwise dominate the time of a payment.
  */
 export const scratchDisk: StoreDisk = {
   ...realDisk,
@@ -78,7 +78,7 @@ function scratchFile(file: FileHandle): StoreFile {
 function storeFile(file: FileHandle): StoreFile {
   return {
     async write(bytes, offset) {
-      // A disk that becomes full accepts a part first and refuses the next.
+      // A disk that fills up accepts a partial write first, and fails the next one.
       for (let done = 0; done < bytes.length; ) {
         const { bytesWritten } = await file.write(bytes, done, bytes.length - done, offset + done);
         if (bytesWritten === 0) throw new Error("nothing could be written");

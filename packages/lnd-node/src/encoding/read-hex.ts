@@ -1,7 +1,7 @@
 import { GoValueError, parseGoHex } from "@leaderlab/golang";
 import { LndError } from "../errors/index.ts";
 
-/** Decodes hexadecimal digits. Throws LndError with Go's text. */
+/** Decodes a hex string. Throws an `LndError` with Go's message if it is invalid. */
 export function readHex(hex: string): Buffer {
   try {
     return parseGoHex(hex);

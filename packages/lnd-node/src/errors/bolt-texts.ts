@@ -1,13 +1,13 @@
-/** The errors of lnd's local database. Recorded from bbolt v1.3 behind lnd's kvdb, except for our own. */
+/** Error messages of lnd's local database, recorded from bbolt v1.3 unless marked otherwise. */
 export const boltTexts = {
   /** Another process has the database open. */
   timeout: "timeout",
   notOpen: "database not open",
-  /** Ours: a file of an earlier release, which does not say how long it was. */
+  /** Not in lnd. For a file from an older leaderlab, whose header has no length. */
   unfinished: (path: string, offset: number, copy: string) =>
-    `${path} ends with an incomplete transaction at byte ${offset}, which is left out: a crash interrupted it, or the ` +
-    `file was cut off and lacks later ones too. The file as it was is ${copy}`,
-  /** Ours: bbolt says `invalid database`, or finds out later. */
+    `${path} ends with an incomplete transaction at byte ${offset}, which was skipped. Either a crash interrupted it, or the ` +
+    `file was truncated and later ones are missing too. The original file was saved as ${copy}`,
+  /** Not in lnd. bbolt reports `invalid database`, or fails later. */
   damaged: (path: string, offset: number, reason: string) =>
     `${path} is damaged at byte ${offset}: ${reason}; put back a copy of the file, or move it ` +
     "away to start with an empty database",

@@ -1,12 +1,14 @@
 import { codedError, goError, wrappingError } from "./error-row.ts";
 
-/** An amount as btcutil writes it: `0.01000000 BTC`, `2 BTC`. */
+/** Formats satoshis as btcutil does: `0.01000000 BTC`, `2 BTC`. */
 export function bitcoins(amount: bigint): string {
   const digits = String(amount).padStart(9, "0");
   return `${digits.slice(0, -8)}.${digits.slice(-8)} BTC`.replace(".00000000", "");
 }
 
-/** lnd's errors about channels, their backups and the node's announcement. Read in the source of v0.21. */
+/**
+ * lnd's errors about channels, channel backups and node announcements. From the source of v0.21.
+ */
 export const channelErrors = {
   // Requests to open a channel.
   noNodeKey: goError("NodePubkey is not set"),
@@ -16,15 +18,15 @@ export const channelErrors = {
   ),
   amountAndFundMax: goError("cannot use a local funding amount and fundmax parameters"),
   fundsBelowMinimum: goError(
-    (funds: bigint, least: bigint) =>
-      `available funds(${bitcoins(funds)}) below the minimum amount(${bitcoins(least)})`,
+    (funds: bigint, min: bigint) =>
+      `available funds(${bitcoins(funds)}) below the minimum amount(${bitcoins(min)})`,
   ),
   fundingCoinUnavailable: wrappingError("outpoint already spent or locked by another subsystem"),
   remoteReserveTooLarge: goError(
     "remote channel reserve must be less than the %20 of the channel capacity",
   ),
   remoteMaxHtlcs: goError(
-    (count: number, most: number) => `remote-max-htlcs (${count}) cannot be greater than ${most}`,
+    (count: number, max: number) => `remote-max-htlcs (${count}) cannot be greater than ${max}`,
   ),
   invalidCloseAddress: wrappingError("error parsing upfront shutdown: invalid address"),
   zeroConfWithoutType: goError("use anchors for zero-conf"),
@@ -35,12 +37,12 @@ export const channelErrors = {
   publicAlias: goError("option-scid-alias chantype for public channel"),
   unsupportedChannelType: goError("requested channel type not supported"),
   channelMemoTooLong: goError(
-    (memo: string, bytes: number, most: number) =>
-      `provided memo (${memo}) is of length ${bytes}, exceeds ${most}`,
+    (memo: string, bytes: number, max: number) =>
+      `provided memo (${memo}) is of length ${bytes}, exceeds ${max}`,
   ),
   funderBalanceDust: goError(
-    (balance: bigint, fee: bigint, least: bigint) =>
-      `funder balance too small (${balance}) with fee=${fee} sat, minimum=${least} sat required`,
+    (balance: bigint, fee: bigint, min: bigint) =>
+      `funder balance too small (${balance}) with fee=${fee} sat, minimum=${min} sat required`,
   ),
 
   // Batches.
@@ -63,38 +65,37 @@ export const channelErrors = {
   channelRejected: goError("channel rejected"),
   tooManyPending: goError("Number of pending channels exceed maximum"),
   belowMinChanSize: goError(
-    (size: bigint, least: bigint) =>
-      `chan size of ${bitcoins(size)} is below min chan size of ${bitcoins(least)}`,
+    (size: bigint, min: bigint) =>
+      `chan size of ${bitcoins(size)} is below min chan size of ${bitcoins(min)}`,
   ),
   aboveMaxChanSize: goError(
-    (size: bigint, most: bigint) =>
-      `chan size of ${bitcoins(size)} exceeds maximum chan size of ${bitcoins(most)}`,
+    (size: bigint, max: bigint) =>
+      `chan size of ${bitcoins(size)} exceeds maximum chan size of ${bitcoins(max)}`,
   ),
   pushRejected: goError("non-zero push amounts are disabled"),
   delayTooLarge: goError(
-    (delay: number, most: number) => `CSV delay too large: ${delay}, max is ${most}`,
+    (delay: number, max: number) => `CSV delay too large: ${delay}, max is ${max}`,
   ),
   reserveTooSmall: goError(
-    (reserve: bigint, least: bigint) =>
-      `channel reserve of ${reserve} sat is too small, min is ${least} sat`,
+    (reserve: bigint, min: bigint) =>
+      `channel reserve of ${reserve} sat is too small, min is ${min} sat`,
   ),
   reserveTooLarge: goError(
-    (reserve: bigint, most: bigint) =>
-      `channel reserve is too large: ${reserve} sat, max is ${most} sat`,
+    (reserve: bigint, max: bigint) =>
+      `channel reserve is too large: ${reserve} sat, max is ${max} sat`,
   ),
   minHtlcTooLarge: goError(
-    (msat: bigint, most: bigint) =>
-      `minimum HTLC value is too large: ${msat} mSAT, max is ${most} mSAT`,
+    (msat: bigint, max: bigint) =>
+      `minimum HTLC value is too large: ${msat} mSAT, max is ${max} mSAT`,
   ),
   maxHtlcsTooSmall: goError(
-    (count: number, least: number) => `maxHtlcs is too small: ${count}, min is ${least}`,
+    (count: number, min: number) => `maxHtlcs is too small: ${count}, min is ${min}`,
   ),
   inFlightTooSmall: goError(
-    (msat: bigint, least: bigint) =>
-      `maxValueInFlight too small: ${msat} mSAT, min is ${least} mSAT`,
+    (msat: bigint, min: bigint) => `maxValueInFlight too small: ${msat} mSAT, min is ${min} mSAT`,
   ),
   depthTooLarge: goError(
-    (depth: number, most: number) => `minimum depth of ${depth} is too large, max is ${most}`,
+    (depth: number, max: number) => `minimum depth of ${depth} is too large, max is ${max}`,
   ),
 
   // Funding from a PSBT.
@@ -149,8 +150,8 @@ export const channelErrors = {
   invalidDeliveryAddress: wrappingError("invalid delivery address"),
   closeAddressMismatch: goError("shutdown script does not match upfront shutdown script"),
   maxCloseFee: goError(
-    (most: bigint, rate: bigint) =>
-      `max_fee_per_vbyte (${most} sat/kw) is less than the required fee rate (${rate} sat/kw)`,
+    (max: bigint, rate: bigint) =>
+      `max_fee_per_vbyte (${max} sat/kw) is less than the required fee rate (${rate} sat/kw)`,
   ),
   abandonUnconfirmed: goError("AbandonChannel RPC call only available in dev builds"),
   notShimFunded: goError(
@@ -167,12 +168,11 @@ export const channelErrors = {
     (rate: string) => `fee rate of ${rate} is too small, min fee rate is 1e-06`,
   ),
   timeLockDeltaTooBig: goError(
-    (delta: number, most: number) =>
-      `time lock delta of ${delta} is too big, maximum supported is ${most}`,
+    (delta: number, max: number) =>
+      `time lock delta of ${delta} is too big, maximum supported is ${max}`,
   ),
   timeLockDeltaOverExpiry: goError(
-    (delta: number, most: number) =>
-      `time lock delta of ${delta} exceeds max-cltv-expiry of ${most}`,
+    (delta: number, max: number) => `time lock delta of ${delta} exceeds max-cltv-expiry of ${max}`,
   ),
   positiveInboundBase: goError(
     (msat: number) => `positive values for inbound base fee msat are not supported: ${msat}`,
@@ -181,15 +181,15 @@ export const channelErrors = {
     (ppm: number) => `positive values for inbound fee rate ppm are not supported: ${ppm}`,
   ),
   policyMinHtlc: goError(
-    (msat: bigint, least: bigint) =>
-      `min htlc amount of ${msat} mSAT is below min htlc parameter of ${least} mSAT`,
+    (msat: bigint, min: bigint) =>
+      `min htlc amount of ${msat} mSAT is below min htlc parameter of ${min} mSAT`,
   ),
   policyMaxHtlc: goError(
-    (msat: bigint, most: bigint) =>
-      `max htlc size of ${msat} mSAT is above max pending amount of ${most} mSAT`,
+    (msat: bigint, max: bigint) =>
+      `max htlc size of ${msat} mSAT is above max pending amount of ${max} mSAT`,
   ),
   policyHtlcRange: goError(
-    (least: bigint, most: bigint) => `min_htlc ${least} mSAT greater than max_htlc ${most} mSAT`,
+    (min: bigint, max: bigint) => `min_htlc ${min} mSAT greater than max_htlc ${max} mSAT`,
   ),
 
   // Backups.
@@ -200,9 +200,7 @@ export const channelErrors = {
   invalidMultiBackup: wrappingError("invalid multi channel backup"),
   unpackSingles: wrappingError("unable to unpack single backups"),
   unpackMulti: wrappingError("unable to unpack chan backup"),
-  backupTooShort: goError(
-    (least: number) => `payload size too small, must be at least ${least} bytes`,
-  ),
+  backupTooShort: goError((min: number) => `payload size too small, must be at least ${min} bytes`),
   foreignBackup: goError("chacha20poly1305: message authentication failed"),
 
   // The node's announcement.
@@ -211,8 +209,8 @@ export const channelErrors = {
     "unable to parse color: color must be specified using a hexadecimal value in the form #RRGGBB",
   ),
   announcedAlias: goError(
-    (bytes: number, most: number) =>
-      `invalid alias value: alias too large: max is ${most}, got ${bytes}`,
+    (bytes: number, max: number) =>
+      `invalid alias value: alias too large: max is ${max}, got ${bytes}`,
   ),
   announcedAddresses: wrappingError("error trying to update node addresses"),
   unresolvedAddress: goError(

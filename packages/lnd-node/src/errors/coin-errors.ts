@@ -1,7 +1,7 @@
 import { bitcoins } from "./channel-errors.ts";
 import { goError, wrappingError } from "./error-row.ts";
 
-/** lnd's errors about the on-chain wallet. Read in the source of v0.21. */
+/** lnd's errors about the on-chain wallet. From the source of v0.21. */
 export const coinErrors = {
   // Spending.
   twoByteRates: goError("either SatPerByte or SatPerVByte should be set, but not both"),
@@ -12,7 +12,7 @@ export const coinErrors = {
     "min_confs and max_confs must be zero if unconfirmed_only is true",
   ),
   labelTooLong: goError(
-    (bytes: number, most: number) => `label length: ${bytes} exceeds limit of ${most}`,
+    (bytes: number, max: number) => `label length: ${bytes} exceeds limit of ${max}`,
   ),
   noOutpoint: goError("empty outpoint provided"),
   noOutpointTxid: goError("TxidBytes and TxidStr are both unspecified"),
@@ -31,7 +31,7 @@ export const coinErrors = {
   reservedLockId: goError("reserved id cannot be used"),
   unlockNotAllowed: goError("output unlock not alowed"),
   confirmationCount: goError(
-    (most: number) => `number of confirmations must be between 1 and ${most}`,
+    (max: number) => `number of confirmations must be between 1 and ${max}`,
   ),
 
   // Partially signed transactions.
@@ -50,8 +50,8 @@ export const coinErrors = {
     (ratio: string) => `maxFeeRatio must be between 0.00 and 1.00 got ${ratio}`,
   ),
   feeOverRatio: goError(
-    (fee: bigint, most: bigint, total: bigint, ratio: string) =>
-      `fee ${bitcoins(fee)} exceeds max fee (${bitcoins(most)}) on total output value ${bitcoins(total)} with max fee ratio of ${ratio}`,
+    (fee: bigint, max: bigint, total: bigint, ratio: string) =>
+      `fee ${bitcoins(fee)} exceeds max fee (${bitcoins(max)}) on total output value ${bitcoins(total)} with max fee ratio of ${ratio}`,
   ),
   inputWithoutUtxo: goError(
     (index: number) => `input (index=${index}) doesn't specify any UTXO info`,

@@ -10,12 +10,12 @@ const unsafe = (kind: "RPC" | "REST", address: string, what: string, flag: strin
 const debugLevel = (text: string) => validating(`error parsing debug level: the specified ${text}`);
 
 /**
- * lnd's errors about its configuration, after `failed to load config: `. Compared with v0.20.1; those of the network,
- * the database, the cluster and the password file were observed on master too. Checks of the whole configuration begin
- * with `ValidateConfig: `; those of its parts do not.
+ * lnd's configuration errors, which it prints after `failed to load config: `. Compared with
+ * v0.20.1; the network, database, cluster and password file errors were also observed on master.
+ * Only top-level checks start with `ValidateConfig: `.
  */
 export const configTexts = {
-  /** Ours. */
+  /** Not in lnd: an invalid `--sim.*` flag. */
   simulation: (flag: string, value: string, reason: string) =>
     `invalid value "${value}" for --${flag}: ${reason}`,
   failedToLoad: (text: string) => `failed to load config: ${text}`,
@@ -101,13 +101,11 @@ export const configTexts = {
     "unable to parse node color: color must be specified using a hexadecimal value in the form " +
       "#RRGGBB",
   ),
-
-  // Folders.
 } as const;
 
 /**
- * lnd's errors for settings that have no effect here, so that a configuration that lnd refuses is refused here too.
- * Taken from v0.20.1's source, and nearly all compared with its output.
+ * lnd's errors for settings that have no effect here, so that a configuration that lnd rejects is
+ * rejected here too. From the source of v0.20.1; nearly all were compared with its output.
  */
 export const acceptedFlagTexts = {
   negative: (flag: string) => validating(`${flag} must be non-negative`),
@@ -138,14 +136,14 @@ export const acceptedFlagTexts = {
   backoffs: validating("maxbackoff must be greater than minbackoff"),
   remoteHtlcs: (value: number) =>
     validating(`default-remote-max-htlcs (${value}) must be less than 483`),
-  commitInterval: (flag: string, value: string, most: string) =>
-    validating(`${flag} (${value}) must be less than ${most}`),
+  commitInterval: (flag: string, value: string, max: string) =>
+    validating(`${flag} (${value}) must be less than ${max}`),
   feeExposure: validating("cannot set both dust-threshold and channel-max-fee-exposure"),
   oldAndNew: (old: string, current: string) =>
     validating(`${old} and ${current} are mutually exclusive`),
   workers: (kind: string, value: number) => `number of ${kind} workers (${value}) must be positive`,
-  cacheSize: (kind: string, value: number, least: number) =>
-    `${kind} cache size ${value} is less than min: ${least}`,
+  cacheSize: (kind: string, value: number, min: number) =>
+    `${kind} cache size ${value} is less than min: ${min}`,
   zero: (name: string) => `${name} must be non-zero`,
   interceptTimeout: "RPC middleware intercept timeout cannot be negative",
   sweeperFeeRateLow: "maxfeerate must be >= 100 sat/vb",
@@ -163,7 +161,7 @@ export const acceptedFlagTexts = {
   announcementConf: (value: number) => `announcement-conf=${value} must be no less than 3`,
 } as const;
 
-/** Our warnings about a command line that lnd would refuse. */
+/** leaderlab's warnings about a command line that lnd would reject. */
 export const simulationTexts = {
   guideSpelling: (written: string, name: string) =>
     `lnd has no --${written}: write --${name}. Read as that here; --sim.strict refuses it, ` +

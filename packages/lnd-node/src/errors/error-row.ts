@@ -1,6 +1,6 @@
 /**
- * The gRPC codes of errors. lnd returns plain Go errors, which gRPC turns into UNKNOWN; its REST proxy answers those
- * with 500. A few have a code of their own. UNIMPLEMENTED is for features that are not simulated.
+ * The gRPC status codes that lnd uses. Most of its errors are plain Go errors, which become UNKNOWN
+ * (HTTP 500 over REST). UNIMPLEMENTED marks features that are not simulated.
  */
 export type LndErrorCode =
   | "UNKNOWN"
@@ -11,28 +11,28 @@ export type LndErrorCode =
   | "UNAVAILABLE"
   | "UNIMPLEMENTED";
 
-/** One error: its code, and its text with the arguments. */
+/** An error definition: its status code, and a function that formats its message. */
 export interface ErrorRow<A extends readonly unknown[]> {
   readonly code: LndErrorCode;
-  readonly text: (...about: A) => string;
+  readonly text: (...args: A) => string;
 }
 
-/** An error that is a plain Go error in lnd. */
+/** Defines an error that is a plain Go error in lnd, and so has the code UNKNOWN. */
 export function goError<const A extends readonly unknown[] = []>(
-  text: string | ((...about: A) => string),
+  text: string | ((...args: A) => string),
 ): ErrorRow<A> {
   return { code: "UNKNOWN", text: typeof text === "string" ? () => text : text };
 }
 
-/** An error with a code of its own in lnd. */
+/** Defines an error with a specific status code. */
 export function codedError<const A extends readonly unknown[] = []>(
   code: LndErrorCode,
-  text: string | ((...about: A) => string),
+  text: string | ((...args: A) => string),
 ): ErrorRow<A> {
   return { ...goError<A>(text), code };
 }
 
-/** A plain Go error that puts its own words before those of another one. */
+/** Defines a plain Go error that prefixes the message of another error. */
 export function wrappingError(prefix: string): ErrorRow<[reason: string]> {
   return goError((reason: string) => `${prefix}: ${reason}`);
 }

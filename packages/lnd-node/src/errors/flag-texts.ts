@@ -1,7 +1,7 @@
 /**
- * go-flags' errors about a command line or an lnd.conf; those of Go's conversions are in @leaderlab/golang. Each was
- * compared with a real lnd (v0.20.1); those of `--leader-elector`, `--leader-session-ttl`, unknown flags and lnd.conf
- * also with its master.
+ * The errors of go-flags about a command line or lnd.conf; Go's conversion errors are in
+ * @leaderlab/golang. Each was compared with lnd v0.20.1. Those for `--leader-elector`,
+ * `--leader-session-ttl`, unknown flags and lnd.conf were also compared with master.
  */
 export const flagTexts = {
   unknownFlag: (name: string) => `unknown flag \`${name}'`,
@@ -13,7 +13,7 @@ export const flagTexts = {
   noArgumentForBool: (label: string) => `bool flag \`${label}' cannot have an argument`,
   invalidArgument: (label: string, type: string, reason: string) =>
     `invalid argument for flag \`${label}' (expected ${type}): ${reason}`,
-  /** With a single choice the list is empty: a bug of go-flags that clients see. */
+  /** With a single choice the list is empty. This reproduces a bug in go-flags. */
   invalidChoice: (value: string, label: string, choices: readonly string[]) => {
     const last = choices.length > 1 ? ` or ${choices.at(-1)}` : "";
     const allowed = choices.slice(0, -1).join(", ") + last;

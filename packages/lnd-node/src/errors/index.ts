@@ -18,8 +18,8 @@ export { macaroonReasons } from "./macaroon-errors.ts";
 export { mainErrorText, startupTexts } from "./startup-texts.ts";
 
 /**
- * Every error of a call, as clients see it: they match code and text, so each text is only here. The parts of this
- * table say where each text was observed.
+ * The status code and message of every RPC error. Clients match on both, so each message is defined
+ * only once. The individual tables say where their messages were observed.
  */
 export const lndErrors = {
   ...rpcErrors,
@@ -35,22 +35,24 @@ export const lndErrors = {
   ...lightningErrors,
 } as const;
 
-/** A row of the table of errors. */
+/** A key of `lndErrors`. */
 export type LndErrorName = keyof typeof lndErrors;
 
-/** The arguments of a row's text. */
-export type LndErrorAbout<N extends LndErrorName> = Parameters<(typeof lndErrors)[N]["text"]>;
+/** The arguments of an error's message. */
+export type LndErrorArgs<N extends LndErrorName> = Parameters<(typeof lndErrors)[N]["text"]>;
 
-/** An error of a call: `new LndError("walletLocked")`, `new LndError("expectedOneMacaroon", 0)`. */
+/**
+ * An RPC error, such as `new LndError("walletLocked")` or `new LndError("expectedOneMacaroon", 0)`.
+ */
 export class LndError<N extends LndErrorName = LndErrorName> extends Error {
   override readonly name = "LndError";
   readonly code: LndErrorCode;
-  /** Its row in the table, for code that depends on it. */
+  /** The error's key in `lndErrors`. */
   readonly reason: LndErrorName;
 
-  constructor(reason: N, ...about: LndErrorAbout<N>) {
-    const text = lndErrors[reason].text as (...about: LndErrorAbout<N>) => string;
-    super(text(...about));
+  constructor(reason: N, ...args: LndErrorArgs<N>) {
+    const text = lndErrors[reason].text as (...args: LndErrorArgs<N>) => string;
+    super(text(...args));
     this.code = lndErrors[reason].code;
     this.reason = reason;
   }

@@ -5,8 +5,8 @@ const entities =
 const supported = `supported actions are [read write generate], supported entities are ${entities}`;
 
 /**
- * lnd's errors for calls of Lightning, Router, Invoices and the smaller services. Observed on v0.21.1, or on master if
- * both were tried, unless noted.
+ * lnd's errors for Lightning, Router, Invoices and the smaller services. Unless noted, they were
+ * observed on v0.21.1, or on master if both were tried.
  */
 export const lightningErrors = {
   // Amounts.
@@ -15,16 +15,16 @@ export const lightningErrors = {
 
   // Invoices.
   duplicateInvoice: goError("invoice with payment hash already exists"),
-  /** Read in the source; the spelling is lnd's. */
+  /** From lnd's source, including the typo. */
   duplicatePaymentAddr: goError("invoice with payemnt addr already exists"),
   preimageLength: goError((length: number) => `invalid preimage length of ${length}, want 32`),
   hashLength: goError((length: number) => `invalid hash length of ${length}, want 32`),
   lookupHashLength: goError(
     (length: number) => `payment hash must be exactly 32 bytes, is instead ${length}`,
   ),
-  /** Read in the source. */
+  /** From lnd's source. */
   memoTooLarge: goError(
-    (bytes: number, most: number) => `memo too large: ${bytes} bytes (maxsize=${most})`,
+    (bytes: number, max: number) => `memo too large: ${bytes} bytes (maxsize=${max})`,
   ),
   descriptionHashLength: goError(
     (length: number) => `description hash is ${length} bytes, must be 32`,
@@ -32,32 +32,30 @@ export const lightningErrors = {
   negativeInvoiceValue: goError(
     (value: bigint) => `payments of negative value are not allowed, value is ${value}`,
   ),
-  /** Read in the source. */
+  /** From lnd's source. */
   invoiceAmountTooLarge: goError(
-    (amount: string, most: string) => `invoice amount ${amount} is too large, max is ${most}`,
+    (amount: string, max: string) => `invoice amount ${amount} is too large, max is ${max}`,
   ),
   expiryTooLong: goError(
-    (seconds: string, most: string) =>
-      `expiry of ${seconds} seconds greater than max expiry of ${most} seconds`,
+    (seconds: string, max: string) =>
+      `expiry of ${seconds} seconds greater than max expiry of ${max} seconds`,
   ),
   cltvDeltaTooLarge: goError(
-    (delta: string, most: number) =>
-      `CLTV delta of ${delta} is too large, max accepted is: ${most}`,
+    (delta: string, max: number) => `CLTV delta of ${delta} is too large, max accepted is: ${max}`,
   ),
   cltvDeltaTooSmall: goError(
-    (delta: string, least: number) =>
-      `CLTV delta of ${delta} must be greater than minimum of ${least}`,
+    (delta: string, min: number) => `CLTV delta of ${delta} must be greater than minimum of ${min}`,
   ),
   invalidFallbackAddress: goError((reason: string) => `invalid fallback address: ${reason}`),
   fallbackType: goError("unknown fallback address type"),
   fallbackOtherNetwork: goError((network: string) => `fallback address is not for ${network}`),
   emptyRouteHops: goError("number of hop hint within a route must be positive"),
-  /** Read in the source. */
+  /** From lnd's source. */
   tooManyHints: goError(
-    (most: number) => `number of routing hints must not exceed maximum of ${most}`,
+    (max: number) => `number of routing hints must not exceed maximum of ${max}`,
   ),
   preimageOnAmp: goError("preimage set on AMP invoice"),
-  /** This and the next: read in the source. */
+  /** This and the next are from lnd's source. */
   blindedAmp: goError("AMP invoices with blinded paths are not yet supported"),
   blindedConfigUnset: goError("blinded path config provided but IsBlinded not set"),
   noBlindedRoutes: goError(
@@ -68,7 +66,7 @@ export const lightningErrors = {
   ),
   invoiceNotLocated: codedError("NOT_FOUND", "unable to locate invoice"),
   noInvoices: goError("there are no existing invoices"),
-  /** Read in the source. */
+  /** From lnd's source. */
   noInvoicesFound: codedError("NOT_FOUND", "there are no existing invoices"),
   invoiceNotFound: goError("unable to locate invoice"),
   invoiceRefHash: codedError(
@@ -76,22 +74,22 @@ export const lightningErrors = {
     (reason: string) => `unable to parse pay hash: ${reason}`,
   ),
   invoiceRefUnset: codedError("INVALID_ARGUMENT", "invoice ref must be set"),
-  /** This and the next two: read in the source. */
+  /** This and the next two are from lnd's source. */
   invoiceSettled: goError("invoice already settled"),
   invoiceCanceled: goError("invoice already canceled"),
   invoiceStillOpen: goError("invoice still open"),
 
-  // Payments. The first eight: read in the source.
+  // Payments. The first eight are from lnd's source.
   timePreferenceRange: goError("time preference out of range"),
   totalTimeLock: goError(
-    (limit: number, most: number) => `total time lock of ${limit} exceeds max allowed ${most}`,
+    (limit: number, max: number) => `total time lock of ${limit} exceeds max allowed ${max}`,
   ),
   cltvLimitTooSmall: goError(
     (limit: number, delta: number) => `cltv limit ${limit} should be greater than ${delta}`,
   ),
   tooManyParts: goError(
-    (parts: number, most: number, shardMsat: string) =>
-      `requested max_parts (${parts}) exceeds the allowed upper limit of ${most}; ` +
+    (parts: number, max: number, shardMsat: string) =>
+      `requested max_parts (${parts}) exceeds the allowed upper limit of ${max}; ` +
       `cannot send payment amount with max_shard_size_msat=${shardMsat} mSAT`,
   ),
   partsTooSmall: goError(
@@ -99,11 +97,9 @@ export const lightningErrors = {
       `payment amount ${amountMsat} mSAT exceeds maximum possible amount ${maxMsat} mSAT ` +
       `with max_parts=${parts} and max_shard_size_msat=${shardMsat} mSAT`,
   ),
-  customRecordType: goError(
-    (least: number) => `no custom records with types below ${least} allowed`,
-  ),
+  customRecordType: goError((min: number) => `no custom records with types below ${min} allowed`),
   firstHopRecordType: goError(
-    (least: number) => `custom records entry with TLV type below min: ${least}`,
+    (min: number) => `custom records entry with TLV type below min: ${min}`,
   ),
   keysendInParts: goError(
     "keysend payments cannot specify a max shard amount - MPP not supported with keysend payments",
@@ -116,11 +112,11 @@ export const lightningErrors = {
   amountUnspecified: goError("amount must be specified"),
   amountSpecified: goError("amount must not be specified when paying a non-zero amount invoice"),
   destAndRequest: goError("dest and payment_request cannot appear together"),
-  /** This and the next two: read in the source. */
+  /** This and the next two are from lnd's source. */
   hashAndRequest: goError("payment_hash and payment_request cannot appear together"),
   cltvAndRequest: goError("final_cltv_delta and payment_request cannot appear together"),
   zeroAmountUnspecified: goError("amount must be specified when paying a zero amount invoice"),
-  /** This and the next two: read in the source. */
+  /** This and the next two are from lnd's source. */
   requestWithoutAddress: goError(
     "payment request must contain either a payment address or blinded paths",
   ),
@@ -162,7 +158,7 @@ export const lightningErrors = {
   permissionsPathMissing: goError(
     "cannot check default permissions from full method without providing the full method name",
   ),
-  /** What a call with the macaroon would have got. */
+  /** Carries the error that a call with this macaroon would have received. */
   macaroonNotValid: codedError("INVALID_ARGUMENT", (reason: string) => reason),
   noDefaultPermissions: goError((path: string) => `no permissions found for full method ${path}`),
 
@@ -197,7 +193,7 @@ export const lightningErrors = {
     "cannot lookup with flag --store-final-htlc-resolutions=false",
   ),
 
-  /** The next ones: read in the source. */
+  /** The rest of this group is from lnd's source. */
   insufficientFunds: goError("insufficient funds available to construct transaction"),
   noFundingCoins: goError(
     (wanted: string, present: string) =>
@@ -205,10 +201,10 @@ export const lightningErrors = {
   ),
   channelNotFound: goError("channel not found"),
   channelTooSmall: goError(
-    (least: number) => `channel is too small, the minimum channel size is: ${least} SAT`,
+    (min: number) => `channel is too small, the minimum channel size is: ${min} SAT`,
   ),
   channelTooLarge: goError(
-    (most: string) => `funding amount is too large, the max channel size is: ${most}`,
+    (max: string) => `funding amount is too large, the max channel size is: ${max}`,
   ),
   pushTooLarge: goError(
     "amount pushed to remote peer for initial state must be below the local funding amount",
@@ -224,8 +220,8 @@ export const lightningErrors = {
   ),
   noChannelPoint: goError("must specify channel point in close channel"),
   timeLockDeltaTooSmall: goError(
-    (delta: number, least: number) =>
-      `time lock delta of ${delta} is too small, minimum supported is ${least}`,
+    (delta: number, min: number) =>
+      `time lock delta of ${delta} is too small, minimum supported is ${min}`,
   ),
   blockNotFound: goError("block not found"),
   blockOutOfRange: goError("-1: Block number out of range"),
@@ -246,7 +242,7 @@ export const lightningErrors = {
   outputDust: goError("transaction output is dust"),
   sendAllAmount: goError("amount set while SendAll is active"),
 
-  // Keys. Read in the source.
+  // Keys. From lnd's source.
   signNoMessage: goError("a message to sign MUST be passed in"),
   signNoKey: goError("a key locator MUST be passed in"),
   schnorrCompact: goError("compact format can not be used for Schnorr signatures"),
@@ -261,14 +257,14 @@ export const lightningErrors = {
   noLabel: goError("cannot label transaction with empty label"),
 
   customMessageType: goError(
-    (least: number) => `refusing to send message with type below ${least} (custom range)`,
+    (min: number) => `refusing to send message with type below ${min} (custom range)`,
   ),
   peerUnknown: goError("peer is not connected"),
   outputLocked: goError("output already locked"),
   outputNotFound: goError("unknown output"),
   lockId: goError("id must be 32 random bytes"),
 
-  // Partially signed transactions. Read in the source.
+  // PSBTs. From lnd's source.
   psbtInput: goError((index: number) => `input ${index} not found in list of non-locked UTXO`),
   psbtTemplate: goError((reason: string) => `could not parse PSBT: ${reason}`),
   psbtUnreadable: goError((reason: string) => `error parsing PSBT: ${reason}`),

@@ -6,7 +6,9 @@ import { goError } from "./error-row.ts";
  */
 export const macaroonErrors = {
   expectedOneMacaroon: goError((count: number) => `expected 1 macaroon, got ${count}`),
-  /** A value that one of lnd's libraries refuses, in its words: `encoding/hex: odd length hex string`. */
+  /**
+   * Passes on the message of one of lnd's libraries, such as `encoding/hex: odd length hex string`.
+   */
   refusedValue: goError((reason: string) => reason),
   unmarshalV2: goError((reason: string) => `unmarshal v2: ${reason}`),
   signatureMismatch: goError("verification failed: signature mismatch after caveat verification"),
@@ -29,7 +31,7 @@ export const macaroonErrors = {
     (id: string) =>
       `cannot retrieve macaroon: cannot get macaroon: root key with id ${id} doesn't exist`,
   ),
-  /** The root key is not available, for one of the reasons below or one of the database's. */
+  /** The root key is unavailable. The reason is one of `macaroonReasons`, or a database error. */
   noRootKey: goError(
     (reason: string) => `cannot retrieve macaroon: cannot get macaroon: ${reason}`,
   ),
@@ -38,9 +40,11 @@ export const macaroonErrors = {
       `verification failed: cannot find discharge macaroon for caveat ${caveatIdHex}`,
   ),
   unservedMethod: goError((path: string) => `${path}: unknown permissions required for method`),
-  /** From v0.20.1's source: a call between the unlock and the macaroon service's start. */
+  /**
+   * From v0.20.1's source: a call arrived after the unlock but before the macaroon service started.
+   */
   serviceNotReady: goError("unable to determine macaroon permissions"),
-  /** A caveat that does not hold, or an invalid one; with one of the reasons below. */
+  /** A caveat is unsatisfied or invalid. The reason is one of `macaroonReasons`. */
   caveatNotSatisfied: goError(
     (quoted: string, reason: string) => `caveat ${quoted} not satisfied: ${reason}`,
   ),
@@ -49,9 +53,9 @@ export const macaroonErrors = {
   ),
 } as const;
 
-/** The reasons in the errors above. */
+/** The `reason` arguments of the errors above, grouped by error. */
 export const macaroonReasons = {
-  // noRootKey; both observed on master: on a leader that stops, and on one that is cut off from its etcd
+  // noRootKey. Observed on master, on a stopping leader and on one partitioned from etcd.
   storeLocked: "macaroon store is locked",
   bucketNotFound: "root key bucket not found",
 

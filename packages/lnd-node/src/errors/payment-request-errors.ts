@@ -1,8 +1,10 @@
 import { goError } from "./error-row.ts";
 
-/** lnd's errors about invalid payment requests. From v0.21.1's source; those of the examples were observed. */
+/**
+ * lnd's errors about invalid payment requests. From v0.21.1's source, unless marked as observed.
+ */
 export const paymentRequestErrors = {
-  /** This and the next two: observed. */
+  /** This and the next two were observed. */
   bech32Length: goError((length: number) => `invalid bech32 string length ${length}`),
   bech32MixedCase: goError("string not all lowercase or all uppercase"),
   bech32Separator: goError((_at: number) => "invalid index of 1"),
@@ -20,7 +22,7 @@ export const paymentRequestErrors = {
 
   requestTooLarge: goError("invoice is too large"),
   requestPrefixTooShort: goError("hrp too short"),
-  /** This and the next: observed. */
+  /** This and the next were observed. */
   requestPrefix: goError('prefix should be "ln"'),
   requestNetwork: goError(
     (network: string) => `invoice not for current active network '${network}'`,
@@ -40,7 +42,7 @@ export const paymentRequestErrors = {
   fallbackHashLength: goError((name: string) => `${name} must be 20 bytes`),
   hopHintLength: goError("length is not a multiple of hop hint length"),
   emptyRouteHint: goError("route hint field contains no hop data"),
-  /** This and the next two: observed. */
+  /** This and the next two were observed. */
   publicKeyLength: goError((length: number) => `malformed public key: invalid length: ${length}`),
   publicKeyInvalid: goError((reason: string) => `invalid public key: ${reason}`),
   fieldTooLong: goError((words: number) => `data length too big to fit within 10 bits: ${words}`),

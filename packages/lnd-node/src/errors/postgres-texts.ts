@@ -4,7 +4,7 @@ export const postgresTexts = {
     `cannot parse \`${dsn}\`: failed to parse as ${form} (${reason})`,
   cannotConnect: (user: string, database: string, reason: string) =>
     `failed to connect to \`user=${user} database=${database}\`: ${reason}`,
-  place: (address: string, port: number, host: string, reason: string) =>
+  atAddress: (address: string, port: number, host: string, reason: string) =>
     `${address}:${port} (${host}): ${reason}`,
   dialing: (reason: string) => `dial error: ${reason}`,
   authentication: (reason: string) => `failed SASL auth: ${reason}`,
@@ -12,11 +12,11 @@ export const postgresTexts = {
   statement: (severity: string, message: string, code: string) =>
     `${severity}: ${message} (SQLSTATE ${code})`,
   resolving: (reason: string) => `hostname resolving error: ${reason}`,
-  /** This and the next are not recorded. */
+  /** This and the next were not recorded. */
   tlsConfig: (reason: string) => `failed to configure TLS (${reason})`,
   handshake: (reason: string) => `failed to write startup message: ${reason}`,
-  /** Go's words, for a caller that uses a database that has been closed. */
+  /** The message of Go's database/sql for a call after `Close`. */
   closed: "sql: database is closed",
-  /** lnd's own: serializable transactions kept conflicting. */
+  /** lnd's message when a serializable transaction keeps conflicting. */
   retriesExceeded: "db tx retries exceeded",
 } as const;

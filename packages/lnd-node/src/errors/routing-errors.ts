@@ -1,8 +1,11 @@
 import { codedError, goError } from "./error-row.ts";
 
-/** lnd's errors about routes, parts, blinded paths and interceptors. Not compared with a running lnd. */
+/**
+ * lnd's errors about routes, multi-part payments, blinded paths and interceptors. Not compared with
+ * a running lnd.
+ */
 export const routingErrors = {
-  // Parts.
+  // Multi-part payments.
   paymentHasSettled: goError("payment has settled htlcs"),
   paymentHasFailed: goError("payment has failure reason"),
   paymentNotInParts: goError("payment has non-MPP attempts"),
@@ -13,12 +16,12 @@ export const routingErrors = {
     (sent: bigint, amount: bigint) =>
       `attempted value exceeds payment amount: attempted=${sent} mSAT, payment amount=${amount} mSAT`,
   ),
-  /** Ours: lnd has no such limit. */
-  tooManyAttempts: goError((most: number) => `a simulated payment has at most ${most} attempts`),
+  /** Not in lnd, which has no such limit. */
+  tooManyAttempts: goError((max: number) => `a simulated payment has at most ${max} attempts`),
   skipWithoutParts: goError("cannot skip temp error for non-MPP"),
   ampUnsupported: goError("destination doesn't support AMP payments"),
   featureMissing: goError((bit: number) => `missing feature dependency: ${bit}`),
-  /** The missing space is lnd's. */
+  /** The missing space is in lnd too. */
   deleteInFlight: goError(
     (hash: string) =>
       `payment '${hash}' has inflight HTLCsand therefore cannot be deleted: payment is in transition`,
@@ -47,8 +50,8 @@ export const routingErrors = {
   hintsAndBlindedPaths: goError("can't set both hop hints and add blinded payment paths"),
   noBlindedPathsWanted: goError("blinded max num paths cannot be 0"),
   blindedChainTooLong: goError(
-    (least: number, chained: number) =>
-      `minimum number of blinded path hops (${least}) must be greater than or equal to ` +
+    (min: number, chained: number) =>
+      `minimum number of blinded path hops (${min}) must be greater than or equal to ` +
       `the number of hops specified on the chained channels (${chained})`,
   ),
   blindedHopsTooFew: goError(
@@ -56,7 +59,7 @@ export const routingErrors = {
       "the number of hops expected to be included in each path",
   ),
   tooManyBlindedHops: goError(
-    (hops: number, most: number) => `the number of hops, ${hops}, exceeds the maximum of ${most}`,
+    (hops: number, max: number) => `the number of hops, ${hops}, exceeds the maximum of ${max}`,
   ),
   blindedChannelUnknown: goError(
     (id: string, node: string) => `incoming channel ${id} is not seen as owned by node ${node}`,
@@ -93,8 +96,8 @@ export const routingErrors = {
   ),
   interceptorRecordType: codedError(
     "INVALID_ARGUMENT",
-    (least: number) =>
-      `failed to validate custom records: custom records entry with TLV type below min: ${least}`,
+    (min: number) =>
+      `failed to validate custom records: custom records entry with TLV type below min: ${min}`,
   ),
   preimageMissing: goError("missing preimage"),
   preimageMismatch: goError("preimage does not match hash"),

@@ -1,11 +1,11 @@
 import { goError } from "./error-row.ts";
 
 /**
- * lnd's errors because of the wallet's state, and those of the WalletUnlocker and the Lightning service. Each was
- * observed on lnd's master unless noted.
+ * lnd's errors about the wallet state, and those of the WalletUnlocker. Each was observed on master
+ * unless noted.
  */
 export const rpcErrors = {
-  // The wallet's state: every service but State.
+  // The wallet state. These apply to every service except State.
   waitingToStart: goError("waiting to start, RPC services not available"),
   walletNotCreated: goError("wallet not created, create one to enable full RPC access"),
   walletLocked: goError("wallet locked, unlock it to enable full RPC access"),
@@ -21,7 +21,7 @@ export const rpcErrors = {
   seedMissing: goError("must either specify cipher seed mnemonic or the extended master key"),
   wrongPassword: goError("invalid passphrase for master public key"),
   unlockTimeout: goError("got no unlock message before timeout"),
-  /** This and the next four: observed on v0.20.1. */
+  /** This and the next four were observed on v0.20.1. */
   wrongEntropyLength: goError(
     (length: number) => `incorrect entropy length: expected 16 bytes, instead got ${length} bytes`,
   ),
@@ -44,14 +44,14 @@ export const rpcErrors = {
 
   // Lightning.
   serverStarting: goError("server is still in the process of starting"),
-  /** From v0.20.1's source, not observed: calls about macaroons with --no-macaroons. */
+  /** From v0.20.1's source, not observed: a macaroon RPC was called with --no-macaroons. */
   macaroonsDisabled: goError(
     "macaroon authentication disabled, remove --no-macaroons flag to enable",
   ),
   /** From the source; the sockets close before any client sees it. */
   serverExiting: goError("server exiting"),
 
-  /** Ours: a request field that lnd supports and this simulation does not. */
+  /** Not in lnd: the request uses a feature that is not simulated. */
   notSimulated: {
     code: "UNIMPLEMENTED",
     text: (field: string) => `${field} is not simulated`,

@@ -2,7 +2,7 @@ import { goError } from "./error-row.ts";
 
 /** lnd's errors about invalid seed words. Observed on v0.20.1, the first also on master. */
 export const seedErrors = {
-  /** A missing word is an empty one: two spaces, as in lnd. The index starts at 0. */
+  /** A missing word is printed as an empty string, as in lnd. The index starts at 0. */
   unknownSeedWord: goError(
     (word: string, index: number) =>
       `word ${word} isn't a part of default word list (index=${index})`,

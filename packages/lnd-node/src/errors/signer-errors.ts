@@ -3,9 +3,9 @@ import { goError } from "./error-row.ts";
 /** lnd wraps these errors twice. */
 const combining = "error combining partial signature: ".repeat(2);
 
-/** Errors of the Signer service. From the source of v0.21, unless marked as ours. */
+/** Errors of the Signer service. From the source of v0.21 unless noted. */
 export const signerErrors = {
-  /** Go's wrapping: `error signing: nonce already used`. */
+  /** Wraps an error as Go does: `error signing: nonce already used`. */
   inContext: goError((context: string, reason: string) => `${context}: ${reason}`),
 
   tagWithoutSchnorr: goError("tag can only be used when the Schnorr signature option is set"),
@@ -43,7 +43,7 @@ export const signerErrors = {
   inputIndexRange: goError((index: number, count: number) => `idx ${index} but ${count} txins`),
   taprootSighashType: goError((type: number) => `invalid taproot sighash type: ${type}`),
   signForeignOutput: goError("the passed output does not belong to the wallet"),
-  /** Ours: lnd does not check it. */
+  /** Not in lnd, which does not check this. */
   signNoOutput: goError("sign_descs.output must be set"),
 
   musigVersion: goError(
@@ -70,8 +70,8 @@ export const signerErrors = {
   ),
   musigLocalNonce: goError((got: number) => `local nonces must be 97 bytes, instead was ${got}`),
   musigManyNonces: goError(
-    (got: number, most: number) =>
-      `too many other signer public nonces, got ${got} but expected a maximum of ${most}`,
+    (got: number, max: number) =>
+      `too many other signer public nonces, got ${got} but expected a maximum of ${max}`,
   ),
   musigNoNonces: goError(
     "error parsing other nonces: at least one other signer public nonce is required",
@@ -90,9 +90,9 @@ export const signerErrors = {
   musigNonceUsed: goError(`${"error signing with local key: ".repeat(2)}nonce already used`),
   musigHasSignatures: goError(`${combining}already have all sigs`),
   musigInvalidSignature: goError(`${combining}final signature is invalid`),
-  /** Ours, as is the next. */
+  /** This and the next are not in lnd. */
   musigNotSigned: goError("call MuSig2Sign before the last partial signature is added"),
   musigManySessions: goError(
-    (most: number) => `${most} sessions are open; close some with MuSig2Cleanup`,
+    (max: number) => `${max} sessions are open; close some with MuSig2Cleanup`,
   ),
 } as const;

@@ -3,16 +3,15 @@ import { goQuote } from "@leaderlab/golang";
 const walletConfig = (text: string) => `error creating wallet config: ${text}`;
 
 /**
- * lnd's last line on stderr when it cannot start or loses something that it needs; the process then exits with code 1.
- * All observed on master, except for the two about ports in use, which were observed on v0.20.1. They end with reasons
- * that come from etcd, from the system, or from the parts below.
+ * The fatal errors that lnd prints to stderr before it exits with code 1. All were observed on
+ * master, except the two port errors, which were observed on v0.20.1.
  */
 export const startupTexts = {
   // Ports.
   grpcPort: (reason: string, address: string) =>
     `unable to listen on grpc endpoint: ${reason} endpoint=${address}`,
   restPort: (reason: string) => `error starting REST proxy: ${reason}`,
-  /** What a client gets when the node goes down during its call. */
+  /** What a client receives when the node exits during its call. */
   connectionClosing: "grpc: the client connection is closing",
 
   // Election.
@@ -25,13 +24,13 @@ export const startupTexts = {
   databases: (reason: string) => `unable to open databases: ${reason}`,
   graphDatabase: (reason: string) =>
     `unable to open graph DB: unable to create new channeldb: ${reason}`,
-  /** Read in lnd's source, not observed. */
+  /** From lnd's source, not observed. */
   boltBackend: (reason: string) =>
     `unable to open databases: unable to obtain database backends: error opening bolt DB: ${reason}`,
-  /** Read in lnd's source, not observed. */
+  /** From lnd's source, not observed. */
   postgresBackend: (reason: string) =>
     `unable to open databases: unable to obtain database backends: error opening postgres graph DB: ${reason}`,
-  /** Ours: the real lnd has it. */
+  /** Not in lnd, which supports all backends. */
   backendNotSimulated: (backend: string) =>
     `leaderlab does not simulate --db.backend=${backend}; use bolt, etcd or postgres`,
   etcdFetch: (reason: string) => `etcd error: stm.fetch() failed - ${reason}`,
@@ -47,7 +46,7 @@ export const startupTexts = {
   wrongPasswordInFile: walletConfig(
     "error unlocking wallet with password from file: invalid passphrase for master public key",
   ),
-  /** Ours: `--sim.fail-in`. */
+  /** Not in lnd: `--sim.fail-in`. */
   madeToFail: (state: string) => `made to fail in ${state} by --sim.fail-in`,
   /** The lnd folder contains the channel backup of another wallet. */
   foreignBackup:
@@ -55,11 +54,11 @@ export const startupTexts = {
     "encrypted SCB: chacha20poly1305: message authentication failed",
 } as const;
 
-/** The beginnings of lnd's last lines: what its main method was doing when an error ended it. */
+/** Matches the prefix that says which step of lnd's main function failed. */
 const mainSteps =
   /^(leadership campaign failed|unable to open databases|error creating wallet config|unable to start server): /;
 
-/** How lnd logs the error behind its last line: without what it was doing. Observed on master. */
+/** Formats a fatal error for lnd's log, which omits the step's prefix. Observed on master. */
 export function mainErrorText(lastLine: string): string {
   const reason = lastLine.replace(mainSteps, "");
   const shown = /^[^\s"=]+$/.test(reason) ? reason : goQuote(reason);

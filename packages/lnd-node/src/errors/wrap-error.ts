@@ -1,18 +1,18 @@
-import { LndError, type LndErrorAbout, type LndErrorName } from "./index.ts";
+import { LndError, type LndErrorArgs, type LndErrorName } from "./index.ts";
 
-/** The rows whose text contains that of another error. */
+/** The errors whose only argument is the message of another error. */
 export type WrappingName = {
-  [N in LndErrorName]: LndErrorAbout<N> extends readonly [string] ? N : never;
+  [N in LndErrorName]: LndErrorArgs<N> extends readonly [string] ? N : never;
 }[LndErrorName];
 
-/** For `catch`: throws an error again, inside another one. */
+/** Returns a `catch` handler that rethrows an error wrapped in the named one. */
 export function rethrowAs(name: WrappingName): (error: unknown) => never {
   return (error) => {
     throw error instanceof Error ? new LndError(name, error.message) : error;
   };
 }
 
-/** Runs work, and wraps what it throws. */
+/** Runs `work`, and wraps any error that it throws in the named one. */
 export function wrapError<T>(name: WrappingName, work: () => T): T {
   try {
     return work();

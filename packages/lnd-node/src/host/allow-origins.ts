@@ -1,8 +1,8 @@
 import type { GatewayHandler } from "@leaderlab/rpc";
 
 /**
- * Lets browsers of these origins (`*`: any) read the responses of `handle`, and answers their OPTIONS. Without origins,
- * or for a request without one, only `handle` answers. Mirrors: lnd rpcserver.go allowCORS.
+ * Adds CORS headers for the given origins (`*` for any), and answers preflight requests. Requests
+ * without an Origin header pass through unchanged. Mirrors: lnd rpcserver.go allowCORS.
  */
 export function allowOrigins(handle: GatewayHandler, origins: readonly string[]): GatewayHandler {
   if (origins.length === 0) return handle;

@@ -2,10 +2,10 @@ import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { readFile, replaceFile } from "@leaderlab/files";
 import type { Files } from "./files.ts";
 
-/** The largest file that a node reads is the backup of its channels. */
+/** The read limit. The largest file that a node reads is its channel backup. */
 const maxFileBytes = 64 * 1024 ** 2;
 
-/** The files of this machine. */
+/** The real file system. */
 export const diskFiles: Files = {
   exists: existsSync,
   read: (path) => readFile(path, maxFileBytes),

@@ -9,17 +9,17 @@ import { startupTexts } from "../errors/index.ts";
 import { dialTimeoutMs } from "../leader/leader-elector.ts";
 import type { EtcdConnection } from "./host-environment.ts";
 
-/** Invalid connection settings; the message is lnd's last line. */
+/** Invalid etcd connection settings. The message is lnd's fatal error. */
 export class EtcdSettingsError extends Error {
   override readonly name = "EtcdSettingsError";
 }
 
-/** lnd's timeout for every call of its database. */
+/** lnd's timeout for each etcd call. */
 const requestTimeoutMs = 30_000;
 
 /**
- * A client for the node's configured etcd, which connects at the first call. Throws EtcdSettingsError when the key or
- * certificate file is missing. Mirrors: lnd cluster/etcd_elector.go, kvdb/etcd.
+ * Creates an etcd client that connects on its first call. Throws an `EtcdSettingsError` if the key
+ * or certificate file is missing. Mirrors: lnd cluster/etcd_elector.go, kvdb/etcd.
  */
 export function connectEtcd(
   config: EtcdBackendConfig,

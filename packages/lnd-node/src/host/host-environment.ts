@@ -4,55 +4,64 @@ import type { Router } from "@leaderlab/rpc";
 import type { EtcdBackendConfig, LndConfig } from "../config/lnd-config.ts";
 import type { DeriveKey } from "../crypto/derive-key.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
-import type { LocalStoreParts } from "../db/open-local-store.ts";
+import type { LocalStoreDeps } from "../db/open-local-store.ts";
 import type { Log } from "../log/log.ts";
 import type { Files } from "./files.ts";
 import type { CreateCertificate } from "./tls-files.ts";
 
 /**
- * The machine that a node runs on, besides clock and randomness: `thisMachine` is the real one; in a simulation nothing
- * waits for a socket, a disk or a thread.
+ * The machine that a node runs on: its files, ports and connections. `thisMachine` is the real one.
+ * A simulation supplies one that never waits for a socket, a disk or a thread.
  */
 export interface HostEnvironment {
   readonly files: Files;
-  /** Takes real time on this machine, and none in a simulation. */
+  /** Derives keys from passwords. Slow on a real machine, and instant in a simulation. */
   readonly deriveKey: DeriveKey;
-  /** Serves the router on the configured addresses. Rejects with ListenError when one is not available. */
+  /**
+   * Serves the router on the configured addresses. Rejects with a `ListenError` if one is
+   * unavailable.
+   */
   openPorts(router: Router, options: OpenPortsOptions): Promise<OpenPorts>;
-  /** Throws EtcdSettingsError for invalid settings. Connects at the first call. */
+  /**
+   * Creates an etcd client that connects on its first call. Throws an `EtcdSettingsError` for
+   * invalid settings.
+   */
   connectEtcd(
     config: EtcdBackendConfig,
     endpoints: readonly string[],
     clock: Clock,
   ): EtcdConnection;
-  /** Opens the database of `--db.backend=bolt` or `postgres`. If absent, the node only supports etcd. */
-  openLocalStore?(config: LndConfig, parts: LocalStoreParts): Promise<KeyValueStore>;
+  /**
+   * Opens the database for `--db.backend=bolt` or `postgres`. Without it, the node supports only
+   * etcd.
+   */
+  openLocalStore?(config: LndConfig, deps: LocalStoreDeps): Promise<KeyValueStore>;
 }
 
-/** What opening ports needs. */
+/** Options of `HostEnvironment.openPorts`. */
 export interface OpenPortsOptions {
   readonly config: Pick<LndConfig, "rpc" | "rest" | "tls">;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  /** For a node without a certificate; default: a new one. */
+  /** Supplies a certificate if the node has none. Default: generates a new one. */
   readonly createCertificate?: CreateCertificate;
 }
 
 /** The node's open ports. */
 export interface OpenPorts {
-  /** `127.0.0.1:10009`, one for each listener. */
+  /** The address of each gRPC listener, such as `127.0.0.1:10009`. */
   readonly rpcAddresses: readonly string[];
   readonly restAddresses: readonly string[];
-  /** Cuts every connection and closes the ports, REST first, as lnd does. */
+  /** Drops every connection and closes the ports, REST first, as lnd does. */
   stop(): Promise<void>;
 }
 
-/** A node's client of etcd. */
+/** A node's etcd client. */
 export interface EtcdConnection extends EtcdClient {
-  /** Logs in, so that a wrong password is reported before the first call; has no effect without a user. */
+  /** Logs in, so that a wrong password is reported early. Does nothing if no user is configured. */
   authenticate(signal?: AbortSignal): Promise<void>;
-  /** Ends every call and stream (CANCELLED) and closes the connections. Later calls reject the same way. */
+  /** Closes the connections. Pending and later calls fail with CANCELLED. */
   close(): void;
 }
 

@@ -41,16 +41,16 @@ function webSocketTimes({ wsPingIntervalMs, wsPongWaitMs, clock }: ListenersOpti
 /** lnd accepts messages of up to 200 MiB. */
 const maxMessageBytes = 200 * 1024 * 1024;
 
-/** The rest of a longer message is read only after the macaroon has been checked. */
+/** A request is read beyond this size only after its macaroon has been checked. */
 const maxUngatedBytes = 64 * 1024;
 
 export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" | "pings"> {
   readonly rpc: readonly ListenAddress[];
   readonly rest: readonly ListenAddress[];
   readonly tls: MuxTls;
-  /** false: REST in plain HTTP (`--no-rest-tls`). */
+  /** Whether REST uses TLS. False with `--no-rest-tls`. */
   readonly restTls: boolean;
-  /** Origins whose pages may call REST; `*` for any. */
+  /** The origins that CORS allows, or `*` for any. */
   readonly corsOrigins: readonly string[];
   readonly wsPingIntervalMs: number;
   readonly wsPongWaitMs: number;
@@ -58,10 +58,10 @@ export interface ListenersOptions extends Pick<GrpcListenerOptions, "keepalive" 
   readonly log: Log;
 }
 
-/** A port that is not available; the message is lnd's. */
+/** A port could not be opened. The message is the one that lnd prints. */
 export class ListenError extends Error {
   override readonly name = "ListenError";
-  /** The address in use, and its flag. */
+  /** The address that failed, and the flag that set it. */
   readonly place: { readonly address: string; readonly flag: "rpclisten" | "restlisten" };
 
   constructor(message: string, place: ListenError["place"]) {
@@ -70,7 +70,10 @@ export class ListenError extends Error {
   }
 }
 
-/** Opens the node's ports. Rejects with ListenError when one is not available; then none stays open. */
+/**
+ * Opens the node's ports. If one is unavailable, closes the others and rejects with a
+ * `ListenError`.
+ */
 export async function startListeners(
   router: Router,
   options: ListenersOptions,
@@ -99,15 +102,20 @@ export async function startListeners(
     await Promise.all(rpcMuxes.map((mux) => mux.stop()));
   };
   try {
-    for (const place of options.rpc) {
-      const mux = startPortMux({ ...muxPlace(place), tls, grpc: grpc.accept, onTlsError });
-      rpcMuxes.push(await mux.catch((error) => refuse("rpclisten", place, error)));
+    for (const listener of options.rpc) {
+      const mux = startPortMux({ ...toMuxAddress(listener), tls, grpc: grpc.accept, onTlsError });
+      rpcMuxes.push(await mux.catch((error) => throwListenError("rpclisten", listener, error)));
     }
-    for (const place of options.rest) {
+    for (const listener of options.rest) {
       const isProven = rpcMuxes.length > 0;
       const security = restTls ? { tls: { ...tls, alpn: false, isProven } } : {};
-      const mux = startPortMux({ ...muxPlace(place), ...security, http: http.accept, onTlsError });
-      restMuxes.push(await mux.catch((error) => refuse("restlisten", place, error)));
+      const mux = startPortMux({
+        ...toMuxAddress(listener),
+        ...security,
+        http: http.accept,
+        onTlsError,
+      });
+      restMuxes.push(await mux.catch((error) => throwListenError("restlisten", listener, error)));
     }
   } catch (error) {
     await stop();
@@ -121,15 +129,19 @@ export async function startListeners(
 }
 
 /** In lnd, an empty host means IPv6 only, like Go's "tcp6". */
-function muxPlace(place: ListenAddress) {
-  if ("socketPath" in place) return place;
-  if (place.host === "") return { host: "::", ipv6Only: true, port: place.port };
-  return { host: place.host, port: place.port, ipv6Only: place.family === 6 };
+function toMuxAddress(listener: ListenAddress) {
+  if ("socketPath" in listener) return listener;
+  if (listener.host === "") return { host: "::", ipv6Only: true, port: listener.port };
+  return { host: listener.host, port: listener.port, ipv6Only: listener.family === 6 };
 }
 
-function refuse(flag: "rpclisten" | "restlisten", place: ListenAddress, error: unknown): never {
-  const address = formatAddress(place);
-  const network = "family" in place && place.family === 6 ? "tcp6" : "tcp4";
+function throwListenError(
+  flag: "rpclisten" | "restlisten",
+  listener: ListenAddress,
+  error: unknown,
+): never {
+  const address = formatAddress(listener);
+  const network = "family" in listener && listener.family === 6 ? "tcp6" : "tcp4";
   const reason = goListenError(`${network} ${address}`, error);
   const text =
     flag === "rpclisten" ? startupTexts.grpcPort(reason, address) : startupTexts.restPort(reason);

@@ -1,8 +1,8 @@
 import type { Files } from "./files.ts";
 
 /**
- * A disk in memory, whose content is in `files`: it survives the processes of its host. Folders exist when they contain
- * files.
+ * Creates an in-memory file system backed by `files`, which outlives any one node process. Folders
+ * are implicit.
  */
 export function createMemoryFiles(files: Map<string, Uint8Array> = new Map()): Files {
   const write = (path: string, content: Uint8Array) => void files.set(path, Buffer.from(content));

@@ -21,8 +21,8 @@ const lndDialect: JsonDialect = {
 };
 
 /**
- * Answers requests to lnd's REST port, whatever they arrive on. Pages of these origins (`*`: any) may read the
- * responses.
+ * Creates the handler for lnd's REST API, independent of any socket. `corsOrigins` lists the
+ * origins that CORS allows (`*` for any; default: none).
  */
 export function createRestHandler(
   router: Router,

@@ -7,7 +7,7 @@ import type { HostEnvironment, Surroundings } from "./host-environment.ts";
 import { startListeners } from "./listeners.ts";
 import { loadTlsFiles } from "./tls-files.ts";
 
-/** Real files, sockets and threads. The certificate is loaded, or created, before a port opens. */
+/** The real machine. The TLS certificate is loaded or generated before any port opens. */
 export const thisMachine: HostEnvironment & Surroundings = {
   files: diskFiles,
   deriveKey: scryptKey,
@@ -32,8 +32,10 @@ export const thisMachine: HostEnvironment & Surroundings = {
   },
 };
 
-/** This machine for a node in a temporary folder: its database is written, but not synced to the disk. */
+/**
+ * Like `thisMachine`, for a node in a temporary folder: its database is written but never synced.
+ */
 export const scratchMachine: HostEnvironment = {
   ...thisMachine,
-  openLocalStore: (config, parts) => openLocalStore(config, parts, scratchDisk),
+  openLocalStore: (config, deps) => openLocalStore(config, deps, scratchDisk),
 };

@@ -14,49 +14,49 @@ import type { LndConfig } from "../config/lnd-config.ts";
 import type { Log } from "../log/log.ts";
 
 const dayMs = 86_400_000;
-/** lnd's names for connections without a host. */
-const ownSockets = ["unix", "unixpacket", "bufconn"];
+/** The names that lnd adds to its certificate for connections without a host. */
+const socketNames = ["unix", "unixpacket", "bufconn"];
 
-/** Creates a certificate and its key, or finds one that fits. */
+/** Returns a certificate and key that satisfy the request, either new or cached. */
 export type CreateCertificate = (request: CertificateRequest) => Promise<CertificateFiles>;
 
-/** What creating a certificate needs. */
-export interface TlsFilesParts {
+/** The dependencies of `loadTlsFiles`. */
+export interface TlsFilesDeps {
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
   readonly log: Log;
-  /** Default: a new one for each node. */
+  /** Supplies new certificates. Default: generates one for each node. */
   readonly create?: CreateCertificate | undefined;
 }
 
 /**
- * The node's certificate and key: the existing files, or new ones, created before anything else, so that even a
- * follower has them. Existing ones are replaced when they have expired, and with `--tlsautorefresh` also when their
- * names differ from the configuration. Mirrors: lnd tls_manager.go.
+ * Loads the node's certificate and key, or generates them. This happens first at startup, so that
+ * even a follower has them. They are renewed when expired, and with `--tlsautorefresh` also when
+ * their names differ from the configuration. Mirrors: lnd tls_manager.go.
  */
 export async function loadTlsFiles(
   config: LndConfig["tls"],
-  parts: TlsFilesParts,
+  deps: TlsFilesDeps,
 ): Promise<CertificateFiles> {
   const { certPath, keyPath } = config;
-  const { log } = parts;
+  const { log } = deps;
   if (!existsSync(certPath) || !existsSync(keyPath)) {
     log("INF", "RPCS", "Generating TLS certificates...");
-    const files = await createFiles(config, parts);
+    const files = await createFiles(config, deps);
     log("INF", "RPCS", "Done generating TLS certificates");
     return files;
   }
   const files = { cert: String(readFile(certPath)), key: String(readFile(keyPath)) };
-  if (!needsRenewal(files.cert, config, parts.clock.unixNow())) return files;
+  if (!needsRenewal(files.cert, config, deps.clock.unixNow())) return files;
   log("INF", "LTND", "TLS certificate is expired or outdated, generating a new one");
   for (const path of [certPath, keyPath]) rmSync(path);
   log("INF", "RPCS", "Renewing TLS certificates...");
-  const renewed = await createFiles(config, parts);
+  const renewed = await createFiles(config, deps);
   log("INF", "RPCS", "Done renewing TLS certificates");
   return renewed;
 }
 
-/** An unreadable certificate is left alone: the server reports why. */
+/** An unparsable certificate is not renewed, so that the TLS server reports the problem. */
 function needsRenewal(cert: string, config: LndConfig["tls"], nowMs: number): boolean {
   let parsed: X509Certificate;
   try {
@@ -65,22 +65,22 @@ function needsRenewal(cert: string, config: LndConfig["tls"], nowMs: number): bo
     return false;
   }
   if (nowMs > Date.parse(parsed.validTo)) return true;
-  return config.autoRefresh && namesOf(parsed) !== [...wantedNames(config)].toSorted().join();
+  return config.autoRefresh && getAltNames(parsed) !== [...wantedNames(config)].toSorted().join();
 }
 
-/** The sorted alternative names of a certificate, as one text. */
-function namesOf({ subjectAltName = "" }: X509Certificate): string {
+/** Returns a certificate's subject alternative names, sorted and joined. */
+function getAltNames({ subjectAltName = "" }: X509Certificate): string {
   const names = subjectAltName.split(", ").map((entry) => entry.replace(/^(DNS|IP Address):/, ""));
-  return names.map(plainAddress).toSorted().join();
+  return names.map(canonicalAddress).toSorted().join();
 }
 
 function wantedNames(config: LndConfig["tls"]): readonly string[] {
   const { dnsNames, ipAddresses } = subjectNames(config);
-  return [...dnsNames, ...ipAddresses.map(plainAddress)];
+  return [...dnsNames, ...ipAddresses.map(canonicalAddress)];
 }
 
-/** An IPv6 address in its canonical form; anything else unchanged. */
-function plainAddress(text: string): string {
+/** Canonicalizes an IPv6 address, and returns anything else unchanged. */
+function canonicalAddress(text: string): string {
   return isIP(text) === 6 ? new URL(`http://[${text}]`).hostname : text;
 }
 
@@ -88,7 +88,7 @@ function subjectNames({ disableAutofill, extraDomains, extraIps }: LndConfig["tl
   const ownName = disableAutofill ? [] : [hostname()];
   const ownAddresses = disableAutofill ? [] : interfaceAddresses();
   return {
-    dnsNames: unique([...ownName, "localhost", ...extraDomains, ...ownSockets]),
+    dnsNames: unique([...ownName, "localhost", ...extraDomains, ...socketNames]),
     ipAddresses: unique(["127.0.0.1", "::1", ...ownAddresses, ...extraIps]),
   };
 }
@@ -96,11 +96,11 @@ function subjectNames({ disableAutofill, extraDomains, extraIps }: LndConfig["tl
 /** Mirrors: lnd cert.GenCertPair. */
 async function createFiles(
   config: LndConfig["tls"],
-  parts: TlsFilesParts,
+  deps: TlsFilesDeps,
 ): Promise<CertificateFiles> {
   const { certPath, keyPath } = config;
-  const { create = createCertificate } = parts;
-  const nowMs = parts.clock.unixNow();
+  const { create = createCertificate } = deps;
+  const nowMs = deps.clock.unixNow();
   const files = await create({
     curve: "P-256",
     hash: "SHA-256",
@@ -113,7 +113,7 @@ async function createFiles(
     notAfter: nowMs + config.certDurationMs,
     keyUsage: ["digitalSignature", "keyEncipherment", "certSign"],
     extendedKeyUsage: ["serverAuth"],
-    serialNumber: parts.random.nextBytes(16),
+    serialNumber: deps.random.nextBytes(16),
   });
   for (const path of [certPath, keyPath])
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
@@ -122,7 +122,7 @@ async function createFiles(
   return files;
 }
 
-/** The addresses of every interface; link-local IPv6 addresses without their zone. */
+/** Returns the addresses of all interfaces, without IPv6 zone ids. */
 function interfaceAddresses(): string[] {
   return Object.values(networkInterfaces())
     .flatMap((addresses) => addresses ?? [])

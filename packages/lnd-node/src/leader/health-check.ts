@@ -4,29 +4,29 @@ import type { HealthCheckConfig } from "../config/lnd-config.ts";
 import type { Log } from "../log/log.ts";
 import type { LeaderElector } from "./leader-elector.ts";
 
-export interface HealthCheckParts {
+export interface HealthCheckDeps {
   readonly elector: LeaderElector;
   readonly clock: Clock;
   readonly log: Log;
-  /** Ends the checks. */
+  /** Stops the checks. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Regularly asks etcd whether this node still leads. Resolves when that could not be confirmed in time within the
- * allowed attempts: then the node must stop. Only this deposes a leader: nothing reacts to the lost lease itself.
- * Mirrors: lnd healthcheck.Observation.
+ * Periodically asks etcd whether this node is still the leader. Resolves with "lost" once all
+ * attempts of a check have failed, and the node must then shut down. Nothing else makes a leader
+ * step down: lnd does not react to losing its lease. Mirrors: lnd healthcheck.Observation.
  */
 export async function watchLeadership(
   config: HealthCheckConfig,
-  parts: HealthCheckParts,
+  deps: HealthCheckDeps,
 ): Promise<"lost" | "ended"> {
-  const { clock, log, signal } = parts;
+  const { clock, log, signal } = deps;
   if (config.attempts === 0) return "ended";
   try {
     for (;;) {
       await clock.sleep(config.intervalMs, signal);
-      if (await holds(config, parts)) continue;
+      if (await confirmLeadership(config, deps)) continue;
       log("CRT", "SRVR", `Health check: leader status failed after ${config.attempts} calls`);
       return "lost";
     }
@@ -36,20 +36,28 @@ export async function watchLeadership(
   }
 }
 
-async function holds(config: HealthCheckConfig, parts: HealthCheckParts): Promise<boolean> {
-  const { clock, signal } = parts;
+async function confirmLeadership(
+  config: HealthCheckConfig,
+  deps: HealthCheckDeps,
+): Promise<boolean> {
+  const { clock, signal } = deps;
   for (let attempt = 1; attempt <= config.attempts; attempt++) {
-    if (await isLeader(config.timeoutMs, parts)) return true;
+    if (await isLeader(config.timeoutMs, deps)) return true;
     if (attempt < config.attempts) await clock.sleep(config.backoffMs, signal);
   }
   return false;
 }
 
-/** One check: a negative answer, an error and a timeout all count as a failure. */
-async function isLeader(timeoutMs: number, parts: HealthCheckParts): Promise<boolean> {
-  const { elector, clock, log, signal } = parts;
+/** Makes one attempt. A negative answer, an error and a timeout all count as failure. */
+async function isLeader(timeoutMs: number, deps: HealthCheckDeps): Promise<boolean> {
+  const { elector, clock, log, signal } = deps;
   try {
-    const leads = await withDeadline(clock, timeoutMs, (until) => elector.isLeader(until), signal);
+    const leads = await withDeadline(
+      clock,
+      timeoutMs,
+      (deadline) => elector.isLeader(deadline),
+      signal,
+    );
     if (!leads) log("DBG", "SRVR", "Not the current leader");
     return leads;
   } catch (error) {

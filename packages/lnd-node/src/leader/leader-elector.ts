@@ -11,19 +11,24 @@ import {
 /** lnd's timeout for connecting to etcd. */
 export const dialTimeoutMs = 10_000;
 
-/** What a node needs of an election, whatever its implementation. Mirrors: lnd cluster.LeaderElector. */
+/** A node's interface to the leader election. Mirrors: lnd cluster.LeaderElector. */
 export interface LeaderElector {
-  /** Grants a lease and keeps it alive; waits while etcd is away. Resolves to the lease's id. */
+  /** Grants a lease, keeps it alive, and resolves with its id. Waits while etcd is unavailable. */
   join(signal: AbortSignal): Promise<bigint>;
-  /** Resolves when this node leads; rejects with the signal's reason, leaving the node's key in etcd. */
+  /**
+   * Resolves when this node is elected. If the signal aborts, rejects and leaves the key in etcd.
+   */
   campaign(signal: AbortSignal): Promise<void>;
   /** Gives up leadership, so that the next node takes over at once. */
   resign(signal: AbortSignal): Promise<void>;
-  /** Whether etcd names this node's id as the leader's. Two nodes with the same id both get true. */
+  /**
+   * Returns whether the leader's key holds this node's id. Two nodes with the same id both get
+   * true.
+   */
   isLeader(signal: AbortSignal): Promise<boolean>;
-  /** Stops the keep-alives and closes the connection; the lease lives until it expires. */
+  /** Stops the keep-alives and closes the connection. The lease is left to expire. */
   close(): Promise<void>;
-  /** The node's lease and key; undefined before the campaign. */
+  /** The node's lease and key, or undefined before the campaign. */
   readonly candidacy: Candidacy | undefined;
 }
 
@@ -31,9 +36,13 @@ export interface LeaderElector {
 export interface Candidacy {
   readonly leaseId: bigint;
   readonly ttlSeconds: number;
-  /** When the lease may have expired if no further keep-alive is answered, on the node's clock. */
+  /**
+   * The time on the node's clock at which the lease may expire unless another keep-alive succeeds.
+   */
   readonly deadlineMs: number;
-  /** The create revision of the key, which decides the place in the queue; 0 before there is one. */
+  /**
+   * The key's create revision, which determines its position in the queue. 0 until the key exists.
+   */
   readonly revision: number;
 }
 
@@ -49,8 +58,9 @@ export interface EtcdElectorOptions {
 }
 
 /**
- * lnd's elector: a key under the prefix as long as a lease lives; the oldest key leads. It does not watch its own
- * lease: a node that lost it only finds out through `isLeader`. Mirrors: lnd cluster/etcd_elector.go.
+ * Creates lnd's etcd elector. Each candidate puts a leased key under the prefix, and the oldest key
+ * leads. The elector does not watch its own lease, so a node learns of its loss only through
+ * `isLeader`. Mirrors: lnd cluster/etcd_elector.go.
  */
 export function createEtcdElector(options: EtcdElectorOptions): LeaderElector {
   const { client, clock, prefix, id, sessionTtlSeconds, closeClient } = options;

@@ -5,29 +5,30 @@ import type { Files } from "../host/files.ts";
 import type { Log } from "../log/log.ts";
 import type { StateHub } from "../state/state-hub.ts";
 import type { WalletState } from "../state/wallet-state.ts";
-import type { Opened, WalletLoader } from "../wallet/wallet-loader.ts";
+import type { UnlockResult, WalletLoader } from "../wallet/wallet-loader.ts";
 import { defaultPassword } from "../wallet/wallet-unlocker.ts";
 
-/** What opening a wallet needs. */
-export interface AwaitWalletParts {
+/** The dependencies of `awaitWallet`. */
+export interface AwaitWalletDeps {
   readonly config: LndConfig;
   readonly loader: WalletLoader;
   readonly hub: StateHub;
-  /** Waits as long as the node must stay in a state that it would otherwise leave. */
+  /** Waits while an override holds the node in a state. */
   beforeLeaving(state: WalletState): Promise<void>;
   readonly log: Log;
   readonly random: Pick<Random, "nextBytes">;
   readonly files: Pick<Files, "read">;
-  /** Unix seconds: the birthday of a new wallet. */
+  /** The current time in Unix seconds, used as the birthday of a new wallet. */
   readonly nowUnixSeconds: number;
 }
 
 /**
- * Reports whether there is a wallet (NON_EXISTING or LOCKED), opens it as the flags say, or waits until a client does.
- * Rejects, with lnd's text, when the flags cannot be followed. Mirrors: lnd config_builder.go waitForWalletPassword.
+ * Moves the node to NON_EXISTING or LOCKED, then unlocks the wallet automatically if the flags ask
+ * for it, or else waits for a client to do so. Rejects with lnd's message if automatic unlocking
+ * fails. Mirrors: lnd config_builder.go waitForWalletPassword.
  */
-export async function awaitWallet(parts: AwaitWalletParts): Promise<Opened> {
-  const { config, loader, hub, beforeLeaving, log } = parts;
+export async function awaitWallet(deps: AwaitWalletDeps): Promise<UnlockResult> {
+  const { config, loader, hub, beforeLeaving, log } = deps;
   const { noSeedBackup, unlockPasswordFile, unlockAllowCreate } = config.wallet;
   const exists = await loader.exists();
   if (!exists && unlockPasswordFile !== "" && !unlockAllowCreate) {
@@ -35,10 +36,10 @@ export async function awaitWallet(parts: AwaitWalletParts): Promise<Opened> {
   }
   hub.move(exists ? "LOCKED" : "NON_EXISTING");
   await beforeLeaving(hub.state);
-  if (noSeedBackup) openFromInside(parts, exists, defaultPassword);
+  if (noSeedBackup) autoUnlock(deps, exists, defaultPassword);
   else if (exists && unlockPasswordFile !== "") {
     log("INF", "LTND", "Attempting automatic wallet unlock with password provided in file");
-    openFromInside(parts, exists, readPassword(parts.files, unlockPasswordFile));
+    autoUnlock(deps, exists, readPassword(deps.files, unlockPasswordFile));
   } else {
     log("INF", "LTND", waitingForPassword);
   }
@@ -49,9 +50,9 @@ const waitingForPassword =
   "Waiting for wallet encryption password. Use `lncli create` to create a wallet, `lncli unlock` to unlock an " +
   "existing wallet, or `lncli changepassword` to change the password of an existing wallet and unlock it.";
 
-/** Opens or creates the wallet; a failure ends the node. */
-function openFromInside(parts: AwaitWalletParts, exists: boolean, password: Buffer): void {
-  const { loader, random, nowUnixSeconds: birthday } = parts;
+/** Unlocks or creates the wallet without a client. A failure makes the node exit. */
+function autoUnlock(deps: AwaitWalletDeps, exists: boolean, password: Buffer): void {
+  const { loader, random, nowUnixSeconds: birthday } = deps;
   const options = { statelessInit: false };
   const opening = exists
     ? loader.unlock(password, options)
@@ -59,7 +60,7 @@ function openFromInside(parts: AwaitWalletParts, exists: boolean, password: Buff
   opening.catch((error) => loader.fail(unlockFailure(error)));
 }
 
-/** A trailing line end is not part of the password. */
+/** Reads a password file, without trailing newlines. */
 function readPassword(files: Pick<Files, "read">, path: string): Buffer {
   const content = files.read(path);
   const end = content.toString("latin1").replace(/[\r\n]+$/, "").length;

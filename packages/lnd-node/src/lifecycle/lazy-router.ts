@@ -1,8 +1,8 @@
 import type { Router } from "@leaderlab/rpc";
 
 /**
- * A router that is created when it is first used: most processes of a simulation are never called, and a router with
- * lnd's services is a large part of their start.
+ * Returns a router that is created on first use. Most nodes in a simulation are never called, and
+ * building lnd's services would be a large part of their startup time.
  */
 export function createLazyRouter(create: () => Router): Router {
   let created: Router | undefined;

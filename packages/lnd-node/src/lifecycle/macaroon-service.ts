@@ -12,22 +12,25 @@ import { type MacaroonFileName, macaroonFiles } from "../macaroon/macaroon-files
 import type { Permission } from "../macaroon/permission.ts";
 import { openRootKeys, type RootKeys } from "../macaroon/root-keys.ts";
 import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
-import type { Opened } from "../wallet/wallet-loader.ts";
+import type { UnlockResult } from "../wallet/wallet-loader.ts";
 
 /** Bakes and checks the node's macaroons. Mirrors: lnd macaroons.Service. */
 export interface MacaroonService {
-  /** The response of InitWallet and ChangePassword. */
+  /** The macaroon that InitWallet and ChangePassword return. */
   readonly adminMacaroon: Buffer;
-  /** Rejects with an LndError when the call's macaroon does not allow it. */
+  /** Rejects with an `LndError` unless the call's macaroon authorizes it. */
   check(call: Call): Promise<void>;
   readonly rootKeys: RootKeys;
   /**
-   * Ends the service: from now on no macaroon can be checked. A stopping node does so before it closes its database.
+   * Locks the root key store, so that every later check fails. Called before the database closes.
    */
   lock(): void;
-  /** A new macaroon, signed with the root key of an id; the key is created when it is missing. */
+  /** Bakes a macaroon with the given root key, which is created if necessary. */
   bake(permissions: readonly Permission[], rootKeyId: string): Promise<Buffer>;
-  /** Rejects with an LndError when a macaroon, given as bytes, does not permit all of these to the call's peer. */
+  /**
+   * Rejects with an `LndError` unless a serialized macaroon grants all of the permissions to the
+   * caller.
+   */
   checkPermissions(
     macaroon: Buffer,
     wanted: { readonly permissions: readonly Permission[]; readonly path: string },
@@ -35,38 +38,41 @@ export interface MacaroonService {
   ): Promise<void>;
 }
 
-/** What the service needs. */
-export interface MacaroonServiceParts {
+/** The dependencies of `openMacaroonService`. */
+export interface MacaroonServiceDeps {
   readonly store: KeyValueStore;
   readonly config: LndConfig["macaroons"];
   readonly clock: Pick<Clock, "unixNow">;
   readonly random: Random;
-  readonly middleware: Pick<MiddlewareChain, "handlerOf">;
+  readonly middleware: Pick<MiddlewareChain, "findHandler">;
   readonly files: Pick<Files, "exists" | "makeFolder" | "write">;
 }
 
 /**
- * Opens the service: the root key comes from the replicated store, encrypted under the wallet, so that a macaroon of
- * one node is valid on the next leader. Missing macaroon files are written, unless the wallet was opened statelessly.
+ * Opens the macaroon service. The root key is stored encrypted in the shared database, so a
+ * macaroon from one node stays valid on the next leader. Writes any missing macaroon files, unless
+ * the wallet was opened with `stateless_init`.
  */
 export async function openMacaroonService(
-  opened: Opened,
-  parts: MacaroonServiceParts,
+  opened: UnlockResult,
+  deps: MacaroonServiceDeps,
 ): Promise<MacaroonService> {
-  const { config, clock, random } = parts;
-  const rootKeys = await openRootKeys(opened, parts.store, random);
-  const rootKey = await rootKeys.findOrMake(defaultRootKeyId);
+  const { config, clock, random } = deps;
+  const rootKeys = await openRootKeys(opened, deps.store, random);
+  const rootKey = await rootKeys.findOrCreate(defaultRootKeyId);
   const bake = (name: MacaroonFileName) =>
     bakeMacaroon({ rootKey, permissions: macaroonFiles[name].permissions, random });
-  if (config.isEnabled && !opened.statelessInit) writeFiles(parts, bake);
-  const hasMiddleware = (caveat: string) => parts.middleware.handlerOf(caveat) !== undefined;
+  if (config.isEnabled && !opened.statelessInit) writeFiles(deps, bake);
+  const hasMiddleware = (caveat: string) => deps.middleware.findHandler(caveat) !== undefined;
   let isLocked = false;
   const findRootKey = async (id: string) => {
     if (isLocked) throw new LndError("noRootKey", macaroonReasons.storeLocked);
     try {
       return await rootKeys.find(id);
     } catch (error) {
-      throw error instanceof DatabaseError ? new LndError("noRootKey", reasonOf(error)) : error;
+      throw error instanceof DatabaseError
+        ? new LndError("noRootKey", describeDatabaseError(error))
+        : error;
     }
   };
   return {
@@ -81,37 +87,37 @@ export async function openMacaroonService(
           path: call.method.path,
           macaroons: call.metadata("macaroon"),
           nowUnixMs: clock.unixNow(),
-          peerIp: ipOf(call),
+          peerIp: getPeerIp(call),
           hasMiddleware,
         },
         findRootKey,
       ),
     async bake(permissions, rootKeyId) {
-      const key = await rootKeys.findOrMake(rootKeyId);
+      const key = await rootKeys.findOrCreate(rootKeyId);
       return bakeMacaroon({ rootKey: key, rootKeyId, permissions, random });
     },
     checkPermissions: (macaroon, wanted, call) =>
       authorizeMacaroon(
         macaroon,
-        { ...wanted, nowUnixMs: clock.unixNow(), peerIp: ipOf(call), hasMiddleware },
+        { ...wanted, nowUnixMs: clock.unixNow(), peerIp: getPeerIp(call), hasMiddleware },
         findRootKey,
       ),
   };
 }
 
-/** When it cannot read a bucket, lnd's etcd driver reports it as missing. */
-function reasonOf(error: DatabaseError): string {
+/** lnd's etcd driver reports a bucket that it cannot read as missing. */
+function describeDatabaseError(error: DatabaseError): string {
   return error instanceof EtcdReadError ? macaroonReasons.bucketNotFound : error.message;
 }
 
-function ipOf({ peer }: Call): string {
+function getPeerIp({ peer }: Call): string {
   return peer.replace(/:\d*$/, "").replace(/^\[(.*)\]$/, "$1");
 }
 
 const fileNames = Object.keys(macaroonFiles) as MacaroonFileName[];
 
 function writeFiles(
-  { config, files }: Pick<MacaroonServiceParts, "config" | "files">,
+  { config, files }: Pick<MacaroonServiceDeps, "config" | "files">,
   bake: (name: MacaroonFileName) => Buffer,
 ): void {
   const { paths } = config;

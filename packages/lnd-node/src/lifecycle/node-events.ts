@@ -1,24 +1,24 @@
 import type { WalletState } from "../state/wallet-state.ts";
 
-/** The events of a node, in the terms of a timeline. */
+/** The events in a node's life cycle. */
 export type NodeEvent =
-  /** The node has a lease, puts its key, and waits for older ones. */
+  /** The node has a lease and is waiting for older candidates to leave. */
   | { readonly kind: "campaigning"; readonly leaseId: bigint }
   | { readonly kind: "elected"; readonly leaseId: bigint }
   | { readonly kind: "state"; readonly state: WalletState }
-  /** The node changed something in its database. */
+  /** The node committed a write to its database. */
   | { readonly kind: "committed" }
   /** The node is about to resign voluntarily. */
   | { readonly kind: "resigning" }
   | { readonly kind: "resigned" }
-  /** The health check could not confirm that the node still leads. */
+  /** The health check could not confirm that the node is still the leader. */
   | { readonly kind: "leadershipLost" }
   | { readonly kind: "exited"; readonly exit: NodeExit };
 
-/** The result of a node's process. */
+/** How a node's process exited. */
 export interface NodeExit {
-  /** 0, 1, or 137 after a kill. */
+  /** The exit code: 0, 1, or 137 after a kill. */
   readonly code: number;
-  /** lnd's last line on stderr; absent after a requested stop. */
+  /** The fatal error that lnd prints to stderr. Absent after a clean shutdown. */
   readonly message?: string;
 }

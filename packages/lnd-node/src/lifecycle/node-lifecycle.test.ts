@@ -26,12 +26,12 @@ async function run(node: MemoryNode, ...flags: string[]) {
 }
 
 const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
-const exitOf = (node: MemoryNode) => node.events.findLast((one) => one.kind === "exited")?.exit;
+const exitOf = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
 const kindsOf = ({ events }: MemoryNode) =>
   events.map(({ kind }) => kind).filter((kind) => kind !== "state" && kind !== "committed");
 
 function assertLogged({ log }: MemoryNode, lines: readonly string[]): void {
-  const found = log.flatMap((line) => lines.filter((one) => line.startsWith(one)));
+  const found = log.flatMap((line) => lines.filter((item) => line.startsWith(item)));
   assert.deepEqual(found, lines);
 }
 

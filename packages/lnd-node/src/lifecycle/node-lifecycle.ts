@@ -12,7 +12,7 @@ import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import { createStateHub, type StateHub } from "../state/state-hub.ts";
 import type { WalletState } from "../state/wallet-state.ts";
-import { type Opened, WalletLoader } from "../wallet/wallet-loader.ts";
+import { type UnlockResult, WalletLoader } from "../wallet/wallet-loader.ts";
 import { awaitWallet } from "./await-wallet.ts";
 import { type MacaroonService, openMacaroonService } from "./macaroon-service.ts";
 import { NodeDatabase } from "./node-database.ts";
@@ -20,20 +20,19 @@ import type { NodeEvent, NodeExit } from "./node-events.ts";
 import type { Server, ServerHooks } from "./server.ts";
 import { startElector } from "./start-elector.ts";
 
-/**
- * How long the steps of a start take, in milliseconds, as with a real lnd on a small machine with cheap password
- * hashing.
- */
+/** How long the startup steps take, modelled on a real lnd on a small machine. */
 const stepMs = { startRpc: 150, startServer: 50 } as const;
 const resignTimeoutMs = 5000;
-/** The delay between the response to StopDaemon and the stop, so that the response is sent. */
+/**
+ * The delay between a shutdown request and the shutdown, so that StopDaemon's response gets sent.
+ */
 const stopDelayMs = 10;
 const killedExitCode = 137;
-/** Why a stopping node's work ends. Shared, because its stack would say nothing. */
+/** The abort reason during shutdown. Shared, because its stack trace is of no use. */
 const canceled = new Error(startupTexts.contextCanceled);
 
-/** What a life cycle needs from its node. */
-export interface NodeLifecycleParts {
+/** The dependencies of a `NodeLifecycle`. */
+export interface NodeLifecycleDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -43,57 +42,57 @@ export interface NodeLifecycleParts {
 }
 
 /**
- * A node's way from its start to its end:
+ * Drives a node from startup to exit:
  *
- *     campaign ──► open the database ──► wait for the wallet ──► serve ──► stop: database, resign, ports
+ *     campaign ──► open the database ──► wait for the wallet ──► serve ──► shut down
  *
- * Any step may be cut short by a request to stop or by a kill. Mirrors: lnd.Main.
+ * A shutdown request or a kill can interrupt any step. Mirrors: lnd.Main.
  */
 export class NodeLifecycle {
   readonly hub: StateHub = createStateHub();
   readonly loader: WalletLoader;
   readonly overrides: SimulationOverrides;
   readonly #config: LndConfig;
-  readonly #parts: NodeLifecycleParts;
+  readonly #deps: NodeLifecycleDeps;
   /** When the process started, in Unix seconds. */
   readonly startedAt: number;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node begins to shut down. */
   readonly #stopping = new AbortController();
   /** Aborts when the node is killed. */
   readonly #killed = new AbortController();
   readonly #database = new NodeDatabase();
   #elector: LeaderElector | undefined;
-  #hasLed = false;
-  /** Whether the server was started and must be stopped. */
-  #isStarting = false;
+  #wasElected = false;
+  /** Whether the server has begun to start, and so must be stopped. */
+  #hasServerStarted = false;
   readonly #serverStarted = new Deferred<void>();
   /** Set once the wallet is unlocked and the server is open. */
   #unlocked: { readonly macaroons: MacaroonService; readonly hooks: ServerHooks } | undefined;
 
-  constructor(config: LndConfig, parts: NodeLifecycleParts) {
+  constructor(config: LndConfig, deps: NodeLifecycleDeps) {
     this.#config = config;
-    this.#parts = parts;
-    this.startedAt = Math.floor(parts.clock.unixNow() / 1000);
-    this.overrides = new SimulationOverrides(config.knobs, parts.clock);
-    this.loader = new WalletLoader({ ...parts, ...parts.machine }, this.#database.store);
-    this.hub.onMove((state) => this.#report({ kind: "state", state }));
+    this.#deps = deps;
+    this.startedAt = Math.floor(deps.clock.unixNow() / 1000);
+    this.overrides = new SimulationOverrides(config.knobs, deps.clock);
+    this.loader = new WalletLoader({ ...deps, ...deps.machine }, this.#database.store);
+    this.hub.onChange((state) => this.#report({ kind: "state", state }));
   }
 
-  /** The node's value in the election. */
+  /** The node's lease and key in the election. */
   get candidacy(): Candidacy | undefined {
     return this.#elector?.candidacy;
   }
 
-  /** Rejects with an LndError when the call's macaroon does not allow it. */
+  /** Rejects with an `LndError` unless the call's macaroon authorizes it. */
   async checkMacaroon(call: Call): Promise<void> {
     if (!this.#config.macaroons.isEnabled) return;
     if (this.#unlocked === undefined) throw new LndError("serviceNotReady");
     await this.#unlocked.macaroons.check(call);
   }
 
-  /** Begins a graceful stop; has no effect the second time. */
+  /** Begins a graceful shutdown. Later calls only log a message. */
   requestShutdown(reason: string): void {
-    const { clock, log } = this.#parts;
+    const { clock, log } = this.#deps;
     log("INF", "LTND", reason);
     if (this.#stopping.signal.aborted) {
       log("INF", "LTND", "Already shutting down...");
@@ -103,18 +102,18 @@ export class NodeLifecycle {
     clock.setTimer(stopDelayMs, () => this.#stopping.abort(canceled));
   }
 
-  /** Ends everything silently. */
+  /** Stops everything immediately, without logging or resigning. */
   kill(): void {
     const killed = new Error("killed");
     this.#killed.abort(killed);
     this.#stopping.abort(killed);
-    this.#database.cut(killed);
+    this.#database.abort(killed);
   }
 
-  /** Runs the node, and resolves with its exit; never rejects. `closePorts` is called last. */
+  /** Runs the node and resolves when it has exited. Never rejects. */
   async run(server: Server, closePorts: () => Promise<void>): Promise<NodeExit> {
-    let exit = await this.#live(server);
-    if (!this.#isKilled) await Promise.race([this.#leave(), aborted(this.#killed.signal)]);
+    let exit = await this.#startAndServe(server);
+    if (!this.#isKilled) await Promise.race([this.#shutDown(), aborted(this.#killed.signal)]);
     if (this.#isKilled) exit = { code: killedExitCode };
     await closePorts();
     await this.#disconnect();
@@ -126,10 +125,10 @@ export class NodeLifecycle {
     return this.#killed.signal.aborted;
   }
 
-  async #live(server: Server): Promise<NodeExit> {
-    const { log } = this.#parts;
+  async #startAndServe(server: Server): Promise<NodeExit> {
+    const { log } = this.#deps;
     try {
-      await this.#lead();
+      await this.#campaign();
       await this.#openDatabase();
       const opened = await this.#awaitWallet();
       await this.#serve(server, opened);
@@ -137,7 +136,7 @@ export class NodeLifecycle {
       return { code: 0 };
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      // lnd's main method reports what its elector has logged, and adds nothing.
+      // The elector has already logged its own errors, and lnd does not log them again.
       const electorReportedIt =
         this.#config.cluster.enableLeaderElection && this.candidacy === undefined;
       if (!this.#isKilled && !electorReportedIt) log("ERR", "LTND", mainErrorText(message));
@@ -145,12 +144,12 @@ export class NodeLifecycle {
     }
   }
 
-  async #lead(): Promise<void> {
-    const { log } = this.#parts;
+  async #campaign(): Promise<void> {
+    const { log } = this.#deps;
     const { enableLeaderElection, id } = this.#config.cluster;
     if (!enableLeaderElection) return;
     const { signal } = this.#stopping;
-    this.#elector = await startElector(this.#config, this.#parts, signal);
+    this.#elector = await startElector(this.#config, this.#deps, signal);
     log("INF", "LTND", `Starting leadership campaign rev="" cluster_id=${id}`);
     const leaseId = await this.#join(this.#elector);
     this.#report({ kind: "campaigning", leaseId });
@@ -159,7 +158,7 @@ export class NodeLifecycle {
     } catch (error) {
       throw new Error(startupTexts.campaignFailed((error as Error).message));
     }
-    this.#hasLed = true;
+    this.#wasElected = true;
     log("INF", "LTND", `Elected as leader rev="" cluster_id=${id}`);
     this.#report({ kind: "elected", leaseId });
   }
@@ -169,7 +168,7 @@ export class NodeLifecycle {
       return await elector.join(this.#stopping.signal);
     } catch (error) {
       const reason = (error as Error).message;
-      this.#parts.log("ERR", "CLUS", `Unable to start new leader election session: ${reason}`);
+      this.#deps.log("ERR", "CLUS", `Unable to start new leader election session: ${reason}`);
       throw error;
     }
   }
@@ -179,13 +178,13 @@ export class NodeLifecycle {
     const onCommit = () => this.#report({ kind: "committed" });
     await this.#database.open(
       this.#config,
-      { ...this.#parts, onCommit },
+      { ...this.#deps, onCommit },
       { signal: this.#stopping.signal, migrate: () => this.#migrate() },
     );
   }
 
-  /** Waits for the wallet, unless the node must stop first. */
-  async #awaitWallet(): Promise<Opened> {
+  /** Waits until the wallet is unlocked. Rejects if the node shuts down first. */
+  async #awaitWallet(): Promise<UnlockResult> {
     const { loader, hub } = this;
     const stopped = aborted(this.#stopping.signal).then(() => {
       throw new Error(startupTexts.walletListeners(startupTexts.shuttingDown));
@@ -195,17 +194,17 @@ export class NodeLifecycle {
       loader,
       hub,
       beforeLeaving: (state) => this.#beforeLeaving(state),
-      log: this.#parts.log,
-      random: this.#parts.random,
-      files: this.#parts.machine.files,
+      log: this.#deps.log,
+      random: this.#deps.random,
+      files: this.#deps.machine.files,
       nowUnixSeconds: this.startedAt,
     });
     return Promise.race([opened, stopped]);
   }
 
-  /** From the open wallet to a running server, until the node must stop. */
-  async #serve(server: Server, opened: Opened): Promise<void> {
-    const { clock } = this.#parts;
+  /** Takes the node from UNLOCKED to SERVER_ACTIVE, and serves until shutdown. */
+  async #serve(server: Server, opened: UnlockResult): Promise<void> {
+    const { clock } = this.#deps;
     const { signal } = this.#stopping;
     this.hub.move("UNLOCKED");
     this.#unlocked = await this.#openServer(server, opened);
@@ -216,10 +215,10 @@ export class NodeLifecycle {
       await clock.sleep(stepMs.startRpc, signal);
       this.hub.move("RPC_ACTIVE");
       await this.#beforeLeaving("RPC_ACTIVE");
-      // neutrino has no peers here, and lnd waits for its first headers.
+      // neutrino has no peers here, so lnd waits forever for its first block headers.
       if (this.#config.chainBackend === "neutrino") await aborted(signal);
       signal.throwIfAborted();
-      this.#isStarting = true;
+      this.#hasServerStarted = true;
       await clock.sleep(stepMs.startServer, signal);
       this.#serverStarted.resolve();
       hooks.onStarting?.();
@@ -231,11 +230,11 @@ export class NodeLifecycle {
     }
   }
 
-  async #openServer(server: Server, opened: Opened) {
+  async #openServer(server: Server, opened: UnlockResult) {
     const store = await this.#database.store;
     const macaroons = await openMacaroonService(opened, {
-      ...this.#parts,
-      files: this.#parts.machine.files,
+      ...this.#deps,
+      files: this.#deps.machine.files,
       store,
       config: this.#config.macaroons,
     });
@@ -250,11 +249,11 @@ export class NodeLifecycle {
   }
 
   async #watchLeadership(): Promise<void> {
-    const { clock, log } = this.#parts;
+    const { clock, log } = this.#deps;
     const { signal } = this.#stopping;
     if (this.#elector === undefined) return aborted(signal);
-    const parts = { elector: this.#elector, clock, log, signal };
-    if ((await watchLeadership(this.#config.leaderCheck, parts)) === "lost") {
+    const deps = { elector: this.#elector, clock, log, signal };
+    if ((await watchLeadership(this.#config.leaderCheck, deps)) === "lost") {
       this.#report({ kind: "leadershipLost" });
       log("INF", "SRVR", "Sending request for shutdown");
       this.requestShutdown("Received shutdown request.");
@@ -262,17 +261,17 @@ export class NodeLifecycle {
     await aborted(signal);
   }
 
-  /** A node's shutdown in lnd's order: first the database, then its leadership. */
-  async #leave(): Promise<void> {
-    const { clock, log } = this.#parts;
-    if (this.#isStarting) {
+  /** Shuts down in lnd's order: stops the server, closes the database, then resigns. */
+  async #shutDown(): Promise<void> {
+    const { clock, log } = this.#deps;
+    if (this.#hasServerStarted) {
       this.#serverStarted.resolve();
       await this.#unlocked?.hooks.onStopping?.();
     }
     this.#unlocked?.macaroons.lock();
     await this.#database.close();
     const elector = this.#elector;
-    if (!this.#hasLed || elector === undefined || this.#isKilled) return;
+    if (!this.#wasElected || elector === undefined || this.#isKilled) return;
     const { id } = this.#config.cluster;
     log("INF", "LTND", `Attempting to resign from leader role rev="" cluster_id=${id}`);
     this.#report({ kind: "resigning" });
@@ -291,24 +290,24 @@ export class NodeLifecycle {
     await this.#elector?.close();
   }
 
-  /** Waits here when the node must stay in this state; rejects when it must fail in it or stop. */
+  /** Applies the overrides for leaving a state: a delay, a hold or a failure. */
   #beforeLeaving(state: WalletState): Promise<void> {
     return this.overrides.beforeLeaving(state, this.#stopping.signal, () =>
-      this.#parts.log("INF", "LTND", `Held in ${state} by --sim.hold-in`),
+      this.#deps.log("INF", "LTND", `Held in ${state} by --sim.hold-in`),
     );
   }
 
-  /** A migrating node reports WAITING_TO_START, like one that waits for leadership. */
+  /** Simulates a database migration. The node stays in WAITING_TO_START, like a follower. */
   async #migrate(): Promise<void> {
     const { migrationMs } = this.overrides.settings;
     if (migrationMs === 0) return;
-    const { clock, log } = this.#parts;
+    const { clock, log } = this.#deps;
     log("INF", "CHDB", `Performing database schema migration (--sim.migration-time)`);
     await clock.sleep(migrationMs, this.#stopping.signal);
   }
 
   #report(event: NodeEvent): void {
-    this.#parts.onEvent?.(event);
+    this.#deps.onEvent?.(event);
   }
 }
 

@@ -7,12 +7,12 @@ import { startupTexts } from "../errors/index.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
 import type { Log } from "../log/log.ts";
 
-/** lnd tries the first transaction of a database this often, 30 seconds each time, before it gives up. */
+/** How often lnd attempts its first transaction, for 30 seconds each, before it gives up. */
 const openAttempts = 3;
 const databaseVersion = Buffer.from([0, 0, 0, 35]);
 
 /** Options for opening a database. */
-export interface OpenStoreParts {
+export interface OpenStoreDeps {
   readonly clock: Clock;
   readonly random: Pick<Random, "nextFloat">;
   readonly machine: Pick<HostEnvironment, "connectEtcd" | "openLocalStore">;
@@ -20,15 +20,15 @@ export interface OpenStoreParts {
 }
 
 /**
- * Opens the node's database and waits until it responds. Rejects with a DatabaseError in lnd's words, or with the
- * signal's reason.
+ * Opens the node's database and waits until it responds. Rejects with a `DatabaseError` that has
+ * lnd's message, or with the signal's reason.
  */
 export async function openStore(
   config: LndConfig,
-  parts: OpenStoreParts,
+  deps: OpenStoreDeps,
   signal: AbortSignal,
 ): Promise<KeyValueStore> {
-  const store = await createStore(config, parts, signal);
+  const store = await createStore(config, deps, signal);
   for (let attempt = 1; ; attempt++) {
     try {
       await updateBuckets(store, async (tx) => {
@@ -48,10 +48,10 @@ export async function openStore(
 
 async function createStore(
   config: LndConfig,
-  parts: OpenStoreParts,
+  deps: OpenStoreDeps,
   signal: AbortSignal,
 ): Promise<KeyValueStore> {
-  const { clock, random, machine, log } = parts;
+  const { clock, random, machine, log } = deps;
   switch (config.db.backend) {
     case "etcd": {
       const { host, namespace } = config.db.etcd;

@@ -9,23 +9,24 @@ import type { Log } from "../log/log.ts";
 const electorPrefix = (config: LndConfig) =>
   `${config.db.etcd.namespace}${config.cluster.etcdElectionPrefix}`;
 
-/** What an elector needs. */
-export interface ElectorParts {
+/** The dependencies of `startElector`. */
+export interface ElectorDeps {
   readonly clock: Clock;
   readonly log: Log;
   readonly machine: Pick<HostEnvironment, "connectEtcd">;
 }
 
 /**
- * The node's configured elector, connected. Rejects with an EtcdSettingsError or an EtcdClientError that waiting does
- * not fix; waits forever while etcd is away. Mirrors: lnd cluster/etcd_elector.go.
+ * Connects to etcd and returns the node's elector. Waits indefinitely while etcd is unavailable.
+ * Rejects with an `EtcdSettingsError`, or with an `EtcdClientError` that retrying cannot fix.
+ * Mirrors: lnd cluster/etcd_elector.go.
  */
 export async function startElector(
   config: LndConfig,
-  parts: ElectorParts,
+  deps: ElectorDeps,
   signal: AbortSignal,
 ): Promise<LeaderElector> {
-  const { clock, log, machine } = parts;
+  const { clock, log, machine } = deps;
   const { etcd } = config.db;
   log("INF", "LTND", 'Using leader elector rev="" elector=etcd');
   const client = machine.connectEtcd(etcd, [etcd.host], clock);

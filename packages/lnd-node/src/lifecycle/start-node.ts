@@ -16,46 +16,51 @@ import type { NodeEvent, NodeExit } from "./node-events.ts";
 import { NodeLifecycle } from "./node-lifecycle.ts";
 import { type CreateServer, createEmptyServer, type Server } from "./server.ts";
 
-/** What a node needs besides its configuration. */
+/** Everything that a node needs besides its configuration. */
 export interface NodeOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  /** Its files, sockets and connections. */
+  /** The node's files, ports and connections. */
   readonly machine: HostEnvironment;
-  /** Observe or change the calls of clients; the first one is the outermost. Default: none. */
+  /** Interceptors that observe or change RPC calls, outermost first. Default: none. */
   readonly interceptors?: readonly CreateInterceptor[];
-  /** Called for everything that happens, in order. */
+  /** Called for each life cycle event, in order. */
   readonly onEvent?: (event: NodeEvent) => void;
 }
 
-/** A simulated lnd with open ports. */
+/** A running simulated lnd. */
 export interface LndNode extends AsyncDisposable {
-  /** `--cluster.id` */
+  /** The node's `--cluster.id`. */
   readonly id: string;
   readonly state: WalletState;
-  /** Its lease and key; undefined before the campaign and without an election. */
+  /** The node's lease and key. Undefined before the campaign, or if leader election is off. */
   readonly candidacy: Candidacy | undefined;
   /** @deprecated Use `candidacy`. */
   readonly standing: Candidacy | undefined;
-  /** `127.0.0.1:10009`, in the order of the flags. */
+  /** The gRPC addresses, such as `127.0.0.1:10009`, in the order of the flags. */
   readonly rpcAddresses: readonly string[];
   readonly restAddresses: readonly string[];
-  /** Resolves when the node has ended, with the result of its process. Never rejects. */
+  /** Resolves when the node has exited. Never rejects. */
   readonly exited: Promise<NodeExit>;
-  /** Requests a graceful stop, like a signal: a leader resigns, a waiting follower leaves its key behind. */
+  /**
+   * Shuts down gracefully, as on SIGTERM (the default) or SIGINT. A leader resigns; a follower
+   * leaves its key in etcd.
+   */
   stop(signal?: "interrupt" | "terminated"): Promise<NodeExit>;
-  /** Settings that lnd does not have. */
+  /** The `--sim.*` settings, which can be changed while the node runs. */
   readonly overrides: SimulationOverrides;
   /** @deprecated Use `overrides`. */
   readonly knobs: SimulationOverrides;
-  /** Ends everything at once, like `kill -9`: without resigning and without a message. */
+  /** Stops the node immediately, like `kill -9`: it neither resigns nor logs anything. */
   kill(): Promise<NodeExit>;
 }
 
 /**
- * Starts a node on the given machine: certificate and ports first, before it connects to etcd, then everything else in
- * the background. Rejects with the machine's error (ListenError) when a port is not available.
+ * Starts a node on the given machine. Resolves once its ports are open; the election and the rest
+ * of the startup continue in the background. Rejects with a `ListenError` if a port is unavailable.
+ *
+ * `createServer` adds services to the built-in State, WalletUnlocker and Versioner. Default: none.
  */
 export async function startNode(
   config: LndConfig,
@@ -105,7 +110,9 @@ function createNodeRouter(
     files: machine.files,
     deriveKey: machine.deriveKey,
   });
-  const endpoints = server.createEndpoints(builtIn).map((one) => middleware.intercept(one));
+  const endpoints = server
+    .createEndpoints(builtIn)
+    .map((endpoint) => middleware.intercept(endpoint));
   const serverOptions = server.routerOptions?.();
   return createRouter({
     ...serverOptions,

@@ -2,7 +2,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import { describeBuild, type LndRelease } from "../config/lnd-release.ts";
 
-/** lnd's Versioner service. */
+/** Creates lnd's Versioner service. */
 export function createVersionerService(release: LndRelease): Implementation {
   return implement(lnd.versioner, { GetVersion: () => describeBuild(release) });
 }

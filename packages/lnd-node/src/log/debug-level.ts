@@ -6,7 +6,7 @@ export const debugLevels = ["trace", "debug", "info", "warn", "error", "critical
 /** A level of lnd's log. */
 export type DebugLevel = (typeof debugLevels)[number];
 
-/** The value of `--debuglevel`: a general level, and levels for some subsystems. */
+/** A parsed `--debuglevel`: the global level, and overrides for individual subsystems. */
 export interface DebugLevels {
   readonly level: DebugLevel;
   readonly subsystems: Readonly<Record<string, DebugLevel>>;
@@ -20,7 +20,7 @@ export const subsystems: readonly string[] = (
   "SWPR TORC UTXN VRPC WLKT WTCL WTWR"
 ).split(" ");
 
-/** Those of the lnd version that is simulated: two more. */
+/** The subsystems of the simulated lnd version, which has two more than v0.20.1. */
 export const servedSubsystems: readonly string[] = [...subsystems, "CHST", "OMSG"].sort();
 
 const levelLetters: { readonly [L in DebugLevel]: string } = {
@@ -33,18 +33,18 @@ const levelLetters: { readonly [L in DebugLevel]: string } = {
   off: "OFF",
 };
 
-/** Every subsystem's level, in the format of DebugLevel: `ACSM=INF, ARPC=INF, …`. */
+/** Formats every subsystem's level as the DebugLevel RPC does: `ACSM=INF, ARPC=INF, …`. */
 export function describeLevels({ level, subsystems: chosen }: DebugLevels): string {
   return servedSubsystems
     .map((name) => `${name}=${levelLetters[chosen[name] ?? level]}`)
     .join(", ");
 }
 
-/** A `--debuglevel` that lnd refuses; the message is lnd's. */
+/** An invalid `--debuglevel`. The message is the one that lnd prints. */
 export class DebugLevelError extends Error {
   override readonly name = "DebugLevelError";
 
-  /** The part after `the specified`, in errors of flags and calls. */
+  /** The part of the message after "the specified", which the DebugLevel RPC reuses. */
   get reason(): string {
     return this.message.replace(/^.*?the specified /s, "");
   }
@@ -57,23 +57,23 @@ export class DebugLevelError extends Error {
 export function parseDebugLevels(text: string, known: readonly string[] = subsystems): DebugLevels {
   const pairs = text.split(",");
   const first = pairs[0] ?? "";
-  const isForAll = !first.includes("=");
-  const level = isForAll ? toLevel(first) : "info";
+  const hasGlobalLevel = !first.includes("=");
+  const level = hasGlobalLevel ? toLevel(first) : "info";
   const chosen: Record<string, DebugLevel> = {};
-  for (const pair of isForAll ? pairs.slice(1) : pairs) {
+  for (const pair of hasGlobalLevel ? pairs.slice(1) : pairs) {
     if (!pair.includes("=")) throw new DebugLevelError(configTexts.debugLevelPair(pair));
-    const [subsystem = "", ofSubsystem = "", ...more] = pair.split("=");
+    const [subsystem = "", subsystemLevel = "", ...more] = pair.split("=");
     if (more.length > 0) throw new DebugLevelError(configTexts.debugLevelFormat(pair));
     if (!known.includes(subsystem)) {
       throw new DebugLevelError(configTexts.debugSubsystem(subsystem, known));
     }
-    chosen[subsystem] = toLevel(ofSubsystem);
+    chosen[subsystem] = toLevel(subsystemLevel);
   }
   return { level, subsystems: chosen };
 }
 
 function toLevel(text: string): DebugLevel {
-  const level = debugLevels.find((one) => one === text);
+  const level = debugLevels.find((level) => level === text);
   if (level === undefined) throw new DebugLevelError(configTexts.debugLevel(text));
   return level;
 }

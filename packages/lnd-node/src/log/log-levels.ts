@@ -7,7 +7,7 @@ import {
 } from "./debug-level.ts";
 import type { Log, LogLevel } from "./log.ts";
 
-/** The levels of a line, in the order of `--debuglevel`'s words. */
+/** The severity of each level, for comparisons. */
 const ranks: { readonly [L in DebugLevel]: number } = {
   trace: 0,
   debug: 1,
@@ -17,9 +17,9 @@ const ranks: { readonly [L in DebugLevel]: number } = {
   critical: 5,
   off: 6,
 };
-const rankOfLine: { readonly [L in LogLevel]: number } = { DBG: 1, INF: 2, WRN: 3, ERR: 4, CRT: 5 };
+const lineRanks: { readonly [L in LogLevel]: number } = { DBG: 1, INF: 2, WRN: 3, ERR: 4, CRT: 5 };
 
-/** Decides which lines of the log are written: first by `--debuglevel`, then by DebugLevel. */
+/** A node's current log levels. `--debuglevel` sets them, and the DebugLevel RPC changes them. */
 export class LogLevels {
   #levels: DebugLevels;
 
@@ -27,19 +27,22 @@ export class LogLevels {
     this.#levels = levels;
   }
 
-  /** A log without the lines below the current levels. */
+  /** Wraps a log so that it drops lines below the current levels. */
   filter(log: Log): Log {
     return (level, subsystem, text) => {
-      const least = this.#levels.subsystems[subsystem] ?? this.#levels.level;
-      if (rankOfLine[level] >= ranks[least]) log(level, subsystem, text);
+      const min = this.#levels.subsystems[subsystem] ?? this.#levels.level;
+      if (lineRanks[level] >= ranks[min]) log(level, subsystem, text);
     };
   }
 
-  /** Sets levels in the format of `--debuglevel` and returns all of them as text. Throws DebugLevelError. */
+  /**
+   * Applies a `--debuglevel` value and returns the resulting levels as a string. Throws a
+   * `DebugLevelError`.
+   */
   set(specification: string): string {
     const changed = parseDebugLevels(specification, servedSubsystems);
     const { level, subsystems } = this.#levels;
-    // A text without a general level leaves the other subsystems unchanged.
+    // Without a global level, subsystems that are not named keep their levels.
     this.#levels = /^[^,=]*=/.test(specification)
       ? { level, subsystems: { ...subsystems, ...changed.subsystems } }
       : changed;

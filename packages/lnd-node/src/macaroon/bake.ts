@@ -4,30 +4,32 @@ import { encodeMacaroonId } from "./macaroon-id.ts";
 import type { Permission } from "./permission.ts";
 import { addCaveat, signMacaroon } from "./signature.ts";
 
-/** The number of bytes of a root key. */
+/** The length of a root key in bytes. */
 export const rootKeyBytes = 32;
 
-/** The root key of lnd's own macaroons. */
+/** The id of the root key that signs lnd's own macaroon files. */
 export const defaultRootKeyId = "0";
 
 const nonceBytes = 16;
 
 export interface BakeOptions {
-  /** 32 bytes. */
+  /** The 32-byte root key. */
   readonly rootKey: Buffer;
-  /** At least one. */
+  /** The permissions to grant. Must not be empty. */
   readonly permissions: readonly Permission[];
   readonly random: Pick<Random, "nextBytes">;
-  /** Default: lnd's own. */
+  /** The id of `rootKey`. Default "0". */
   readonly rootKeyId?: string;
-  /** Conditions, such as `ipaddr 10.0.0.1`. */
+  /** Caveat conditions, such as `ipaddr 10.0.0.1`. Default: none. */
   readonly caveats?: readonly string[];
 }
 
-/** A new macaroon in the format of lnd's files. Mirrors: lnd macaroons.Service.NewMacaroon. */
+/**
+ * Bakes a macaroon in the binary format of lnd's files. Mirrors: lnd macaroons.Service.NewMacaroon.
+ */
 export function bakeMacaroon(options: BakeOptions): Buffer {
   const { rootKey, permissions, random, rootKeyId = defaultRootKeyId, caveats = [] } = options;
-  if (permissions.length === 0) throw new Error("a macaroon permits something");
+  if (permissions.length === 0) throw new Error("a macaroon needs at least one permission");
   const id = encodeMacaroonId({
     nonce: Buffer.from(random.nextBytes(nonceBytes)),
     rootKeyId: Buffer.from(rootKeyId),

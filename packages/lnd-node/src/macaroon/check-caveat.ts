@@ -3,18 +3,18 @@ import { isInRange, parseIp, parseIpRange } from "../config/ip-address.ts";
 import { LndError, macaroonReasons } from "../errors/index.ts";
 import { parseRfcTime, RfcTimeError } from "./parse-rfc-time.ts";
 
-/** The facts that caveats can restrict. */
-export interface CaveatFacts {
-  /** The time of day in milliseconds since 1970. */
+/** The properties of a call that caveats are checked against. */
+export interface CaveatContext {
+  /** The current time in Unix milliseconds. */
   readonly nowUnixMs: number;
   /** The caller's IP address, without a port. */
   readonly peerIp: string;
-  /** Whether an RPC middleware handles a custom caveat. Default: none does. */
+  /** Returns whether an RPC middleware handles a custom caveat. Default: none does. */
   readonly hasMiddleware?: (caveat: string) => boolean;
 }
 
-/** Why a condition does not hold, or undefined when it does. */
-type CaveatCheck = (argument: string, facts: CaveatFacts) => string | undefined;
+/** Returns why a condition fails, or undefined if it holds. */
+type CaveatCheck = (argument: string, context: CaveatContext) => string | undefined;
 
 /** The conditions that lnd knows. Mirrors: lnd macaroons/constraints.go, macaroon-bakery checkers. */
 const checks: { readonly [condition: string]: CaveatCheck } = {
@@ -27,8 +27,8 @@ const checks: { readonly [condition: string]: CaveatCheck } = {
   "lnd-custom": checkCustom,
 };
 
-/** Checks a caveat's condition. Throws LndError when it does not hold. */
-export function checkCaveat(condition: string, facts: CaveatFacts): void {
+/** Checks a caveat's condition. Throws an `LndError` if it does not hold. */
+export function checkCaveat(condition: string, context: CaveatContext): void {
   const quoted = goQuote(condition);
   if (condition === "") {
     throw new LndError("unparsableCaveat", quoted, macaroonReasons.emptyCaveat);
@@ -38,11 +38,11 @@ export function checkCaveat(condition: string, facts: CaveatFacts): void {
   const name = space < 0 ? condition : condition.slice(0, space);
   const argument = space < 0 ? "" : condition.slice(space + 1);
   const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
-  const reason = check === undefined ? macaroonReasons.unknownCaveat : check(argument, facts);
+  const reason = check === undefined ? macaroonReasons.unknownCaveat : check(argument, context);
   if (reason !== undefined) throw new LndError("caveatNotSatisfied", quoted, reason);
 }
 
-function checkTime(argument: string, { nowUnixMs }: CaveatFacts): string | undefined {
+function checkTime(argument: string, { nowUnixMs }: CaveatContext): string | undefined {
   try {
     return nowUnixMs < parseRfcTime(argument) ? undefined : macaroonReasons.expired;
   } catch (error) {
@@ -51,15 +51,15 @@ function checkTime(argument: string, { nowUnixMs }: CaveatFacts): string | undef
   }
 }
 
-function checkIpRange(argument: string, { peerIp }: CaveatFacts): string | undefined {
+function checkIpRange(argument: string, { peerIp }: CaveatContext): string | undefined {
   const range = parseIpRange(argument);
   if (range === undefined) return macaroonReasons.invalidIpRange(argument);
   const ip = parseIp(peerIp);
   return ip !== undefined && isInRange(ip, range) ? undefined : macaroonReasons.otherIpRange;
 }
 
-/** A custom caveat needs an RPC middleware that knows it. */
-function checkCustom(argument: string, { hasMiddleware }: CaveatFacts): string | undefined {
+/** A custom caveat is accepted only if an RPC middleware has registered for it. */
+function checkCustom(argument: string, { hasMiddleware }: CaveatContext): string | undefined {
   if (argument !== goTrimSpace(argument)) return macaroonReasons.spacedCustomCaveat;
   if (argument === "") return macaroonReasons.emptyCustomCaveat;
   const [name = ""] = argument.split(" ");

@@ -1,6 +1,6 @@
 import { type Permission, parsePermissions } from "./permission.ts";
 
-/** A file to which lnd writes a macaroon, unless it exists. */
+/** A macaroon file that lnd creates if it is missing. */
 export interface MacaroonFile {
   readonly name: string;
   readonly permissions: readonly Permission[];
@@ -20,8 +20,9 @@ function file(name: string, permissions: string, mode = 0o644): MacaroonFile {
 }
 
 /**
- * The eight macaroons, in the order in which lnd writes them: three when the wallet is open, the others when their
- * subservers start. Mirrors: lnd rpcserver.go and lnrpc/*; `remotesigner` is new since v0.20.1.
+ * The eight macaroon files, in the order in which lnd writes them: three when the wallet is
+ * unlocked, and the rest when their subservers start. Mirrors: lnd rpcserver.go and the lnrpc
+ * subservers. The `remotesigner` permission is newer than v0.20.1.
  */
 export const macaroonFiles = {
   invoice: file("invoice", "invoices:read invoices:write address:read address:write onchain:read"),
@@ -34,5 +35,5 @@ export const macaroonFiles = {
   router: file("router", "offchain:read offchain:write"),
 } as const;
 
-/** The purpose of a macaroon file. */
+/** A key of `macaroonFiles`. */
 export type MacaroonFileName = keyof typeof macaroonFiles;

@@ -31,7 +31,7 @@ export function encodeMacaroonId(id: MacaroonId): Buffer {
   ]);
 }
 
-/** The encoded permissions of lnd's own macaroons, which each start of a node bakes again. */
+/** Caches encoded permission lists, because every node start bakes the same default macaroons. */
 const encoded = new WeakMap<readonly Permission[], Buffer>();
 
 function encodeOps(permissions: readonly Permission[]): Buffer {
@@ -39,34 +39,37 @@ function encodeOps(permissions: readonly Permission[]): Buffer {
   if (known !== undefined) return known;
   const actions = new Map<string, string[]>();
   for (const { entity, action } of canonical(permissions)) {
-    const ofEntity = actions.get(entity);
-    if (ofEntity === undefined) actions.set(entity, [action]);
-    else ofEntity.push(action);
+    const entityActions = actions.get(entity);
+    if (entityActions === undefined) actions.set(entity, [action]);
+    else entityActions.push(action);
   }
-  const ops = [...actions].map(([entity, ofEntity]) =>
-    field(3, Buffer.concat([entity, ...ofEntity].map((text, i) => field(i === 0 ? 1 : 2, text)))),
+  const ops = [...actions].map(([entity, entityActions]) =>
+    field(
+      3,
+      Buffer.concat([entity, ...entityActions].map((text, i) => field(i === 0 ? 1 : 2, text))),
+    ),
   );
   const bytes = Buffer.concat(ops);
   encoded.set(permissions, bytes);
   return bytes;
 }
 
-/** A message field with bytes or text. */
+/** Encodes a length-delimited protobuf field. */
 function field(number: number, value: Buffer | string): Buffer {
   const bytes = Buffer.from(value);
   return Buffer.concat([varint(number * 8 + 2), varint(bytes.length), bytes]);
 }
 
-/** Decodes an identifier. Throws LndError, as lnd does for a macaroon with an invalid one. */
+/** Decodes an identifier. Throws the `LndError` that lnd returns if it is invalid. */
 export function decodeMacaroonId(bytes: Buffer): MacaroonId {
   if (bytes[0] !== idVersion) throw new LndError("invalidMacaroonId");
   let nonce: Buffer = Buffer.alloc(0);
   let rootKeyId: Buffer = Buffer.alloc(0);
   const ops: { entity: string; actions: string[] }[] = [];
-  for (const part of readMessage(bytes.subarray(1))) {
-    if (part.number === 1) nonce = part.bytes;
-    else if (part.number === 2) rootKeyId = part.bytes;
-    else if (part.number === 3) ops.push(decodeOp(part.bytes));
+  for (const entry of readMessage(bytes.subarray(1))) {
+    if (entry.number === 1) nonce = entry.bytes;
+    else if (entry.number === 2) rootKeyId = entry.bytes;
+    else if (entry.number === 3) ops.push(decodeOp(entry.bytes));
   }
   if ((ops[0]?.actions.length ?? 0) === 0) throw new LndError("noOperations");
   const permissions = ops.flatMap(({ entity, actions }) =>
@@ -78,9 +81,9 @@ export function decodeMacaroonId(bytes: Buffer): MacaroonId {
 function decodeOp(bytes: Buffer): { entity: string; actions: string[] } {
   let entity = "";
   const actions: string[] = [];
-  for (const part of readMessage(bytes)) {
-    if (part.number === 1) entity = toText(part.bytes);
-    else if (part.number === 2) actions.push(toText(part.bytes));
+  for (const entry of readMessage(bytes)) {
+    if (entry.number === 1) entity = toText(entry.bytes);
+    else if (entry.number === 2) actions.push(toText(entry.bytes));
   }
   return { entity, actions };
 }
@@ -95,28 +98,28 @@ function toText(bytes: Buffer): string {
   }
 }
 
-interface MessagePart {
+interface MessageField {
   readonly number: number;
   readonly bytes: Buffer;
 }
 
-/** The byte fields of a message; fields of other kinds are skipped. Each step consumes bytes, so it terminates. */
-function readMessage(bytes: Buffer): readonly MessagePart[] {
-  const parts: MessagePart[] = [];
-  let at = 0;
+/** Returns the length-delimited fields of a protobuf message, and skips all others. */
+function readMessage(bytes: Buffer): readonly MessageField[] {
+  const fields: MessageField[] = [];
+  let offset = 0;
   const readNumber = () => {
-    const read = readVarint(bytes, at);
+    const read = readVarint(bytes, offset);
     if (read === undefined || read.value >= 2n ** 64n) throw new LndError("invalidMacaroonIdBytes");
-    at = read.end;
+    offset = read.end;
     return read.value;
   };
   const take = (length: bigint) => {
-    if (length > BigInt(bytes.length - at)) throw new LndError("invalidMacaroonIdBytes");
-    const start = at;
-    at += Number(length);
-    return bytes.subarray(start, at);
+    if (length > BigInt(bytes.length - offset)) throw new LndError("invalidMacaroonIdBytes");
+    const start = offset;
+    offset += Number(length);
+    return bytes.subarray(start, offset);
   };
-  while (at < bytes.length) {
+  while (offset < bytes.length) {
     const tag = readNumber();
     const number = Number(tag >> 3n);
     if (number === 0) throw new LndError("invalidMacaroonIdBytes");
@@ -128,7 +131,7 @@ function readMessage(bytes: Buffer): readonly MessagePart[] {
         take(8n);
         break;
       case 2n:
-        parts.push({ number, bytes: take(readNumber()) });
+        fields.push({ number, bytes: take(readNumber()) });
         break;
       case 5n:
         take(4n);
@@ -137,5 +140,5 @@ function readMessage(bytes: Buffer): readonly MessagePart[] {
         throw new LndError("invalidMacaroonIdBytes");
     }
   }
-  return parts;
+  return fields;
 }

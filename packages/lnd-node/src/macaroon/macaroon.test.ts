@@ -9,7 +9,7 @@ import { bakeMacaroon } from "./bake.ts";
 import { parseMacaroon, serialiseMacaroon } from "./macaroon.ts";
 import { macaroonFiles } from "./macaroon-files.ts";
 import { decodeMacaroonId, encodeMacaroonId } from "./macaroon-id.ts";
-import { permissionsOf } from "./method-permissions.ts";
+import { getRequiredPermissions } from "./method-permissions.ts";
 import { canonical, formatPermission, parsePermissions } from "./permission.ts";
 import { verifySignature } from "./signature.ts";
 
@@ -38,9 +38,9 @@ const bake = (permissions: string, caveats: readonly string[] = []) =>
 
 /** Why a call is refused; empty when it passes. */
 async function refusalOf(call: Partial<MacaroonCall>): Promise<string> {
-  const facts = { nowUnixMs: Date.UTC(2026, 10, 23), peerIp: "127.0.0.1" };
+  const context = { nowUnixMs: Date.UTC(2026, 10, 23), peerIp: "127.0.0.1" };
   try {
-    await authorizeCall({ path: getInfo, macaroons: [], ...facts, ...call }, findRootKey);
+    await authorizeCall({ path: getInfo, macaroons: [], ...context, ...call }, findRootKey);
     return "";
   } catch (error) {
     assert.ok(error instanceof LndError);
@@ -113,7 +113,7 @@ test("a macaroon permits exactly what it was created for", async () => {
 
 test("a method that needs two permissions is refused with only one", async () => {
   const path = "/lnrpc.Lightning/OpenChannelSync";
-  const needed = permissionsOf(path)?.map(formatPermission);
+  const needed = getRequiredPermissions(path)?.map(formatPermission);
   assert.deepEqual(needed, ["onchain:write", "offchain:write"]);
   assert.equal(await refusalOf({ macaroons: [bake("onchain:write")], path }), "permission denied");
   assert.equal(await refusalOf({ macaroons: [bake("onchain:write offchain:write")], path }), "");
@@ -151,8 +151,8 @@ test("a macaroon of any bytes is decoded unchanged", () => {
   const bytes = fc.uint8Array({ maxLength: 300 }).map((array) => Buffer.from(array));
   const plain = { noNullPrototype: true };
   const caveat = fc.oneof(
-    fc.record({ id: bytes }, plain).map((one) => ({
-      ...one,
+    fc.record({ id: bytes }, plain).map((item) => ({
+      ...item,
       verificationId: Buffer.alloc(0),
       location: "",
     })),
@@ -163,7 +163,7 @@ test("a macaroon of any bytes is decoded unchanged", () => {
       location: fc.string(),
       id: bytes,
       caveats: fc.array(
-        caveat.filter((one) => one.verificationId.length > 0 || one.location === ""),
+        caveat.filter((caveat) => caveat.verificationId.length > 0 || caveat.location === ""),
         { maxLength: 4 },
       ),
       signature: fc.uint8Array({ minLength: 32, maxLength: 32 }).map((array) => Buffer.from(array)),

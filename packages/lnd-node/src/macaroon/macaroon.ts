@@ -5,7 +5,7 @@ export interface Caveat {
   /** The condition, such as `time-before 2026-01-01T00:00:00Z`. */
   readonly id: Buffer;
   /**
-   * Empty for a condition that lnd checks itself; otherwise a third party must discharge it, which lnd does not
+   * Empty for a first-party caveat. Otherwise a third party must discharge it, which lnd does not
    * support.
    */
   readonly verificationId: Buffer;
@@ -15,7 +15,7 @@ export interface Caveat {
 
 /** A macaroon: an identifier with its permissions, caveats that restrict it, and a signature over both. */
 export interface Macaroon {
-  /** An unsigned hint: `lnd`. */
+  /** A location hint, which is not signed. lnd sets it to `lnd`. */
   readonly location: string;
   readonly id: Buffer;
   readonly caveats: readonly Caveat[];
@@ -72,8 +72,8 @@ export function varint(value: number): Buffer {
 }
 
 /**
- * Decodes a macaroon; bytes after it are ignored. Throws LndError for anything else, including the old format V1.
- * Mirrors: gopkg.in/macaroon.v2 Macaroon.UnmarshalBinary, as lnd calls it.
+ * Decodes a macaroon in the binary format V2, and ignores trailing bytes. Throws an `LndError` for
+ * anything else, including V1. Mirrors: gopkg.in/macaroon.v2 Macaroon.UnmarshalBinary.
  */
 export function parseMacaroon(bytes: Buffer): Macaroon {
   const version = bytes[0];
@@ -84,7 +84,9 @@ export function parseMacaroon(bytes: Buffer): Macaroon {
   throw new LndError("unknownMacaroonVersion");
 }
 
-/** Checks the first packet of the format V1: four hexadecimal digits of length, and that many bytes including them. */
+/**
+ * Validates the first packet of a V1 macaroon: a length of four hex digits, which includes itself.
+ */
 function checkV1Packet(bytes: Buffer): void {
   const fail = (reason: string) => new LndError("unmarshalV1", reason);
   if (bytes.length < 6) throw fail(macaroonReasons.packetTooShort);
@@ -97,7 +99,7 @@ function checkV1Packet(bytes: Buffer): void {
 
 class MacaroonReader {
   private readonly bytes: Buffer;
-  private at = 1;
+  private offset = 1;
 
   constructor(bytes: Buffer) {
     this.bytes = bytes;
@@ -108,7 +110,7 @@ class MacaroonReader {
     const location = header[0]?.kind === field.location ? header.shift()?.bytes : undefined;
     const [identifier, ...more] = header;
     if (identifier?.kind !== field.identifier || more.length > 0) {
-      throw refuse(macaroonReasons.invalidHeader);
+      throw unmarshalError(macaroonReasons.invalidHeader);
     }
     const caveats: Caveat[] = [];
     for (;;) {
@@ -117,8 +119,9 @@ class MacaroonReader {
       caveats.push(toCaveat(section));
     }
     const signature = this.readField();
-    if (signature.kind !== field.signature) throw refuse(macaroonReasons.noSignature);
-    if (signature.bytes.length !== signatureBytes) throw refuse(macaroonReasons.signatureLength);
+    if (signature.kind !== field.signature) throw unmarshalError(macaroonReasons.noSignature);
+    if (signature.bytes.length !== signatureBytes)
+      throw unmarshalError(macaroonReasons.signatureLength);
     return {
       location: location?.toString() ?? "",
       id: identifier.bytes,
@@ -127,14 +130,15 @@ class MacaroonReader {
     };
   }
 
-  /** Fields up to the end mark, in the order of their types. */
+  /** Reads fields up to the end-of-section marker. Their types must be ascending. */
   private readSection(): Field[] {
     const fields: Field[] = [];
     for (;;) {
-      if (this.at >= this.bytes.length) throw refuse(macaroonReasons.sectionTooLong);
+      if (this.offset >= this.bytes.length) throw unmarshalError(macaroonReasons.sectionTooLong);
       const next = this.readField();
       if (next.kind === field.end) return fields;
-      if (next.kind <= (fields.at(-1)?.kind ?? -1)) throw refuse(macaroonReasons.fieldsOutOfOrder);
+      if (next.kind <= (fields.at(-1)?.kind ?? -1))
+        throw unmarshalError(macaroonReasons.fieldsOutOfOrder);
       fields.push(next);
     }
   }
@@ -143,17 +147,18 @@ class MacaroonReader {
     const kind = this.readVarint();
     if (kind === field.end) return { kind, bytes: Buffer.alloc(0) };
     const length = this.readVarint();
-    if (length > this.bytes.length - this.at) throw refuse(macaroonReasons.fieldTooLong);
-    const bytes = this.bytes.subarray(this.at, this.at + length);
-    this.at += length;
+    if (length > this.bytes.length - this.offset)
+      throw unmarshalError(macaroonReasons.fieldTooLong);
+    const bytes = this.bytes.subarray(this.offset, this.offset + length);
+    this.offset += length;
     return { kind, bytes };
   }
 
   private readVarint(): number {
-    const read = readVarint(this.bytes, this.at);
-    if (read === undefined) throw refuse(macaroonReasons.varintTooLong);
-    if (read.value > 0x7fffffffn) throw refuse(macaroonReasons.varintTooLarge);
-    this.at = read.end;
+    const read = readVarint(this.bytes, this.offset);
+    if (read === undefined) throw unmarshalError(macaroonReasons.varintTooLong);
+    if (read.value > 0x7fffffffn) throw unmarshalError(macaroonReasons.varintTooLarge);
+    this.offset = read.end;
     return Number(read.value);
   }
 }
@@ -162,36 +167,37 @@ function toCaveat(section: readonly Field[]): Caveat {
   const hasLocation = section[0]?.kind === field.location;
   const location = hasLocation ? (section[0]?.bytes.toString() ?? "") : "";
   const [identifier, verification, ...more] = hasLocation ? section.slice(1) : section;
-  if (identifier?.kind !== field.identifier) throw refuse(macaroonReasons.noCaveatId);
+  if (identifier?.kind !== field.identifier) throw unmarshalError(macaroonReasons.noCaveatId);
   if (verification === undefined) {
-    if (location !== "") throw refuse(macaroonReasons.caveatLocation);
+    if (location !== "") throw unmarshalError(macaroonReasons.caveatLocation);
     return { id: identifier.bytes, verificationId: Buffer.alloc(0), location };
   }
-  if (more.length > 0) throw refuse(macaroonReasons.caveatExtraFields);
-  if (verification.kind !== field.verificationId) throw refuse(macaroonReasons.caveatInvalidField);
+  if (more.length > 0) throw unmarshalError(macaroonReasons.caveatExtraFields);
+  if (verification.kind !== field.verificationId)
+    throw unmarshalError(macaroonReasons.caveatInvalidField);
   return { id: identifier.bytes, verificationId: verification.bytes, location };
 }
 
-function refuse(reason: string): LndError {
+function unmarshalError(reason: string): LndError {
   return new LndError("unmarshalV2", reason);
 }
 
 const maxVarintBytes = 10;
 
 /**
- * Decodes a varint and returns where it ends; undefined when it is truncated. One of more than ten bytes counts as
- * 2^64. Mirrors: Go binary.Uvarint.
+ * Decodes a varint and returns where it ends, or undefined if it is truncated. A varint longer than
+ * ten bytes decodes as 2^64. Mirrors: Go binary.Uvarint.
  */
 export function readVarint(
   bytes: Buffer,
-  at: number,
+  offset: number,
 ): { readonly value: bigint; readonly end: number } | undefined {
   let value = 0n;
   for (let index = 0; index < maxVarintBytes; index++) {
-    const byte = bytes[at + index];
+    const byte = bytes[offset + index];
     if (byte === undefined) return undefined;
     value |= BigInt(byte & 0x7f) << BigInt(7 * index);
-    if (byte < 0x80) return { value, end: at + index + 1 };
+    if (byte < 0x80) return { value, end: offset + index + 1 };
   }
-  return { value: 2n ** 64n, end: at + maxVarintBytes };
+  return { value: 2n ** 64n, end: offset + maxVarintBytes };
 }

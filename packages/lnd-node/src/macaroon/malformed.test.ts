@@ -100,8 +100,8 @@ test("a time of RFC 3339 is read as JavaScript reads it, up to the end of each r
 });
 
 test("a caveat is a name, then optionally a space and an argument", () => {
-  const facts = { nowUnixMs: 0, peerIp: "", hasMiddleware: (name: string) => name === "known" };
-  for (const condition of ["declared", "lnd-custom known 1"]) checkCaveat(condition, facts);
+  const context = { nowUnixMs: 0, peerIp: "", hasMiddleware: (name: string) => name === "known" };
+  for (const condition of ["declared", "lnd-custom known 1"]) checkCaveat(condition, context);
   for (const [condition, error] of [
     ["", /empty caveat/],
     [" a", /starts with space/],
@@ -112,6 +112,6 @@ test("a caveat is a name, then optionally a space and an argument", () => {
     ["iprange x", /invalid CIDR address: x/],
     ["iprange ::/0", /different IP range/],
   ] as const) {
-    assert.throws(() => checkCaveat(condition, facts), error);
+    assert.throws(() => checkCaveat(condition, context), error);
   }
 });

@@ -1,8 +1,8 @@
 import { type Permission, parsePermissions } from "./permission.ts";
 
 /**
- * The required permissions of each method of each service. Recorded: the response of lnd's master to ListPermissions.
- * Removed methods are from the source of v0.18.3.
+ * The permissions that each method requires, recorded from ListPermissions on lnd's master. Those
+ * of removed methods are from the source of v0.18.3.
  */
 const permissionTexts: { readonly [service: string]: { readonly [method: string]: string } } = {
   "autopilotrpc.Autopilot": {
@@ -213,12 +213,12 @@ const permissionsByPath: ReadonlyMap<string, readonly Permission[]> = new Map(
   ),
 );
 
-/** The required permissions of a method, by its full path; undefined for an unknown method. */
-export function permissionsOf(path: string): readonly Permission[] | undefined {
+/** Returns the permissions that a method requires, or undefined for an unknown method path. */
+export function getRequiredPermissions(path: string): readonly Permission[] | undefined {
   return permissionsByPath.get(path);
 }
 
-/** Every method of lnd with its required permissions. */
+/** Returns the required permissions of every method, by full path. */
 export function allMethodPermissions(): ReadonlyMap<string, readonly Permission[]> {
   return permissionsByPath;
 }

@@ -1,33 +1,35 @@
 import { goTimeQuote } from "@leaderlab/golang";
 import { macaroonReasons } from "../errors/index.ts";
 
-/** An invalid time; the message is Go's. */
+/** An invalid timestamp. The message is the one that Go prints. */
 export class RfcTimeError extends Error {
   override readonly name = "RfcTimeError";
 }
 
 const dayMs = 86_400_000;
 
-/** In order: the pattern of a part, Go's name for it, and its range. */
+/**
+ * The components of a timestamp, in order: pattern, name in Go's layout string, and valid range.
+ */
 const parts = [
   { pattern: /^\d{4}/, goName: "2006" },
   { pattern: /^-/, goName: "-" },
-  { pattern: /^\d\d/, goName: "01", label: "month", least: 1, most: 12 },
+  { pattern: /^\d\d/, goName: "01", label: "month", min: 1, max: 12 },
   { pattern: /^-/, goName: "-" },
   { pattern: /^\d\d/, goName: "02" },
   { pattern: /^T/, goName: "T" },
-  { pattern: /^\d\d?/, goName: "15", label: "hour", least: 0, most: 23 },
+  { pattern: /^\d\d?/, goName: "15", label: "hour", min: 0, max: 23 },
   { pattern: /^:/, goName: ":" },
-  { pattern: /^\d\d/, goName: "04", label: "minute", least: 0, most: 59 },
+  { pattern: /^\d\d/, goName: "04", label: "minute", min: 0, max: 59 },
   { pattern: /^:/, goName: ":" },
-  { pattern: /^\d\d/, goName: "05", label: "second", least: 0, most: 59 },
+  { pattern: /^\d\d/, goName: "05", label: "second", min: 0, max: 59 },
   { pattern: /^([.,]\d+)?/, goName: ".999999999" },
   { pattern: /^(Z|[+-]\d\d:\d\d)/, goName: "Z07:00" },
 ] as const;
 
 /**
- * Parses a time such as `2026-01-01T12:00:00.5+01:00` to milliseconds since 1970. Throws RfcTimeError. Mirrors: Go
- * time.Parse with RFC3339Nano.
+ * Parses a timestamp such as `2026-01-01T12:00:00.5+01:00` to Unix milliseconds. Throws an
+ * `RfcTimeError`. Mirrors: Go time.Parse with RFC3339Nano.
  */
 export function parseRfcTime(text: string): number {
   const quoted = goTimeQuote(text);
@@ -40,7 +42,7 @@ export function parseRfcTime(text: string): number {
       throw new RfcTimeError(macaroonReasons.invalidTime(quoted, quotedRest, quotedPart));
     }
     const value = Number(match[0]);
-    if ("label" in part && (value < part.least || value > part.most)) {
+    if ("label" in part && (value < part.min || value > part.max)) {
       throw new RfcTimeError(macaroonReasons.timeOutOfRange(quoted, part.label));
     }
     found.push(match[0]);

@@ -1,4 +1,6 @@
-/** An allowed action on a kind of entity: `info:read`, or `uri:/lnrpc.State/GetState` for one method. */
+/**
+ * An action on an entity, such as `info:read`, or `uri:/lnrpc.State/GetState` for a single method.
+ */
 export interface Permission {
   readonly entity: string;
   readonly action: string;
@@ -6,20 +8,25 @@ export interface Permission {
 
 /** Parses permissions written as `entity:action`, separated by spaces. */
 export function parsePermissions(text: string): readonly Permission[] {
-  return text.split(" ").map((one) => {
-    const colon = one.indexOf(":");
-    return { entity: one.slice(0, colon), action: one.slice(colon + 1) };
+  return text.split(" ").map((item) => {
+    const colon = item.indexOf(":");
+    return { entity: item.slice(0, colon), action: item.slice(colon + 1) };
   });
 }
 
-/** A permission as `entity:action`. */
+/** Formats a permission as `entity:action`. */
 export function formatPermission({ entity, action }: Permission): string {
   return `${entity}:${action}`;
 }
 
-/** Permissions sorted by entity and action, without duplicates. Mirrors: macaroon-bakery CanonicalOps. */
+/**
+ * Sorts permissions by entity and action, and removes duplicates. Mirrors: macaroon-bakery
+ * CanonicalOps.
+ */
 export function canonical(permissions: readonly Permission[]): readonly Permission[] {
-  const unique = new Map(permissions.map((one) => [`${one.entity}\0${one.action}`, one]));
+  const unique = new Map(
+    permissions.map((permission) => [`${permission.entity}\0${permission.action}`, permission]),
+  );
   return [...unique.values()].sort(
     (a, b) => compare(a.entity, b.entity) || compare(a.action, b.action),
   );

@@ -2,45 +2,50 @@ import type { Random } from "@leaderlab/clock";
 import { type BucketPath, updateBuckets, viewBuckets } from "../db/buckets.ts";
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import { decrypt, encrypt } from "../wallet/wallet.ts";
-import type { Opened } from "../wallet/wallet-loader.ts";
+import type { UnlockResult } from "../wallet/wallet-loader.ts";
 import { defaultRootKeyId, rootKeyBytes } from "./bake.ts";
 
 const rootKeys: BucketPath = ["macaroondb", "macrootkeys"];
-/** The maximum number of listed ids; more than are ever created. */
+/** The maximum number of ids that `list` returns. */
 const maxIds = 10_000;
 
-/** The keys that sign macaroons, by id (decimal digits). They are stored encrypted in the replicated store. */
+/**
+ * The keys that sign macaroons, by decimal id. They are stored encrypted in the shared database.
+ */
 export interface RootKeys {
-  /** Undefined if it does not exist. */
+  /** Returns a root key, or undefined if it does not exist. */
   find(id: string): Promise<Buffer | undefined>;
-  /** The key of an id, created if necessary. */
-  findOrMake(id: string): Promise<Buffer>;
-  /** Sorted by their digits, as bytes. */
+  /** Returns a root key, and creates it if necessary. */
+  findOrCreate(id: string): Promise<Buffer>;
+  /** Returns all ids in lexicographic order. */
   list(): Promise<readonly string[]>;
-  /** Whether it existed. */
+  /** Deletes a root key, and returns whether it existed. */
   delete(id: string): Promise<boolean>;
 }
 
 /**
- * The root keys of an open wallet. The default one is created, or replaced, as requested when the wallet was opened. A
- * macaroon of one node stays valid on the next leader.
+ * Opens the root keys of an unlocked wallet. Creates the default key if it is missing, and replaces
+ * it if the unlock call asked for that.
  */
 export async function openRootKeys(
-  opened: Opened,
+  opened: UnlockResult,
   store: KeyValueStore,
   random: Random,
 ): Promise<RootKeys> {
   const { dataKey } = opened.wallet;
-  const findOrMake = (id: string, given?: { readonly key?: Buffer; readonly replace?: boolean }) =>
+  const findOrCreate = (
+    id: string,
+    options?: { readonly key?: Buffer; readonly replace?: boolean },
+  ) =>
     updateBuckets(store, async (tx) => {
       const stored = await tx.get(rootKeys, id);
-      const keeps = stored !== undefined && !given?.replace && given?.key === undefined;
-      if (keeps) return decrypt(dataKey, stored);
-      const key = given?.key ?? Buffer.from(random.nextBytes(rootKeyBytes));
+      const keepsExisting = stored !== undefined && !options?.replace && options?.key === undefined;
+      if (keepsExisting) return decrypt(dataKey, stored);
+      const key = options?.key ?? Buffer.from(random.nextBytes(rootKeyBytes));
       await tx.put(rootKeys, id, encrypt(dataKey, key, random));
       return key;
     });
-  await findOrMake(defaultRootKeyId, {
+  await findOrCreate(defaultRootKeyId, {
     ...(opened.rootKey !== undefined && { key: opened.rootKey }),
     replace: opened.replaceRootKey === true,
   });
@@ -49,7 +54,7 @@ export async function openRootKeys(
       const stored = await viewBuckets(store, (view) => view.get(rootKeys, id));
       return stored && decrypt(dataKey, stored);
     },
-    findOrMake: (id) => findOrMake(id),
+    findOrCreate: (id) => findOrCreate(id),
     list: () =>
       viewBuckets(store, async (view) => {
         const found = await view.scan(rootKeys, { from: "0", to: ":", limit: maxIds });

@@ -2,17 +2,17 @@ import { hmacSha256, isSameSecret } from "#crypto";
 import { LndError } from "../errors/index.ts";
 import type { Caveat, Macaroon } from "./macaroon.ts";
 
-/** Turns a root key of any length into one of 32 bytes. Mirrors: libmacaroons. */
+/** The HMAC key that turns a root key of any length into 32 bytes. Mirrors: libmacaroons. */
 const keyGenerator = "macaroons-key-generator";
 
 const noBytes = Buffer.alloc(0);
 
-/** A signed macaroon without caveats. */
+/** Creates a signed macaroon without caveats. */
 export function signMacaroon(rootKey: Buffer, id: Buffer, location: string): Macaroon {
   return { location, id, caveats: [], signature: hash(hash(keyGenerator, rootKey), id) };
 }
 
-/** The macaroon with another condition. Any holder can add one; removing one needs the root key. */
+/** Returns a copy of the macaroon with one more caveat. This does not need the root key. */
 export function addCaveat(macaroon: Macaroon, condition: string): Macaroon {
   const caveat: Caveat = { id: Buffer.from(condition), verificationId: noBytes, location: "" };
   return {
@@ -23,13 +23,14 @@ export function addCaveat(macaroon: Macaroon, condition: string): Macaroon {
 }
 
 /**
- * Verifies a macaroon's signature with a root key and returns its conditions, which must still be checked. Throws
- * LndError. Mirrors: gopkg.in/macaroon.v2 Macaroon.VerifySignature, without discharges.
+ * Verifies a macaroon's signature and returns its caveat conditions, which the caller must still
+ * check. Throws an `LndError`. Mirrors: gopkg.in/macaroon.v2 Macaroon.VerifySignature, without
+ * discharges.
  */
 export function verifySignature(macaroon: Macaroon, rootKey: Buffer): readonly string[] {
   let signature = hash(hash(keyGenerator, rootKey), macaroon.id);
   for (const caveat of macaroon.caveats) {
-    // A third party's discharge is a separate macaroon, and lnd accepts only one.
+    // A third-party caveat needs a second macaroon to discharge it, and lnd accepts only one.
     if (caveat.verificationId.length > 0) {
       throw new LndError("noDischarge", caveat.id.toString("hex"));
     }

@@ -6,8 +6,9 @@ import { parseMacaroon } from "../macaroon/macaroon.ts";
 import type { MiddlewareClient } from "./middleware-client.ts";
 
 /**
- * Shows a call's messages to each middleware that is read-only or named by a caveat of the call's macaroon. Any of them
- * can refuse a message; the named ones can replace it. Rejects when one refuses to open a stream.
+ * Passes a call's messages to each middleware that is read-only or named in a caveat of the call's
+ * macaroon. Any of them can reject a message, and the named ones can replace it. Rejects if one of
+ * them denies a stream.
  */
 export async function interceptCall(
   call: Call,
@@ -23,18 +24,18 @@ export async function interceptCall(
   const metadata_pairs = Object.fromEntries(
     (call.metadataKeys?.() ?? []).map((key) => [key, { values: call.metadata(key) }]),
   );
-  const about = { method_full_uri: method.path, stream_rpc: method.kind !== "unary" };
+  const messageInfo = { method_full_uri: method.path, stream_rpc: method.kind !== "unary" };
 
-  /** Resolves with the replacement, if there is one. */
-  async function ask(client: MiddlewareClient, question: lnd.RPCMiddlewareRequestInput) {
+  /** Sends an intercept request to one middleware, and resolves with its replacement, if any. */
+  async function consult(client: MiddlewareClient, request: lnd.RPCMiddlewareRequestInput) {
     const { read_only_mode: isReadOnly, custom_macaroon_caveat_name: name } = client.registration;
     const prefix = `lnd-custom ${name}`;
-    if (!isReadOnly && !caveats.some((one) => one.startsWith(prefix))) return undefined;
+    if (!isReadOnly && !caveats.some((caveat) => caveat.startsWith(prefix))) return undefined;
     const custom_caveat_condition = caveats
-      .find((one) => one.startsWith(`${prefix} `))
+      .find((caveat) => caveat.startsWith(`${prefix} `))
       ?.slice(prefix.length + 1);
-    const feedback = await client.ask({
-      ...question,
+    const feedback = await client.intercept({
+      ...request,
       request_id,
       raw_macaroon,
       custom_caveat_condition,
@@ -42,33 +43,37 @@ export async function interceptCall(
     return feedback.replace_response && !isReadOnly ? feedback.replacement_serialized : undefined;
   }
 
-  async function pass(direction: "request" | "response", type_name: string, original: Buffer) {
+  async function interceptMessage(
+    direction: "request" | "response",
+    type_name: string,
+    original: Buffer,
+  ) {
     let serialized = original;
     for (const client of clients.values()) {
-      const message = { ...about, type_name, serialized, is_error: type_name === "error" };
-      serialized = (await ask(client, { [direction]: message, metadata_pairs })) ?? serialized;
+      const message = { ...messageInfo, type_name, serialized, is_error: type_name === "error" };
+      serialized = (await consult(client, { [direction]: message, metadata_pairs })) ?? serialized;
     }
     return serialized;
   }
 
-  if (about.stream_rpc) {
+  if (messageInfo.stream_rpc) {
     for (const client of clients.values())
-      await ask(client, { stream_auth: { method_full_uri: method.path } });
+      await consult(client, { stream_auth: { method_full_uri: method.path } });
   }
   return {
     request: async (message) =>
       decodeWith(
         method.decodeRequest,
-        await pass("request", method.requestType, method.encodeRequest(message)),
+        await interceptMessage("request", method.requestType, method.encodeRequest(message)),
       ),
     response: async (message) =>
       decodeWith(
         method.decodeResponse,
-        await pass("response", method.responseType, method.encodeResponse(message)),
+        await interceptMessage("response", method.responseType, method.encodeResponse(message)),
       ),
     async error(error) {
       const original = Buffer.from(error.message);
-      const text = await pass("response", "error", original);
+      const text = await interceptMessage("response", "error", original);
       return text === original ? error : new LndError("refusedValue", text.toString());
     },
   };

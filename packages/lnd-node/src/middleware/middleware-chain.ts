@@ -11,7 +11,10 @@ import { MiddlewareClient } from "./middleware-client.ts";
 const minNameBytes = 5;
 const disabled: MiddlewareConfig = { isEnabled: false, timeoutMs: 0, mandatory: [] };
 
-/** The programs that have registered with RegisterRPCMiddleware, in order. Mirrors: lnd rpcperms.InterceptorChain. */
+/**
+ * The middlewares registered through RegisterRPCMiddleware, in order. Mirrors: lnd
+ * rpcperms.InterceptorChain.
+ */
 export class MiddlewareChain {
   readonly #clock: Clock;
   readonly #config: MiddlewareConfig;
@@ -23,8 +26,8 @@ export class MiddlewareChain {
     this.#config = config;
   }
 
-  /** The name of the middleware that handles a custom caveat. */
-  handlerOf(caveat: string): string | undefined {
+  /** Returns the name of the middleware that handles a custom caveat. */
+  findHandler(caveat: string): string | undefined {
     return [...this.#clients].find(
       ([, { registration }]) => registration.custom_macaroon_caveat_name === caveat,
     )?.[0];
@@ -37,12 +40,14 @@ export class MiddlewareChain {
   ): AsyncIterable<lnd.RPCMiddlewareRequestInput> {
     const { isEnabled, timeoutMs } = this.#config;
     if (!isEnabled) throw new LndError("middlewareDisabled");
-    const answers = messages[Symbol.asyncIterator]();
-    const late = new Deferred<never>();
+    const responses = messages[Symbol.asyncIterator]();
+    const timeout = new Deferred<never>();
     const timer = this.#clock.setTimer(timeoutMs, () =>
-      late.reject(new LndError("middlewareSilent")),
+      timeout.reject(new LndError("middlewareSilent")),
     );
-    const first = await Promise.race([answers.next(), late.promise]).finally(() => timer.cancel());
+    const first = await Promise.race([responses.next(), timeout.promise]).finally(() =>
+      timer.cancel(),
+    );
     if (first.done) throw new LndError("middlewareNoMessage");
     const registration = first.value.register;
     if (!registration) throw new LndError("middlewareNotRegistering");
@@ -50,19 +55,19 @@ export class MiddlewareChain {
     const client = new MiddlewareClient(registration, this.#clock, timeoutMs);
     this.#clients.set(registration.middleware_name, client);
     try {
-      yield* client.serve(answers, signal);
+      yield* client.serve(responses, signal);
     } finally {
       this.#clients.delete(registration.middleware_name);
     }
   }
 
-  /** The endpoint, with its calls passing through the chain. */
+  /** Wraps an endpoint so that its calls pass through the chain. */
   intercept(endpoint: Endpoint): Endpoint {
     const { isEnabled, mandatory } = this.#config;
     const { name, path } = endpoint.method;
     if (name === "RegisterRPCMiddleware" || (!isEnabled && mandatory.length === 0)) return endpoint;
     return mapMessages(endpoint, (call) => {
-      const missing = mandatory.find((one) => !this.#clients.has(one));
+      const missing = mandatory.find((name) => !this.#clients.has(name));
       if (missing && needsMacaroon(path)) throw new LndError("middlewareMandatory", missing);
       return this.#clients.size === 0
         ? {}
@@ -78,7 +83,7 @@ export class MiddlewareChain {
     if (!isReadOnly && Buffer.byteLength(caveat) < minNameBytes)
       throw new LndError("middlewareNoMode");
     if (this.#clients.has(name)) throw new LndError("middlewareNameTaken", name);
-    const other = isReadOnly ? undefined : this.handlerOf(caveat);
+    const other = isReadOnly ? undefined : this.findHandler(caveat);
     if (other !== undefined) throw new LndError("middlewareCaveatTaken", caveat, other);
   }
 }

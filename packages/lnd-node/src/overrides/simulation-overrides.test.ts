@@ -114,8 +114,8 @@ test("an invalid flag is refused with the allowed values", () => {
   const refusals = [
     ["--sim.delay=SLEEPING:2s", /invalid value "SLEEPING:2s" for --sim.delay: STATE is one of/],
     ["--sim.delay=LOCKED", /invalid value "LOCKED" for --sim.delay: time: invalid duration ""/],
-    ["--sim.migration-time=-1s", /a duration is not negative/],
-    ["--sim.rpc-delay=/x:1s", /METHOD is as GetInfo or Lightning.GetInfo, or \*/],
+    ["--sim.migration-time=-1s", /the duration must not be negative/],
+    ["--sim.rpc-delay=/x:1s", /METHOD must be a name such as GetInfo or Lightning.GetInfo, or \*/],
   ] as const;
   for (const [flag, text] of refusals) {
     const outcome = parseLndConfig([...network, flag]);

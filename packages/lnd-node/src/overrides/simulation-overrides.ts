@@ -5,7 +5,7 @@ import { type OverrideSettings, overrideNames } from "../config/override-setting
 import { startupTexts } from "../errors/index.ts";
 import type { WalletState } from "../state/wallet-state.ts";
 
-/** The current settings of one node, and the places in its life cycle where they apply. */
+/** Holds a node's `--sim.*` settings, and applies them during startup and to RPC calls. */
 export class SimulationOverrides {
   readonly #clock: Clock;
   readonly #listeners = new Set<() => void>();
@@ -20,7 +20,10 @@ export class SimulationOverrides {
     return this.#settings;
   }
 
-  /** Changes some of them; a held node continues when it is released. Throws a TypeError for a mistyped name. */
+  /**
+   * Changes some settings. A held node continues once `holdIn` changes. Throws a `TypeError` for an
+   * unknown name.
+   */
   update(changes: Partial<OverrideSettings>): void {
     checkOptions("update", changes, overrideNames);
     this.#settings = { ...this.#settings, ...changes };
@@ -33,8 +36,9 @@ export class SimulationOverrides {
   }
 
   /**
-   * Called before the node leaves a state: waits while it must stay there. Rejects when the node must fail in it, and
-   * with the signal's reason when that aborts. `onHeld` is called once when it is held.
+   * Called before the node leaves a state. Waits out `stateDelayMs` and `holdIn`, and calls
+   * `onHeld` once if the node is held. Rejects if `failIn` names the state, or if the signal
+   * aborts.
    */
   async beforeLeaving(state: WalletState, signal: AbortSignal, onHeld: () => void): Promise<void> {
     const delayMs = this.#settings.stateDelayMs[state] ?? 0;
@@ -46,15 +50,15 @@ export class SimulationOverrides {
     if (this.#settings.failIn === state) throw new Error(startupTexts.madeToFail(state));
   }
 
-  /** The delay of one call; undefined without one. Rejects when the client gives up. */
+  /** Delays a call, or returns undefined if it has no delay. Rejects if the client cancels. */
   beforeCall(call: Call): Promise<void> | undefined {
-    const delayMs = delayOf(this.#settings.callDelayMs, call.method.path);
+    const delayMs = findDelay(this.#settings.callDelayMs, call.method.path);
     if (delayMs === undefined || delayMs === 0) return undefined;
     if (delayMs === null) return this.#until(() => false, call.signal);
     return this.#clock.sleep(delayMs, call.signal);
   }
 
-  #until(isSo: () => boolean, signal: AbortSignal): Promise<void> {
+  #until(predicate: () => boolean, signal: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       const settle = (done: () => void) => {
         this.#listeners.delete(check);
@@ -62,7 +66,7 @@ export class SimulationOverrides {
         done();
       };
       const check = () => {
-        if (isSo()) settle(resolve);
+        if (predicate()) settle(resolve);
       };
       const abort = () => settle(() => reject(signal.reason as Error));
       this.#listeners.add(check);
@@ -73,8 +77,14 @@ export class SimulationOverrides {
   }
 }
 
-/** `/lnrpc.Lightning/GetInfo` is looked up as `GetInfo`, `Lightning.GetInfo` and, last, `*`. */
-function delayOf(delays: OverrideSettings["callDelayMs"], path: string): number | null | undefined {
+/**
+ * Finds the delay for a path such as `/lnrpc.Lightning/GetInfo`, trying `Lightning.GetInfo`,
+ * `GetInfo` and `*`.
+ */
+function findDelay(
+  delays: OverrideSettings["callDelayMs"],
+  path: string,
+): number | null | undefined {
   const [, service = "", method = ""] = /^\/(?:\w+\.)*(\w+)\/(\w+)$/.exec(path) ?? [];
   for (const name of [`${service}.${method}`, method, "*"]) {
     if (Object.hasOwn(delays, name)) return delays[name];

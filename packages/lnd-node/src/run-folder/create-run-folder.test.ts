@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { createRunFolder, removeRunFolders } from "./create-run-folder.ts";
-import { ownIdentity, type ProcessIdentity } from "./process-identity.ts";
+import { currentProcessIdentity, type ProcessIdentity } from "./process-identity.ts";
 
 const before = process.env["TMPDIR"];
 const place = mkdtempSync(join(tmpdir(), "run-folder-test-"));
@@ -24,7 +24,7 @@ after(() => {
   rmSync(place, { recursive: true });
 });
 
-const own = ownIdentity();
+const own = currentProcessIdentity();
 /** A process that ran a moment ago. */
 const ended: ProcessIdentity = { ...own, pid: spawnSync("true").pid };
 

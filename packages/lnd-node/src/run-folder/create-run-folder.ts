@@ -1,31 +1,31 @@
 import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { hasEnded, ownIdentity, type ProcessIdentity } from "./process-identity.ts";
+import { currentProcessIdentity, hasEnded, type ProcessIdentity } from "./process-identity.ts";
 
 const prefix = "leaderlab-";
-/** This file in each folder names the process that created it. */
+/** The file in each folder that identifies the process that created it. */
 const ownerFile = ".owner.json";
-/** A larger file is not an owner's file. */
+/** A larger file cannot be a genuine owner file. */
 const maxOwnerBytes = 4096;
-/** The maximum number of folders that one start removes. */
+/** The maximum number of stale folders that one call removes. */
 const maxRemoved = 100;
-/** The folders of this process. */
-const ownFolders = new Set<string>();
+/** The folders that this process created. */
+const createdFolders = new Set<string>();
 
 /**
- * Creates a folder for the keys, macaroons and passwords of a run, `leaderlab-PURPOSE-…` in the system's temporary
- * folder, with access for this user only. The caller removes it; folders of killed processes are removed here. Throws
- * Node's error with a message that names the place.
+ * Creates a private temporary folder, `leaderlab-PURPOSE-…`, for a run's keys, macaroons and
+ * passwords. The caller must remove it. Also removes the folders that killed processes left behind.
+ * Throws Node's error, with the parent folder added to its message.
  */
 export function createRunFolder(purpose?: string): string {
   const parent = tmpdir();
   let path: string | undefined;
   try {
-    removeLeftFolders(parent);
+    removeStaleFolders(parent);
     path = mkdtempSync(join(parent, purpose === undefined ? prefix : `${prefix}${purpose}-`));
-    writeFileSync(join(path, ownerFile), JSON.stringify(ownIdentity()), { mode: 0o600 });
-    ownFolders.add(path);
+    writeFileSync(join(path, ownerFile), JSON.stringify(currentProcessIdentity()), { mode: 0o600 });
+    createdFolders.add(path);
     return path;
   } catch (error) {
     if (path !== undefined) rmSync(path, { recursive: true, force: true });
@@ -37,36 +37,39 @@ export function createRunFolder(purpose?: string): string {
   }
 }
 
-/** Removes all folders that this process created. For a process that has no time left for its callers to do it. */
+/** Removes every folder that this process created. Use it when exiting without a normal cleanup. */
 export function removeRunFolders(): void {
-  for (const path of ownFolders) rmSync(path, { recursive: true, force: true });
-  ownFolders.clear();
+  for (const path of createdFolders) rmSync(path, { recursive: true, force: true });
+  createdFolders.clear();
 }
 
-/** Removes folders that are certainly ours: created by `createRunFolder` for this user, in a process that has ended. */
-function removeLeftFolders(parent: string): void {
-  const left = readdirSync(parent).filter((name) => name.startsWith(prefix));
+/**
+ * Removes folders that `createRunFolder` created for this user in a process that has since exited.
+ */
+function removeStaleFolders(parent: string): void {
+  const candidates = readdirSync(parent).filter((name) => name.startsWith(prefix));
   let removed = 0;
-  for (const name of left) {
+  for (const name of candidates) {
     const path = join(parent, name);
     if (removed === maxRemoved) return;
-    if (!isLeft(path)) continue;
+    if (!isStale(path)) continue;
     try {
       rmSync(path, { recursive: true, force: true });
       removed += 1;
     } catch {
-      // Another process removes it, too, or something in it cannot be removed.
+      // Another process is removing it too, or it contains something that cannot be removed.
     }
   }
 }
 
-function isLeft(path: string): boolean {
+function isStale(path: string): boolean {
   try {
     const folder = lstatSync(path);
     const file = join(path, ownerFile);
-    if (!folder.isDirectory() || !isOwn(folder) || (folder.mode & 0o022) !== 0) return false;
+    if (!folder.isDirectory() || !isOwnedByUser(folder) || (folder.mode & 0o022) !== 0)
+      return false;
     const owner = lstatSync(file);
-    if (!owner.isFile() || !isOwn(owner) || owner.size > maxOwnerBytes) return false;
+    if (!owner.isFile() || !isOwnedByUser(owner) || owner.size > maxOwnerBytes) return false;
     const identity: unknown = JSON.parse(readFileSync(file, "utf8"));
     return isIdentity(identity) && hasEnded(identity);
   } catch {
@@ -74,7 +77,7 @@ function isLeft(path: string): boolean {
   }
 }
 
-const isOwn = ({ uid }: { readonly uid: number }) => uid === (process.getuid?.() ?? uid);
+const isOwnedByUser = ({ uid }: { readonly uid: number }) => uid === (process.getuid?.() ?? uid);
 
 function isIdentity(value: unknown): value is ProcessIdentity {
   if (typeof value !== "object" || value === null) return false;

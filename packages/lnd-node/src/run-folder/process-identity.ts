@@ -1,36 +1,42 @@
 import { readFileSync, readlinkSync } from "node:fs";
 import { hostname } from "node:os";
 
-/** What identifies a process, even when another one gets its id later. */
+/** Identifies a process, even if its pid is reused later. */
 export interface ProcessIdentity {
   readonly pid: number;
   readonly host: string;
-  /** The boot id of the machine; empty on systems without /proc. */
+  /** The machine's boot id. Empty on systems without /proc. */
   readonly boot: string;
-  /** The namespace of process ids, since containers have their own; empty as above. */
+  /** The pid namespace, which differs between containers. Empty on systems without /proc. */
   readonly pidSpace: string;
-  /** The start time, in the kernel's ticks; empty as above. */
+  /** The start time in clock ticks since boot. Empty on systems without /proc. */
   readonly began: string;
 }
 
-/** The identity of this process. */
-export function ownIdentity(): ProcessIdentity {
+/** Returns the identity of the current process. */
+export function currentProcessIdentity(): ProcessIdentity {
   const { pid } = process;
-  return { pid, host: hostname(), boot: boot(), pidSpace: pidSpace(), began: beganAt(pid) };
+  return { pid, host: hostname(), boot: boot(), pidSpace: pidSpace(), began: readStartTime(pid) };
 }
 
 /**
- * Whether a process has certainly ended. One on another machine or in another container is unknown, so it counts as
- * running.
+ * Returns whether a process has definitely exited. One on another machine or in another container
+ * counts as running.
  */
-export function hasEnded({ pid, host, boot: itsBoot, pidSpace: itsSpace, began }: ProcessIdentity) {
+export function hasEnded({
+  pid,
+  host,
+  boot: ownerBoot,
+  pidSpace: ownerPidSpace,
+  began,
+}: ProcessIdentity) {
   if (host !== hostname()) return false;
-  if (itsBoot !== boot()) return itsBoot !== "" && boot() !== "";
-  if (itsSpace !== pidSpace()) return false;
-  return !isThere(pid) || beganAt(pid) !== began;
+  if (ownerBoot !== boot()) return ownerBoot !== "" && boot() !== "";
+  if (ownerPidSpace !== pidSpace()) return false;
+  return !isRunning(pid) || readStartTime(pid) !== began;
 }
 
-function isThere(pid: number): boolean {
+function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
@@ -41,8 +47,11 @@ function isThere(pid: number): boolean {
 const boot = () => orEmpty(() => readFileSync("/proc/sys/kernel/random/boot_id", "latin1").trim());
 const pidSpace = () => orEmpty(() => readlinkSync("/proc/self/ns/pid"));
 
-/** The 22nd field of /proc/PID/stat; the second one, a name in brackets, may contain anything. */
-function beganAt(pid: number): string {
+/**
+ * Reads the 22nd field of /proc/PID/stat. The second field, a name in parentheses, may contain
+ * spaces.
+ */
+function readStartTime(pid: number): string {
   return orEmpty(() => {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
     return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19] ?? "";

@@ -1,7 +1,10 @@
-/** The used part of npm's aez, an implementation of AEZ v5 by a developer of lnd, which has no types of its own. */
+/** Types for the parts of the `aez` package (AEZ v5) that we use. It ships none of its own. */
 declare module "aez" {
   const aez: {
-    /** `additionalData` is a list of byte strings, `tau` the number of bytes by which the ciphertext is longer. */
+    /**
+     * `additionalData` is a list of byte strings, and `tau` is the length of the authentication
+     * tag.
+     */
     encrypt(
       key: Buffer,
       nonce: Buffer | null,
@@ -9,7 +12,7 @@ declare module "aez" {
       tau: number,
       plaintext: Buffer,
     ): Buffer;
-    /** Null when the key or additional data does not match. */
+    /** Returns null if the key or the additional data is wrong. */
     decrypt(
       key: Buffer,
       nonce: Buffer | null,

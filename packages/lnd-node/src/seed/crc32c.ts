@@ -1,7 +1,7 @@
-/** CRC-32C's polynomial (Castagnoli), bits reversed. */
+/** The Castagnoli polynomial, bit-reversed. */
 const polynomial = 0x82f63b78;
 
-/** The CRC-32C of bytes, from 0 up to 2^32 - 1. Mirrors: Go hash/crc32 with the Castagnoli table. */
+/** Returns the CRC-32C as an unsigned integer. Mirrors: Go hash/crc32 with the Castagnoli table. */
 export function crc32c(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) {

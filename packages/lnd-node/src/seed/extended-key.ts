@@ -4,17 +4,17 @@ import { hmacSha512, publicKeyOf } from "#crypto";
 /** The order of secp256k1's group. */
 const order = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
-/** A step of a path: its number, and whether it is hardened (`84'`). */
+/** One step of a derivation path, such as `84'`. */
 export interface PathStep {
   readonly number: number;
   readonly isHardened?: boolean;
-  /** Omit leading zero bytes of the parent's key, as lnd does in one step. */
+  /** Whether to drop leading zero bytes of the parent key, as lnd does at one step. */
   readonly isUnpadded?: boolean;
 }
 
 /**
- * A private key of BIP32. Its public key is computed when it is needed, which takes most of the time: hardened steps do
- * without.
+ * A BIP 32 extended private key. Its public key is computed lazily, because that is slow and
+ * hardened derivation does not need it.
  */
 export class ExtendedKey {
   readonly privateKey: Buffer;
@@ -24,19 +24,19 @@ export class ExtendedKey {
   #publicKey: Buffer | undefined;
   #public: HDKey | undefined;
 
-  private constructor(mixed: Buffer, number: bigint, parent?: ExtendedKey, index = 0) {
+  private constructor(hmac: Buffer, number: bigint, parent?: ExtendedKey, index = 0) {
     this.privateKey = Buffer.from(number.toString(16).padStart(64, "0"), "hex");
-    this.#chainCode = mixed.subarray(32);
+    this.#chainCode = hmac.subarray(32);
     this.#parent = parent;
     this.#index = index;
   }
 
   static fromSeed(seed: Uint8Array): ExtendedKey {
-    const mixed = hmacSha512(Buffer.from("Bitcoin seed"), seed);
-    return new ExtendedKey(mixed, numberOf(mixed.subarray(0, 32)));
+    const hmac = hmacSha512(Buffer.from("Bitcoin seed"), seed);
+    return new ExtendedKey(hmac, toBigInt(hmac.subarray(0, 32)));
   }
 
-  /** Compressed, 33 bytes. */
+  /** The compressed public key, 33 bytes. */
   get publicKey(): Buffer {
     this.#publicKey ??= publicKeyOf(this.privateKey);
     return this.#publicKey;
@@ -50,12 +50,12 @@ export class ExtendedKey {
       hashed.set(this.privateKey.subarray(zeros), 1);
     } else hashed.set(this.publicKey);
     hashed.writeUInt32BE(index, 33);
-    const mixed = hmacSha512(this.#chainCode, hashed);
-    const sum = (numberOf(mixed.subarray(0, 32)) + numberOf(this.privateKey)) % order;
-    return new ExtendedKey(mixed, sum, this, index);
+    const hmac = hmacSha512(this.#chainCode, hashed);
+    const sum = (toBigInt(hmac.subarray(0, 32)) + toBigInt(this.privateKey)) % order;
+    return new ExtendedKey(hmac, sum, this, index);
   }
 
-  /** Its public half, in the form that is written as an xpub. */
+  /** Returns the extended public key (xpub). */
   toPublic(): HDKey {
     const parent = this.#parent?.toPublic();
     this.#public ??= new HDKey({
@@ -69,6 +69,6 @@ export class ExtendedKey {
   }
 }
 
-function numberOf(bytes: Uint8Array): bigint {
+function toBigInt(bytes: Uint8Array): bigint {
   return BigInt(`0x${Buffer.from(bytes).toString("hex")}`);
 }

@@ -1,17 +1,19 @@
 import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { LndError } from "../errors/index.ts";
 
-/** The number of words of a seed. */
+/** The number of words in a seed. */
 export const seedWords = 24;
 
 const bitsPerWord = 11n;
 const indexOfWord = new Map(wordlist.map((word, index) => [word, index]));
 
-/** 33 bytes as 24 words of 11 bits each. Mirrors: lnd aezeed cipherTextToMnemonic, with BIP39's English words. */
+/**
+ * Encodes 33 bytes as 24 words of BIP 39's English list. Mirrors: lnd aezeed cipherTextToMnemonic.
+ */
 export function toWords(bytes: Buffer): readonly string[] {
   let number = BigInt(`0x${bytes.toString("hex")}`);
   const words: string[] = [];
-  for (let place = 0; place < seedWords; place++) {
+  for (let position = 0; position < seedWords; position++) {
     words.unshift(wordlist[Number(number & 0x7ffn)] ?? "");
     number >>= bitsPerWord;
   }
@@ -19,15 +21,15 @@ export function toWords(bytes: Buffer): readonly string[] {
 }
 
 /**
- * The 33 bytes of 24 words. A missing word counts as an empty one, and words after the 24th are ignored. Throws
- * LndError for the first unknown word.
+ * Decodes 24 words to 33 bytes. Missing words count as empty, and extra words are ignored. Throws
+ * an `LndError` for the first unknown word.
  */
 export function fromWords(words: readonly string[]): Buffer {
   let number = 0n;
-  for (let place = 0; place < seedWords; place++) {
-    const word = words[place] ?? "";
+  for (let position = 0; position < seedWords; position++) {
+    const word = words[position] ?? "";
     const index = indexOfWord.get(word);
-    if (index === undefined) throw new LndError("unknownSeedWord", word, place);
+    if (index === undefined) throw new LndError("unknownSeedWord", word, position);
     number = (number << bitsPerWord) | BigInt(index);
   }
   return Buffer.from(number.toString(16).padStart(66, "0"), "hex");

@@ -1,17 +1,17 @@
 import { ExtendedKey } from "./extended-key.ts";
 
-/** lnd's own purpose in BIP43 paths. */
+/** lnd's BIP 43 purpose. */
 const purpose = 1017;
 /** lnd's key family for the node's identity. */
 const nodeKeyFamily = 6;
 
 /**
- * The node's identity: the private key at `m/1017'/coinType'/6'/0/0`, derived from a seed's entropy. `coinType` is 0 on
- * mainnet and 1 elsewhere.
+ * Derives the node's identity key, `m/1017'/coinType'/6'/0/0`, from a seed's entropy. `coinType` is
+ * 0 on mainnet and 1 elsewhere.
  *
- * lnd derives the second step in an older way than BIP32: it omits leading zero bytes of the parent's key and so hashes
- * other bytes. That affects one seed in 256; the other steps start from keys that lnd has stored and read again, at
- * full length. Mirrors: btcwallet waddrmgr deriveCoinTypeKey, btcutil DeriveNonStandard.
+ * lnd's second step deviates from BIP 32: it drops leading zero bytes of the parent key, which
+ * affects one seed in 256. The other steps start from keys that lnd has stored and reloaded at full
+ * length. Mirrors: btcwallet waddrmgr deriveCoinTypeKey, btcutil DeriveNonStandard.
  */
 export function deriveNodeKey(entropy: Uint8Array, coinType: 0 | 1): ExtendedKey {
   return deriveAccountKey(entropy, { purpose, coinType, account: nodeKeyFamily })
@@ -26,19 +26,19 @@ export interface AccountPath {
   readonly account: number;
 }
 
-/** The key of an account, derived from a seed's entropy like in lnd: see deriveNodeKey. */
+/** Derives an account key from a seed's entropy as lnd does; see `deriveNodeKey`. */
 export function deriveAccountKey(entropy: Uint8Array, path: AccountPath): ExtendedKey {
   return deriveCoinKey(entropy, path).derive({ number: path.account, isHardened: true });
 }
 
-/** The parent of an account's key. */
+/** Derives `m/purpose'/coinType'`, the parent of the account keys. */
 export function deriveCoinKey(entropy: Uint8Array, path: AccountPath): ExtendedKey {
   return ExtendedKey.fromSeed(entropy)
     .derive({ number: path.purpose, isHardened: true })
     .derive({ number: path.coinType, isHardened: true, isUnpadded: true });
 }
 
-/** The node's public key as in GetInfo: 66 hexadecimal digits. */
+/** Returns the node's public key in hex, as GetInfo reports it. */
 export function nodePublicKey(entropy: Uint8Array, coinType: 0 | 1): string {
   return deriveNodeKey(entropy, coinType).publicKey.toString("hex");
 }

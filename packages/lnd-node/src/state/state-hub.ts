@@ -1,48 +1,35 @@
+import { AsyncQueue } from "@leaderlab/clock";
 import type { WalletState } from "./wallet-state.ts";
-import { mayMove } from "./wallet-state.ts";
+import { canTransition } from "./wallet-state.ts";
 
-/** How many states may wait for a slow subscriber: more than a process can have. */
-const maxWaiting = 16;
+/** The buffer of a slow subscriber. A process goes through fewer states than this. */
+const maxBuffered = 16;
 
-/** The node's wallet state and its subscribers. */
+/** Holds a node's current state and publishes its changes. */
 export interface StateHub {
   readonly state: WalletState;
-  /** Changes the state; throws for a transition that lnd never makes, which is a bug of ours. */
+  /** Changes the state. Throws for a transition that lnd never makes, which indicates a bug. */
   move(next: WalletState): void;
-  /** The current state at once, then each change once, until the signal aborts. */
+  /** Yields the current state and then every change, until the signal aborts. */
   subscribe(signal: AbortSignal): AsyncIterable<WalletState>;
-  /** Called at each change, in the order of subscription. */
-  onMove(listener: (state: WalletState) => void): void;
+  /** Registers a listener for every change. Listeners run in the order of registration. */
+  onChange(listener: (state: WalletState) => void): void;
 }
 
-/** Starts in WAITING_TO_START, like every lnd. */
+/** Creates a hub in WAITING_TO_START, the state in which every lnd starts. */
 export function createStateHub(): StateHub {
   let state: WalletState = "WAITING_TO_START";
   const listeners = new Set<(state: WalletState) => void>();
 
   async function* subscribe(signal: AbortSignal): AsyncIterable<WalletState> {
-    const waiting: WalletState[] = [state];
-    let wake = () => {};
-    const listener = (next: WalletState) => {
-      if (waiting.length < maxWaiting) waiting.push(next);
-      wake();
-    };
-    const onAbort = () => wake();
+    const queue = new AsyncQueue<WalletState>({ capacity: maxBuffered, signal });
+    const listener = (next: WalletState) => void queue.push(next);
+    queue.push(state);
     listeners.add(listener);
-    signal.addEventListener("abort", onAbort, { once: true });
     try {
-      while (!signal.aborted) {
-        const next = waiting.shift();
-        if (next !== undefined) yield next;
-        else {
-          await new Promise<void>((resolve) => {
-            wake = resolve;
-          });
-        }
-      }
+      yield* queue;
     } finally {
       listeners.delete(listener);
-      signal.removeEventListener("abort", onAbort);
     }
   }
   return {
@@ -50,11 +37,12 @@ export function createStateHub(): StateHub {
       return state;
     },
     move(next) {
-      if (!mayMove(state, next)) throw new Error(`a node in ${state} does not move to ${next}`);
+      if (!canTransition(state, next))
+        throw new Error(`a node in ${state} does not move to ${next}`);
       state = next;
       for (const listener of listeners) listener(next);
     },
     subscribe,
-    onMove: (listener) => listeners.add(listener),
+    onChange: (listener) => listeners.add(listener),
   };
 }

@@ -2,7 +2,11 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import type { StateHub } from "./state-hub.ts";
 
-/** lnd's State service: it answers in every state, without a macaroon. */
+/**
+ * Creates lnd's State service, which probes and proxies use to find the leader. It is the only
+ * service that answers in every state, and it needs no macaroon. A follower reports
+ * WAITING_TO_START until it is elected.
+ */
 export function createStateService(hub: StateHub): Implementation {
   return implement(lnd.state, {
     GetState: () => ({ state: hub.state }),

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  canTransition,
   checkRpcAllowed,
-  mayMove,
   needsMacaroon,
   type WalletState,
   walletStates,
@@ -49,7 +49,7 @@ test("each state allows the same calls as in lnd, and refuses the others with it
 
 test("a node goes from waiting to serving in lnd's two ways, and never back", () => {
   const walk = (from: WalletState): WalletState[][] => {
-    const next = states.filter((to) => mayMove(from, to));
+    const next = states.filter((to) => canTransition(from, to));
     return next.length === 0
       ? [[from]]
       : next.flatMap((to) => walk(to).map((way) => [from, ...way]));
@@ -60,12 +60,13 @@ test("a node goes from waiting to serving in lnd's two ways, and never back", ()
     ["WAITING_TO_START", "LOCKED", ...end],
   ]);
   for (const from of states) {
-    for (const to of states) assert.ok(!(mayMove(from, to) && mayMove(to, from)), `${from} ${to}`);
+    for (const to of states)
+      assert.ok(!(canTransition(from, to) && canTransition(to, from)), `${from} ${to}`);
   }
 });
 
 test("creating a wallet opens it: a node without one is never locked in the same process", () => {
-  assert.equal(mayMove("NON_EXISTING", "LOCKED"), false);
+  assert.equal(canTransition("NON_EXISTING", "LOCKED"), false);
 });
 
 test("the states have lnd's numbers", () => {

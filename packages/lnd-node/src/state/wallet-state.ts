@@ -2,35 +2,35 @@ import { type LndState, lndStates, stateTable } from "@leaderlab/lnd-timing";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { LndError } from "../errors/index.ts";
 
-/** A state of lnd's wallet. */
+/** A state that lnd's State service reports. */
 export type WalletState = LndState & lnd.WalletState;
 
-/** The states with their numbers on the wire (lnrpc.WalletState), in the order of these. */
+/** Maps each state to its number in `lnrpc.WalletState`, in ascending order. */
 export const walletStates = Object.fromEntries(
   lndStates
     .map((state) => [state, stateTable[state].number] as const)
     .toSorted(([, one], [, other]) => one - other),
 ) as { readonly [S in lnd.WalletState]: (typeof stateTable)[S]["number"] };
 
-/** Whether lnd ever changes from one state to the other. */
-export function mayMove(from: WalletState, to: WalletState): boolean {
+/** Returns whether lnd can go directly from one state to the other. */
+export function canTransition(from: WalletState, to: WalletState): boolean {
   const next: readonly WalletState[] = stateTable[from].next;
   return next.includes(to);
 }
 
 const stateService = "lnrpc.State";
 const unlockerService = "lnrpc.WalletUnlocker";
-/** A node that is stuck between unlocking and serving can be stopped. */
+/** StopDaemon is allowed early, so that a node that is stuck during startup can be stopped. */
 const stopDaemon = "/lnrpc.Lightning/StopDaemon";
 
 /**
- * Why a call is refused in a state, or undefined when it is allowed. `path` is the method's full path, such as
- * `/lnrpc.Lightning/GetInfo`. lnd checks this before the macaroon.
+ * Returns the error for a call that the state does not allow, or undefined. `path` is the method's
+ * full path, such as `/lnrpc.Lightning/GetInfo`. lnd checks this before the macaroon.
  *
  * Mirrors: lnd rpcperms/interceptor.go checkRPCState.
  */
 export function checkRpcAllowed(state: WalletState, path: string): LndError | undefined {
-  const service = serviceOf(path);
+  const service = getServiceName(path);
   if (service === stateService) return undefined;
   const isUnlocker = service === unlockerService;
   switch (stateTable[state].allows) {
@@ -49,15 +49,15 @@ export function checkRpcAllowed(state: WalletState, path: string): LndError | un
 }
 
 /**
- * Whether a method requires a macaroon. Those of State and WalletUnlocker never do: they must work before there is a
- * wallet, and with it a macaroon. Mirrors: lnd rpcperms/interceptor.go macaroonWhitelist.
+ * Returns whether a method requires a macaroon. State and WalletUnlocker do not, because they must
+ * work before any macaroon exists. Mirrors: lnd rpcperms/interceptor.go macaroonWhitelist.
  */
 export function needsMacaroon(path: string): boolean {
-  const service = serviceOf(path);
+  const service = getServiceName(path);
   return service !== stateService && service !== unlockerService;
 }
 
-/** `lnrpc.State` of `/lnrpc.State/GetState`. */
-function serviceOf(path: string): string {
+/** Returns `lnrpc.State` for `/lnrpc.State/GetState`. */
+function getServiceName(path: string): string {
   return path.slice(1, path.lastIndexOf("/"));
 }

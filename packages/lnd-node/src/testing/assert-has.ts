@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 
-/** Some fields of a value, at any depth. A list has all its items. */
-export type Part<T> = T extends Uint8Array
+/** A deep partial. Arrays must still list every item. */
+export type DeepPartial<T> = T extends Uint8Array
   ? T
   : T extends readonly (infer Item)[]
-    ? readonly Part<Item>[]
+    ? readonly DeepPartial<Item>[]
     : T extends object
-      ? { readonly [K in keyof T]?: Part<T[K]> }
+      ? { readonly [K in keyof T]?: DeepPartial<T[K]> }
       : T;
 
-/** Compares the fields that `expected` names, and ignores the others. */
-export function assertHas<T>(actual: T, expected: NoInfer<Part<T>>): void {
+/** Asserts that `actual` has the fields in `expected`, and ignores any others. */
+export function assertHas<T>(actual: T, expected: NoInfer<DeepPartial<T>>): void {
   assert.deepEqual(pick(actual, expected), expected);
 }
 

@@ -1,25 +1,28 @@
 import type { StoreDisk, StoreFile } from "../db/store-disk.ts";
 
-/** A file's bytes: as programs see them, and as they would be after a power failure. */
+/** A file's contents as readers see them, and as they would be after a power failure. */
 interface MemoryFile {
   seen: Buffer;
   synced: Buffer;
 }
 
-/** A failure at one step of a disk: it has no room for more than half of a write, or the power fails. */
+/** An injected fault: the disk fills up halfway through a write, or the power fails. */
 export type DiskFault = "full" | "off";
 
-/** A disk in memory, for tests: it counts what is written, can be full, and can lose what was not synced. */
+/** An in-memory disk for tests. It counts writes, can fill up, and can lose unsynced data. */
 export class MemoryDisk implements StoreDisk {
-  /** The number of steps; everything except reading and closing is one. */
+  /** The number of operations so far, not counting reads and closes. */
   steps = 0;
   bytesWritten = 0;
-  /** The failure and its step. After a power failure every step fails. */
+  /** The fault to inject, and at which operation. After a power failure, every operation fails. */
   fault: { readonly step: number; readonly kind: DiskFault } | undefined;
   #names = new Map<string, MemoryFile>();
   #syncedNames = new Map<string, MemoryFile>();
 
-  /** The disk after a power failure. What was not synced may have reached it anyway, bytes and names independently. */
+  /**
+   * Returns the disk as it is after a power failure. `reached` says whether unsynced contents and
+   * unsynced renames survived.
+   */
   afterPowerFailure(reached: { readonly bytes: boolean; readonly names: boolean }): MemoryDisk {
     const disk = new MemoryDisk();
     for (const [name, file] of reached.names ? this.#names : this.#syncedNames) {
@@ -102,17 +105,20 @@ export class MemoryDisk implements StoreDisk {
     };
   }
 
-  /** Counts a step, and fails if it is the chosen one: a full disk only where room is needed, after writing a part. */
+  /**
+   * Counts an operation and throws if the fault is due. A failing write first writes half of its
+   * bytes.
+   */
   #step(writePart?: () => void): void {
     const { step, kind } = this.fault ?? { step: Number.POSITIVE_INFINITY, kind: "full" };
-    const isTurn = this.steps === step || (kind === "off" && this.steps > step);
+    const isDue = this.steps === step || (kind === "off" && this.steps > step);
     this.steps += 1;
-    if (!isTurn) return;
+    if (!isDue) return;
     if (this.steps - 1 === step) writePart?.();
     throw systemError(kind === "full" ? "ENOSPC" : "EIO");
   }
 }
 
 function systemError(code: string): Error {
-  return Object.assign(new Error(`${code}: made up`), { code });
+  return Object.assign(new Error(`${code}: injected fault`), { code });
 }

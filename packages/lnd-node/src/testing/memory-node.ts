@@ -17,9 +17,9 @@ import { type LndNode, startNode } from "../lifecycle/start-node.ts";
 
 type Method<T extends MethodTypes, Kind> = MethodDefinition<T & { kind: Kind }>;
 
-/** The responses of a stream, which is read in the background. */
+/** Collects the responses of a stream in the background. */
 export class Responses<T> {
-  /** Undefined while it is open, "OK" after a normal end, or the error's text. */
+  /** Undefined while the stream is open, then "OK" or the error message. */
   end: string | undefined;
   readonly #received: T[] = [];
   readonly cancel: () => void;
@@ -52,58 +52,61 @@ export class Responses<T> {
     return this.#received.shift() as T;
   };
 
-  /** All that has arrived since the last call, once nothing more can happen. */
+  /** Waits for pending work to settle, then returns and clears the responses so far. */
   async take(): Promise<readonly T[]> {
     await settle();
     return this.#received.splice(0);
   }
 
-  /** The same, when exactly one is expected. */
+  /** Like `take`, but asserts that there is exactly one response. */
   async one(): Promise<T> {
     const all = await this.take();
     assert.equal(all.length, 1, `expected one response; the stream's end: ${this.end}`);
     return all[0] as T;
   }
 
-  /** How the stream has ended, once nothing more can happen. */
+  /** Waits for pending work to settle, then returns "OK", the error message or "still open". */
   async ending(): Promise<string> {
     await settle();
     return this.end ?? "still open";
   }
 }
 
-/** What a node of a test shares with others. */
-export interface MemoryNodeParts {
+/** Options of a `MemoryNode`. */
+export interface MemoryNodeOptions {
   readonly clock: VirtualClock;
   readonly seed: number;
   readonly createServer?: CreateServer;
   readonly machine?: Partial<HostEnvironment>;
 }
 
-/** A node without sockets and disk. Calls pass its router, and their messages are encoded as on the wire. */
+/**
+ * A node without sockets or disk. Calls go through its router, with messages encoded as on the
+ * wire.
+ */
 export class MemoryNode {
   key = "";
-  /** In hexadecimal. Default: the admin's file. */
+  /** The macaroon to send, in hex. Default: the contents of admin.macaroon. */
   macaroon: string | undefined;
   readonly files = new Map<string, Uint8Array>();
   readonly store = createMemoryStore();
-  /** As `INF LTND text`. */
+  /** Log lines, such as `INF LTND text`. */
   readonly log: string[] = [];
   readonly events: NodeEvent[] = [];
   process!: LndNode;
   #router!: Router;
   readonly #calls: AbortController[] = [];
-  readonly #parts: MemoryNodeParts;
+  readonly #options: MemoryNodeOptions;
 
-  constructor(parts: MemoryNodeParts) {
-    this.#parts = parts;
+  constructor(options: MemoryNodeOptions) {
+    this.#options = options;
   }
 
   get keyBytes(): Buffer {
     return Buffer.from(this.key, "hex");
   }
 
-  /** Starts a process on the node's files and database; time does not move. */
+  /** Starts a process on the node's files and database, without advancing the clock. */
   async launch(flags: readonly string[]): Promise<void> {
     const environment = createFakeEnvironment({ files: { "/password": "" } });
     const outcome = loadLndConfig(["--lnddir=/lnd", "--bitcoin.regtest", ...flags], environment);
@@ -111,8 +114,8 @@ export class MemoryNode {
     this.process = await startNode(
       outcome.config,
       {
-        ...this.#parts,
-        random: createSeededRandom(this.#parts.seed + 1000 * this.events.length),
+        ...this.#options,
+        random: createSeededRandom(this.#options.seed + 1000 * this.events.length),
         log: (...line) => this.log.push(line.join(" ")),
         onEvent: (event) => this.events.push(event),
         machine: {
@@ -124,10 +127,10 @@ export class MemoryNode {
             this.#router = router;
             return { rpcAddresses: [], restAddresses: [], stop: async () => {} };
           },
-          ...this.#parts.machine,
+          ...this.#options.machine,
         },
       },
-      this.#parts.createServer,
+      this.#options.createServer,
     );
     await settle();
   }
@@ -164,7 +167,10 @@ export class MemoryNode {
     });
   }
 
-  /** Each request, laid over `base`, fails with an error whose text contains the given one. */
+  /**
+   * Asserts that each request, merged into `base`, fails with an error that contains the given
+   * text.
+   */
   async refuses<T extends MethodTypes>(
     method: MethodDefinition<T>,
     base: NoInfer<T["requestInput"]>,
@@ -184,23 +190,23 @@ export class MemoryNode {
 
   #begin<T extends MethodTypes>(method: MethodDefinition<T>) {
     const endpoint: Endpoint =
-      this.#router.endpoints.find((one) => one.method.path === method.path) ??
+      this.#router.endpoints.find((endpoint) => endpoint.method.path === method.path) ??
       assert.fail(`this version has no ${method.name}`);
     const file = this.files.get("/lnd/data/chain/bitcoin/regtest/admin.macaroon");
     const macaroon = this.macaroon ?? (file && Buffer.from(file).toString("hex"));
-    const ending = new AbortController();
-    this.#calls.push(ending);
+    const controller = new AbortController();
+    this.#calls.push(controller);
     const call: Call = {
       method: endpoint.method,
       transport: "grpc",
       peer: "[::1]:50000",
-      signal: ending.signal,
+      signal: controller.signal,
       metadata: (key) => (key === "macaroon" && macaroon !== undefined ? [macaroon] : []),
     };
     return {
       endpoint,
       call,
-      cancel: () => ending.abort(),
+      cancel: () => controller.abort(),
       encode: (request: T["requestInput"]) => method.decodeRequest(method.encodeRequest(request)),
       decode: (response: unknown): T["response"] =>
         method.decodeResponse(method.encodeResponse(response as T["responseInput"])),

@@ -1,12 +1,12 @@
 import { PGlite } from "@electric-sql/pglite";
 import { PGLiteSocketServer } from "@electric-sql/pglite-socket";
 
-/** A Postgres for a test. */
+/** A Postgres server for a test. */
 export interface TestPostgres extends AsyncDisposable {
   readonly dsn: string;
 }
 
-/** The Postgres in LEADERLAB_TEST_POSTGRES, else an empty one in this process. */
+/** Returns the server in LEADERLAB_TEST_POSTGRES, or starts an empty one in this process. */
 export async function startTestPostgres(): Promise<TestPostgres> {
   const real = process.env["LEADERLAB_TEST_POSTGRES"];
   if (real !== undefined) return { dsn: real, [Symbol.asyncDispose]: async () => {} };

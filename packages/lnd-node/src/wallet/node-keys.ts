@@ -4,38 +4,38 @@ import { signAs } from "../crypto/public-key.ts";
 import type { ExtendedKey } from "../seed/extended-key.ts";
 import { type AccountPath, deriveCoinKey, deriveNodeKey } from "../seed/node-key.ts";
 
-/** The keys of an open wallet. They never leave the process. */
+/** The keys of an unlocked wallet. */
 export interface NodeKeys {
-  /** In the paths of lnd's own families: 0 on mainnet and 1 elsewhere. */
+  /** The coin type in lnd's key paths: 0 on mainnet and 1 elsewhere. */
   readonly coinType: 0 | 1;
   /** The node's identity: a compressed public key, 33 bytes. */
   readonly identity: Buffer;
-  /** Signs with the node's identity. */
+  /** Signs with the identity key. */
   readonly sign: SignDigest;
-  /** The public part of an account of the on-chain wallet. */
+  /** Returns the extended public key of an on-chain account. */
   account(path: AccountPath): HDKey;
-  /** The public key of an address of the on-chain wallet. */
+  /** Returns the public key of an on-chain address. */
   addressKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
-  /** The private key of an address of the on-chain wallet. */
+  /** Returns the private key of an on-chain address. */
   spendKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
-  /** The private key of one of lnd's own families. */
-  secretOfFamily(family: number, index: number): Uint8Array;
-  /** A public key of one of lnd's own families: `m/1017'/coinType'/family'/0/index`. */
-  ofFamily(family: number, index: number): Buffer;
-  /** The private key of the identity or of a recently derived key. */
-  secretOfDerived(publicKey: Buffer): Uint8Array | undefined;
+  /** Returns the private key at `m/1017'/coinType'/family'/0/index`. */
+  familyPrivateKey(family: number, index: number): Uint8Array;
+  /** Returns the public key at `m/1017'/coinType'/family'/0/index`. */
+  familyPublicKey(family: number, index: number): Buffer;
+  /** Looks up the private key for the identity key or a recently derived public key. */
+  findPrivateKey(publicKey: Buffer): Uint8Array | undefined;
 }
 
-/** lnd's own purpose in key paths. */
+/** lnd's BIP 43 purpose. */
 const lndPurpose = 1017;
 
-/** How many wallets' keys are cached: the nodes of a cluster share one wallet. */
+/** How many wallets have their keys cached. */
 const maxWallets = 8;
 const wallets = new Map<string, NodeKeys>();
 
 /**
- * The keys derived from a seed's entropy. `coinType` is 0 on mainnet and 1 elsewhere. Deriving takes some milliseconds,
- * so nodes of one process with the same wallet share the result.
+ * Returns the keys for a seed's entropy. Derivation takes several milliseconds, so the result is
+ * cached for the nodes of a cluster, which share one wallet.
  */
 export function createNodeKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
   const name = `${coinType} ${Buffer.from(entropy).toString("hex")}`;
@@ -48,28 +48,29 @@ export function createNodeKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
   return keys;
 }
 
-/** How many derived keys are kept for a wallet; deriving one takes some milliseconds. */
-const maxKept = 256;
+/** How many derived keys are cached per wallet. */
+const maxCachedKeys = 256;
 
 function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
   const { privateKey, publicKey } = deriveNodeKey(entropy, coinType);
-  const kept = new Map<string, ExtendedKey>();
-  const keep = (name: string, derive: () => ExtendedKey): ExtendedKey => {
-    const key = kept.get(name) ?? derive();
-    const oldest = kept.keys().next().value;
-    if (kept.size >= maxKept && !kept.has(name) && oldest !== undefined) kept.delete(oldest);
-    kept.set(name, key);
+  const cache = new Map<string, ExtendedKey>();
+  const memoize = (name: string, derive: () => ExtendedKey): ExtendedKey => {
+    const key = cache.get(name) ?? derive();
+    const oldest = cache.keys().next().value;
+    if (cache.size >= maxCachedKeys && !cache.has(name) && oldest !== undefined)
+      cache.delete(oldest);
+    cache.set(name, key);
     return key;
   };
   const accountKey = (path: AccountPath) =>
-    keep(`${path.purpose}/${path.coinType}`, () => deriveCoinKey(entropy, path)).derive({
+    memoize(`${path.purpose}/${path.coinType}`, () => deriveCoinKey(entropy, path)).derive({
       number: path.account,
       isHardened: true,
     });
-  const keyOf = (path: AccountPath, branch: 0 | 1, index: number) => {
+  const deriveChild = (path: AccountPath, branch: 0 | 1, index: number) => {
     const name = `${path.purpose}/${path.coinType}/${path.account}/${branch}`;
-    return keep(`${name}/${index}`, () =>
-      keep(name, () => accountKey(path).derive({ number: branch })).derive({ number: index }),
+    return memoize(`${name}/${index}`, () =>
+      memoize(name, () => accountKey(path).derive({ number: branch })).derive({ number: index }),
     );
   };
   const family = (account: number) => ({ purpose: lndPurpose, coinType, account });
@@ -78,12 +79,13 @@ function deriveKeys(entropy: Uint8Array, coinType: 0 | 1): NodeKeys {
     identity: publicKey,
     sign: (digest) => signAs(publicKey, privateKey, digest),
     account: (path) => accountKey(path).toPublic(),
-    addressKey: (path, branch, index) => keyOf(path, branch, index).publicKey,
-    spendKey: (path, branch, index) => keyOf(path, branch, index).privateKey,
-    secretOfDerived: (wanted) =>
-      [{ publicKey, privateKey }, ...kept.values()].find((key) => wanted.equals(key.publicKey))
+    addressKey: (path, branch, index) => deriveChild(path, branch, index).publicKey,
+    spendKey: (path, branch, index) => deriveChild(path, branch, index).privateKey,
+    findPrivateKey: (target) =>
+      [{ publicKey, privateKey }, ...cache.values()].find((key) => target.equals(key.publicKey))
         ?.privateKey,
-    secretOfFamily: (account, index) => keyOf(family(account), 0, index).privateKey,
-    ofFamily: (account, index) => Buffer.from(keyOf(family(account), 0, index).publicKey),
+    familyPrivateKey: (account, index) => deriveChild(family(account), 0, index).privateKey,
+    familyPublicKey: (account, index) =>
+      Buffer.from(deriveChild(family(account), 0, index).publicKey),
   };
 }

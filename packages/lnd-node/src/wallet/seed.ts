@@ -6,11 +6,11 @@ import { LndError } from "../errors/index.ts";
 import { crc32c } from "../seed/crc32c.ts";
 import { fromWords, toWords } from "../seed/mnemonic.ts";
 
-/** A seed, including its words. */
+/** A newly generated seed. */
 export interface GeneratedSeed {
   /** 24 English words. */
   readonly words: string[];
-  /** The 33 bytes behind the words. */
+  /** The 33 bytes that the words encode. */
   readonly encipheredSeed: Buffer;
 }
 
@@ -18,23 +18,23 @@ export interface GeneratedSeed {
 export interface DecipheredSeed {
   /** 16 bytes, from which every key of the wallet is derived. */
   readonly entropy: Buffer;
-  /** The day the seed was created, in milliseconds since 1970: chain scans can start there. */
+  /** The day on which the seed was created, in Unix milliseconds. Chain rescans can start there. */
   readonly birthdayUnixMs: number;
   /** The derivation scheme: 0 before taproot, 1 since. */
   readonly version: number;
 }
 
 export interface GenerateSeedOptions {
-  /** 16 bytes; random by default. */
+  /** 16 bytes of entropy. Default: random. */
   readonly entropy?: Buffer;
-  /** Default: lnd's well-known passphrase. */
+  /** The passphrase. Default: lnd's default, "aezeed". */
   readonly passphrase?: Buffer;
   readonly random: Pick<Random, "nextBytes">;
-  /** Milliseconds since 1970; the seed stores the day. */
+  /** The creation time in Unix milliseconds. Only the day is stored. */
   readonly birthdayUnixMs: number;
-  /** lnd creates seeds of version 1. */
+  /** The derivation version. Default 1, as in lnd. */
   readonly version?: number;
-  /** Default: scrypt, which is required for seeds that real programs must read. */
+  /** The key derivation function. Default: scrypt, which a real lnd needs to read the seed. */
   readonly deriveKey?: DeriveKey;
 }
 
@@ -46,35 +46,36 @@ const currentVersion = 1;
 const genesisUnixMs = 1_231_006_505_000;
 const dayMs = 86_400_000;
 const defaultPassphrase = Buffer.from("aezeed");
-/** Fixed by the cipher's version; 32 MiB of memory and about 70 ms. */
+/** The scrypt parameters of cipher version 0. They take 32 MiB of memory. */
 const scryptCost = { N: 32_768, r: 8, p: 1, bytes: 32 } as const;
-/** Where the parts of the 33 bytes begin. */
-const [saltAt, checksumAt, totalBytes] = [24, 29, 33];
+/** Offsets within the 33 bytes. */
+const [saltOffset, checksumOffset, totalBytes] = [24, 29, 33];
 
 /**
- * Creates a seed. Its 33 bytes are
+ * Generates an aezeed. Its 33 bytes are:
  *
- *     version 1 · ciphertext 23 · salt 5 · checksum 4
+ *     version (1) · ciphertext (23) · salt (5) · checksum (4)
  *
- * where the ciphertext is AEZ, with a key that scrypt derives from passphrase and salt, of `version 1 · day 2 · entropy
- * 16`, and the day counts from the genesis block. Mirrors: lnd aezeed.
+ * The plaintext is a version (1), the days since the genesis block (2) and the entropy (16). It is
+ * encrypted with AEZ, under a key that scrypt derives from the passphrase and salt. Mirrors: lnd
+ * aezeed.
  */
 export async function generateSeed(options: GenerateSeedOptions): Promise<GeneratedSeed> {
   const entropy = options.entropy ?? Buffer.from(options.random.nextBytes(entropyBytes));
   if (entropy.length !== entropyBytes) throw new LndError("wrongEntropyLength", entropy.length);
   const salt = Buffer.from(options.random.nextBytes(saltBytes));
   const days = Math.trunc((options.birthdayUnixMs - genesisUnixMs) / dayMs);
-  const clear = Buffer.alloc(3 + entropyBytes);
-  clear.writeUInt8(options.version ?? currentVersion, 0);
-  clear.writeUInt16BE(days & 0xffff, 1);
-  clear.set(entropy, 3);
+  const plaintext = Buffer.alloc(3 + entropyBytes);
+  plaintext.writeUInt8(options.version ?? currentVersion, 0);
+  plaintext.writeUInt16BE(days & 0xffff, 1);
+  plaintext.set(entropy, 3);
 
   const head = Buffer.from([cipherVersion]);
   const key = await deriveSeedKey(options.passphrase, salt, options.deriveKey);
-  const ciphertext = aez.encrypt(key, null, [Buffer.concat([head, salt])], tagBytes, clear);
+  const ciphertext = aez.encrypt(key, null, [Buffer.concat([head, salt])], tagBytes, plaintext);
   const bytes = Buffer.alloc(totalBytes);
   Buffer.concat([head, ciphertext, salt]).copy(bytes);
-  bytes.writeUInt32BE(crc32c(bytes.subarray(0, checksumAt)), checksumAt);
+  bytes.writeUInt32BE(crc32c(bytes.subarray(0, checksumOffset)), checksumOffset);
   return { words: [...toWords(bytes)], encipheredSeed: bytes };
 }
 
@@ -89,22 +90,25 @@ export async function decipherSeed(
 ): Promise<DecipheredSeed> {
   const bytes = fromWords(words);
   if (bytes[0] !== cipherVersion) throw new LndError("wrongSeedVersion");
-  if (bytes.readUInt32BE(checksumAt) !== crc32c(bytes.subarray(0, checksumAt))) {
+  if (bytes.readUInt32BE(checksumOffset) !== crc32c(bytes.subarray(0, checksumOffset))) {
     throw new LndError("wrongSeedChecksum");
   }
-  const salt = bytes.subarray(saltAt, checksumAt);
+  const salt = bytes.subarray(saltOffset, checksumOffset);
   const key = await deriveSeedKey(passphrase, salt, deriveKey);
   const additional = Buffer.concat([bytes.subarray(0, 1), salt]);
-  const clear = aez.decrypt(key, null, [additional], tagBytes, bytes.subarray(1, saltAt));
-  if (clear === null) throw new LndError("wrongSeedPassphrase");
+  const plaintext = aez.decrypt(key, null, [additional], tagBytes, bytes.subarray(1, saltOffset));
+  if (plaintext === null) throw new LndError("wrongSeedPassphrase");
   return {
-    entropy: Buffer.from(clear.subarray(3)),
-    birthdayUnixMs: genesisUnixMs + clear.readUInt16BE(1) * dayMs,
-    version: clear.readUInt8(0),
+    entropy: Buffer.from(plaintext.subarray(3)),
+    birthdayUnixMs: genesisUnixMs + plaintext.readUInt16BE(1) * dayMs,
+    version: plaintext.readUInt8(0),
   };
 }
 
-/** The last key: whoever asks for a seed usually creates the wallet from it at once. */
+/**
+ * Caches the last derived key, because GenSeed is usually followed by InitWallet with the same
+ * seed.
+ */
 let last:
   | { readonly name: string; readonly by: DeriveKey; readonly key: Promise<Buffer> }
   | undefined;

@@ -9,97 +9,99 @@ import {
   type NewWallet,
   type OpenWallet,
   openWallet,
-  type WalletTools,
+  type WalletCryptoDeps,
   walletExists,
 } from "./wallet.ts";
 
-/** How long a caller waits for the node to continue with the opened wallet. */
+/** How long a WalletUnlocker call waits for the node to produce its admin macaroon. */
 const replyTimeoutMs = 5 * 60_000;
 
-/** An opened wallet, and how to answer the call that opened it. */
-export interface Opened {
+/** An unlocked wallet, with the options of the call that unlocked it. */
+export interface UnlockResult {
   readonly wallet: OpenWallet;
   readonly isNew: boolean;
-  /** Do not write macaroon files. */
+  /** Whether to skip writing macaroon files. */
   readonly statelessInit: boolean;
   /** A macaroon root key that the caller chose. */
   readonly rootKey?: Buffer;
-  /** Invalidate all existing macaroons. */
+  /** Whether to replace the root key, which invalidates all existing macaroons. */
   readonly replaceRootKey?: boolean;
-  /** Answers the call that opened the wallet with this admin macaroon. */
+  /** Completes the call that unlocked the wallet. */
   reply(adminMacaroon: Buffer): void;
 }
 
 /** The options of calls that open the wallet. */
-export type UnlockOptions = Pick<Opened, "statelessInit" | "rootKey" | "replaceRootKey">;
+export type UnlockOptions = Pick<UnlockResult, "statelessInit" | "rootKey" | "replaceRootKey">;
 
 /** The options of a password change. */
 export interface PasswordChangeOptions extends UnlockOptions {
-  /** Called when the current password is correct; it may throw to refuse the change. */
+  /** Called once the current password has been verified. It may throw to reject the change. */
   beforeChange(): void;
 }
 
-/** What opening wallets needs. */
-export interface WalletLoaderParts extends WalletTools {
+/** The dependencies of a `WalletLoader`. */
+export interface WalletLoaderDeps extends WalletCryptoDeps {
   readonly clock: Pick<Clock, "setTimer">;
 }
 
 /**
- * Connects the calls of the WalletUnlocker with the node that waits for its wallet. Calls run one at a time, and only
- * one opens the wallet.
+ * Hands the wallet from the WalletUnlocker service to the node that is waiting for it. Calls run
+ * one at a time, and only the first successful one unlocks the wallet.
  */
 export class WalletLoader {
-  readonly #parts: WalletLoaderParts;
+  readonly #deps: WalletLoaderDeps;
   readonly #store: Promise<KeyValueStore>;
   #queue: Promise<unknown> = Promise.resolve();
   #isOpen = false;
-  readonly #opened = new Deferred<Opened>();
+  readonly #opened = new Deferred<UnlockResult>();
 
-  /** `store` may still be opening: calls wait for it. */
-  constructor(parts: WalletLoaderParts, store: Promise<KeyValueStore>) {
-    this.#parts = parts;
+  /** Calls wait until `store` has resolved. */
+  constructor(deps: WalletLoaderDeps, store: Promise<KeyValueStore>) {
+    this.#deps = deps;
     this.#store = store;
   }
 
   /** Resolves when the wallet is open; rejects when the node cannot continue. */
-  get opened(): Promise<Opened> {
+  get opened(): Promise<UnlockResult> {
     return this.#opened.promise;
   }
 
-  /** Lets the node know that its wallet cannot be opened. */
+  /** Makes the node exit, because its wallet cannot be opened. */
   fail(error: Error): void {
     this.#opened.reject(error);
   }
 
-  /** Rejects with "wallet already exists" if there is one. */
+  /** Creates and unlocks a wallet. Rejects with "wallet already exists" if there is one. */
   create(wallet: NewWallet, options: UnlockOptions): Promise<Buffer> {
     return this.#enqueue(async (store) => {
       if (await walletExists(store)) throw new LndError("walletExists");
-      return this.#pass(await this.#createOrFail(store, wallet), true, options);
+      return this.#handOver(await this.#createOrFail(store, wallet), true, options);
     });
   }
 
-  /** Rejects with "wallet not found" or "invalid passphrase …". */
+  /** Unlocks the wallet. Rejects with "wallet not found" or "invalid passphrase …". */
   unlock(password: Buffer, options: UnlockOptions): Promise<Buffer> {
     return this.#enqueue(async (store) =>
-      this.#pass(await this.#open(store, password), false, options),
+      this.#handOver(await this.#open(store, password), false, options),
     );
   }
 
-  /** Opens the wallet with one password and encrypts it with another. */
+  /** Unlocks the wallet and re-encrypts it with a new password. */
   changePassword(current: Buffer, next: Buffer, options: PasswordChangeOptions): Promise<Buffer> {
     return this.#enqueue(async (store) => {
       const wallet = await this.#open(store, current);
       options.beforeChange();
-      await changeWalletPassword(store, wallet, next, this.#parts);
-      return this.#pass(wallet, false, options);
+      await changeWalletPassword(store, wallet, next, this.#deps);
+      return this.#handOver(wallet, false, options);
     });
   }
 
-  /** A wallet that cannot be stored ends the node, and with it the caller's connection. */
+  /**
+   * If the wallet cannot be stored, the node exits and the caller loses its connection, as in lnd.
+   */
   async #createOrFail(store: KeyValueStore, wallet: NewWallet): Promise<OpenWallet> {
     try {
-      return await createWallet(store, wallet, this.#parts);
+      return await createWallet(store, wallet, this.#deps);
     } catch (error) {
       if (!(error instanceof DatabaseError)) throw error;
       this.fail(new Error(startupTexts.walletListeners(error.message), { cause: error }));
@@ -113,15 +115,15 @@ export class WalletLoader {
 
   async #open(store: KeyValueStore, password: Buffer): Promise<OpenWallet> {
     if (!(await walletExists(store))) throw new LndError("walletNotFound");
-    const wallet = await openWallet(store, password, this.#parts);
+    const wallet = await openWallet(store, password, this.#deps);
     if (wallet === undefined) throw new LndError("wrongPassword");
     return wallet;
   }
 
-  /** Passes the wallet to the node and waits for its macaroon. */
-  async #pass(wallet: OpenWallet, isNew: boolean, options: UnlockOptions): Promise<Buffer> {
+  /** Hands the wallet to the node and waits for the admin macaroon. */
+  async #handOver(wallet: OpenWallet, isNew: boolean, options: UnlockOptions): Promise<Buffer> {
     const replied = new Promise<Buffer>((resolve, reject) => {
-      const timer = this.#parts.clock.setTimer(replyTimeoutMs, () =>
+      const timer = this.#deps.clock.setTimer(replyTimeoutMs, () =>
         reject(new LndError("unlockTimeout")),
       );
       const reply = (adminMacaroon: Buffer) => {
@@ -134,7 +136,10 @@ export class WalletLoader {
     return replied;
   }
 
-  /** A call that passed the state check before another one opened the wallet is answered like a later one. */
+  /**
+   * Serializes calls. One that was queued while another unlocked the wallet fails like any later
+   * call.
+   */
   #enqueue<T>(work: (store: KeyValueStore) => Promise<T>): Promise<T> {
     const result = this.#queue.then(async () => {
       if (this.#isOpen) throw new LndError("walletUnlocked");

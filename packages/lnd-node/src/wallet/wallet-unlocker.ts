@@ -14,19 +14,19 @@ const rootKeyBytes = 32;
 /** The wallet password with `--noseedbackup`. Mirrors: lnd lnwallet.DefaultPrivatePassphrase. */
 export const defaultPassword = Buffer.from("hello");
 
-/** What the service needs. */
-export interface WalletUnlockerParts {
+/** The dependencies of the WalletUnlocker service. */
+export interface WalletUnlockerDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly files: Pick<Files, "remove">;
   readonly deriveKey: DeriveKey;
 }
 
-/** lnd's WalletUnlocker service, which answers until the wallet is open. Its checks are in lnd's order. */
+/** Creates lnd's WalletUnlocker service, which validates requests in the same order as lnd. */
 export function createWalletUnlockerService(
   loader: WalletLoader,
   macaroonPaths: MacaroonPaths,
-  { clock, random, files, deriveKey }: WalletUnlockerParts,
+  { clock, random, files, deriveKey }: WalletUnlockerDeps,
 ): Implementation {
   return implement(lnd.walletUnlocker, {
     async GenSeed(request) {
@@ -55,7 +55,7 @@ export function createWalletUnlockerService(
         throw new LndError("wrongRootKeyLength", rootKey.length);
       }
       if (await loader.exists()) throw new LndError("walletExists");
-      const seed = await seedOf(request, deriveKey);
+      const seed = await readSeed(request, deriveKey);
       const adminMacaroon = await loader.create(
         { password, entropy: seed.entropy, birthday: Math.floor(seed.birthdayUnixMs / 1000) },
         { statelessInit: request.stateless_init, ...(rootKey.length > 0 && { rootKey }) },
@@ -86,8 +86,8 @@ export function createWalletUnlockerService(
   });
 }
 
-/** The seed for a new wallet: 24 words; lnd's other ways are not simulated. */
-function seedOf(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise<DecipheredSeed> {
+/** Decodes the seed of a new wallet. Only mnemonics are simulated, not extended master keys. */
+function readSeed(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise<DecipheredSeed> {
   const words = request.cipher_seed_mnemonic;
   if (words.length > 0 && request.extended_master_key !== "") {
     throw new LndError("seedAndExtendedKey");
@@ -99,7 +99,10 @@ function seedOf(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise<D
   throw new LndError("seedMissing");
 }
 
-/** Deletes files that the change invalidates. For a node that was set up statelessly, a missing one is fine. */
+/**
+ * Deletes the macaroon files that a password change invalidates. In stateless mode, they may be
+ * missing.
+ */
 function removeFiles(
   files: Pick<Files, "remove">,
   paths: MacaroonPaths,

@@ -5,16 +5,19 @@ import { type BucketPath, type BucketTx, updateBuckets } from "../db/buckets.ts"
 import type { KeyValueStore } from "../db/key-value-store.ts";
 import { LndError } from "../errors/index.ts";
 
-/** The content of an open wallet. Neither of the two ever leaves the process unencrypted. */
+/** The secrets of an unlocked wallet. Neither is ever stored unencrypted. */
 export interface OpenWallet {
   /** 16 bytes, from which every key of the node is derived. */
   readonly entropy: Buffer;
-  /** Encrypts the other data under the wallet's password, such as macaroon root keys. */
+  /**
+   * The key that encrypts other secrets, such as macaroon root keys. The password encrypts this
+   * key.
+   */
   readonly dataKey: Buffer;
 }
 
-/** What encrypting wallets needs. */
-export interface WalletTools {
+/** The dependencies for encrypting a wallet. */
+export interface WalletCryptoDeps {
   readonly random: Pick<Random, "nextBytes">;
   readonly deriveKey: DeriveKey;
 }
@@ -23,21 +26,23 @@ export interface WalletTools {
 export interface NewWallet {
   readonly password: Buffer;
   readonly entropy: Buffer;
-  /** Unix seconds. */
+  /** The creation time in Unix seconds. */
   readonly birthday: number;
 }
 
 const main: BucketPath = ["walletdb", "waddrmgr", "main"];
 const versionName = "mgrver";
-const lockName = "cpriv";
+const wrappedKeyName = "cpriv";
 const entropyName = "mhdpriv";
 const birthdayName = "birthday";
 const walletVersion = Buffer.from([8, 0, 0, 0]);
 
-/** scrypt's cost: about 50 ms. lnd's is higher (about 0.7 s), that of its integration builds lower. */
+/**
+ * The scrypt parameters. They are cheaper than a release lnd's, and costlier than its test builds'.
+ */
 const scryptCost = { N: 2 ** 14, r: 8, p: 1, bytes: 64 } as const;
-/** How many of scrypt's 64 bytes verify the password; the rest encrypts. */
-const proofBytes = 32;
+/** How many of scrypt's 64 bytes verify the password. The rest is the encryption key. */
+const verifierBytes = 32;
 
 /**
  * lnd derives its first addresses when it creates a wallet and stores them in one transaction: 1,285 compares and 766
@@ -47,99 +52,107 @@ const proofBytes = 32;
 const addressRecords = 763;
 const addressReads = 514;
 
-/** Whether the store contains a wallet. */
+/** Returns whether the store contains a wallet. */
 export function walletExists(store: KeyValueStore): Promise<boolean> {
   return updateBuckets(store, async (tx) => (await tx.get(main, versionName)) !== undefined);
 }
 
 /**
- * Creates the wallet and opens it. Rejects with "wallet already exists", also when another node on the same database
- * was faster.
+ * Creates and unlocks a wallet. Rejects with "wallet already exists" if there is one, including
+ * when another node on the same database wins the race.
  */
 export async function createWallet(
   store: KeyValueStore,
   wallet: NewWallet,
-  tools: WalletTools,
+  deps: WalletCryptoDeps,
 ): Promise<OpenWallet> {
-  const { random } = tools;
+  const { random } = deps;
   const dataKey = Buffer.from(random.nextBytes(32));
-  const lock = await lockUp(wallet.password, dataKey, tools);
+  const wrappedKey = await wrapDataKey(wallet.password, dataKey, deps);
   const birthday = Buffer.alloc(8);
   birthday.writeBigUInt64BE(BigInt(wallet.birthday));
   await updateBuckets(store, async (tx) => {
     if ((await tx.get(main, versionName)) !== undefined) throw new LndError("walletExists");
-    await tx.put(main, lockName, lock);
+    await tx.put(main, wrappedKeyName, wrappedKey);
     await tx.put(main, entropyName, encrypt(dataKey, wallet.entropy, random));
     await tx.put(main, birthdayName, birthday);
   });
   await updateBuckets(store, async (tx) => {
-    const isMine = (await tx.get(main, lockName))?.equals(lock) === true;
-    if (!isMine) throw new LndError("walletExists");
+    const wonRace = (await tx.get(main, wrappedKeyName))?.equals(wrappedKey) === true;
+    if (!wonRace) throw new LndError("walletExists");
     await putAddresses(tx, wallet.entropy);
     await tx.put(main, versionName, walletVersion);
   });
   return { entropy: wallet.entropy, dataKey };
 }
 
-/** Opens the wallet; undefined when the password is wrong. */
+/** Unlocks the wallet, or returns undefined if the password is wrong. */
 export async function openWallet(
   store: KeyValueStore,
   password: Buffer,
-  tools: Pick<WalletTools, "deriveKey">,
+  deps: Pick<WalletCryptoDeps, "deriveKey">,
 ): Promise<OpenWallet | undefined> {
-  const [lock, entropy] = await updateBuckets(store, async (tx) => [
-    await tx.get(main, lockName),
+  const [wrappedKey, entropy] = await updateBuckets(store, async (tx) => [
+    await tx.get(main, wrappedKeyName),
     await tx.get(main, entropyName),
   ]);
-  if (lock === undefined || entropy === undefined) return undefined;
-  const dataKey = await unlock(password, lock, tools);
+  if (wrappedKey === undefined || entropy === undefined) return undefined;
+  const dataKey = await unwrapDataKey(password, wrappedKey, deps);
   return dataKey && { dataKey, entropy: decrypt(dataKey, entropy) };
 }
 
-/** Encrypts an open wallet with another password. */
+/** Re-encrypts an unlocked wallet with a new password. */
 export async function changeWalletPassword(
   store: KeyValueStore,
   wallet: OpenWallet,
   password: Buffer,
-  tools: WalletTools,
+  deps: WalletCryptoDeps,
 ): Promise<void> {
-  const lock = await lockUp(password, wallet.dataKey, tools);
-  await updateBuckets(store, (tx) => tx.put(main, lockName, lock));
+  const wrappedKey = await wrapDataKey(password, wallet.dataKey, deps);
+  await updateBuckets(store, (tx) => tx.put(main, wrappedKeyName, wrappedKey));
 }
 
-/** AES-256-GCM: 12 bytes of nonce, the ciphertext, 16 bytes of tag. */
-export function encrypt(key: Buffer, clear: Buffer, random: Pick<Random, "nextBytes">): Buffer {
+/** Encrypts with AES-256-GCM. Returns a 12-byte nonce, the ciphertext and a 16-byte tag. */
+export function encrypt(key: Buffer, plaintext: Buffer, random: Pick<Random, "nextBytes">): Buffer {
   const nonce = Buffer.from(random.nextBytes(12));
-  return Buffer.concat([nonce, encryptAesGcm(key, nonce, clear)]);
+  return Buffer.concat([nonce, encryptAesGcm(key, nonce, plaintext)]);
 }
 
-/** The reverse of `encrypt`; throws if the key does not match. */
+/** Reverses `encrypt`. Throws if the key is wrong. */
 export function decrypt(key: Buffer, sealed: Buffer): Buffer {
   return decryptAesGcm(key, sealed.subarray(0, 12), sealed.subarray(12));
 }
 
-/** Salt, a hash that verifies the password, and the data key encrypted with it. */
-async function lockUp(password: Buffer, dataKey: Buffer, tools: WalletTools): Promise<Buffer> {
-  const { random, deriveKey } = tools;
+/** Wraps the data key. Returns the salt, a password verifier and the encrypted key. */
+async function wrapDataKey(
+  password: Buffer,
+  dataKey: Buffer,
+  deps: WalletCryptoDeps,
+): Promise<Buffer> {
+  const { random, deriveKey } = deps;
   const salt = Buffer.from(random.nextBytes(32));
   const derived = await deriveKey(password, salt, scryptCost);
-  const sealed = encrypt(derived.subarray(proofBytes), dataKey, random);
-  return Buffer.concat([salt, proofOf(derived), sealed]);
+  const sealed = encrypt(derived.subarray(verifierBytes), dataKey, random);
+  return Buffer.concat([salt, computeVerifier(derived), sealed]);
 }
 
-async function unlock(
+async function unwrapDataKey(
   password: Buffer,
-  lock: Buffer,
-  { deriveKey }: Pick<WalletTools, "deriveKey">,
+  wrappedKey: Buffer,
+  { deriveKey }: Pick<WalletCryptoDeps, "deriveKey">,
 ): Promise<Buffer | undefined> {
-  const [salt, proof, sealed] = [lock.subarray(0, 32), lock.subarray(32, 64), lock.subarray(64)];
+  const [salt, verifier, sealed] = [
+    wrappedKey.subarray(0, 32),
+    wrappedKey.subarray(32, 64),
+    wrappedKey.subarray(64),
+  ];
   const derived = await deriveKey(password, salt, scryptCost);
-  if (!isSameSecret(proofOf(derived), proof)) return undefined;
-  return decrypt(derived.subarray(proofBytes), sealed);
+  if (!isSameSecret(computeVerifier(derived), verifier)) return undefined;
+  return decrypt(derived.subarray(verifierBytes), sealed);
 }
 
-function proofOf(derived: Buffer): Buffer {
-  return sha256(derived.subarray(0, proofBytes));
+function computeVerifier(derived: Buffer): Buffer {
+  return sha256(derived.subarray(0, verifierBytes));
 }
 
 async function putAddresses(tx: BucketTx, entropy: Buffer): Promise<void> {

@@ -1,2 +1,4 @@
-/** A cluster's name on a lab's Lightning network: whichever node leads. */
+/**
+ * The name of a cluster on a lab's Lightning network. It refers to whichever node is the leader.
+ */
 export const clusterName = "lnd";

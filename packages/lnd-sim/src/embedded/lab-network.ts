@@ -1,46 +1,49 @@
 import { workInTurns } from "@leaderlab/clock";
 import type { ChainBlock, Channel, Ledger } from "@leaderlab/ledger";
-import { networkParams, scriptOfAddress, setupCallKey } from "@leaderlab/lnd-lightning";
+import { addressToScript, networkParams, setupCallKey } from "@leaderlab/lnd-lightning";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { RpcClient } from "@leaderlab/rpc/client";
 
-/** A node of a lab that can be asked over gRPC. */
+/** A node in a lab that can be called over gRPC. */
 export interface LabNode {
   readonly name: string;
-  /** In hexadecimal. */
+  /** The admin macaroon in hex. */
   readonly adminMacaroon: string;
-  /** Connects at the first call; the caller closes it. */
+  /** Creates a client that connects on its first call. The caller must close it. */
   connect(): RpcClient;
 }
 
-/** A channel that is to be opened, between two nodes by their names. Amounts are satoshis. */
+/** Describes a channel to open between two named nodes. Amounts are in satoshis. */
 export interface ChannelOrder {
   readonly from: string;
   readonly to: string;
   readonly capacity: number;
-  /** What the other side has from the start. Default: nothing. */
+  /** The amount pushed to `to` when the channel opens. Default 0. */
   readonly pushed?: number;
 }
 
-/** Whether a node or the ledger has refused what a LabNetwork was asked for; anything else is a bug. */
+/**
+ * Returns whether an error means that a node or the ledger rejected a `LabNetwork` request, as
+ * opposed to a bug.
+ */
 export function isLabRefusal(error: unknown): error is Error {
   return error instanceof Error && ["LedgerError", "RpcError", "TypeError"].includes(error.name);
 }
 
-/** After this many blocks a channel is open, whatever its size, and known to all nodes. */
+/** After this many blocks, a channel of any size is open and announced. */
 const blocksToOpen = 6;
-/** What the funder needs beside the channel's capacity, for fees and for later ones. */
-const pocketMoney = 1_000_000;
-/** A lab's chain is regtest's. */
+/** The satoshis that a funder gets on top of the capacity, for fees and its anchor reserve. */
+const extraFunds = 1_000_000;
+/** A lab's chain is always regtest. */
 const network = networkParams("regtest");
 
-/** Sends requests to a node by its name. */
-type Ask = <T>(
+/** Runs a request against a named node. */
+type CallNode = <T>(
   name: string,
   request: (client: RpcClient, metadata: { readonly macaroon: string }) => Promise<T>,
 ) => Promise<T>;
 
-/** The chain and the channels of a lab, with its nodes by their names. */
+/** Controls a lab's chain and channels, and addresses its nodes by name. */
 export class LabNetwork {
   readonly #ledger: Ledger;
   readonly #nodes: () => readonly LabNode[];
@@ -49,7 +52,7 @@ export class LabNetwork {
     this.#nodes = nodes;
   }
 
-  /** The nodes that can be asked now. */
+  /** The nodes that are currently reachable. */
   get nodes(): readonly LabNode[] {
     return this.#nodes();
   }
@@ -58,45 +61,49 @@ export class LabNetwork {
     return this.#ledger.chain.tip.height;
   }
 
-  /** The newest block. */
+  /** The best block. */
   get tip(): Pick<ChainBlock, "height" | "hash"> {
     const { height, hash } = this.#ledger.chain.tip;
     return { height, hash };
   }
 
-  /** Finds blocks. Throws a LedgerError for a number that is not possible. */
+  /** Mines blocks, one by default. Throws a `LedgerError` for an invalid count. */
   mine(blocks = 1): readonly Pick<ChainBlock, "height" | "hash">[] {
     return this.#ledger.mine(blocks).map(({ height, hash }) => ({ height, hash }));
   }
 
-  /** The same, while other work of this process goes on; resolves with the newest block. */
+  /** Like `mine`, but yields to the event loop as it goes. Resolves with the new tip. */
   async mineInTurns(blocks = 1): Promise<Pick<ChainBlock, "height" | "hash">> {
     await workInTurns(this.#ledger.mineInSteps(blocks));
     return this.tip;
   }
 
-  /** Pays satoshis to a node, or to an address, and finds a block with them; resolves with the transaction's id. */
+  /** Pays satoshis to a node or an address, and mines a block. Resolves with the txid. */
   async fund(to: string, amount: number): Promise<string> {
-    if (!Number.isSafeInteger(amount)) throw new TypeError(`${amount} is no number of satoshis`);
-    return this.#connected((ask) => this.#pay(to, amount, ask));
+    if (!Number.isSafeInteger(amount))
+      throw new TypeError(`${amount} is not a whole number of satoshis`);
+    return this.#withClients((callNode) => this.#pay(to, amount, callNode));
   }
 
-  /** Opens channels one after the other, and finds the blocks that they need. Each funder gets coins for it. */
+  /** Opens channels one after another, as `openChannel` does. */
   openChannels(orders: readonly ChannelOrder[]): Promise<readonly Channel[]> {
-    return this.#connected(async (ask) => {
+    return this.#withClients(async (callNode) => {
       const opened: Channel[] = [];
-      for (const order of orders) opened.push(await this.#open(order, ask));
+      for (const order of orders) opened.push(await this.#open(order, callNode));
       return opened;
     });
   }
 
-  /** Opens a channel and finds the blocks that it needs. The funder gets coins for it. */
+  /** Funds the `from` node, opens a channel, and mines the blocks that confirm it. */
   openChannel(order: ChannelOrder): Promise<Channel> {
-    return this.#connected((ask) => this.#open(order, ask));
+    return this.#withClients((callNode) => this.#open(order, callNode));
   }
 
-  async #open({ from, to, capacity, pushed = 0 }: ChannelOrder, ask: Ask): Promise<Channel> {
-    const identity = await ask(to, async (client, metadata) => {
+  async #open(
+    { from, to, capacity, pushed = 0 }: ChannelOrder,
+    callNode: CallNode,
+  ): Promise<Channel> {
+    const identity = await callNode(to, async (client, metadata) => {
       const { identity_pubkey: key } = await client.unary(
         lnd.lightning.methods.GetInfo,
         {},
@@ -104,8 +111,8 @@ export class LabNetwork {
       );
       return key;
     });
-    await this.#pay(from, capacity + pocketMoney, ask);
-    const point = await ask(from, async (client, metadata) => {
+    await this.#pay(from, capacity + extraFunds, callNode);
+    const point = await callNode(from, async (client, metadata) => {
       const { methods } = lnd.lightning;
       const peers = await client.unary(methods.ListPeers, {}, { metadata });
       if (!peers.peers.some(({ pub_key }) => pub_key === identity)) {
@@ -125,28 +132,28 @@ export class LabNetwork {
     return channel;
   }
 
-  async #pay(to: string, amount: number, ask: Ask): Promise<string> {
+  async #pay(to: string, amount: number, callNode: CallNode): Promise<string> {
     const isNode = this.#nodes().some(({ name }) => name === to);
     const address = isNode
-      ? await ask(to, async (client, metadata) => {
+      ? await callNode(to, async (client, metadata) => {
           const request = { type: "TAPROOT_PUBKEY" } as const;
           const { NewAddress } = lnd.lightning.methods;
           return (await client.unary(NewAddress, request, { metadata })).address;
         })
       : to;
-    const script = readAddressOf(address);
+    const script = tryParseAddress(address);
     if (script === undefined) {
       throw new TypeError(`${to} is neither a node (${this.#names()}) nor an address on regtest`);
     }
     return this.#ledger.fund(script, BigInt(amount)).txid;
   }
 
-  /** Connects to each node once, for as long as the work takes. */
-  async #connected<T>(work: (ask: Ask) => Promise<T>): Promise<T> {
+  /** Runs `work` with one shared connection per node, and closes them afterwards. */
+  async #withClients<T>(work: (callNode: CallNode) => Promise<T>): Promise<T> {
     const clients = new Map<string, RpcClient>();
     try {
       return await work(async (name, request) => {
-        const node = this.#nodes().find((one) => one.name === name);
+        const node = this.#nodes().find((node) => node.name === name);
         if (node === undefined) {
           throw new TypeError(`there is no node ${name}, only ${this.#names()}`);
         }
@@ -167,9 +174,9 @@ export class LabNetwork {
   }
 }
 
-function readAddressOf(text: string): string | undefined {
+function tryParseAddress(text: string): string | undefined {
   try {
-    return scriptOfAddress(text, network);
+    return addressToScript(text, network);
   } catch {
     return undefined;
   }

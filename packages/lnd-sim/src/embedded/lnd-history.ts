@@ -1,15 +1,21 @@
 import type { ApiUsage, ApiUse, UsageCounter } from "@leaderlab/lnd-lightning";
 import type { RequestHistory } from "@leaderlab/rpc";
 
-/** The calls of a node, and which of them an upgrade of lnd affects. The counts are not subject to the history's limits. */
+/**
+ * The calls that a node received, and which of them an lnd upgrade affects. The history's limits do
+ * not apply to the counts.
+ */
 export interface LndHistory extends RequestHistory {
-  /** The methods, routes and request fields that clients used and that lnd has deprecated or removed, in any version. */
+  /**
+   * Returns the methods, routes and request fields that clients used and that any lnd version has
+   * deprecated or removed.
+   */
   deprecated(): readonly ApiUse[];
-  /** The same, plus what older versions lack or answer differently. */
+  /** Like `deprecated`, but also includes what older versions lack or handle differently. */
   usage(): ApiUsage;
 }
 
-/** Combines the recorded calls with the counts. */
+/** Combines the recorded calls with the usage counts. */
 export function createLndHistory(recorded: RequestHistory, counter: UsageCounter): LndHistory {
   return {
     calls: recorded.calls.bind(recorded),

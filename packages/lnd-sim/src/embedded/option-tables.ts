@@ -1,4 +1,4 @@
-/** The options that `startLnd` and `startNetwork` both take. */
+/** The options that `startLnd` and `startNetwork` have in common. */
 export const nodeOptionTable = {
   version: true,
   clock: true,

@@ -8,90 +8,93 @@ export interface NodePorts {
   readonly rest: string;
 }
 
-/** What a node needs to be started more than once. */
-export interface RestartableNodeParts extends StartUntilParts {
+/** Options of a `RestartableNode`. */
+export interface RestartableNodeOptions extends StartUntilParts {
   readonly clock: ScaledClock;
-  /** Its flags, with these addresses. */
+  /** Builds the node's configuration for the given addresses. */
   readonly configure: (ports: NodePorts) => LndConfig;
 }
 
 const freePort = "127.0.0.1:0";
 
-/** A node whose process can end and start again, with the same files, ports and overrides. */
+/** A node whose process can be restarted with the same files, ports and overrides. */
 export class RestartableNode {
   readonly ports: NodePorts;
   readonly config: LndConfig;
-  readonly #parts: RestartableNodeParts;
+  readonly #options: RestartableNodeOptions;
   #overrides: OverrideSettings;
   #process: LndNode;
-  /** Settles when the latest `restart`, `kill` or `end` has. */
+  /** Settles when the latest `restart`, `kill` or `end` has finished. */
   #settled: Promise<unknown> = Promise.resolve();
   #hasEnded = false;
 
-  private constructor(parts: RestartableNodeParts, first: LndNode) {
+  private constructor(options: RestartableNodeOptions, first: LndNode) {
     const { rpcAddresses, restAddresses, overrides } = first;
     this.ports = { rpc: rpcAddresses[0] ?? freePort, rest: restAddresses[0] ?? freePort };
-    this.config = parts.configure(this.ports);
-    this.#parts = parts;
+    this.config = options.configure(this.ports);
+    this.#options = options;
     this.#overrides = overrides.settings;
     this.#process = first;
   }
 
-  /** Resolves when the node serves, or is held in a state. Rejects with an Error when it ends before. */
-  static async start(parts: RestartableNodeParts): Promise<RestartableNode> {
-    const config = parts.configure({ rpc: freePort, rest: freePort });
-    return new RestartableNode(parts, await startProcess(config, parts));
+  /** Resolves when the node is serving or held in a state. Rejects if it exits before then. */
+  static async start(options: RestartableNodeOptions): Promise<RestartableNode> {
+    const config = options.configure({ rpc: freePort, rest: freePort });
+    return new RestartableNode(options, await startProcess(config, options));
   }
 
-  /** The current process, or the last one. */
+  /** The current process, or the last one if it has exited. */
   get process(): LndNode {
     return this.#process;
   }
 
-  /** Changes overrides; they survive restarts. */
+  /** Changes overrides. They persist across restarts. */
   override(changes: Partial<OverrideSettings>): void {
     this.#overrides = { ...this.#overrides, ...changes };
     this.#process.overrides.update(changes);
   }
 
-  /** Ends the process as SIGKILL does. */
+  /** Kills the process, as SIGKILL does. */
   kill(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       await this.#process.kill();
     });
   }
 
-  /** Stops the process, if there is one, and starts it again. Stopped time runs meanwhile. */
+  /**
+   * Stops the process if it is running, and starts a new one. A paused clock runs during the
+   * restart.
+   */
   restart(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       if (this.#hasEnded) throw new Error("restart: the node was stopped, and its files are gone");
-      const { clock } = this.#parts;
+      const { clock } = this.#options;
       const { speed } = clock;
       if (speed === 0) clock.setSpeed(1);
       try {
         await this.#process.stop();
         const config = { ...this.config, knobs: this.#overrides };
-        this.#process = await startProcess(config, this.#parts);
+        this.#process = await startProcess(config, this.#options);
       } finally {
         if (speed === 0) clock.setSpeed(0);
       }
     });
   }
 
-  /** Ends the process for good. */
+  /** Kills the process and prevents further restarts. */
   end(): Promise<void> {
     this.#hasEnded = true;
     return this.kill();
   }
 
-  /** Does one thing after the other. */
-  #next(work: () => Promise<void>): Promise<void> {
+  /** Serializes operations. */
+  #enqueue(work: () => Promise<void>): Promise<void> {
     const done = this.#settled.then(work);
     this.#settled = done.catch(() => {});
     return done;
   }
 }
 
-function startProcess(config: LndConfig, parts: RestartableNodeParts): Promise<LndNode> {
-  return startLndNodeUntil(config.knobs.holdIn ?? "SERVER_ACTIVE", config, parts);
+function startProcess(config: LndConfig, options: RestartableNodeOptions): Promise<LndNode> {
+  return startLndNodeUntil(config.knobs.holdIn ?? "SERVER_ACTIVE", config, options);
 }

@@ -32,7 +32,7 @@ import { createLndHistory, type LndHistory } from "./lnd-history.ts";
 import { nodeOptionTable } from "./option-tables.ts";
 import { type NodePorts, RestartableNode } from "./restartable-node.ts";
 
-/** Fields with passwords, seeds and macaroons, which the history does not keep. */
+/** Fields that hold passwords, seeds or macaroons. The history redacts them. */
 const secrets: ReadonlySet<string> = new Set([
   "admin_macaroon",
   "aezeed_passphrase",
@@ -44,7 +44,7 @@ const secrets: ReadonlySet<string> = new Set([
   "macaroon_root_key",
   "new_password",
   "seed_entropy",
-  // Middleware sees macaroons, in the metadata and in encoded messages too.
+  // Middleware messages contain macaroons too, in metadata and in encoded messages.
   "raw_macaroon",
   "metadata_pairs",
   "request",
@@ -54,67 +54,82 @@ const secrets: ReadonlySet<string> = new Set([
 ]);
 
 export interface LndOptions {
-  /** The version of lnd, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
+  /** The lnd version to simulate, such as "0.19". Default: $LEADERLAB_LND_VERSION, or "master". */
   readonly version?: string;
-  /** "real" (the default), or "virtual": time stands still from the start, and only `advance` moves it. */
+  /** With "virtual", the clock starts paused and only `advance` moves it. Default "real". */
   readonly clock?: "real" | "virtual";
-  /** Repeatable keys, invoices and macaroons. Default: different ones each time. */
+  /** Makes keys, invoices and macaroons reproducible. Default: random. */
   readonly seed?: number;
-  /** The node goes no further than to this state, until it is released. */
+  /** Holds the node in this state until `release` is called. */
   readonly holdIn?: WalletState;
-  /** Further flags of lnd, such as `--alias=alice`. */
+  /** Extra lnd flags, such as `--alias=alice`. */
   readonly flags?: readonly string[];
-  /** A network that it shares with other nodes, to pay each other. Default: a network of its own. */
+  /** A network shared with other nodes, so that they can pay each other. Default: a private one. */
   readonly lightning?: LightningNetwork;
-  /** Limits of the history; false: none is kept. */
+  /** Limits for the call history, or false to keep none. */
   readonly history?: HistoryLimits | false;
 }
 
 /** A simulated lnd for a test. */
 export interface Lnd extends AsyncDisposable {
-  /** `127.0.0.1:PORT`, for gRPC. */
+  /** The gRPC address, `127.0.0.1:PORT`. */
   readonly rpcAddress: string;
-  /** `https://127.0.0.1:PORT` */
+  /** The REST URL, `https://127.0.0.1:PORT`. */
   readonly restUrl: string;
-  /** Its certificate, as PEM, and the file. */
+  /** The TLS certificate in PEM format. */
   readonly cert: string;
   readonly certPath: string;
-  /** The admin macaroon in hexadecimal, as in the header `Grpc-Metadata-macaroon`, and its file. Exists from UNLOCKED on. */
+  /**
+   * The admin macaroon in hex, as the `Grpc-Metadata-macaroon` header expects it. Available from
+   * UNLOCKED onwards.
+   */
   readonly macaroon: string;
   readonly macaroonPath: string;
   readonly state: WalletState;
-  /** The requests of clients and the responses, without passwords, seeds and macaroons. */
+  /** The recorded requests and responses, with passwords, seeds and macaroons redacted. */
   readonly history: LndHistory;
   /** Lets a held node continue. */
   release(): void;
-  /** Changes what lnd's own flags cannot: delays, failures, `GetInfo`. */
+  /** Changes settings that lnd has no flags for: delays, failures and GetInfo fields. */
   override(changes: Partial<OverrideSettings>): void;
   /**
-   * Pays an invoice of this node from outside. Resolves with the preimage, for a hold invoice when it is settled;
-   * rejects when the node refuses.
+   * Pays one of this node's invoices from outside. Resolves with the preimage once the invoice is
+   * settled, and rejects if the node refuses the payment.
    */
   payInvoice(request: string, amountMsat?: bigint): Promise<string>;
-  /** Decides about the node's own payments: `() => ({ failure: "FAILURE_REASON_NO_ROUTE" })`. */
+  /**
+   * Decides the result of the node's outgoing payments.
+   *
+   * @example
+   * lnd.decidePayments(() => ({ failure: "FAILURE_REASON_NO_ROUTE" }));
+   */
   decidePayments(decide: DecidePayment): void;
-  /** Stops time, and lets it run again. */
+  /** Pauses the node's clock until `resume` is called. */
   pause(): void;
   resume(): void;
-  /** Advances stopped time by milliseconds or by a duration such as `90s`. Rejects while time runs. */
+  /**
+   * Advances a paused clock by milliseconds, or by a duration such as `90s`. Rejects if the clock
+   * is running.
+   */
   advance(duration: number | string): Promise<void>;
-  /** Ends the node at once, as SIGKILL does: its files stay, and `restart` starts it again. */
+  /** Kills the node, as SIGKILL does. Its files are kept, so `restart` can start it again. */
   kill(): Promise<void>;
   /**
-   * Stops the node if it runs, and starts it again with its wallet, database, ports and overrides. Resolves when it
-   * serves or is held; rejects with an Error when it ends before.
+   * Restarts the node with the same wallet, database, ports and overrides. Resolves when it is
+   * serving or held, and rejects if it exits before then.
    */
   restart(): Promise<void>;
-  /** Ends the node, and removes its files. */
+  /** Stops the node and deletes its files. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts a simulated lnd with a new wallet on free ports, without an election, and waits until it serves or is held.
- * Rejects with an Error when lnd would refuse a flag.
+ * Starts a simulated lnd with a new wallet on free ports, without leader election. Resolves when it
+ * is serving or held, and rejects if a flag is invalid.
+ *
+ * @example
+ * await using lnd = await startLnd({ flags: ["--alias=alice"] });
+ * console.log(lnd.restUrl, lnd.macaroon);
  */
 export async function startLnd(options: LndOptions = {}): Promise<Lnd> {
   checkOptions("startLnd", options, lndOptionTable);
@@ -124,7 +139,7 @@ export async function startLnd(options: LndOptions = {}): Promise<Lnd> {
   return lnd;
 }
 
-/** The same on a clock that nodes share. */
+/** Like `startLnd`, on a clock that several nodes share. */
 export async function startLndWith(options: LndOptions, clock: ScaledClock): Promise<Lnd> {
   const { seed, lightning = createLightningNetwork() } = options;
   const random = seed === undefined ? createSystemRandom() : createSeededRandom(seed);
@@ -172,8 +187,8 @@ export async function startLndWith(options: LndOptions, clock: ScaledClock): Pro
       override: (changes) => node.override(changes),
       payInvoice: (request, amountMsat) => {
         const blockHeight = lightning.ledger?.chain.tip.height ?? 1;
-        const paid = { request, chain: network, amountMsat, blockHeight };
-        return payFromOutside(lightning, { ...paid, htlcIndex: htlcIndex++ }, ended.signal);
+        const payment = { request, chain: network, amountMsat, blockHeight };
+        return payFromOutside(lightning, { ...payment, htlcIndex: htlcIndex++ }, ended.signal);
       },
       decidePayments: (decide) => payments.decideWith(decide),
       pause: () => clock.setSpeed(0),

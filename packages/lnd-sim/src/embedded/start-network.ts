@@ -9,42 +9,52 @@ import { type ChannelOrder, LabNetwork } from "./lab-network.ts";
 import { nodeOptionTable } from "./option-tables.ts";
 import { type Lnd, type LndOptions, startLndWith } from "./start-lnd.ts";
 
-/** What `startNetwork` starts. */
+/** Options of `startNetwork`. */
 export interface NetworkOptions
   extends Pick<LndOptions, "version" | "clock" | "seed" | "flags" | "history"> {
-  /** Their names. Default: alice and bob. */
+  /** The node names. Default: alice and bob. */
   readonly nodes?: readonly string[];
-  /** Channels that are open from the start, with coins for them. Default: one of 1,000,000 satoshis between neighbours. */
+  /**
+   * The channels to fund and open at startup. Default: 1,000,000 satoshis from each node to the
+   * next.
+   */
   readonly channels?: readonly ChannelOrder[];
 }
 
-/** Several lnds with a chain and channels, for a test. */
+/** Several simulated lnd nodes with a shared chain and channels. */
 export interface Network extends AsyncDisposable {
-  /** A node by its name. Throws a TypeError for an unknown one. */
+  /** Returns a node by name. Throws a `TypeError` if there is none. */
   node(name: string): Lnd;
-  /** The height of the chain. */
+  /** The current block height. */
   readonly height: number;
-  /** Finds blocks, one by default. */
+  /** Mines blocks, one by default. */
   mine(blocks?: number): void;
-  /** Pays satoshis to a node or an address, and finds a block; resolves with the transaction's id. */
+  /** Pays satoshis to a node or an address, and mines a block. Resolves with the txid. */
   fund(to: string, satoshis: number): Promise<string>;
-  /** Opens a channel that can be used at once; resolves with its point. */
+  /** Opens and confirms a channel. Resolves with its channel point. */
   openChannel(channel: ChannelOrder): Promise<string>;
-  /** The next payment that any of the nodes sends fails, for a reason such as `FAILURE_REASON_NO_ROUTE`. */
+  /** Makes the next payment from any node fail. Default reason: `FAILURE_REASON_NO_ROUTE`. */
   failNextPayment(reason?: Exclude<FailureReason, "FAILURE_REASON_NONE">): void;
-  /** Stops time, and lets it run again. */
+  /** Pauses the shared clock until `resume` is called. */
   pause(): void;
   resume(): void;
-  /** Advances stopped time by milliseconds or by a duration such as `90s`. Rejects while time runs. */
+  /**
+   * Advances a paused clock by milliseconds, or by a duration such as `90s`. Rejects if the clock
+   * is running.
+   */
   advance(duration: number | string): Promise<void>;
   stop(): Promise<void>;
 }
 
-const usualCapacity = 1_000_000;
+const defaultCapacity = 1_000_000;
 
 /**
- * Starts lnds that share a regtest chain and a Lightning network, funds them and opens their channels. Rejects with an
- * Error that says what is wrong, and then nothing keeps running.
+ * Starts nodes that share a regtest chain and a Lightning network, funds them, and opens their
+ * channels. If it rejects, nothing is left running.
+ *
+ * @example
+ * await using network = await startNetwork({ nodes: ["alice", "bob", "carol"] });
+ * const { restUrl, macaroon } = network.node("alice");
  */
 export async function startNetwork(options: NetworkOptions = {}): Promise<Network> {
   checkOptions("startNetwork", options, networkOptionTable);
@@ -66,14 +76,14 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
   );
   try {
     const started = names.map(async (name, index) => {
-      const own = { ...rest, lightning, flags: [`--alias=${name}`, ...flags] };
-      const seeded = seed === undefined ? own : { ...own, seed: seed + index };
+      const nodeOptions = { ...rest, lightning, flags: [`--alias=${name}`, ...flags] };
+      const seeded = seed === undefined ? nodeOptions : { ...nodeOptions, seed: seed + index };
       nodes.set(name, await startLndWith(seeded, clock));
     });
-    // Those that started are stopped even when another one failed.
+    // Wait for all starts to settle, so that every node is stopped if one has failed.
     const failed = (await Promise.allSettled(started)).find(({ status }) => status === "rejected");
     if (failed?.status === "rejected") throw failed.reason;
-    await lab.openChannels(options.channels ?? between(names));
+    await lab.openChannels(options.channels ?? chainChannels(names));
   } catch (error) {
     await stop();
     throw error;
@@ -99,11 +109,11 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
       return `${txid}:${index}`;
     },
     failNextPayment(reason = "FAILURE_REASON_NO_ROUTE") {
-      let isOver = false;
-      for (const one of nodes.values()) {
-        one.decidePayments(() => {
-          if (isOver) return undefined;
-          isOver = true;
+      let hasFailed = false;
+      for (const lnd of nodes.values()) {
+        lnd.decidePayments(() => {
+          if (hasFailed) return undefined;
+          hasFailed = true;
           return { failure: reason };
         });
       }
@@ -116,18 +126,19 @@ export async function startNetwork(options: NetworkOptions = {}): Promise<Networ
   };
 }
 
-/** A channel from each node to the next one. */
-function between(names: readonly string[]): readonly ChannelOrder[] {
+/** Returns a channel from each node to the next. */
+function chainChannels(names: readonly string[]): readonly ChannelOrder[] {
   return names.flatMap((from, index) => {
     const to = names[index + 1];
-    return to === undefined ? [] : [{ from, to, capacity: usualCapacity }];
+    return to === undefined ? [] : [{ from, to, capacity: defaultCapacity }];
   });
 }
 
 function checkNames(names: readonly string[]): void {
   if (names.length === 0) throw new TypeError("startNetwork: nodes is empty");
-  const double = names.find((name, index) => names.indexOf(name) !== index);
-  if (double !== undefined) throw new TypeError(`startNetwork: there are two nodes ${double}`);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined)
+    throw new TypeError(`startNetwork: there are two nodes ${duplicate}`);
 }
 
 /** The options of `startNetwork`. */

@@ -1,7 +1,7 @@
 import { createLightningServer, type LightningServerOptions } from "@leaderlab/lnd-lightning";
 import { type LndConfig, type LndNode, type NodeOptions, startNode } from "@leaderlab/lnd-node";
 
-/** What a node needs besides its configuration. */
+/** Options of `startHostedNode`. */
 export interface HostedNodeParts extends NodeOptions, LightningServerOptions {}
 
 /**

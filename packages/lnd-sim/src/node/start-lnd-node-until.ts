@@ -1,26 +1,32 @@
 import type { LndConfig, LndNode, WalletState } from "@leaderlab/lnd-node";
 import { type LndNodeParts, startLndNode } from "./start-lnd-node.ts";
 
-/** What a node needs, and the error's text when it ends too early, from the node's last message. */
+/**
+ * Options of `startLndNodeUntil`. `describeEnd` turns the fatal error of a node that exits too
+ * early into the rejection's message.
+ */
 export interface StartUntilParts extends Omit<LndNodeParts, "onEvent"> {
   describeEnd(message: string | undefined): string;
 }
 
-/** Starts a node and waits until it is in a state. Rejects like `startLndNode`, and when the node ends before. */
+/**
+ * Starts a node and waits until it reaches a state. Rejects like `startLndNode`, or if the node
+ * exits before then.
+ */
 export function startLndNodeUntil(
-  wanted: WalletState,
+  target: WalletState,
   config: LndConfig,
-  { describeEnd, ...parts }: StartUntilParts,
+  { describeEnd, ...options }: StartUntilParts,
 ): Promise<LndNode> {
   return new Promise((resolve, reject) => {
     const started = startLndNode(config, {
-      ...parts,
+      ...options,
       onEvent: (event) => {
-        if (event.kind === "state" && event.state === wanted) resolve(started);
+        if (event.kind === "state" && event.state === target) resolve(started);
         if (event.kind === "exited") reject(new Error(describeEnd(event.exit.message)));
       },
     });
-    // Every node begins in its first state, without an event.
-    started.then((node) => (node.state === wanted ? resolve(node) : undefined), reject);
+    // No event is emitted for the initial state.
+    started.then((node) => (node.state === target ? resolve(node) : undefined), reject);
   });
 }

@@ -11,32 +11,39 @@ import {
   type Surroundings,
   thisMachine,
 } from "@leaderlab/lnd-node";
-import { formerMachine } from "./former-machine.ts";
+import { fromSurroundings } from "./from-surroundings.ts";
 import { type HostedNodeParts, startHostedNode } from "./start-hosted-node.ts";
 
-/** What a node needs besides its configuration. */
+/** Options of `startLndNode`. */
 export interface LndNodeParts extends Omit<HostedNodeParts, "machine" | "lightning"> {
-  /** Its files, sockets and connections; default: this machine's. */
+  /** The node's files, ports and connections. Default: `thisMachine`. */
   readonly machine?: HostEnvironment;
   /** @deprecated Use `machine`. */
   readonly surroundings?: HostEnvironment | Surroundings;
-  /** The network for payments; default: that of `--sim.lightning-network`, or none. */
+  /** The network for payments. Default: the one in `--sim.lightning-network`, or none. */
   readonly lightning?: LightningNetwork;
 }
 
 /**
- * Starts a node, by default on this machine: certificate and ports first, before it connects to etcd, then everything
- * else in the background. Rejects with ListenError when a port is not available.
+ * Starts a node. Resolves once its ports are open; the election and the rest of the startup
+ * continue in the background. Rejects with a `ListenError` if a port is unavailable.
+ *
+ * @example
+ * const parsed = parseLndConfig(["--bitcoin.regtest", "--noseedbackup"]);
+ * if (parsed.outcome === "config") {
+ *   const options = { clock: createRealClock(), random: createSystemRandom(), log: silentLog };
+ *   await using node = await startLndNode(parsed.config, options);
+ * }
  */
-export async function startLndNode(config: LndConfig, given: LndNodeParts): Promise<LndNode> {
-  const { surroundings, lightning, ...parts } = given;
-  const machine = given.machine ?? formerMachine(surroundings) ?? thisMachine;
+export async function startLndNode(config: LndConfig, options: LndNodeParts): Promise<LndNode> {
+  const { surroundings, lightning, ...rest } = options;
+  const machine = options.machine ?? fromSurroundings(surroundings) ?? thisMachine;
   const folder = config.lightningNetworkDir;
   const network =
-    lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, parts.clock));
+    lightning ?? (folder === "" ? undefined : createFolderNetwork(folder, rest.clock));
   return startHostedNode(config, {
-    ...parts,
-    counters: [...(parts.counters ?? []), ...reportingCounters(config.release?.api)],
+    ...rest,
+    counters: [...(rest.counters ?? []), ...reportingCounters(config.release?.api)],
     machine: { openLocalStore, ...machine },
     ...(network && { lightning: network }),
   });

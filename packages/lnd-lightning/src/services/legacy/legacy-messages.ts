@@ -1,19 +1,22 @@
 import { LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import type { NetworkParams } from "../../chain/network-params.ts";
-import { amountOf } from "../../invoices/invoice-terms.ts";
+import { readAmountMsat } from "../../invoices/invoice-terms.ts";
 import { decodePaymentRequest } from "../../payment-request/decode-payment-request.ts";
 
 /** Up to this amount the default fee limit is 100%, above it 5%. */
 const smallPaymentMsat = 1_000_000n;
 
-/** The payment hash of a legacy request. lnd pads or cuts it to 32 bytes. */
-export function hashOf(request: lnd.SendRequest | lnd.SendToRouteRequest): Buffer {
+/** Returns the payment hash of a legacy request, padded or truncated to 32 bytes as in lnd. */
+export function readPaymentHash(request: lnd.SendRequest | lnd.SendToRouteRequest): Buffer {
   const { payment_hash, payment_hash_string: text } = request;
   return Buffer.concat([text === "" ? payment_hash : readHex(text)], 32);
 }
 
-/** The same payment for SendPaymentV2. An invoice overrides the other fields. Mirrors: lnd extractPaymentIntent. */
+/**
+ * Converts a legacy request to a SendPaymentV2 request. An invoice overrides the other fields.
+ * Mirrors: lnd extractPaymentIntent.
+ */
 export function toV2Request(
   legacy: lnd.SendRequest,
   { name, requestPrefix: prefix }: NetworkParams,
@@ -21,9 +24,9 @@ export function toV2Request(
   const { payment_request, outgoing_chan_id } = legacy;
   const invoice =
     payment_request === "" ? undefined : decodePaymentRequest(payment_request, { name, prefix });
-  const amountMsat = invoice?.amountMsat ?? amountOf(legacy.amt, legacy.amt_msat);
+  const amountMsat = invoice?.amountMsat ?? readAmountMsat(legacy.amt, legacy.amt_msat);
   const request = {
-    ...(invoice === undefined ? destinationOf(legacy) : { payment_request }),
+    ...(invoice === undefined ? readDestination(legacy) : { payment_request }),
     ...(invoice?.amountMsat === undefined && { amt_msat: String(amountMsat) }),
     fee_limit_msat: String(feeLimitMsat(legacy.fee_limit, amountMsat)),
     outgoing_chan_ids: outgoing_chan_id === "0" ? [] : [outgoing_chan_id],
@@ -34,15 +37,21 @@ export function toV2Request(
     max_parts: 1,
     no_inflight_updates: true,
   };
-  return { hash: invoice?.paymentHash ?? hashOf(legacy), request };
+  return { hash: invoice?.paymentHash ?? readPaymentHash(legacy), request };
 }
 
-function destinationOf(legacy: lnd.SendRequest): lnd.routerrpc.SendPaymentRequestInput {
+function readDestination(legacy: lnd.SendRequest): lnd.routerrpc.SendPaymentRequestInput {
   const { final_cltv_delta, payment_addr, dest_features } = legacy;
   const dest = legacy.dest.length > 0 ? legacy.dest : readHex(legacy.dest_string);
   if (dest.length !== 33) throw new LndError("legacyKeyLength");
   if (![0, 32].includes(payment_addr.length)) throw new LndError("legacyAddressLength");
-  return { dest, payment_hash: hashOf(legacy), final_cltv_delta, payment_addr, dest_features };
+  return {
+    dest,
+    payment_hash: readPaymentHash(legacy),
+    final_cltv_delta,
+    payment_addr,
+    dest_features,
+  };
 }
 
 function feeLimitMsat(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
@@ -52,18 +61,21 @@ function feeLimitMsat(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
   return (amountMsat * BigInt(percent)) / 100n;
 }
 
-/** `NO_ROUTE` */
-function reasonOf({ failure_reason }: lnd.PaymentInput): string {
+/** Returns a payment's failure reason without its prefix, such as `NO_ROUTE`. */
+function shortReason({ failure_reason }: lnd.PaymentInput): string {
   return String(failure_reason).replace("FAILURE_REASON_", "");
 }
 
-/** A finished payment as a legacy response. */
+/** Converts a finished payment to a legacy response. */
 export function paymentResponse(payment: lnd.PaymentInput): lnd.SendResponseInput {
   const settled = payment.htlcs?.find(({ status }) => status === "SUCCEEDED");
-  return settled ? attemptResponse(settled) : { payment_error: reasonOf(payment).toLowerCase() };
+  return settled ? attemptResponse(settled) : { payment_error: shortReason(payment).toLowerCase() };
 }
 
-/** A finished attempt as a legacy response. A failure is `UnknownNextPeer@1`, with the hop that reported it. */
+/**
+ * Converts a finished attempt to a legacy response. A failure reads like `UnknownNextPeer@1`, with
+ * the reporting hop.
+ */
 export function attemptResponse({
   failure,
   preimage,
@@ -79,10 +91,10 @@ export function attemptResponse({
   return { payment_error: `${name}${details}@${source}` };
 }
 
-/** An update of a payment for the Router's legacy streams. */
+/** Converts a payment update to a message for the Router's legacy streams. */
 export function toPaymentStatus(payment: lnd.PaymentInput): lnd.routerrpc.PaymentStatusInput {
   const { status, htlcs, payment_preimage = "" } = payment;
-  const failed = `FAILED_${reasonOf(payment).replace("CANCELED", "ERROR")}`;
+  const failed = `FAILED_${shortReason(payment).replace("CANCELED", "ERROR")}`;
   const state = (status === "FAILED" ? failed : status) as lnd.routerrpc.PaymentState;
   return { state, htlcs, preimage: Buffer.from(payment_preimage, "hex") };
 }

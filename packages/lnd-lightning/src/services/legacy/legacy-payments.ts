@@ -2,47 +2,49 @@ import { LndError } from "@leaderlab/lnd-node";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import * as lnd from "@leaderlab/proto/lnd";
 import type { Call, Endpoint, Handler, Handlers } from "@leaderlab/rpc";
-import type { LightningHandlers, LightningParts } from "../lightning/lightning-parts.ts";
-import { answerConcurrently } from "./answer-concurrently.ts";
+import { mapConcurrently } from "../../streams/map-concurrently.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import {
   attemptResponse,
-  hashOf,
   paymentResponse,
+  readPaymentHash,
   toPaymentStatus,
   toV2Request,
 } from "./legacy-messages.ts";
 
 const { SendPaymentV2, SendToRouteV2, TrackPaymentV2 } = lnd.router.methods;
-/** As in lnd. */
+/** How many payments one stream handles concurrently, as in lnd. */
 const maxPaymentsPerStream = 2000;
 
 /** Finds a method's handler. */
 type FindHandler = <T extends MethodTypes>(method: MethodDefinition<T>) => Handler<T>;
 
-/** Adds the payment calls that lnd 0.21 removed to a node's endpoints. They call their replacements. */
+/**
+ * Adds handlers for the payment calls that lnd 0.21 removed. They delegate to their replacements.
+ */
 export function withLegacyPayments(
   endpoints: readonly Endpoint[],
-  parts: LightningParts,
+  deps: HandlerDeps,
 ): readonly Endpoint[] {
   const find: FindHandler = ({ path }) =>
     endpoints.find(({ method }) => method.path === path)?.handler as never;
   const legacy = {
-    [lnd.lightning.name]: lightningHandlers(find, parts),
+    [lnd.lightning.name]: lightningHandlers(find, deps),
     [lnd.router.name]: routerHandlers(find),
   } as Record<string, Record<string, Endpoint["handler"]>>;
-  return endpoints.map((one) => ({
-    ...one,
-    handler: one.handler ?? legacy[one.service]?.[one.method.name],
+  return endpoints.map((endpoint) => ({
+    ...endpoint,
+    handler: endpoint.handler ?? legacy[endpoint.service]?.[endpoint.method.name],
   }));
 }
 
 function lightningHandlers(
   find: FindHandler,
-  { served, facts }: LightningParts,
+  { getServices, getNodeInfo }: HandlerDeps,
 ): LightningHandlers {
-  /** An invalid request fails the call; a failed payment is a response. */
+  /** An invalid request fails the call, whereas a failed payment is a normal response. */
   const dispatch = async (payment_hash: Buffer, pay: () => Promise<lnd.SendResponseInput>) => {
-    if (!facts().isServing) throw new LndError("serverStarting");
+    if (!getNodeInfo().isServing) throw new LndError("serverStarting");
     try {
       return { payment_hash, ...(await pay()) };
     } catch (error) {
@@ -51,9 +53,9 @@ function lightningHandlers(
     }
   };
   const sendPayment = async (legacy: lnd.SendRequest, call: Call) => {
-    const { hash, request } = toV2Request(legacy, served().network);
+    const { hash, request } = toV2Request(legacy, getServices().network);
     return dispatch(hash, async () => {
-      for await (const final of find(SendPaymentV2)(complete(SendPaymentV2, request), call)) {
+      for await (const final of find(SendPaymentV2)(withDefaults(SendPaymentV2, request), call)) {
         return paymentResponse(final);
       }
       throw new LndError("serverExiting");
@@ -61,7 +63,7 @@ function lightningHandlers(
   };
   const sendToRoute = async (legacy: lnd.SendToRouteRequest, call: Call) => {
     const request = {
-      ...complete(SendToRouteV2, { payment_hash: hashOf(legacy) }),
+      ...withDefaults(SendToRouteV2, { payment_hash: readPaymentHash(legacy) }),
       route: legacy.route,
     };
     return dispatch(request.payment_hash, async () =>
@@ -72,13 +74,13 @@ function lightningHandlers(
     SendPaymentSync: sendPayment,
     SendToRouteSync: sendToRoute,
     SendPayment: (requests, call) =>
-      answerConcurrently(requests, maxPaymentsPerStream, (one) =>
-        sendPayment(one, call).catch(asResponse),
+      mapConcurrently(requests, maxPaymentsPerStream, (item) =>
+        sendPayment(item, call).catch(asResponse),
       ),
     SendToRoute: (requests, call) =>
-      answerConcurrently(requests, maxPaymentsPerStream, (one) => {
-        if (one.route === null) throw new LndError("legacyRouteMissing");
-        return sendToRoute(one, call).catch(asResponse);
+      mapConcurrently(requests, maxPaymentsPerStream, (item) => {
+        if (item.route === null) throw new LndError("legacyRouteMissing");
+        return sendToRoute(item, call).catch(asResponse);
       }),
   };
 }
@@ -99,15 +101,15 @@ function routerHandlers(find: FindHandler): Handlers<lnd.routerrpc.RouterService
   };
 }
 
-/** A request with the defaults of all other fields. */
-function complete<T extends MethodTypes>(
+/** Fills in the defaults of a request's unset fields. */
+function withDefaults<T extends MethodTypes>(
   method: MethodDefinition<T>,
   request: T["requestInput"],
 ): T["request"] {
   return method.decodeRequest(method.encodeRequest(request));
 }
 
-/** On a stream, an invalid request is answered and the stream stays open. */
+/** On a stream, an invalid request gets an error response and the stream stays open. */
 function asResponse(error: unknown): lnd.SendResponseInput {
   if (!(error instanceof LndError) || error.reason === "serverStarting") throw error;
   return { payment_error: error.message, payment_hash: Buffer.alloc(32) };

@@ -1,26 +1,29 @@
 import { mapInTurns } from "@leaderlab/clock";
 import { LndError, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { pointTextOf } from "../../chain/channel-point.ts";
-import { pointBytes, pointOf } from "../../channels/describe-channel.ts";
+import { formatChannelPoint } from "../../chain/channel-point.ts";
+import { getChannelPoint, toChannelPointMessage } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import { type LightningHandlers, type LightningParts, started } from "./lightning-parts.ts";
+import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
-/** Calls about channel backups, encrypted as lnd's. */
-export function backupHandlers(parts: LightningParts): LightningHandlers {
-  const { served } = parts;
+/** Returns the handlers for static channel backups. */
+export function backupHandlers(deps: HandlerDeps): LightningHandlers {
+  const { getServices } = deps;
   return {
-    ExportAllChannelBackups: () => describeBackup(served()),
+    ExportAllChannelBackups: () => describeBackup(getServices()),
     ExportChannelBackup({ chan_point }) {
-      const wanted = chan_point === null ? "" : pointTextOf(chan_point);
-      const found = served()
+      const point = chan_point === null ? "" : formatChannelPoint(chan_point);
+      const found = getServices()
         .backup.channels()
-        .find((channel) => pointOf(channel) === wanted);
+        .find((channel) => getChannelPoint(channel) === point);
       if (found === undefined) throw new LndError("targetChannelNotFound");
-      return { chan_point: pointBytes(found), chan_backup: served().backup.seal(found) };
+      return {
+        chan_point: toChannelPointMessage(found),
+        chan_backup: getServices().backup.seal(found),
+      };
     },
     VerifyChanBackup({ single_chan_backups: singles, multi_chan_backup: multi }) {
-      const { backup } = served();
+      const { backup } = getServices();
       if (singles && multi) throw new LndError("twoBackups");
       if (multi)
         return {
@@ -38,7 +41,7 @@ export function backupHandlers(parts: LightningParts): LightningHandlers {
       };
     },
     async RestoreChannelBackups({ chan_backups: singles, multi_chan_backup: multi }) {
-      const { backup, ledger, identity } = started(parts);
+      const { backup, ledger, identity } = requireStarted(deps);
       const points =
         multi === undefined
           ? wrapError("unpackSingles", () =>
@@ -62,8 +65,8 @@ export function backupHandlers(parts: LightningParts): LightningHandlers {
       return { num_restored: restored.filter(Boolean).length };
     },
     async *SubscribeChannelBackups(_request, call) {
-      for await (const _change of served().streams.backups.subscribe(call.signal)) {
-        yield describeBackup(served());
+      for await (const _change of getServices().streams.backups.subscribe(call.signal)) {
+        yield describeBackup(getServices());
       }
     },
   };
@@ -73,13 +76,13 @@ async function describeBackup(services: NodeServices): Promise<lnd.ChanBackupSna
   const { backup } = services;
   const channels = backup.channels();
   const singles = await mapInTurns(channels, (channel) => ({
-    chan_point: pointBytes(channel),
+    chan_point: toChannelPointMessage(channel),
     chan_backup: backup.seal(channel),
   }));
   return {
     single_chan_backups: { chan_backups: singles },
     multi_chan_backup: {
-      chan_points: channels.map(pointBytes),
+      chan_points: channels.map(toChannelPointMessage),
       multi_chan_backup: backup.seal(),
     },
   };

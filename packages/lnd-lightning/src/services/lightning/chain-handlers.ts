@@ -6,11 +6,11 @@ import type { AddressKind } from "../../chain/address.ts";
 import { readTxid } from "../../chain/channel-point.ts";
 import { describeScript } from "../../chain/script.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import { addressTypes, worthOf } from "../../onchain/coins.ts";
+import { addressTypes, sumAmounts } from "../../onchain/coins.ts";
 import { describeTransaction } from "../../onchain/describe-transaction.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** The meaning of the address types in requests. */
+/** Maps each requested address type to its kind, and whether to reuse an unused address. */
 const requestedTypes: {
   readonly [T in lnd.AddressType]: readonly [kind: AddressKind, isUnused: boolean];
 } = {
@@ -22,45 +22,46 @@ const requestedTypes: {
   UNUSED_TAPROOT_PUBKEY: ["taproot", true],
 };
 
-/** Calls about the on-chain wallet. Without a ledger it is empty. */
-export function chainHandlers({ served }: LightningParts): LightningHandlers {
+/** Returns the handlers for the on-chain wallet, which is empty without a ledger. */
+export function chainHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
-    WalletBalance: (request) => describeBalance(served(), request),
+    WalletBalance: (request) => describeBalance(getServices(), request),
     async NewAddress({ type, account }) {
       checkAccount(account);
       const [kind, isUnused] = requestedTypes[type];
-      const { addresses, coins } = served();
+      const { addresses, coins } = getServices();
       const address = await (isUnused ? addresses.unused(kind) : addresses.next(kind));
       await coins.refresh();
       return { address };
     },
     async GetTransactions({ start_height, end_height, index_offset, max_transactions, account }) {
-      const { coins, ledger } = served();
+      const { coins, ledger } = getServices();
       if (ledger === undefined) return {};
-      const isWanted = ({ height }: { readonly height: number | undefined }) =>
+      const isInRange = ({ height }: { readonly height: number | undefined }) =>
         height === undefined
           ? end_height <= 0
           : height >= start_height && (end_height <= 0 || height <= end_height);
-      const all = (await coins.history(account)).filter(isWanted);
+      const all = (await coins.history(account)).filter(isInRange);
       const last = max_transactions === 0 ? undefined : index_offset + max_transactions;
-      const shown = all.slice(index_offset, last);
+      const page = all.slice(index_offset, last);
       return {
         // lnd lists the newest first.
-        transactions: await mapInTurns(shown.reverse(), (one) =>
-          describeTransaction(one, { ...served(), ledger }),
+        transactions: await mapInTurns(page.reverse(), (tx) =>
+          describeTransaction(tx, { ...getServices(), ledger }),
         ),
         first_index: index_offset,
-        last_index: Math.max(0, index_offset + shown.length - 1),
+        last_index: Math.max(0, index_offset + page.length - 1),
       };
     },
     async ListUnspent({ min_confs, max_confs, account }) {
-      return { utxos: await listUnspent(served(), min_confs, max_confs, account) };
+      return { utxos: await listUnspent(getServices(), min_confs, max_confs, account) };
     },
-    SubscribeTransactions: (_request, call) => served().streams.transactions.subscribe(call.signal),
+    SubscribeTransactions: (_request, call) =>
+      getServices().streams.transactions.subscribe(call.signal),
   };
 }
 
-/** The coins that are not leased, of one account or of all. */
+/** Returns the unleased coins of one account, or of all accounts. */
 async function coinsByAccount({ coins }: NodeServices, name: string) {
   const imported = [...coins.imported].flatMap((script) => coins.at(script));
   const accounts = new Map<string, Readonly<typeof imported>>([
@@ -79,36 +80,40 @@ async function describeBalance(
   const { coins, ledger } = services;
   const accounts = await coinsByAccount(services, account);
   const all = [...accounts.values()].flat();
-  const split = (some: Readonly<typeof all>) => {
-    const confirmed = worthOf(some.filter((coin) => coin.confirmations >= Math.max(1, min_confs)));
+  const split = (utxos: Readonly<typeof all>) => {
+    const confirmed = sumAmounts(
+      utxos.filter((coin) => coin.confirmations >= Math.max(1, min_confs)),
+    );
     return {
       confirmed_balance: String(confirmed),
-      unconfirmed_balance: String(worthOf(some) - confirmed),
+      unconfirmed_balance: String(sumAmounts(utxos) - confirmed),
     };
   };
   return {
-    total_balance: String(worthOf(all)),
+    total_balance: String(sumAmounts(all)),
     ...split(all),
-    locked_balance: String(worthOf((await coins.list()).filter((coin) => ledger?.leases.of(coin)))),
+    locked_balance: String(
+      sumAmounts((await coins.list()).filter((coin) => ledger?.leases.of(coin))),
+    ),
     reserved_balance_anchor_chan: String(coins.reserve),
-    account_balance: Object.fromEntries([...accounts].map(([name, some]) => [name, split(some)])),
+    account_balance: Object.fromEntries([...accounts].map(([name, utxos]) => [name, split(utxos)])),
   };
 }
 
-/** The coins with so many confirmations. Throws LndError for impossible numbers. */
+/** Lists the UTXOs within a range of confirmations. Throws an `LndError` for an invalid range. */
 export async function listUnspent(
   services: NodeServices,
-  least: number,
-  most: number,
+  min: number,
+  max: number,
   account: string,
 ): Promise<readonly lnd.UtxoInput[]> {
-  checkConfirmations(least, most);
+  checkConfirmations(min, max);
   const { coins, network } = services;
   const found = [...(await coinsByAccount(services, account)).values()]
     .flat()
-    .filter(({ confirmations }) => confirmations >= least && confirmations <= most);
+    .filter(({ confirmations }) => confirmations >= min && confirmations <= max);
   return mapInTurns(found, (coin) => ({
-    address_type: addressTypes[coins.ownerOf(coin.script)?.kind ?? "taproot"],
+    address_type: addressTypes[coins.findAddress(coin.script)?.kind ?? "taproot"],
     address: describeScript(coin.script, network).address,
     amount_sat: String(coin.amount),
     pk_script: coin.script,
@@ -117,7 +122,7 @@ export async function listUnspent(
   }));
 }
 
-/** An outpoint with its transaction's id as bytes and as text. */
+/** Converts an outpoint to its RPC message, which has the txid both as bytes and in hex. */
 export function describeOutpoint({ txid, index }: Outpoint): lnd.OutPointInput {
   return { txid_bytes: readTxid(txid), txid_str: txid, output_index: index };
 }
@@ -127,8 +132,8 @@ export function checkAccount(name: string): void {
   if (name !== "" && name !== "default") throw new LndError("accountNotFound", name);
 }
 
-/** Throws LndError. Mirrors: lnd lnrpc.ParseConfs. */
-function checkConfirmations(least: number, most: number): void {
-  if (least < 0) throw new LndError("minConfirmations");
-  if (least > most) throw new LndError("maxConfirmations");
+/** Throws an `LndError` for an invalid range of confirmations. Mirrors: lnd lnrpc.ParseConfs. */
+function checkConfirmations(min: number, max: number): void {
+  if (min < 0) throw new LndError("minConfirmations");
+  if (min > max) throw new LndError("maxConfirmations");
 }

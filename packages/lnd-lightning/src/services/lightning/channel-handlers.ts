@@ -3,19 +3,19 @@ import type { Channel } from "@leaderlab/ledger";
 import { isOlder, LndError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import {
-  aliasOf,
-  closeTypeOf,
   describeChannel,
   describeClosed,
+  getCloseType,
+  getScidAlias,
 } from "../../channels/describe-channel.ts";
 import { describePending } from "../../channels/describe-pending.ts";
 import type { NodeServices } from "../../node/node-services.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** Calls about the node's channels. Without a ledger there are none. */
-export function channelHandlers({ served, release }: LightningParts): LightningHandlers {
+/** Returns the handlers that list the node's channels. Without a ledger there are none. */
+export function channelHandlers({ getServices, release }: HandlerDeps): LightningHandlers {
   return {
-    ChannelBalance: () => describeBalance(served()),
+    ChannelBalance: () => describeBalance(getServices()),
     async ListChannels(request) {
       if (request.active_only && request.inactive_only) throw new LndError("activeAndInactive");
       if (request.public_only && request.private_only) throw new LndError("publicAndPrivate");
@@ -23,11 +23,11 @@ export function channelHandlers({ served, release }: LightningParts): LightningH
       if (length !== 0 && length !== 33) {
         throw new LndError("invalidPeerKey", new LndError("vertexLength", length).message);
       }
-      const { ledger, identity, invoiceMaker, network } = served();
+      const { ledger, identity, invoiceDeps, network } = getServices();
       if (ledger === undefined) return {};
       const peer = request.peer.toString("hex");
-      const nowMs = invoiceMaker.clock.unixNow();
-      const found = openChannels(served()).filter(
+      const nowMs = invoiceDeps.clock.unixNow();
+      const found = openChannels(getServices()).filter(
         (channel) =>
           !(request.active_only && !channel.isActive) &&
           !(request.inactive_only && channel.isActive) &&
@@ -45,22 +45,22 @@ export function channelHandlers({ served, release }: LightningParts): LightningH
       };
     },
     PendingChannels({ include_raw_tx }) {
-      const { ledger, identity } = served();
+      const { ledger, identity } = getServices();
       return ledger === undefined ? {} : describePending(ledger, identity, include_raw_tx);
     },
-    ClosedChannels: async (request) => ({ channels: await listClosed(served(), request) }),
+    ClosedChannels: async (request) => ({ channels: await listClosed(getServices(), request) }),
     ListAliases() {
-      const { ledger, identity } = served();
+      const { ledger, identity } = getServices();
       if (ledger === undefined) return {};
       return {
-        alias_maps: openChannels(served()).map((channel) => ({
+        alias_maps: openChannels(getServices()).map((channel) => ({
           base_scid: channel.id,
-          aliases: [aliasOf(channel, identity)],
+          aliases: [getScidAlias(channel, identity)],
         })),
       };
     },
     SubscribeChannelEvents(_request, call) {
-      const events = served().streams.channels.subscribe(call.signal);
+      const events = getServices().streams.channels.subscribe(call.signal);
       return isOlder(release.api, "0.21") ? withoutUpdates(events) : events;
     },
     LookupHtlcResolution() {
@@ -69,12 +69,12 @@ export function channelHandlers({ served, release }: LightningParts): LightningH
   };
 }
 
-/** CHANNEL_UPDATE came with lnd 0.21; clients that are older fail on it. */
+/** Drops CHANNEL_UPDATE events, which lnd 0.21 introduced and older clients cannot handle. */
 async function* withoutUpdates(events: AsyncIterable<lnd.ChannelEventUpdateInput>) {
   for await (const event of events) if (event.type !== "CHANNEL_UPDATE") yield event;
 }
 
-/** The channels that can be used. */
+/** Returns the node's open channels. */
 export function openChannels({ ledger, identity }: NodeServices): readonly Channel[] {
   return ledger?.channelsOf(identity).filter(({ status }) => status === "open") ?? [];
 }
@@ -84,28 +84,28 @@ function describeBalance(services: NodeServices): lnd.ChannelBalanceResponseInpu
   const { ledger, identity } = services;
   const open = openChannels(services);
   const pending = ledger?.channelsOf(identity).filter(({ status }) => status === "pending") ?? [];
-  const amount = (channels: readonly Channel[], of: (channel: Channel) => bigint) => {
-    const msat = channels.reduce((total, channel) => total + of(channel), 0n);
+  const amount = (channels: readonly Channel[], getMsat: (channel: Channel) => bigint) => {
+    const msat = channels.reduce((total, channel) => total + getMsat(channel), 0n);
     return { sat: String(msat / 1000n), msat: String(msat) };
   };
-  const own = (channel: Channel) => channel.balanceOf(identity);
-  const other = (channel: Channel) => channel.balanceOf(channel.peerOf(identity));
-  const locked = (isOwn: boolean) => (channel: Channel) =>
+  const localMsat = (channel: Channel) => channel.balanceOf(identity);
+  const remoteMsat = (channel: Channel) => channel.balanceOf(channel.peerOf(identity));
+  const locked = (isOutgoing: boolean) => (channel: Channel) =>
     channel.htlcs
-      .filter(({ from }) => (from === identity) === isOwn)
+      .filter(({ from }) => (from === identity) === isOutgoing)
       .reduce((total, { amountMsat }) => total + amountMsat, 0n);
-  const local = amount(open, own);
-  const pendingLocal = amount(pending, own);
+  const local = amount(open, localMsat);
+  const pendingLocal = amount(pending, localMsat);
   const emptyLists = [open, pending].flatMap(({ length }) => [length, ...Array(length).fill(0)]);
   return {
     balance: local.sat,
     pending_open_balance: pendingLocal.sat,
     local_balance: local,
-    remote_balance: amount(open, other),
+    remote_balance: amount(open, remoteMsat),
     unsettled_local_balance: amount(open, locked(false)),
     unsettled_remote_balance: amount(open, locked(true)),
     pending_open_local_balance: pendingLocal,
-    pending_open_remote_balance: amount(pending, other),
+    pending_open_remote_balance: amount(pending, remoteMsat),
     custom_channel_data: Buffer.from(emptyLists),
   };
 }
@@ -115,16 +115,18 @@ async function listClosed(
   request: lnd.ClosedChannelsRequest,
 ): Promise<readonly lnd.ChannelCloseSummaryInput[]> {
   if (ledger === undefined) return [];
-  const wanted = {
+  const filters = {
     COOPERATIVE_CLOSE: request.cooperative,
     LOCAL_FORCE_CLOSE: request.local_force,
     REMOTE_FORCE_CLOSE: request.remote_force,
     ABANDONED: request.abandoned,
   } as const;
-  // No channel ends by a breach or by canceled funding here.
-  const isAny = ![...Object.values(wanted), request.breach, request.funding_canceled].includes(
-    true,
-  );
+  // No channel is ever closed by a breach or a canceled funding here.
+  const isUnfiltered = ![
+    ...Object.values(filters),
+    request.breach,
+    request.funding_canceled,
+  ].includes(true);
   const found = ledger
     .channelsOf(identity)
     .filter(
@@ -132,6 +134,6 @@ async function listClosed(
         status === "closed" && (closing?.isSwept || closing?.by !== identity),
     )
     .concat(ledger.channels.filter(({ abandonedAt }) => abandonedAt.has(identity)))
-    .filter((channel) => isAny || wanted[closeTypeOf(channel, identity)]);
+    .filter((channel) => isUnfiltered || filters[getCloseType(channel, identity)]);
   return mapInTurns(found, (channel) => describeClosed(channel, { ledger, identity }));
 }

@@ -3,30 +3,30 @@ import { LndError, until, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import {
   findChannel,
-  ownChannel,
+  formatChannelPoint,
   pendingUpdate,
-  pointTextOf,
   readTxid,
+  requireChannel,
 } from "../../chain/channel-point.ts";
 import { type OnChain, onChain } from "../../node/on-chain.ts";
 import { oneSatPerVbyte, readFeeRate, readOptionalScript } from "../../onchain/read-spending.ts";
-import { type LightningHandlers, type LightningParts, started } from "./lightning-parts.ts";
+import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 
-/** Calls that end channels. */
-export function closingHandlers(parts: LightningParts): LightningHandlers {
+/** Returns the handlers that close and abandon channels. */
+export function closingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     async *CloseChannel(request, call) {
-      const { ledger, identity, streams } = started(parts);
+      const { ledger, identity, streams } = requireStarted(deps);
       const { channel_point, force, no_wait, sat_per_byte, sat_per_vbyte, target_conf } = request;
       if (channel_point === null) throw new LndError("noChannelPoint");
       if (force && [sat_per_byte, sat_per_vbyte, target_conf].some(Number))
         throw new LndError("forceCloseFee");
-      const channel = ownChannel(ledger, identity, pointTextOf(channel_point));
-      const services = onChain(parts.served(), "CloseChannel");
+      const channel = requireChannel(ledger, identity, formatChannelPoint(channel_point));
+      const services = onChain(deps.getServices(), "CloseChannel");
       const num_pending_htlcs = channel.htlcs.length;
       const closing = force
         ? forceClose(services, channel)
-        : closeTogether(services, channel, request);
+        : cooperativeClose(services, channel, request);
       if (no_wait) yield { close_instant: { num_pending_htlcs } };
       const transaction = await closing;
       yield { close_pending: pendingUpdate({ txid: transaction.txid, index: 0 }) };
@@ -36,15 +36,20 @@ export function closingHandlers(parts: LightningParts): LightningHandlers {
         yield { chan_close: describeClose(channel, transaction, identity) };
       }
     },
-    AbandonChannel({ channel_point, pending_funding_shim_only, i_know_what_i_am_doing: isSure }) {
-      const { ledger, identity } = parts.served();
-      if (!isSure && !pending_funding_shim_only) throw new LndError("abandonUnconfirmed");
+    AbandonChannel({
+      channel_point,
+      pending_funding_shim_only,
+      i_know_what_i_am_doing: isConfirmed,
+    }) {
+      const { ledger, identity } = deps.getServices();
+      if (!isConfirmed && !pending_funding_shim_only) throw new LndError("abandonUnconfirmed");
       if (channel_point === null) throw new LndError("noOutpoint");
-      const point = pointTextOf(channel_point);
+      const point = formatChannelPoint(channel_point);
       const channel = findChannel(ledger, identity, point);
       if (channel !== undefined) {
-        // lnd takes only channels with a thaw height for externally funded, not those from a PSBT.
-        if (!isSure) throw new LndError("notShimFunded", point);
+        // lnd treats only channels with a thaw height as externally funded, not those funded by
+        // PSBT.
+        if (!isConfirmed) throw new LndError("notShimFunded", point);
         ledger?.abandonChannel(channel, identity);
       }
       return { status: `channel ${point} abandoned` };
@@ -57,8 +62,11 @@ function forceClose({ ledger, identity }: OnChain, channel: Channel): Transactio
   return ledger.closeChannel({ channel, by: identity, isForced: true, satPerVbyte: 1n });
 }
 
-/** Throws LndError at once for a bad request. The close waits for the channel's HTLCs, even if the client leaves. */
-function closeTogether(
+/**
+ * Starts a cooperative close, which waits for pending HTLCs even if the client disconnects. Throws
+ * an `LndError` synchronously for an invalid request.
+ */
+function cooperativeClose(
   services: OnChain,
   channel: Channel,
   request: lnd.CloseChannelRequest,
@@ -71,10 +79,11 @@ function closeTogether(
   const deliverTo = wrapError("invalidDeliveryAddress", () =>
     readOptionalScript(request.delivery_address, network),
   );
-  const most = BigInt(request.max_fee_per_vbyte) * oneSatPerVbyte;
-  if (most !== 0n && most < rate) throw new LndError("maxCloseFee", most, rate);
-  const promised = channel.terms.sides?.get(identity)?.closeScript;
-  if (promised && deliverTo && promised !== deliverTo) throw new LndError("closeAddressMismatch");
+  const max = BigInt(request.max_fee_per_vbyte) * oneSatPerVbyte;
+  if (max !== 0n && max < rate) throw new LndError("maxCloseFee", max, rate);
+  const upfrontScript = channel.terms.sides?.get(identity)?.closeScript;
+  if (upfrontScript && deliverTo && upfrontScript !== deliverTo)
+    throw new LndError("closeAddressMismatch");
   const order = {
     channel,
     by: identity,
@@ -95,7 +104,7 @@ function closeTogether(
   return closed;
 }
 
-/** Only a channel that is closed together pays both sides at once. */
+/** Describes a completed close. Only a cooperative close reports both outputs. */
 function describeClose(
   channel: Channel,
   { txid, outputs }: Transaction,
@@ -105,7 +114,7 @@ function describeClose(
   const payouts = channel.closing?.payouts;
   if (payouts === undefined || channel.closing?.isForced === true) return closed;
   const sides = [...payouts.keys()];
-  const outputOf = (side: string): lnd.CloseOutputInput | undefined => {
+  const describeOutput = (side: string): lnd.CloseOutputInput | undefined => {
     const output = outputs[sides.indexOf(side)];
     if (output === undefined) return undefined;
     return {
@@ -116,7 +125,7 @@ function describeClose(
   };
   return {
     ...closed,
-    local_close_output: outputOf(identity),
-    remote_close_output: outputOf(channel.peerOf(identity)),
+    local_close_output: describeOutput(identity),
+    remote_close_output: describeOutput(channel.peerOf(identity)),
   };
 }

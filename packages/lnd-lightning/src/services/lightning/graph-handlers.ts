@@ -2,32 +2,33 @@ import { mapInTurns } from "@leaderlab/clock";
 import type { Channel } from "@leaderlab/ledger";
 import { LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { describeEdge, describeLedgerNode, isKnown } from "../../channels/describe-graph.ts";
-import { betweennessOf, diameterOf } from "../../channels/graph-metrics.ts";
+import { describeEdge, describeLedgerNode, isInGraph } from "../../channels/describe-graph.ts";
+import { computeBetweenness, computeDiameter } from "../../channels/graph-metrics.ts";
 import { describeGraphNode } from "../../node/describe-node.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** Calls about the graph: without a ledger the node is alone in it. */
-export function graphHandlers({ facts, served }: LightningParts): LightningHandlers {
-  const knownOf = (channels: readonly Channel[] = []) =>
-    channels.filter((channel) => isKnown(channel, served().identity));
+/** Returns the graph handlers. Without a ledger, the node is alone in its graph. */
+export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): LightningHandlers {
+  const filterKnown = (channels: readonly Channel[] = []) =>
+    channels.filter((channel) => isInGraph(channel, getServices().identity));
   const nodes = (): readonly lnd.LightningNodeInput[] => {
-    const { ledger } = served();
+    const { ledger } = getServices();
     const all = ledger?.nodes.flatMap(({ identity }) => describeLedgerNode(ledger, identity) ?? []);
-    return all ?? [describeGraphNode(facts())];
+    return all ?? [describeGraphNode(getNodeInfo())];
   };
   return {
     async DescribeGraph({ include_unannounced }) {
-      const shown = knownOf(served().ledger?.channels).filter(
+      const visible = filterKnown(getServices().ledger?.channels).filter(
         ({ terms }) => include_unannounced || !terms.isPrivate,
       );
-      return { nodes: nodes(), edges: await mapInTurns(shown, describeEdge) };
+      return { nodes: nodes(), edges: await mapInTurns(visible, describeEdge) };
     },
-    GetNetworkInfo: () => describeNetwork(nodes().length, knownOf(served().ledger?.channels)),
+    GetNetworkInfo: () =>
+      describeNetwork(nodes().length, filterKnown(getServices().ledger?.channels)),
     GetNodeMetrics({ types }) {
       if (!types.includes("BETWEENNESS_CENTRALITY")) return {};
       return {
-        betweenness_centrality: describeCentrality(knownOf(served().ledger?.channels)),
+        betweenness_centrality: describeCentrality(filterKnown(getServices().ledger?.channels)),
       };
     },
     async GetNodeInfo({ pub_key, include_channels, include_auth_proof }) {
@@ -36,35 +37,33 @@ export function graphHandlers({ facts, served }: LightningParts): LightningHandl
         throw new LndError("notSimulated", "GetNodeInfo with include_auth_proof");
       if (pub_key.length !== 66) throw new LndError("vertexTextLength", pub_key.length);
       const key = readHex(pub_key).toString("hex");
-      const node = nodes().find((one) => one.pub_key === key);
+      const node = nodes().find((node) => node.pub_key === key);
       if (node === undefined) throw new LndError("nodeNotFound");
-      const own = knownOf(served().ledger?.channelsOf(key));
+      const nodeChannels = filterKnown(getServices().ledger?.channelsOf(key));
       return {
         node,
-        num_channels: own.length,
-        total_capacity: String(own.reduce((sum, { terms }) => sum + terms.capacity, 0n)),
-        channels: include_channels ? await mapInTurns(own, describeEdge) : [],
+        num_channels: nodeChannels.length,
+        total_capacity: String(nodeChannels.reduce((sum, { terms }) => sum + terms.capacity, 0n)),
+        channels: include_channels ? await mapInTurns(nodeChannels, describeEdge) : [],
       };
     },
     GetChanInfo({ chan_id, chan_point }) {
       if (chan_id === "0" && chan_point === "") throw new LndError("channelUnspecified");
-      const { ledger } = served();
+      const { ledger } = getServices();
       const channel = chan_id === "0" ? ledger?.channelAt(chan_point) : ledger?.channelOf(chan_id);
-      if (channel === undefined || !isKnown(channel, served().identity))
+      if (channel === undefined || !isInGraph(channel, getServices().identity))
         throw new LndError("edgeNotFound");
       return describeEdge(channel);
     },
-    SubscribeChannelGraph: (_request, call) => served().streams.graph.subscribe(call.signal),
+    SubscribeChannelGraph: (_request, call) => getServices().streams.graph.subscribe(call.signal),
   };
 }
 
 /** Mirrors: lnd rpcserver GetNetworkInfo. */
 function describeNetwork(nodeCount: number, channels: readonly Channel[]): lnd.NetworkInfoInput {
-  // lnd divides by the number of nodes with channels, and so by zero.
+  // Without channels, lnd divides by zero here.
   if (channels.length === 0) return { avg_out_degree: Number.NaN };
-  const sizes = channels
-    .map(({ terms }) => Number(terms.capacity))
-    .sort((one, other) => one - other);
+  const sizes = channels.map(({ terms }) => Number(terms.capacity)).sort((a, b) => a - b);
   const degrees = new Map<string, number>();
   for (const { terms } of channels) {
     for (const one of [terms.funder, terms.fundee]) degrees.set(one, (degrees.get(one) ?? 0) + 1);
@@ -74,7 +73,7 @@ function describeNetwork(nodeCount: number, channels: readonly Channel[]): lnd.N
   const upper = sizes[middle] ?? 0;
   const median = sizes.length % 2 === 1 ? upper : (upper + (sizes[middle - 1] ?? 0)) / 2;
   return {
-    graph_diameter: diameterOf(channels),
+    graph_diameter: computeDiameter(channels),
     avg_out_degree: (2 * channels.length) / nodeCount,
     max_out_degree: Math.max(...degrees.values()),
     num_nodes: nodeCount,
@@ -87,9 +86,9 @@ function describeNetwork(nodeCount: number, channels: readonly Channel[]): lnd.N
   };
 }
 
-/** Each node's betweenness, also as a share of the highest. */
+/** Returns each node's betweenness centrality, both absolute and normalized. */
 function describeCentrality(channels: readonly Channel[]) {
-  const centrality = betweennessOf(channels);
+  const centrality = computeBetweenness(channels);
   const highest = Math.max(0, ...centrality.values()) || 1;
   return Object.fromEntries(
     [...centrality].map(([key, value]) => [key, { value, normalized_value: value / highest }]),

@@ -5,23 +5,23 @@ import { describeInvoice } from "../../invoices/describe-invoice.ts";
 import { draftInvoice, readPreimage } from "../../invoices/draft-invoice.ts";
 import { type InvoiceRecord, isPending } from "../../invoices/invoice-record.ts";
 import { describePaymentRequest } from "../../payment-request/describe-payment-request.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** How many entries a list has, unless its request sets a number. */
+/** The page size if a list request sets none. */
 export const defaultListLength = 100;
 
-/** Calls about invoices. */
-export function invoiceHandlers({ served }: LightningParts): LightningHandlers {
+/** Returns the invoice handlers. */
+export function invoiceHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
     async AddInvoice(request) {
-      const { invoices, invoiceMaker } = served();
+      const { invoices, invoiceDeps } = getServices();
       const { r_preimage, is_blinded, blinded_path_config } = request;
       if (blinded_path_config !== null && !is_blinded) throw new LndError("blindedConfigUnset");
       const readSecret = () =>
         r_preimage.length === 0
           ? undefined
           : ({ kind: "preimage", preimage: readPreimage(r_preimage) } as const);
-      const added = await invoices.add(draftInvoice(request, readSecret, invoiceMaker));
+      const added = await invoices.add(draftInvoice(request, readSecret, invoiceDeps));
       return {
         r_hash: Buffer.from(added.hash, "hex"),
         payment_request: added.paymentRequest,
@@ -34,7 +34,7 @@ export function invoiceHandlers({ served }: LightningParts): LightningHandlers {
       if (hash.length !== 0 && hash.length !== 32) {
         throw new LndError("lookupHashLength", hash.length);
       }
-      const { invoices, network } = served();
+      const { invoices, network } = getServices();
       const found = hash.length === 0 ? undefined : await invoices.find(hash.toString("hex"));
       if (found === undefined) {
         throw new LndError((await invoices.isEmpty()) ? "noInvoicesFound" : "invoiceNotLocated");
@@ -42,8 +42,8 @@ export function invoiceHandlers({ served }: LightningParts): LightningHandlers {
       return describeInvoice(found, network);
     },
     async ListInvoices(request) {
-      const { invoices, network } = served();
-      const found = await collect(invoices.list(listFrom(request)), request);
+      const { invoices, network } = getServices();
+      const found = await collect(invoices.list(readListCursor(request)), request);
       if (request.reversed) found.reverse();
       return {
         invoices: await mapInTurns(found, (invoice) => describeInvoice(invoice, network)),
@@ -52,23 +52,26 @@ export function invoiceHandlers({ served }: LightningParts): LightningHandlers {
       };
     },
     async *SubscribeInvoices({ add_index, settle_index }, call) {
-      const { invoices, network } = served();
+      const { invoices, network } = getServices();
       const after = { addIndex: Number(add_index), settleIndex: Number(settle_index) };
       for await (const { invoice, setId } of invoices.followAll(after, call.signal)) {
         yield describeInvoice(invoice, network, setId);
       }
     },
-    DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, served().network),
+    DecodePayReq: ({ pay_req }) => describePaymentRequest(pay_req, getServices().network),
   };
 }
 
-/** The start and direction of a requested list. */
-export function listFrom(request: { readonly index_offset: string; readonly reversed: boolean }) {
+/** Returns the start and direction of a list request. */
+export function readListCursor(request: {
+  readonly index_offset: string;
+  readonly reversed: boolean;
+}) {
   return { offset: Number(request.index_offset), isReversed: request.reversed };
 }
 
-/** Throws LndError for an empty time range. */
-export function checkSpan(request: {
+/** Throws an `LndError` if a request's date range is empty. */
+export function checkDateRange(request: {
   readonly creation_date_start: string;
   readonly creation_date_end: string;
 }): void {
@@ -82,8 +85,8 @@ async function collect(
   invoices: AsyncIterable<InvoiceRecord>,
   request: lnd.ListInvoiceRequest,
 ): Promise<InvoiceRecord[]> {
-  checkSpan(request);
-  const most = Number(request.num_max_invoices) || defaultListLength;
+  checkDateRange(request);
+  const max = Number(request.num_max_invoices) || defaultListLength;
   const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
   const found: InvoiceRecord[] = [];
   for await (const invoice of invoices) {
@@ -91,7 +94,7 @@ async function collect(
     if (request.pending_only && !isPending(invoice)) continue;
     if (created < start || (end !== 0 && created > end)) continue;
     found.push(invoice);
-    if (found.length >= most) break;
+    if (found.length >= max) break;
   }
   return found;
 }

@@ -1,29 +1,32 @@
 import {
   allMethodPermissions,
   defaultRootKeyId,
+  getRequiredPermissions,
   LndError,
   type Permission,
-  permissionsOf,
 } from "@leaderlab/lnd-node";
 import { hasMethod } from "../../versions/as-version.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** The valid permissions of a macaroon. Mirrors: lnd rpcserver.go validActions, validEntities. */
+/**
+ * The actions and entities that permissions may use. Mirrors: lnd rpcserver.go validActions,
+ * validEntities.
+ */
 const actions: readonly string[] = ["read", "write", "generate"];
 const entities: readonly string[] =
   "onchain offchain address message remotesigner peers info invoices signer macaroon uri".split(
     " ",
   );
 
-/** Calls about macaroons. */
+/** Returns the macaroon handlers. */
 export function macaroonHandlers({
-  served,
+  getServices,
   hasMacaroons,
   release,
-}: LightningParts): LightningHandlers {
+}: HandlerDeps): LightningHandlers {
   const service = () => {
     if (!hasMacaroons) throw new LndError("macaroonsDisabled");
-    return served().macaroons;
+    return getServices().macaroons;
   };
   return {
     async BakeMacaroon({ permissions, root_key_id, allow_external_permissions }) {
@@ -53,7 +56,7 @@ export function macaroonHandlers({
       const { fullMethod: path, check_default_perms_from_full_method: isByPath } = request;
       if (isByPath && request.permissions.length > 0) throw new LndError("permissionsAndPath");
       if (isByPath && path === "") throw new LndError("permissionsPathMissing");
-      const permissions = isByPath ? permissionsOf(path) : request.permissions;
+      const permissions = isByPath ? getRequiredPermissions(path) : request.permissions;
       if (permissions === undefined || (isByPath && !hasMethod(release.api, path))) {
         throw new LndError("noDefaultPermissions", path);
       }
@@ -72,7 +75,7 @@ export function macaroonHandlers({
 function checkPermission({ entity, action }: Permission, version: string): void {
   if (!entities.includes(entity)) throw new LndError("invalidEntity");
   if (entity === "uri") {
-    if (permissionsOf(action) === undefined || !hasMethod(version, action)) {
+    if (getRequiredPermissions(action) === undefined || !hasMethod(version, action)) {
       throw new LndError("invalidUri");
     }
   } else if (!actions.includes(action)) throw new LndError("invalidAction");

@@ -1,56 +1,66 @@
 import type { Channel } from "@leaderlab/ledger";
-import { channelSizes, demandsOf, LndError, rethrowAs } from "@leaderlab/lnd-node";
+import { channelSizes, LndError, rethrowAs, toChannelLimits } from "@leaderlab/lnd-node";
 import type { OnChain } from "../../node/on-chain.ts";
-import { type CoinChoice, outpointText, placeholderScripts } from "../../onchain/coins.ts";
+import {
+  type CoinSelectionOptions,
+  formatOutpoint,
+  placeholderScripts,
+} from "../../onchain/coins.ts";
 import { largestFunding, planFunding } from "../../onchain/plan-funding.ts";
 import { type Agreement, checkPeerOnline, fundChannel } from "../../opening/agreement.ts";
 import { agreeOnType } from "../../opening/channel-type.ts";
 import { checkLimits, commitFeePerKw, dustLimit, overlay } from "../../opening/limits.ts";
-import { checkAmounts, type WantedChannel } from "./read-open-request.ts";
+import { type ChannelRequest, checkAmounts } from "./read-open-request.ts";
 
 const maxDepth = 144;
 
-/** Opens a channel with the wallet's coins; without a capacity, with as many as possible. Rejects with LndError. */
+/**
+ * Opens a channel funded from the wallet. A capacity of 0 uses the largest possible amount. Rejects
+ * with an `LndError`.
+ */
 export async function openFromWallet(
   services: OnChain,
-  wanted: WantedChannel,
-  choice: CoinChoice,
+  requested: ChannelRequest,
+  choice: CoinSelectionOptions,
 ): Promise<Channel> {
   const { ledger, coins, stopping } = services;
-  const newChannels = Number(chooseType(services, wanted).needsReserve);
-  const available = new Set((await coins.available(choice.minConfirmations)).map(outpointText));
-  const missing = choice.from?.map(outpointText).find((point) => !available.has(point));
+  const newChannels = Number(chooseType(services, requested).needsReserve);
+  const available = new Set((await coins.available(choice.minConfirmations)).map(formatOutpoint));
+  const missing = choice.from?.map(formatOutpoint).find((point) => !available.has(point));
   if (missing !== undefined) throw new LndError("fundingCoinUnavailable", missing);
   const capacity =
-    wanted.capacity ||
-    fitCapacity(services, wanted, await largestFunding(coins, choice, newChannels));
+    requested.capacity ||
+    fitCapacity(services, requested, await largestFunding(coins, choice, newChannels));
   await planFunding(coins, {
     ...choice,
     outputs: [{ amount: capacity, script: placeholderScripts.taproot }],
   });
-  // The peer's acceptor may take its time, so the wallet is not locked yet.
-  const agreement = await negotiate(services, { ...wanted, capacity });
+  // The peer's acceptor may be slow, so negotiate before taking the coin selection lock.
+  const agreement = await negotiate(services, { ...requested, capacity });
   return coins.exclusively(async () => {
-    const sending = { ...choice, outputs: [agreement.output] };
-    await planFunding(coins, sending);
-    const transaction = await coins.build(sending, newChannels);
-    if (stopping.aborted) throw new LndError("peerNotOnline", wanted.fundee);
+    const params = { ...choice, outputs: [agreement.output] };
+    await planFunding(coins, params);
+    const transaction = await coins.build(params, newChannels);
+    if (stopping.aborted) throw new LndError("peerNotOnline", requested.fundee);
     return fundChannel(ledger, agreement, transaction);
   });
 }
 
-/** Opens channels with one transaction. Rejects with LndError, and then none is opened. */
+/** Opens several channels with one transaction. If it rejects, none is opened. */
 export async function openBatch(
   services: OnChain,
-  wanted: readonly WantedChannel[],
-  choice: CoinChoice,
+  requested: readonly ChannelRequest[],
+  choice: CoinSelectionOptions,
   label: string,
 ): Promise<readonly Channel[]> {
   const { ledger, coins } = services;
   const agreed = new Map<string, Agreement>();
-  for (const one of wanted) {
-    if (agreed.has(one.pendingId)) throw new LndError("pendingIdTaken", one.pendingId);
-    agreed.set(one.pendingId, await negotiate(services, one).catch(rethrowAs("batchNegotiation")));
+  for (const item of requested) {
+    if (agreed.has(item.pendingId)) throw new LndError("pendingIdTaken", item.pendingId);
+    agreed.set(
+      item.pendingId,
+      await negotiate(services, item).catch(rethrowAs("batchNegotiation")),
+    );
   }
   const agreements = [...agreed.values()];
   const outputs = agreements.map(({ output }) => output);
@@ -62,18 +72,21 @@ export async function openBatch(
       .catch(rethrowAs("batchFunding"));
     for (const { terms } of agreements) checkPeerOnline(ledger, terms);
     ledger.chain.checkSpend(transaction);
-    const channels = agreements.map((one) => fundChannel(ledger, one, transaction, true));
+    const channels = agreements.map((item) => fundChannel(ledger, item, transaction, true));
     coins.publish(transaction, label);
     return channels;
   });
 }
 
-/** Proposes a channel to the peer. Rejects with LndError when either side refuses the other's terms. */
-export async function negotiate(services: OnChain, wanted: WantedChannel): Promise<Agreement> {
+/**
+ * Proposes a channel to the peer. Rejects with an `LndError` if either side rejects the other's
+ * terms.
+ */
+export async function negotiate(services: OnChain, requested: ChannelRequest): Promise<Agreement> {
   const { ledger, identity: funder, channelSettings } = services;
   const { fundee, pendingId, capacity, pushed, isPrivate, memo, closeScript, policy, maxDelay } =
-    wanted;
-  const { needsReserve, ...type } = chooseType(services, wanted);
+    requested;
+  const { needsReserve, ...type } = chooseType(services, requested);
   const { weight, anchor } = ledger.commitmentFormats[type.commitment];
   const fee = (commitFeePerKw * weight) / 1000n;
   const balance = capacity - pushed - fee - 2n * anchor;
@@ -81,12 +94,12 @@ export async function negotiate(services: OnChain, wanted: WantedChannel): Promi
     throw new LndError("funderBalanceDust", balance, fee, 2n * dustLimit);
   const demands = overlay(
     ledger.defaultLimits(capacity),
-    demandsOf(channelSettings),
-    wanted.demands,
+    toChannelLimits(channelSettings),
+    requested.demands,
   );
   checkLimits(demands, capacity, maxDelay);
   const shared = { funder, pendingId, capacity, pushed, isPrivate, commitment: type.commitment };
-  const answer = await ledger
+  const response = await ledger
     .nodeOf(fundee)
     ?.negotiate?.({ ...shared, ...type, demands })
     .catch((error) => {
@@ -94,13 +107,13 @@ export async function negotiate(services: OnChain, wanted: WantedChannel): Promi
         ? new LndError("peerRefused", fundee, pendingId, error.message)
         : error;
     });
-  if (answer === undefined) throw new LndError("peerNotOnline", fundee);
-  const { confirmations, ...theirs } = answer;
+  if (response === undefined) throw new LndError("peerNotOnline", fundee);
+  const { confirmations, ...remoteTerms } = response;
   if (confirmations > maxDepth) throw new LndError("depthTooLarge", confirmations, maxDepth);
-  checkLimits(theirs.demands, capacity, maxDelay);
+  checkLimits(remoteTerms.demands, capacity, maxDelay);
   const sides = new Map([
     [funder, { demands, closeScript, policy }],
-    [fundee, theirs],
+    [fundee, remoteTerms],
   ]);
   return {
     terms: { ...shared, fundee, memo, confirmations, sides },
@@ -111,10 +124,10 @@ export async function negotiate(services: OnChain, wanted: WantedChannel): Promi
 
 function chooseType(
   { ledger, identity }: OnChain,
-  { fundee, type: wanted, isPrivate }: WantedChannel,
+  { fundee, type: requested, isPrivate }: ChannelRequest,
 ) {
   checkPeerOnline(ledger, { funder: identity, fundee });
-  const type = agreeOnType(ledger, [identity, fundee], wanted);
+  const type = agreeOnType(ledger, [identity, fundee], requested);
   if (type.wantsAlias && !isPrivate) throw new LndError("publicAlias");
   return {
     ...type,
@@ -122,16 +135,16 @@ function chooseType(
   };
 }
 
-/** The capacity for `fund_max`. */
+/** Returns the capacity for `fund_max`. */
 function fitCapacity(
   { channelSettings: { allowsWumbo } }: OnChain,
-  { pushed, demands }: WantedChannel,
+  { pushed, demands }: ChannelRequest,
   funds: bigint,
 ): bigint {
-  const most = allowsWumbo ? channelSizes.mostWumbo : channelSizes.most;
-  const least = pushed > channelSizes.least ? pushed : channelSizes.least;
-  if (funds < least) throw new LndError("fundsBelowMinimum", funds, least);
-  const capacity = funds < most ? funds : most;
+  const max = allowsWumbo ? channelSizes.maxWumbo : channelSizes.max;
+  const min = pushed > channelSizes.min ? pushed : channelSizes.min;
+  if (funds < min) throw new LndError("fundsBelowMinimum", funds, min);
+  const capacity = funds < max ? funds : max;
   checkAmounts({ capacity, pushed, reserve: demands.reserve }, allowsWumbo);
   return capacity;
 }

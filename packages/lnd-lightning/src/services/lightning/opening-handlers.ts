@@ -3,25 +3,27 @@ import { LndError, readHex, rethrowAs, until, wrapError } from "@leaderlab/lnd-n
 import type * as lnd from "@leaderlab/proto/lnd";
 import { pendingUpdate } from "../../chain/channel-point.ts";
 import { describeScript } from "../../chain/script.ts";
-import { pointBytes } from "../../channels/describe-channel.ts";
+import { toChannelPointMessage } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { type OnChain, onChain } from "../../node/on-chain.ts";
-import { readCoinChoice, readLabel, readPsbt } from "../../onchain/read-spending.ts";
-import { type LightningHandlers, type LightningParts, started } from "./lightning-parts.ts";
+import { readCoinSelection, readLabel, readPsbt } from "../../onchain/read-spending.ts";
+import { type HandlerDeps, type LightningHandlers, requireStarted } from "../handler-deps.ts";
 import { negotiate, openBatch, openFromWallet } from "./open-channels.ts";
 import { pendingIdBytes, readOpenRequest } from "./read-open-request.ts";
 
-/** Calls that open channels. */
-export function openingHandlers(parts: LightningParts): LightningHandlers {
+/** Returns the handlers that open channels. */
+export function openingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     async OpenChannelSync(request) {
-      const services = started(parts);
+      const services = requireStarted(deps);
       const node_pubkey =
         request.node_pubkey.length > 0 ? request.node_pubkey : readHex(request.node_pubkey_string);
-      return pointBytes(await openOne(services, { ...request, node_pubkey }, "OpenChannelSync"));
+      return toChannelPointMessage(
+        await openOne(services, { ...request, node_pubkey }, "OpenChannelSync"),
+      );
     },
     async *OpenChannel(request, call) {
-      const services = started(parts);
+      const services = requireStarted(deps);
       const shim = request.funding_shim?.psbt_shim;
       const channel =
         shim === undefined
@@ -30,11 +32,11 @@ export function openingHandlers(parts: LightningParts): LightningHandlers {
       const pending_chan_id = Buffer.from(channel.terms.pendingId, "hex");
       yield { chan_pending: pendingUpdate(channel.terms.point), pending_chan_id };
       if (await until(services.streams.channels, () => channel.id !== "0", call.signal)) {
-        yield { chan_open: { channel_point: pointBytes(channel) }, pending_chan_id };
+        yield { chan_open: { channel_point: toChannelPointMessage(channel) }, pending_chan_id };
       }
     },
     async BatchOpenChannel(request) {
-      const services = started(parts);
+      const services = requireStarted(deps);
       if (request.channels.length === 0) throw new LndError("emptyBatch");
       const opened = await openAll(onChain(services, "BatchOpenChannel"), request).catch(
         rethrowAs("batchFailed"),
@@ -42,14 +44,15 @@ export function openingHandlers(parts: LightningParts): LightningHandlers {
       return { pending_channels: opened.map(({ terms }) => pendingUpdate(terms.point)) };
     },
     async FundingStateStep({ shim_register, shim_cancel, psbt_verify, psbt_finalize }) {
-      const { psbtFundings } = onChain(parts.served(), "FundingStateStep");
+      const { psbtFundings } = onChain(deps.getServices(), "FundingStateStep");
       if (shim_register?.psbt_shim) throw new LndError("psbtShimRegistered");
       if (shim_cancel) psbtFundings.cancel(shim_cancel);
       if (psbt_verify) await psbtFundings.verify(psbt_verify);
       if (psbt_finalize) psbtFundings.finalize(psbt_finalize);
       return {};
     },
-    ChannelAcceptor: (answers, call) => parts.served().acceptors.serve(answers, call.signal),
+    ChannelAcceptor: (responses, call) =>
+      deps.getServices().acceptors.serve(responses, call.signal),
   };
 }
 
@@ -58,12 +61,12 @@ function openOne(
   request: lnd.OpenChannelRequest,
   name: string,
 ): Promise<Channel> {
-  const wanted = readOpenRequest({ ...request, pending_chan_id: Buffer.alloc(0) }, services);
-  if (request.fund_max && wanted.capacity !== 0n) throw new LndError("amountAndFundMax");
+  const requested = readOpenRequest({ ...request, pending_chan_id: Buffer.alloc(0) }, services);
+  if (request.fund_max && requested.capacity !== 0n) throw new LndError("amountAndFundMax");
   return openFromWallet(
     onChain(services, name),
-    wanted,
-    readCoinChoice(request, services.channelSettings),
+    requested,
+    readCoinSelection(request, services.channelSettings),
   );
 }
 
@@ -72,20 +75,27 @@ async function openAll(
   request: lnd.BatchOpenChannelRequest,
 ): Promise<readonly Channel[]> {
   const label = readLabel(request.label);
-  const wanted = request.channels.map((one, index) => {
-    const id = one.pending_chan_id;
+  const requested = request.channels.map((channel, index) => {
+    const id = channel.pending_chan_id;
     if (![0, pendingIdBytes].includes(id.length))
       throw new LndError("batchPendingId", id.toString("hex"));
     try {
-      return readOpenRequest(one, services);
+      return readOpenRequest(channel, services);
     } catch (error) {
       throw error instanceof LndError ? new LndError("batchChannel", index, error.message) : error;
     }
   });
-  return openBatch(services, wanted, readCoinChoice(request, services.channelSettings), label);
+  return openBatch(
+    services,
+    requested,
+    readCoinSelection(request, services.channelSettings),
+    label,
+  );
 }
 
-/** Asks the client for the funding, and returns the channel when FundingStateStep has brought it. */
+/**
+ * Sends the client a PSBT to fund, and returns the channel once FundingStateStep has completed it.
+ */
 async function* openFromPsbt(
   services: OnChain,
   request: lnd.OpenChannelRequest,
@@ -94,12 +104,12 @@ async function* openFromPsbt(
   const { ledger, network, psbtFundings } = services;
   const { pending_chan_id, base_psbt, no_publish } = shim;
   if (request.fund_max) throw new LndError("shimAndFundMax");
-  const wanted = readOpenRequest({ ...request, pending_chan_id }, services);
+  const requested = readOpenRequest({ ...request, pending_chan_id }, services);
   if (pending_chan_id.length !== pendingIdBytes) throw new LndError("noPendingId");
   if ([request.sat_per_byte, request.sat_per_vbyte, request.target_conf].some(Number))
     throw new LndError("feeWithPsbt");
   if (base_psbt.length > 0) wrapError("basePsbt", () => readPsbt(base_psbt, ledger));
-  const agreement = await negotiate(services, wanted).catch((error) => {
+  const agreement = await negotiate(services, requested).catch((error) => {
     if (error instanceof LndError && error.reason === "peerRefused")
       rethrowAs("peerCanceled")(error);
     throw error;
@@ -110,7 +120,7 @@ async function* openFromPsbt(
   );
   const channel = psbtFundings.begin(agreement, no_publish);
   yield {
-    pending_chan_id: Buffer.from(wanted.pendingId, "hex"),
+    pending_chan_id: Buffer.from(requested.pendingId, "hex"),
     psbt_fund: {
       funding_address: describeScript(output.script, network).address,
       funding_amount: String(output.amount),

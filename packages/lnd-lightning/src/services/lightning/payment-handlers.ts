@@ -2,41 +2,44 @@ import { mapInTurns } from "@leaderlab/clock";
 import { LndError } from "@leaderlab/lnd-node";
 import type { PaymentRecord } from "../../htlc/payment-record.ts";
 import { describePayment } from "../../payments/describe-payment.ts";
-import { checkSpan, defaultListLength, listFrom } from "./invoice-handlers.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
+import { checkDateRange, defaultListLength, readListCursor } from "./invoice-handlers.ts";
 import { queryRoutes } from "./query-routes.ts";
 
-/** Calls about routes and existing payments; the Router service sends payments. */
-export function paymentHandlers({ served }: LightningParts): LightningHandlers {
+/**
+ * Returns the handlers that query routes and list or delete payments. The Router service sends
+ * payments.
+ */
+export function paymentHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
     async ListPayments(request) {
-      checkSpan(request);
-      const most = Number(request.max_payments) || defaultListLength;
+      checkDateRange(request);
+      const max = Number(request.max_payments) || defaultListLength;
       const [start, end] = [Number(request.creation_date_start), Number(request.creation_date_end)];
       const found: PaymentRecord[] = [];
-      for await (const payment of served().payments.list(listFrom(request))) {
+      for await (const payment of getServices().payments.list(readListCursor(request))) {
         const created = Math.floor(payment.createdUnixMs / 1000);
         if (!request.include_incomplete && payment.status !== "SUCCEEDED") continue;
         if (created < start || (end !== 0 && created > end)) continue;
         found.push(payment);
-        if (found.length >= most) break;
+        if (found.length >= max) break;
       }
       if (request.reversed) found.reverse();
       return {
-        payments: await mapInTurns(found, (one) => describePayment(one, request.omit_hops)),
+        payments: await mapInTurns(found, (payment) => describePayment(payment, request.omit_hops)),
         first_index_offset: found.at(0)?.index ?? 0,
         last_index_offset: found.at(-1)?.index ?? 0,
-        total_num_payments: request.count_total_payments ? await count(served().payments) : 0,
+        total_num_payments: request.count_total_payments ? await count(getServices().payments) : 0,
       };
     },
-    QueryRoutes: (request) => queryRoutes(served(), request),
+    QueryRoutes: (request) => queryRoutes(getServices(), request),
     async DeletePayment({ payment_hash, failed_htlcs_only }) {
       if (payment_hash.length !== 32) throw new LndError("hashLength", payment_hash.length);
-      const isThere = await served().payments.delete(
+      const existed = await getServices().payments.delete(
         payment_hash.toString("hex"),
         failed_htlcs_only,
       );
-      if (!isThere) throw new LndError("nonBucketElement");
+      if (!existed) throw new LndError("nonBucketElement");
       return { status: "payment deleted" };
     },
     async DeleteAllPayments(request) {
@@ -45,11 +48,11 @@ export function paymentHandlers({ served }: LightningParts): LightningHandlers {
       if (!all_payments && !isPartial) throw new LndError("deleteNothing");
       if (all_payments && isPartial) throw new LndError("deleteAllAndSome");
       let deleted = 0;
-      for await (const payment of served().payments.list({ offset: 0, isReversed: false })) {
+      for await (const payment of getServices().payments.list({ offset: 0, isReversed: false })) {
         if (payment.status === "IN_FLIGHT") continue;
         if (failed_payments_only && payment.status !== "FAILED") continue;
-        const isThere = await served().payments.delete(payment.hash, failed_htlcs_only);
-        if (isThere && !failed_htlcs_only) deleted += 1;
+        const existed = await getServices().payments.delete(payment.hash, failed_htlcs_only);
+        if (existed && !failed_htlcs_only) deleted += 1;
       }
       return { status: `${deleted} payments deleted, failed_htlcs_only=${failed_htlcs_only}` };
     },

@@ -2,29 +2,29 @@ import { mapInTurns } from "@leaderlab/clock";
 import type { Channel, ChannelPolicy, Outpoint } from "@leaderlab/ledger";
 import { type ChannelSettings, LndError, lndErrors } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
-import { findChannel, pointTextOf } from "../../chain/channel-point.ts";
+import { findChannel, formatChannelPoint } from "../../chain/channel-point.ts";
 import type { NodeServices } from "../../node/node-services.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 import { describeOutpoint } from "./chain-handlers.ts";
 import { openChannels } from "./channel-handlers.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
 
-const timeLockDeltas = { least: 24, most: 65_535 } as const;
+const timeLockDeltas = { min: 24, max: 65_535 } as const;
 const million = 1_000_000;
 
-/** The call that sets what the node asks for forwarding. */
-export function policyHandlers({ served }: LightningParts): LightningHandlers {
+/** Returns the handler for UpdateChannelPolicy. */
+export function policyHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
     async UpdateChannelPolicy(request) {
-      const services = served();
+      const services = getServices();
       const { chan_point: point, global } = request;
       if (point === undefined && global === undefined) throw new LndError("unknownScope");
       const changes = readChanges(request, services.channelSettings);
       const update = (channel: Channel) => updatePolicy(services, channel, changes);
       if (point === undefined)
         return { failed_updates: (await mapInTurns(openChannels(services), update)).flat() };
-      const channel = findChannel(services.ledger, services.identity, pointTextOf(point));
+      const channel = findChannel(services.ledger, services.identity, formatChannelPoint(point));
       if (channel !== undefined) return { failed_updates: update(channel) };
-      const [txid = ""] = pointTextOf(point).split(":");
+      const [txid = ""] = formatChannelPoint(point).split(":");
       return {
         failed_updates: failure(
           { txid, index: point.output_index },
@@ -41,14 +41,14 @@ function readChanges(
   settings: ChannelSettings,
 ): Partial<ChannelPolicy> {
   const { fee_rate, fee_rate_ppm, time_lock_delta: delta, inbound_fee: inbound } = request;
-  const { least, most } = timeLockDeltas;
+  const { min, max } = timeLockDeltas;
   if (fee_rate !== 0 && fee_rate_ppm !== 0) throw new LndError("twoFeeRates");
   if (fee_rate !== 0 && fee_rate < 1 / million) {
     // Go writes exponents with two digits.
     throw new LndError("feeRateTooSmall", String(fee_rate).replace(/e-(\d)$/, "e-0$1"));
   }
-  if (delta < least) throw new LndError("timeLockDeltaTooSmall", delta, least);
-  if (delta > most) throw new LndError("timeLockDeltaTooBig", delta, most);
+  if (delta < min) throw new LndError("timeLockDeltaTooSmall", delta, min);
+  if (delta > max) throw new LndError("timeLockDeltaTooBig", delta, max);
   if (delta > settings.maxTimeLockDelta)
     throw new LndError("timeLockDeltaOverExpiry", delta, settings.maxTimeLockDelta);
   return {
@@ -73,7 +73,9 @@ function readInboundFee(
   return { inboundBaseFeeMsat: BigInt(base_fee_msat), inboundFeeRate: BigInt(fee_rate_ppm) };
 }
 
-/** Returns why it failed, or nothing. Mirrors: lnd localchans.Manager. */
+/**
+ * Updates one channel's policy, and returns its failure, if any. Mirrors: lnd localchans.Manager.
+ */
 function updatePolicy(
   { ledger, identity }: NodeServices,
   channel: Channel,
@@ -83,12 +85,12 @@ function updatePolicy(
   const before = channel.policies.get(identity);
   if (before === undefined) return failure(point, "UPDATE_FAILURE_PENDING", "not yet confirmed");
   const policy = { ...before, ...changes };
-  const { minHtlcMsat: least, maxHtlcMsat: most } = policy;
+  const { minHtlcMsat: min, maxHtlcMsat: max } = policy;
   const { minHtlcMsat, maxInFlightMsat } = channel.limitsOf(identity);
   const invalid = (text: string) => failure(point, "UPDATE_FAILURE_INVALID_PARAMETER", text);
-  if (least < minHtlcMsat) return invalid(lndErrors.policyMinHtlc.text(least, minHtlcMsat));
-  if (most > maxInFlightMsat) return invalid(lndErrors.policyMaxHtlc.text(most, maxInFlightMsat));
-  if (least > most) return invalid(lndErrors.policyHtlcRange.text(least, most));
+  if (min < minHtlcMsat) return invalid(lndErrors.policyMinHtlc.text(min, minHtlcMsat));
+  if (max > maxInFlightMsat) return invalid(lndErrors.policyMaxHtlc.text(max, maxInFlightMsat));
+  if (min > max) return invalid(lndErrors.policyHtlcRange.text(min, max));
   ledger?.setPolicy(channel, identity, policy);
   return [];
 }

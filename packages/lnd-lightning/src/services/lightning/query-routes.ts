@@ -3,27 +3,27 @@ import { LndError, readHex } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { maxCltvExpiry, missingFeature, readVertex } from "../../htlc/check-limits.ts";
 import { readRecords } from "../../htlc/custom-records.ts";
-import { amountOf, defaultCltvDelta } from "../../invoices/invoice-terms.ts";
+import { defaultCltvDelta, readAmountMsat } from "../../invoices/invoice-terms.ts";
 import type { NodeServices } from "../../node/node-services.ts";
 import { readBlindedPath } from "../../payment-request/blinded-path-field.ts";
 import { checkRouteHints } from "../../payment-request/route-hints.ts";
 import { describeRoute } from "../../payments/describe-payment.ts";
-import type { PathOrder, Paths } from "../../routing/paths.ts";
+import type { Pathfinder, RouteQuery } from "../../routing/pathfinder.ts";
 
-/** `--routerrpc.minrtprob` */
-const leastProbability = 0.01;
+/** The default of `--routerrpc.minrtprob`. */
+const minProbability = 0.01;
 
-/** Lightning.QueryRoutes. Rejects with LndError. */
+/** Implements Lightning.QueryRoutes. */
 export async function queryRoutes(
   services: NodeServices,
   request: lnd.QueryRoutesRequest,
 ): Promise<lnd.QueryRoutesResponseInput> {
   const { source_pub_key, last_hop_pubkey, time_pref } = request;
   const from = source_pub_key === "" ? services.identity : readVertex(readHex(source_pub_key));
-  const amountMsat = amountOf(request.amt, request.amt_msat);
-  const mostBlocks = from === services.identity ? maxCltvExpiry : Infinity;
-  const cltvLimit = request.cltv_limit || mostBlocks;
-  if (cltvLimit > mostBlocks) throw new LndError("totalTimeLock", cltvLimit, mostBlocks);
+  const amountMsat = readAmountMsat(request.amt, request.amt_msat);
+  const maxBlocks = from === services.identity ? maxCltvExpiry : Infinity;
+  const cltvLimit = request.cltv_limit || maxBlocks;
+  if (cltvLimit > maxBlocks) throw new LndError("totalTimeLock", cltvLimit, maxBlocks);
   const target = readTarget(request, from);
   if (cltvLimit <= target.finalCltvDelta)
     throw new LndError("cltvLimitTooSmall", cltvLimit, target.finalCltvDelta);
@@ -35,25 +35,28 @@ export async function queryRoutes(
     from,
     amountMsat,
     cltvLimit,
-    feeMsat: String(feeLimitOf(request.fee_limit, amountMsat)),
+    feeMsat: String(readFeeLimit(request.fee_limit, amountMsat)),
     firstChannels: request.outgoing_chan_ids,
     lastHop: last_hop_pubkey.length === 0 ? "" : readVertex(last_hop_pubkey),
     records: readRecords(request.dest_custom_records, "customRecordType"),
     timePreference: time_pref,
-    probability: probabilityOf(services, request),
+    probability: createEstimator(services, request),
   });
   return { routes: [describeRoute(route)], success_prob: probability };
 }
 
-/** Finds a route. Rejects with LndError when there is none. */
-export async function requireRoute(paths: Paths, order: PathOrder) {
-  const found = await paths.find(order);
+/** Finds a route, or rejects with an `LndError`. */
+export async function requireRoute(paths: Pathfinder, query: RouteQuery) {
+  const found = await paths.find(query);
   if (typeof found !== "string") return found;
   throw new LndError(found === "FAILURE_REASON_NO_ROUTE" ? "noRoute" : "insufficientBalance");
 }
 
-/** What may be paid in fees: by default all of a small amount, and 5 % of a larger one. Mirrors: lnrpc.CalculateFeeLimit. */
-function feeLimitOf(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
+/**
+ * Returns the fee limit. The default is 100% for a small amount, and otherwise 5%. Mirrors:
+ * lnrpc.CalculateFeeLimit.
+ */
+function readFeeLimit(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
   if (limit?.fixed_msat !== undefined) return BigInt(limit.fixed_msat);
   if (limit?.fixed !== undefined) return BigInt(limit.fixed) * 1000n;
   if (limit?.percent !== undefined) return (amountMsat * BigInt(limit.percent)) / 100n;
@@ -63,7 +66,7 @@ function feeLimitOf(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
 function readTarget(
   request: lnd.QueryRoutesRequest,
   from: string,
-): Pick<PathOrder, "to" | "finalCltvDelta" | "hints" | "blindedPaths"> {
+): Pick<RouteQuery, "to" | "finalCltvDelta" | "hints" | "blindedPaths"> {
   const { pub_key, route_hints, final_cltv_delta } = request;
   if (request.blinded_payment_paths.length === 0) {
     return {
@@ -81,8 +84,11 @@ function readTarget(
   return { to: "", finalCltvDelta: 0, blindedPaths };
 }
 
-/** Rules out what the request ignores. An ignored edge stands for all channels between its two nodes. */
-function probabilityOf(
+/**
+ * Creates the probability estimator for a request. It gives 0 to ignored nodes and pairs; an
+ * ignored edge excludes its whole pair.
+ */
+function createEstimator(
   { ledger, missionControl }: NodeServices,
   request: lnd.QueryRoutesRequest,
 ): EdgeProbability {
@@ -100,6 +106,6 @@ function probabilityOf(
     const probability = request.use_mission_control
       ? missionControl.probability(edge, amountMsat)
       : 1;
-    return probability < leastProbability ? 0 : probability;
+    return probability < minProbability ? 0 : probability;
   };
 }

@@ -1,5 +1,5 @@
 import type { ChannelLimits, SideTerms } from "@leaderlab/ledger";
-import { bitcoins, channelSizes, LndError, policyOf, wrapError } from "@leaderlab/lnd-node";
+import { bitcoins, channelSizes, LndError, toChannelPolicy, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { parsePublicKey } from "../../encoding/parse-public-key.ts";
 import type { NodeServices } from "../../node/node-services.ts";
@@ -7,38 +7,41 @@ import { readOptionalScript } from "../../onchain/read-spending.ts";
 import { type ChannelType, readChannelType } from "../../opening/channel-type.ts";
 import { htlcCounts } from "../../opening/limits.ts";
 
-/** The length of the id that peers use for a channel until its funding exists. */
+/** The length of the temporary id that identifies a channel until it is funded. */
 export const pendingIdBytes = 32;
 const maxMemoBytes = 500;
 
-/** The channel that a request asks for. */
-export interface WantedChannel extends Omit<SideTerms, "demands"> {
+/** The parameters of a channel to open. */
+export interface ChannelRequest extends Omit<SideTerms, "demands"> {
   readonly fundee: string;
   readonly pendingId: string;
-  /** 0 with `fund_max`. */
+  /** The capacity in satoshis, or 0 with `fund_max`. */
   readonly capacity: bigint;
   readonly pushed: bigint;
   readonly isPrivate: boolean;
   readonly memo: string;
   readonly type: ChannelType | undefined;
-  /** 0: the default. */
+  /** The constraints to impose on the peer. A value of 0 uses the default. */
   readonly demands: ChannelLimits;
   readonly maxDelay: number;
 }
 
-/** Reads what requests for one channel and for several share. Throws LndError. Mirrors: lnd parseOpenChannelReq. */
+/**
+ * Reads the fields that single and batch open requests share. Throws an `LndError` if they are
+ * invalid. Mirrors: lnd parseOpenChannelReq.
+ */
 export function readOpenRequest(
   request: lnd.BatchOpenChannel & { readonly fund_max?: boolean },
   services: NodeServices,
-): WantedChannel {
-  const { identity, network, channelSettings: settings, invoiceMaker } = services;
+): ChannelRequest {
+  const { identity, network, channelSettings: settings, invoiceDeps } = services;
   const { node_pubkey, pending_chan_id: id, remote_max_htlcs: maxHtlcs, memo } = request;
   const capacity = BigInt(request.local_funding_amount);
   const pushed = BigInt(request.push_sat);
   const reserve = BigInt(request.remote_chan_reserve_sat);
   if (pushed < 0n) throw new LndError("negativeAmount");
   if (!request.fund_max) checkAmounts({ capacity, pushed, reserve }, settings.allowsWumbo);
-  if (maxHtlcs > htlcCounts.most) throw new LndError("remoteMaxHtlcs", maxHtlcs, htlcCounts.most);
+  if (maxHtlcs > htlcCounts.max) throw new LndError("remoteMaxHtlcs", maxHtlcs, htlcCounts.max);
   if (node_pubkey.length === 0) throw new LndError("noNodeKey");
   const fundee = parsePublicKey(node_pubkey).toString("hex");
   if (fundee === identity) throw new LndError("channelToSelf");
@@ -51,7 +54,7 @@ export function readOpenRequest(
     throw new LndError("channelMemoTooLong", memo, memoBytes, maxMemoBytes);
   const pendingId = id.some((byte) => byte !== 0)
     ? id
-    : invoiceMaker.random.nextBytes(pendingIdBytes);
+    : invoiceDeps.random.nextBytes(pendingIdBytes);
   return {
     fundee,
     capacity,
@@ -70,22 +73,22 @@ export function readOpenRequest(
       maxHtlcs,
     },
     policy: {
-      ...policyOf(settings),
+      ...toChannelPolicy(settings),
       ...(request.use_base_fee && { baseFeeMsat: BigInt.asUintN(32, BigInt(request.base_fee)) }),
       ...(request.use_fee_rate && { feeRate: BigInt.asUintN(32, BigInt(request.fee_rate)) }),
     },
   };
 }
 
-/** Throws LndError for amounts that do not fit each other. */
+/** Throws an `LndError` if the capacity, push amount or reserve is out of range. */
 export function checkAmounts(
   { capacity, pushed, reserve }: Readonly<Record<"capacity" | "pushed" | "reserve", bigint>>,
   allowsWumbo: boolean,
 ): void {
-  const { least, most } = channelSizes;
+  const { min, max } = channelSizes;
   if (capacity === 0n) throw new LndError("noFundingAmount");
   if (pushed >= capacity) throw new LndError("pushTooLarge");
   if (reserve >= capacity / 5n) throw new LndError("remoteReserveTooLarge");
-  if (capacity > most && !allowsWumbo) throw new LndError("channelTooLarge", bitcoins(most));
-  if (capacity < least) throw new LndError("channelTooSmall", Number(least));
+  if (capacity > max && !allowsWumbo) throw new LndError("channelTooLarge", bitcoins(max));
+  if (capacity < min) throw new LndError("channelTooSmall", Number(min));
 }

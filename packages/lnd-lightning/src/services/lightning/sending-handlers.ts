@@ -1,20 +1,20 @@
 import { LndError } from "@leaderlab/lnd-node";
 import {
   oneSatPerVbyte,
-  readCoinChoice,
+  readCoinSelection,
   readLabel,
   readOutputs,
   readScript,
 } from "../../onchain/read-spending.ts";
-import type { LightningHandlers, LightningParts } from "./lightning-parts.ts";
+import type { HandlerDeps, LightningHandlers } from "../handler-deps.ts";
 
-/** Calls that send coins. */
-export function sendingHandlers({ served }: LightningParts): LightningHandlers {
+/** Returns the handlers that send on-chain funds. */
+export function sendingHandlers({ getServices }: HandlerDeps): LightningHandlers {
   return {
     async EstimateFee(request) {
-      const { coins, network, channelSettings } = served();
+      const { coins, network, channelSettings } = getServices();
       const outputs = readOutputs(request.AddrToAmount, network);
-      const choice = readCoinChoice({ ...request, outpoints: request.inputs }, channelSettings);
+      const choice = readCoinSelection({ ...request, outpoints: request.inputs }, channelSettings);
       const plan = await coins.plan({ ...choice, outputs, isAll: request.inputs.length > 0 });
       const rate = String(choice.satPerKw / oneSatPerVbyte);
       return {
@@ -25,21 +25,21 @@ export function sendingHandlers({ served }: LightningParts): LightningHandlers {
       };
     },
     async SendCoins(request) {
-      const { coins, network, channelSettings } = served();
+      const { coins, network, channelSettings } = getServices();
       const { addr, amount, send_all, label, outpoints } = request;
-      const choice = readCoinChoice(request, channelSettings);
+      const choice = readCoinSelection(request, channelSettings);
       if (/^0[23][0-9a-f]{64}$/i.test(addr)) throw new LndError("coinsToPubkey");
       const script = readScript(addr, network);
       if (send_all && amount !== "0") throw new LndError("sendAllAmount");
       const payment = send_all
-        ? { outputs: [], restTo: script, isAll: true }
+        ? { outputs: [], remainderScript: script, isAll: true }
         : { outputs: [{ amount: BigInt(amount), script }], isAll: outpoints.length > 0 };
       const { txid } = await coins.send({ ...choice, ...payment }, readLabel(label));
       return { txid };
     },
     async SendMany(request) {
-      const { coins, network, channelSettings } = served();
-      const choice = readCoinChoice(request, channelSettings);
+      const { coins, network, channelSettings } = getServices();
+      const choice = readCoinSelection(request, channelSettings);
       const outputs = readOutputs(request.AddrToAmount, network);
       if (outputs.length === 0) throw new LndError("noOutputs");
       const { txid } = await coins.send({ ...choice, outputs }, readLabel(request.label));

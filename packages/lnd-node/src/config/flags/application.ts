@@ -1,6 +1,6 @@
 import { accepted, hidden, used } from "../flag-row.ts";
 
-/** The flags without a group in lnd. */
+/** The flags in lnd's top-level "Application Options" group. */
 export const applicationRows = {
   application: [
     used("version", "bool", "Print the version and exit", { short: "V" }),
@@ -16,15 +16,19 @@ export const applicationRows = {
       short: "b",
     }),
     accepted("sync-freelist", "bool"),
-    used("tlscertpath", "string", "Where the TLS certificate is, or is written", {
+    used("tlscertpath", "string", "Path of the TLS certificate", {
       default: "$LNDDIR/tls.cert",
     }),
-    used("tlskeypath", "string", "Where the TLS key is, or is written", {
+    used("tlskeypath", "string", "Path of the TLS key", {
       default: "$LNDDIR/tls.key",
     }),
-    used("tlsextraip", "[]string", "One more IP address in the generated certificate; repeatable"),
-    used("tlsextradomain", "[]string", "One more domain in the generated certificate; repeatable"),
-    used("tlsautorefresh", "bool", "Make a new certificate when the extra IPs or domains changed"),
+    used("tlsextraip", "[]string", "Extra IP address for the generated certificate; repeatable"),
+    used("tlsextradomain", "[]string", "Extra domain for the generated certificate; repeatable"),
+    used(
+      "tlsautorefresh",
+      "bool",
+      "Regenerate the certificate when the extra IPs or domains change",
+    ),
     used(
       "tlsdisableautofill",
       "bool",
@@ -34,7 +38,7 @@ export const applicationRows = {
       default: "10080h0m0s",
     }),
     accepted("tlsencryptkey", "bool"),
-    used("no-macaroons", "bool", "Ask for no macaroons; refused on a public interface"),
+    used("no-macaroons", "bool", "Disable macaroon authentication; refused on a public interface"),
     used("adminmacaroonpath", "string", "Where the admin macaroon is written"),
     used("readonlymacaroonpath", "string", "Where the read-only macaroon is written"),
     used("invoicemacaroonpath", "string", "Where the invoice macaroon is written"),
@@ -66,7 +70,7 @@ export const applicationRows = {
       "An origin that browsers may call REST from, * for all; repeatable",
     ),
     accepted("nolisten", "bool"),
-    used("norest", "bool", "Serve no REST"),
+    used("norest", "bool", "Disable the REST API"),
     used("no-rest-tls", "bool", "Serve REST without TLS; refused on a public interface"),
     used("ws-ping-interval", "time.Duration", "How often a WebSocket is pinged; 0 for never", {
       default: "30s",
@@ -91,7 +95,7 @@ export const applicationRows = {
     hidden("mutexprofile", "int"),
     hidden("unsafe-disconnect", "bool"),
     accepted("unsafe-replay", "bool"),
-    used("maxpendingchannels", "int", "The most pending channels per peer; no limit unless given", {
+    used("maxpendingchannels", "int", "Maximum pending channels per peer; unlimited unless set", {
       default: "1",
     }),
     accepted("backupfilepath", "string"),
@@ -99,12 +103,20 @@ export const applicationRows = {
     hidden("feeurl", "string"),
     accepted("blockcachesize", "uint64", "20971520"),
     accepted("nobootstrap", "bool"),
-    used("noseedbackup", "bool", "Make and open a wallet automatically, with the default password"),
-    used("wallet-unlock-password-file", "string", "Open the wallet with the password in this file"),
+    used(
+      "noseedbackup",
+      "bool",
+      "Create and unlock a wallet automatically, with the default password",
+    ),
+    used(
+      "wallet-unlock-password-file",
+      "string",
+      "Unlock the wallet with the password in this file",
+    ),
     used(
       "wallet-unlock-allow-create",
       "bool",
-      "Wait for a wallet to be created although the password file is given",
+      "Wait for a wallet to be created even if the password file is set",
     ),
     accepted("reset-wallet-transactions", "bool"),
     used("coin-selection-strategy", "string", "Which coins are spent first", {
@@ -137,7 +149,7 @@ export const applicationRows = {
     used(
       "default-remote-max-htlcs",
       "uint16",
-      "The most HTLCs that a peer may offer in a channel",
+      "Maximum number of HTLCs that a peer may offer in a channel",
       { default: "483" },
     ),
     accepted("numgraphsyncpeers", "int", "3"),
@@ -155,7 +167,7 @@ export const applicationRows = {
     accepted("max-commit-fee-rate-anchors", "uint64", "10"),
     accepted("dry-run-migration", "bool"),
     accepted("enable-upfront-shutdown", "bool"),
-    used("accept-keysend", "bool", "Take payments without an invoice"),
+    used("accept-keysend", "bool", "Accept keysend payments without an invoice"),
     used("accept-amp", "bool", "Accept AMP payments without an invoice"),
     accepted("keysend-hold-time", "time.Duration"),
     accepted("gc-canceled-invoices-on-startup", "bool"),

@@ -1,6 +1,6 @@
 import { accepted, hidden, used } from "../flag-row.ts";
 
-/** The chain and its backends. */
+/** Flags for the chain and its backends. */
 export const chainRows = {
   bitcoin: [
     hidden("bitcoin.active", "bool"),
@@ -19,7 +19,7 @@ export const chainRows = {
     accepted("bitcoin.signetseednode", "[]string"),
     used("bitcoin.defaultchanconfs", "int", "The confirmations that a channel needs"),
     used("bitcoin.defaultremotedelay", "int", "The blocks that a peer waits after it force closes"),
-    used("bitcoin.maxlocaldelay", "uint16", "The longest such wait that this node accepts", {
+    used("bitcoin.maxlocaldelay", "uint16", "The longest CSV delay that this node accepts", {
       default: "2016",
     }),
     used("bitcoin.minhtlc", "lnwire.MilliSatoshi", "The smallest incoming HTLC, in millisatoshis", {

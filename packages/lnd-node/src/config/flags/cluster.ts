@@ -1,10 +1,10 @@
 import { accepted, used } from "../flag-row.ts";
 
-/** Leader election, and the leader's health checks. */
+/** Flags for leader election and health checks. */
 export const clusterRows = {
   cluster: [
     used("cluster.enable-leader-election", "bool", "Start only after winning the election"),
-    used("cluster.leader-elector", "string", "What holds the election", {
+    used("cluster.leader-elector", "string", "The leader election backend", {
       default: "etcd",
       choices: ["etcd"],
     }),
@@ -15,7 +15,7 @@ export const clusterRows = {
     used(
       "cluster.leader-session-ttl",
       "int",
-      "Seconds that the election key outlives a dead node; 0 and less mean 60",
+      "Seconds that the election key outlives a dead node; 0 or less means 60",
       { default: "90" },
     ),
   ],

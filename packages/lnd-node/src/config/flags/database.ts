@@ -1,6 +1,6 @@
 import { accepted, used } from "../flag-row.ts";
 
-/** The databases. */
+/** Flags for the database backends. */
 export const databaseRows = {
   db: [
     used("db.backend", "string", "bolt, etcd, postgres or sqlite", { default: "bolt" }),
@@ -26,10 +26,10 @@ export const databaseRows = {
     used("db.etcd.user", "string", "User for etcd"),
     used("db.etcd.pass", "string", "The user's password"),
     used("db.etcd.namespace", "string", "Prefix of every key in etcd"),
-    used("db.etcd.disabletls", "bool", "Speak to etcd without TLS"),
+    used("db.etcd.disabletls", "bool", "Connect to etcd without TLS"),
     used("db.etcd.cert_file", "string", "Client certificate for etcd"),
-    used("db.etcd.key_file", "string", "Its key"),
-    used("db.etcd.insecure_skip_verify", "bool", "Take etcd's certificate unseen"),
+    used("db.etcd.key_file", "string", "Client key for etcd"),
+    used("db.etcd.insecure_skip_verify", "bool", "Do not verify etcd's certificate"),
     accepted("db.etcd.collect_stats", "bool"),
     accepted("db.etcd.max_msg_size", "int", "33554432"),
   ],
@@ -42,9 +42,9 @@ export const databaseRows = {
     }),
   ],
   postgres: [
-    used("db.postgres.dsn", "string", "Where the Postgres database is"),
+    used("db.postgres.dsn", "string", "Postgres connection string"),
     used("db.postgres.timeout", "time.Duration", "How long a query may take; 0 for no limit"),
-    used("db.postgres.maxconnections", "int", "How many connections at most; 0 for no limit", {
+    used("db.postgres.maxconnections", "int", "Maximum number of connections; 0 for no limit", {
       default: "50",
     }),
     accepted("db.postgres.skipmigrations", "bool"),

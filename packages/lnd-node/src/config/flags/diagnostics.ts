@@ -1,6 +1,6 @@
 import { accepted, testBuild } from "../flag-row.ts";
 
-/** Profiling, metrics, log output and flags for lnd's own tests. */
+/** Flags for profiling, metrics, logging and lnd's own tests. */
 export const diagnosticsRows = {
   pprof: [
     accepted("pprof.cpuprofile", "string"),

@@ -1,6 +1,6 @@
 import { accepted, hidden, testBuild, used } from "../flag-row.ts";
 
-/** Peers, gossip, routing, towers and fees: parts of lnd that are not simulated. */
+/** Flags for peers, gossip, routing, watchtowers and fees. Most have no effect here. */
 export const networkRows = {
   autopilot: [
     accepted("autopilot.active", "bool"),

@@ -1,6 +1,6 @@
 import { accepted, used } from "../flag-row.ts";
 
-/** The RPC subservers and their restrictions. */
+/** Flags for the RPC subservers, middleware, remote signing and gRPC keepalive. */
 export const subserverRows = {
   signrpc: [used("signrpc.signermacaroonpath", "string", "Where the signer macaroon is written")],
   walletrpc: [
@@ -66,16 +66,26 @@ export const subserverRows = {
     accepted("watchonlynode.experimentalrequesttimeout", "time.Duration", "5s"),
   ],
   grpc: [
-    used("grpc.server-ping-time", "time.Duration", "After so long a silent gRPC client is pinged", {
-      default: "1m0s",
-    }),
-    used("grpc.server-ping-timeout", "time.Duration", "How long it may take to answer that ping", {
-      default: "20s",
-    }),
+    used(
+      "grpc.server-ping-time",
+      "time.Duration",
+      "Idle time after which a gRPC client is pinged",
+      {
+        default: "1m0s",
+      },
+    ),
+    used(
+      "grpc.server-ping-timeout",
+      "time.Duration",
+      "How long a client may take to answer that ping",
+      {
+        default: "20s",
+      },
+    ),
     used(
       "grpc.client-ping-min-wait",
       "time.Duration",
-      "A client that pings more often is cut off",
+      "A client that pings more often is disconnected",
       {
         default: "5s",
       },
@@ -83,7 +93,7 @@ export const subserverRows = {
     used(
       "grpc.client-allow-ping-without-stream",
       "bool",
-      "Let clients ping as often without an open call",
+      "Allow pings from clients without an open call",
     ),
   ],
 } as const;

@@ -13,129 +13,134 @@ import { type PaymentRoute, type RouteLimits, withPayload } from "../htlc/paymen
 import type { BlindedPaymentPath } from "../payment-request/payment-request.ts";
 import { appendBlindedPath } from "./blinded-route.ts";
 
-/** The route that is wanted. */
-export interface PathOrder extends RouteLimits {
-  /** Default: this node. */
+/** Describes the route to find. */
+export interface RouteQuery extends RouteLimits {
+  /** The source node. Default: this node. */
   readonly from?: string;
   readonly to: string;
   readonly amountMsat: bigint;
   readonly finalCltvDelta: number;
-  /** For the payee. */
+  /** Custom records for the payee. */
   readonly records?: CustomRecords | undefined;
   readonly probability?: EdgeProbability;
 }
 
-/** A route with its chance of success, or why there is none. */
+/** A route with its success probability, or the reason why there is none. */
 export type FoundPath =
   | { readonly route: PaymentRoute; readonly probability: number }
   | "FAILURE_REASON_NO_ROUTE"
   | "FAILURE_REASON_INSUFFICIENT_BALANCE";
 
-/** What paths need. */
-export interface PathsParts {
+/** The dependencies of a `Pathfinder`. */
+export interface PathfinderDeps {
   readonly identity: string;
   readonly network: LightningNetwork;
   readonly blockHeight: () => number;
 }
 
-/** The room in an onion, and about what each hop takes without custom records. */
+/** The size of an onion, and the approximate size of a hop without custom records. */
 export const onionSize = { bytes: 1300, hopBytes: 50 } as const;
 
-/** The id of the channel between two nodes that have none. */
+/** Returns a fake channel id for a direct payment between two nodes. */
 export function directChannel(payer: string, payee: string): string {
   return String(sha256(`${payer} ${payee}`).readBigUInt64BE() >> 1n);
 }
 
-/** A network's ledger, once it has channels. */
+/** Returns a network's ledger, or undefined until it has a channel. */
 export function ledgerWithChannels({ ledger }: LightningNetwork): Ledger | undefined {
   return ledger !== undefined && ledger.channels.length > 0 ? ledger : undefined;
 }
 
-/** The routes from a node to others: over channels, or directly as long as the network has none. */
-export class Paths {
-  readonly #parts: PathsParts;
+/** Finds routes from a node: over channels, or direct ones while the network has none. */
+export class Pathfinder {
+  readonly #deps: PathfinderDeps;
 
-  constructor(parts: PathsParts) {
-    this.#parts = parts;
+  constructor(deps: PathfinderDeps) {
+    this.#deps = deps;
   }
 
-  async find(order: PathOrder): Promise<FoundPath> {
-    const { blindedPaths = [], records } = order;
+  async find(query: RouteQuery): Promise<FoundPath> {
+    const { blindedPaths = [], records } = query;
     const all =
       blindedPaths.length === 0
-        ? [await this.#findPlain(order)]
-        : await Promise.all(blindedPaths.map((path) => this.#findBlinded(order, path)));
+        ? [await this.#findPlain(query)]
+        : await Promise.all(blindedPaths.map((path) => this.#findBlinded(query, path)));
     const [cheapest] = all
       .filter((found) => typeof found !== "string")
-      .sort((one, other) => Number(one.route.totalMsat) - Number(other.route.totalMsat));
+      .sort((a, b) => Number(a.route.totalMsat) - Number(b.route.totalMsat));
     if (cheapest === undefined) return all[0] as FoundPath;
     return { ...cheapest, route: withPayload(cheapest.route, { records }) };
   }
 
-  /** A route through exactly these nodes, or the index of a hop for which no channel fits. */
+  /**
+   * Builds a route through exactly these nodes, or returns the index of a hop that has no suitable
+   * channel.
+   */
   async through(
     nodes: readonly string[],
-    order: Pick<PathOrder, "amountMsat" | "finalCltvDelta" | "firstChannels">,
+    query: Pick<RouteQuery, "amountMsat" | "finalCltvDelta" | "firstChannels">,
   ): Promise<PaymentRoute | number> {
-    const { identity: from, blockHeight, network } = this.#parts;
+    const { identity: from, blockHeight, network } = this.#deps;
     const ledger = ledgerWithChannels(network);
     if (ledger === undefined) {
-      const amountMsat = order.amountMsat || 1n;
+      const amountMsat = query.amountMsat || 1n;
       const found = await this.#findDirect({
-        ...order,
+        ...query,
         amountMsat,
         to: nodes[0] ?? "",
         feeMsat: "0",
       });
       return typeof found === "string" || nodes.length > 1 ? nodes.length - 1 : found.route;
     }
-    const finalExpiry = blockHeight() + order.finalCltvDelta;
-    const built = ledger.buildRoute({ ...order, from, nodes, finalExpiry });
+    const finalExpiry = blockHeight() + query.finalCltvDelta;
+    const built = ledger.buildRoute({ ...query, from, nodes, finalExpiry });
     return typeof built === "number" ? built : storedRoute(built);
   }
 
-  async #findPlain(order: PathOrder): Promise<FoundPath> {
-    const { identity, network, blockHeight } = this.#parts;
-    const room = onionSize.bytes - encodeRecords(order.records ?? {}).length;
-    const maxHops = Math.floor(room / onionSize.hopBytes);
+  async #findPlain(query: RouteQuery): Promise<FoundPath> {
+    const { identity, network, blockHeight } = this.#deps;
+    const availableBytes = onionSize.bytes - encodeRecords(query.records ?? {}).length;
+    const maxHops = Math.floor(availableBytes / onionSize.hopBytes);
     const ledger = ledgerWithChannels(network);
     if (ledger === undefined)
-      return maxHops > 0 ? this.#findDirect(order) : "FAILURE_REASON_NO_ROUTE";
+      return maxHops > 0 ? this.#findDirect(query) : "FAILURE_REASON_NO_ROUTE";
     const height = blockHeight();
     const found = ledger.findRoute({
-      ...order,
+      ...query,
       viewer: identity,
-      from: order.from ?? identity,
-      finalExpiry: height + order.finalCltvDelta,
-      maxExpiry: height + (order.cltvLimit || maxCltvExpiry),
-      feeLimitMsat: BigInt(order.feeMsat),
+      from: query.from ?? identity,
+      finalExpiry: height + query.finalCltvDelta,
+      maxExpiry: height + (query.cltvLimit || maxCltvExpiry),
+      feeLimitMsat: BigInt(query.feeMsat),
       maxHops,
-      lastHop: order.lastHop || undefined,
-      firstChannels: order.firstChannels?.length ? order.firstChannels : undefined,
-      hints: hintedChannels(order),
+      lastHop: query.lastHop || undefined,
+      firstChannels: query.firstChannels?.length ? query.firstChannels : undefined,
+      hints: hintedChannels(query),
     });
     if (found === "noRoute") return "FAILURE_REASON_NO_ROUTE";
     if (found === "insufficientBalance") return "FAILURE_REASON_INSUFFICIENT_BALANCE";
     return { route: storedRoute(found), probability: found.probability };
   }
 
-  async #findDirect(order: PathOrder): Promise<FoundPath> {
-    const { identity, network, blockHeight } = this.#parts;
-    const { from = identity, to, amountMsat, firstChannels = [] } = order;
+  async #findDirect(query: RouteQuery): Promise<FoundPath> {
+    const { identity, network, blockHeight } = this.#deps;
+    const { from = identity, to, amountMsat, firstChannels = [] } = query;
     const chanId = directChannel(from, to);
     const isAllowed = to !== from && (firstChannels.length === 0 || firstChannels.includes(chanId));
-    // Without a channel lnd has no balance to pay from.
+    // lnd reports a lack of channels as insufficient balance.
     if (!isAllowed || !(await network.find(to))) return "FAILURE_REASON_INSUFFICIENT_BALANCE";
-    const probability = order.probability?.({ from, to, capacityMsat: 0n }, amountMsat) ?? 1;
-    if (probability === 0 || (order.lastHop || from) !== from) return "FAILURE_REASON_NO_ROUTE";
-    const [forwardMsat, expiry] = [String(amountMsat), blockHeight() + order.finalCltvDelta];
+    const probability = query.probability?.({ from, to, capacityMsat: 0n }, amountMsat) ?? 1;
+    if (probability === 0 || (query.lastHop || from) !== from) return "FAILURE_REASON_NO_ROUTE";
+    const [forwardMsat, expiry] = [String(amountMsat), blockHeight() + query.finalCltvDelta];
     const hops = [{ chanId, pubKey: to, forwardMsat, expiry }];
     return { route: { hops, totalMsat: forwardMsat, totalTimeLock: expiry }, probability };
   }
 
-  /** A route to the path's first node, with enough for the fees and time locks behind it. */
-  async #findBlinded(order: PathOrder, path: BlindedPaymentPath): Promise<FoundPath> {
-    const { amountMsat, from = this.#parts.identity } = order;
+  /**
+   * Finds a route to a blinded path's introduction node, including the path's fees and time lock.
+   */
+  async #findBlinded(query: RouteQuery, path: BlindedPaymentPath): Promise<FoundPath> {
+    const { amountMsat, from = this.#deps.identity } = query;
     const [introduction = "", next] = path.hops.map(({ node }) => node);
     const feeMsat =
       BigInt(path.baseFeeMsat) + (amountMsat * BigInt(path.feeRate) + 999_999n) / 1_000_000n;
@@ -143,14 +148,14 @@ export class Paths {
     const isUsable =
       amountMsat >= BigInt(path.minHtlcMsat) &&
       amountMsat <= BigInt(path.maxHtlcMsat) &&
-      order.probability?.(entry, amountMsat) !== 0;
+      query.probability?.(entry, amountMsat) !== 0;
     if (introduction === from || (next !== undefined && !isUsable))
       return "FAILURE_REASON_NO_ROUTE";
     const found = await this.#findPlain({
-      ...order,
+      ...query,
       to: introduction,
       amountMsat: amountMsat + feeMsat,
-      feeMsat: String(BigInt(order.feeMsat) - feeMsat),
+      feeMsat: String(BigInt(query.feeMsat) - feeMsat),
       finalCltvDelta: path.cltvDelta,
     });
     if (typeof found === "string") return found;
@@ -158,7 +163,7 @@ export class Paths {
   }
 }
 
-function hintedChannels({ hints = [], to }: PathOrder): readonly HintedChannel[] {
+function hintedChannels({ hints = [], to }: RouteQuery): readonly HintedChannel[] {
   return hints.flatMap(({ hop_hints }) =>
     hop_hints.map((hop, index) => ({
       channelId: hop.chan_id,

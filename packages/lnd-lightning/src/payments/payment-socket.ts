@@ -4,30 +4,30 @@ import type { AmpShare } from "../htlc/amp.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import type { ReceivePayment, Reply } from "../htlc/lightning-network.ts";
 
-/** A longer line is not one of ours. */
+/** The longest line that is accepted. */
 const maxLineBytes = 256 * 1024;
 const lost: Reply = { outcome: "lost" };
 
-/** A connection to the socket at a path; undefined when no process listens there. */
+/** Connects to a unix socket. Resolves with undefined if nothing is listening. */
 export function dial(path: string): Promise<Socket | undefined> {
   return new Promise((resolve) => {
     const socket = connect(path);
     socket.once("connect", () => resolve(socket));
-    // Later errors end in `close`, too.
+    // This also handles later errors, which are followed by `close`.
     socket.on("error", () => resolve(undefined));
   });
 }
 
-/** Aborts when a payer stops waiting for its payee. */
+/** Determines when a payer stops waiting for its payee. */
 export interface PaymentTimeout {
   readonly signal: AbortSignal;
-  /** Resolves when the payee is to be looked for again; rejects when `ended` aborts. */
+  /** Resolves when another node has replaced the payee. Rejects when `ended` aborts. */
   readonly hasMoved: (ended: AbortSignal) => Promise<void>;
 }
 
 /**
- * Sends a payment to the node at a socket and waits for its reply. One line of JSON each way, one payment per
- * connection.
+ * Sends a payment to the node at a socket and waits for its reply. Each connection carries one
+ * payment, as one line of JSON in each direction.
  */
 export async function sendPayment(
   path: string,
@@ -37,33 +37,38 @@ export async function sendPayment(
   const socket = await dial(path);
   if (socket === undefined) return lost;
   const ended = new AbortController();
-  const cut = () => socket.destroy();
-  if (signal.aborted) cut();
-  signal.addEventListener("abort", cut, { once: true });
-  hasMoved(ended.signal).then(cut, () => {});
+  const disconnect = () => socket.destroy();
+  if (signal.aborted) disconnect();
+  signal.addEventListener("abort", disconnect, { once: true });
+  hasMoved(ended.signal).then(disconnect, () => {});
   try {
     socket.write(`${JSON.stringify({ ...payment, amountMsat: String(payment.amountMsat) })}\n`);
     return parseReply(await readLine(socket));
   } finally {
     ended.abort();
-    signal.removeEventListener("abort", cut);
-    cut();
+    signal.removeEventListener("abort", disconnect);
+    disconnect();
   }
 }
 
-/** Accepts the payment of a connection. A payer that disconnects, or sends something else, is ignored. */
+/**
+ * Handles the payment on an incoming connection. Drops the connection if the request is malformed.
+ */
 export async function answerPayment(socket: Socket, receive: ReceivePayment): Promise<void> {
-  const gone = new AbortController();
+  const closed = new AbortController();
   socket.on("error", () => {});
-  socket.once("close", () => gone.abort(new Error("the payer hung up")));
+  socket.once("close", () => closed.abort(new Error("the payer hung up")));
   const payment = parsePayment(await readLine(socket));
   if (payment !== undefined) {
-    const reply = await receive(payment, gone.signal).catch(() => lost);
+    const reply = await receive(payment, closed.signal).catch(() => lost);
     if (!socket.destroyed) socket.end(`${JSON.stringify(reply)}\n`);
   } else socket.destroy();
 }
 
-/** The first line; undefined when the connection ends before its end, or when it is too long. */
+/**
+ * Reads the first line. Resolves with undefined if it is too long, or if the connection closes
+ * first.
+ */
 function readLine(socket: Socket): Promise<string | undefined> {
   return new Promise((resolve) => {
     let text = "";
@@ -89,11 +94,11 @@ function parseReply(line: string | undefined): Reply {
 function parsePayment(line: string | undefined): IncomingPayment | undefined {
   const { hash, paymentAddr, amountMsat, htlc, totalMsat, amp, records, wireRecords } =
     parseObject(line);
-  const { chanId, ...numbers } = parseShape(htlc);
-  // A payment may have no payment address; its payee then refuses it.
+  const { chanId, ...numbers } = asObject(htlc);
+  // A payment address may be missing. The payee then rejects the payment.
   const hasAddress = paymentAddr === "" || isHash(paymentAddr);
-  const isWhole = isHash(hash) && hasAddress && isDigits(amountMsat) && isDigits(chanId);
-  if (!isWhole || !Object.values(numbers).every(Number.isSafeInteger)) return undefined;
+  const isComplete = isHash(hash) && hasAddress && isDigits(amountMsat) && isDigits(chanId);
+  if (!isComplete || !Object.values(numbers).every(Number.isSafeInteger)) return undefined;
   const { htlcIndex = 0, acceptHeight = 0, expiryHeight = 0 } = numbers as Record<string, number>;
   return {
     hash,
@@ -107,18 +112,18 @@ function parsePayment(line: string | undefined): IncomingPayment | undefined {
   };
 }
 
-type Shape = Readonly<Record<string, unknown>>;
+type JsonObject = Readonly<Record<string, unknown>>;
 
-function parseObject(line: string | undefined): Shape {
+function parseObject(line: string | undefined): JsonObject {
   try {
-    return parseShape(JSON.parse(line ?? "null"));
+    return asObject(JSON.parse(line ?? "null"));
   } catch {
     return {};
   }
 }
 
-function parseShape(value: unknown): Shape {
-  return typeof value === "object" && value !== null ? (value as Shape) : {};
+function asObject(value: unknown): JsonObject {
+  return typeof value === "object" && value !== null ? (value as JsonObject) : {};
 }
 
 function isHash(value: unknown): value is string {
@@ -130,12 +135,12 @@ function isDigits(value: unknown): value is string {
 }
 
 function isShare(value: unknown): value is AmpShare {
-  const { setId, share, childIndex } = parseShape(value);
+  const { setId, share, childIndex } = asObject(value);
   return isHash(setId) && isHash(share) && childIndex === Number(childIndex) >>> 0;
 }
 
 function isRecords(value: unknown): value is CustomRecords {
-  const entries = Object.entries(parseShape(value));
+  const entries = Object.entries(asObject(value));
   return (
     entries.length > 0 && entries.every(([type, hex]) => isDigits(type) && typeof hex === "string")
   );

@@ -55,7 +55,7 @@ test("a payment that fits no channel is halved, within max_parts and one fee lim
   assert.equal(paid.fee_msat, "2700");
   const { htlcs, amt_paid_sat } = await dave.call(LookupInvoice, { r_hash });
   assert.deepEqual(
-    [amt_paid_sat, ...htlcs.map((one) => one.mpp_total_amt_msat)],
+    [amt_paid_sat, ...htlcs.map((htlc) => htlc.mpp_total_amt_msat)],
     ["700000", "700000000", "700000000"],
   );
   assert.equal(
@@ -102,7 +102,7 @@ test("a lone part comes back after two minutes, even across a crash of its payee
 });
 
 test("held parts survive a crash of payer, forwarder and payee, and move each satoshi once", async () => {
-  const balances = () => Promise.all([lab.alice, lab.dave].map((one) => one.balanceMsat()));
+  const balances = () => Promise.all([lab.alice, lab.dave].map((item) => item.balanceMsat()));
   const [payer = 0, payee = 0] = await balances();
   const preimage = Buffer.alloc(32, 1);
   const hash = sha256(preimage);
@@ -171,10 +171,10 @@ test("keysend needs the preimage of its hash, and a message that fits into the o
 test("an HtlcModifier cancels a set, or changes what counts as paid", async () => {
   const modifier = lab.dave.bidi(HtlcModifier);
   const serving = (async () => {
-    for (const answer of [{}, { cancel_set: true }, { amt_paid: 3_000_000 }]) {
+    for (const response of [{}, { cancel_set: true }, { amt_paid: 3_000_000 }]) {
       modifier.send({
         circuit_key: { ...(await modifier.next()).exit_htlc_circuit_key },
-        ...answer,
+        ...response,
       });
     }
   })();

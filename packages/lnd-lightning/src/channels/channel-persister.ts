@@ -1,34 +1,37 @@
 import type { Channel } from "@leaderlab/ledger";
 import type { ChannelStore } from "./channel-store.ts";
 
-/** What a keeper needs. */
-export interface ChannelKeeperParts {
+/** The dependencies of a `ChannelPersister`. */
+export interface ChannelPersisterDeps {
   readonly store: ChannelStore;
-  /** A channel's state with this number of changes is in the database. */
+  /** Called when a channel's state has been stored, with its update count at that time. */
   readonly onSaved: (channel: Channel, updates: number) => void;
-  /** Aborts when the node must stop. */
+  /** Aborts when the node shuts down. */
   readonly signal: AbortSignal;
 }
 
-/** Keeps the state of a node's channels in its database: one write at a time, with all that has changed since the last. */
-export class ChannelKeeper {
-  readonly #parts: ChannelKeeperParts;
+/**
+ * Writes changed channels to the node's database. Changes that arrive during a write are batched
+ * into the next one.
+ */
+export class ChannelPersister {
+  readonly #deps: ChannelPersisterDeps;
   readonly #changed = new Set<Channel>();
   #isWriting = false;
 
-  constructor(parts: ChannelKeeperParts) {
-    this.#parts = parts;
+  constructor(deps: ChannelPersisterDeps) {
+    this.#deps = deps;
   }
 
-  /** A channel has changed. */
-  note(channel: Channel): void {
+  /** Schedules a write of a changed channel. */
+  markChanged(channel: Channel): void {
     this.#changed.add(channel);
     if (!this.#isWriting) void this.#write();
   }
 
-  /** Never rejects. What a database did not take is written with the next change. */
+  /** Never rejects. A failed batch is retried together with the next change. */
   async #write(): Promise<void> {
-    const { store, onSaved, signal } = this.#parts;
+    const { store, onSaved, signal } = this.#deps;
     this.#isWriting = true;
     while (this.#changed.size > 0 && !signal.aborted) {
       const batch = [...this.#changed].map((channel) => [channel, channel.updates] as const);

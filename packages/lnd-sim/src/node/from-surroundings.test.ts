@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type DeriveKey, thisMachine } from "@leaderlab/lnd-node";
-import { formerMachine } from "./former-machine.ts";
+import { fromSurroundings } from "./from-surroundings.ts";
 
 const own: DeriveKey = async () => Buffer.from("own");
 const cost = { N: 16, r: 8, p: 1, bytes: 32 };
@@ -20,6 +20,6 @@ test("a program that replaces the derivation, under either name, gets its own", 
     { ...thisMachine, deriveKey: own },
     { ...former, stretchSecret: own },
   ]) {
-    assert.equal(formerMachine(given)?.deriveKey, own);
+    assert.equal(fromSurroundings(given)?.deriveKey, own);
   }
 });

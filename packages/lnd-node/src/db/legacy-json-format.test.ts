@@ -7,9 +7,9 @@ import { fileURLToPath } from "node:url";
 import { createVirtualClock } from "@leaderlab/clock";
 import { MemoryDisk } from "../testing/memory-disk.ts";
 import { openFileStore } from "./file-store.ts";
-import { isFirstFormat, readFirstFormat } from "./first-format.ts";
 import type { KeyValue, KeyValueStore } from "./key-value-store.ts";
-import { LogDamage } from "./log-format.ts";
+import { isLegacyJson, readLegacyJson } from "./legacy-json-format.ts";
+import { CorruptLogError } from "./log-format.ts";
 import type { StoreDisk } from "./store-disk.ts";
 
 const written = fileURLToPath(
@@ -38,7 +38,7 @@ const expected = (JSON.parse(String(before)) as { entries: [string, string][] })
 test("a database of leaderlab 0.1.0 opens completely, and has the current format from then on", async () => {
   copyFileSync(written, path);
   for (const isFirst of [true, false]) {
-    assert.equal(isFirstFormat(readFileSync(path)), isFirst);
+    assert.equal(isLegacyJson(readFileSync(path)), isFirst);
     const store = await open();
     assert.deepEqual(await entriesOf(store), expected);
     await store.close();
@@ -75,10 +75,10 @@ test("a full disk or a power failure during the conversion leaves the old databa
 
 test("half of a database, which 0.1.0 left on a full disk, is refused where it ends", () => {
   const half = before.subarray(0, before.length / 2);
-  assert.ok(isFirstFormat(half));
+  assert.ok(isLegacyJson(half));
   assert.throws(
-    () => readFirstFormat(half),
-    (error) => error instanceof LogDamage && error.offset === half.length,
+    () => readLegacyJson(half),
+    (error) => error instanceof CorruptLogError && error.offset === half.length,
   );
 });
 
@@ -93,10 +93,10 @@ test("text that 0.1.0 cannot have written is refused where it begins", () => {
   for (const { text, at } of refused) {
     let found: unknown;
     try {
-      readFirstFormat(Buffer.from(text));
+      readLegacyJson(Buffer.from(text));
     } catch (error) {
       found = error;
     }
-    assert.equal((found as LogDamage | undefined)?.offset, text.indexOf(at), text);
+    assert.equal((found as CorruptLogError | undefined)?.offset, text.indexOf(at), text);
   }
 });

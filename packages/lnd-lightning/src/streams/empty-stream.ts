@@ -1,5 +1,5 @@
-/** A stream that stays silent. */
-export function nothingUntil(signal: AbortSignal): AsyncIterable<never> {
+/** Returns a stream that yields nothing and ends when the signal aborts. */
+export function emptyStreamUntil(signal: AbortSignal): AsyncIterable<never> {
   return {
     [Symbol.asyncIterator]: () => ({
       next: () =>

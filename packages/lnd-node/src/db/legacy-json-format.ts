@@ -1,35 +1,39 @@
-import { LogDamage } from "./log-format.ts";
+import { CorruptLogError } from "./log-format.ts";
 
 const start = '{"format":"leaderlab key-value file 1"';
 
-interface FirstFormat {
+interface LegacyJsonFile {
   /** Pairs of key and value in base64. */
   readonly entries: readonly (readonly [string, string])[];
 }
 
-/** Whether a file is in the format of leaderlab 0.1.0: one JSON object, without checksums. */
-export function isFirstFormat(file: Buffer): boolean {
+/** Returns whether a file has the format of leaderlab 0.1.0: one JSON object, without checksums. */
+export function isLegacyJson(file: Buffer): boolean {
   return file.toString("latin1", 0, start.length) === start;
 }
 
-/** The entries by key, one character per byte. Throws LogDamage when a part is missing or is not as 0.1.0 writes it. */
-export function readFirstFormat(file: Buffer): Map<string, Buffer> {
+/**
+ * Parses a 0.1.0 file into values by latin1 key. Throws a `CorruptLogError` if it is truncated or
+ * modified.
+ */
+export function readLegacyJson(file: Buffer): Map<string, Buffer> {
   const text = file.toString("latin1");
   let entries: Map<string, Buffer>;
   try {
     entries = parseEntries(text);
   } catch (error) {
     const { message } = error as Error;
-    const place = /at position (\d+)/.exec(message)?.[1];
-    throw new LogDamage(place === undefined ? file.length : Number(place), message);
+    const position = /at position (\d+)/.exec(message)?.[1];
+    throw new CorruptLogError(position === undefined ? file.length : Number(position), message);
   }
-  const difference = firstDifference(text, writeFirstFormat(entries));
-  if (difference !== undefined) throw new LogDamage(difference, "it is not as it was written");
+  const difference = firstDifference(text, writeLegacyJson(entries));
+  if (difference !== undefined)
+    throw new CorruptLogError(difference, "it is not as it was written");
   return entries;
 }
 
 function parseEntries(text: string): Map<string, Buffer> {
-  const { entries } = JSON.parse(text) as FirstFormat;
+  const { entries } = JSON.parse(text) as LegacyJsonFile;
   return new Map(
     entries.map(([key, value]) => [
       Buffer.from(key, "base64").toString("latin1"),
@@ -38,8 +42,8 @@ function parseEntries(text: string): Map<string, Buffer> {
   );
 }
 
-/** The exact output of 0.1.0 for these entries. */
-function writeFirstFormat(entries: ReadonlyMap<string, Buffer>): string {
+/** Reproduces exactly what 0.1.0 wrote for these entries. */
+function writeLegacyJson(entries: ReadonlyMap<string, Buffer>): string {
   const pairs = Array.from(entries, ([key, value]) => [
     Buffer.from(key, "latin1").toString("base64"),
     value.toString("base64"),
