@@ -129,7 +129,8 @@ export const npmHomes: { readonly [name: string]: RegExp } = {
   "@electric-sql/pglite": /^packages\/cluster\/src\/database\/embedded-postgres\.ts$|\/testing\//,
   "just-bash": /^packages\/check\/src\/play\/scripts\/just-bash\.ts$/,
   "toml-eslint-parser": /^packages\/check\/src\/model\/files\/read-toml\.ts$/,
-  diff: /^packages\/check\/src\/check\/fix\/fix-file\.ts$/,
+  diff: /^packages\/check\/src\/check\/fix\/(fix-file|create-patch)\.ts$|\.test\.ts$/,
+  "dockerfile-ast": /^packages\/check\/src\/formats\/manifests\/dockerfile\//,
   "@noble/ciphers":
     /^packages\/(lnd-lightning\/src\/backup\/channel-backup|lnd-node\/src\/crypto\/portable-crypto)\.ts$/,
   zod: /^packages\/(cluster|check)\/|^apps\/playground-page\/|\/describe-api\.test\.ts$/,

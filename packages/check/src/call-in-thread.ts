@@ -1,53 +1,83 @@
 import type { MessagePort, Worker } from "node:worker_threads";
+import { formatSeconds } from "@leaderlab/clock";
 import { SourceError } from "./model/files/source-error.ts";
 
-/** What the thread answers. */
+/** A message from the worker: the function's result or error, or a request to read a file. */
 type Reply =
   | { readonly value: unknown }
-  | { readonly error: Pick<SourceError, "name" | "message" | "position"> };
+  | { readonly error: Pick<SourceError, "name" | "message" | "position"> }
+  | { readonly read: string };
+
+/** Options of `callInThread`. */
+interface CallOptions {
+  /** Specifiers of the module that exports the function. The first one that resolves is used. */
+  readonly modules?: readonly string[];
+  /** Passed to the function as `readFile` in its last argument. It runs in the calling thread. */
+  readonly readFile?: ((path: string) => string | undefined) | undefined;
+}
 
 /** Longer than any check of a file takes. */
-const limitMs = 120_000;
-
-/** A file may be megabytes long, but it is sent once. */
-const program = `
-const { workerData: { module }, parentPort } = require("node:worker_threads");
-parentPort.on("message", async ({ name, args, port, isDone }) => {
-  try {
-    const functions = await import(module);
-    port.postMessage({ value: await functions[name](...args) });
-  } catch ({ name, message, position }) {
-    port.postMessage({ error: { name, message, position } });
-  }
-  Atomics.store(isDone, 0, 1);
-  Atomics.notify(isDone, 0);
-});`;
-
-/** The module of most functions: in the workspace, and in the installed package. */
-const usualModules = ["@leaderlab/check/lint", "leaderlab/contract/lint"];
-
-const threads = new Map<string, Worker>();
+const timeoutMs = 120_000;
 
 /**
- * Calls an asynchronous function of this package, and waits for its result: for functions that were synchronous in
- * earlier releases. The thread stays for the next call, and does not keep the process running.
+ * The worker's code. It works as CommonJS and as an ES module, because a worker inherits `--input-type` from its
+ * process. `posted` counts the messages that each side has sent, so that the other side can block on it.
+ */
+const program = `{
+  const threads = process.getBuiltinModule("node:worker_threads");
+  threads.parentPort.on("message", async ({ name, args, canRead, port, posted }) => {
+    const send = (message) => {
+      port.postMessage(message);
+      Atomics.add(posted, 0, 1);
+      Atomics.notify(posted, 0);
+    };
+    const readFile = (path) => {
+      const seen = Atomics.load(posted, 1);
+      send({ read: path });
+      Atomics.wait(posted, 1, seen);
+      return threads.receiveMessageOnPort(port).message;
+    };
+    try {
+      const functions = await import(threads.workerData);
+      if (canRead) args.at(-1).readFile = readFile;
+      send({ value: await functions[name](...args) });
+    } catch ({ name, message, position }) {
+      send({ error: { name, message, position } });
+    }
+  });
+}`;
+
+/** The `lint` entry point, as the workspace and the installed package name it. */
+const lintModules = ["@leaderlab/check/lint", "leaderlab/contract/lint"];
+
+const workers = new Map<string, Worker>();
+
+/**
+ * Calls an async function of this package in a worker thread and blocks until it settles. This keeps functions working
+ * that were synchronous in earlier releases. The worker is reused, and does not keep the process alive.
  */
 export function callInThread(
   name: string,
   args: readonly unknown[],
-  modules: readonly string[] = usualModules,
+  { modules = lintModules, readFile }: CallOptions = {},
 ): unknown {
-  const { MessageChannel, receiveMessageOnPort, Worker } =
-    process.getBuiltinModule("node:worker_threads");
-  const module = findModule(modules);
-  const thread = threads.get(module) ?? new Worker(program, { eval: true, workerData: { module } });
-  threads.set(module, thread);
-  thread.unref();
-  const isDone = new Int32Array(new SharedArrayBuffer(4));
-  const { port1, port2 } = new MessageChannel();
-  thread.postMessage({ name, args, port: port2, isDone }, [port2]);
-  Atomics.wait(isDone, 0, 0, limitMs);
-  const reply = replyOf(port1, receiveMessageOnPort(port1));
+  const { MessageChannel } = process.getBuiltinModule("node:worker_threads");
+  const url = resolveModule(modules);
+  const worker = workers.get(url) ?? startWorker(url);
+  const posted = new Int32Array(new SharedArrayBuffer(8));
+  const { port1, port2: port } = new MessageChannel();
+  worker.postMessage({ name, args, canRead: readFile !== undefined, port, posted }, [port]);
+  let reply: Exclude<Reply, { read: string }>;
+  try {
+    reply = waitForResult(port1, posted, readFile);
+  } catch (error) {
+    // The worker is still busy with this call, or waiting for a file.
+    workers.delete(url);
+    void worker.terminate();
+    throw error;
+  } finally {
+    port1.close();
+  }
   if ("value" in reply) return reply.value;
   const { error } = reply;
   throw error.name === "SourceError"
@@ -55,19 +85,39 @@ export function callInThread(
     : new Error(error.message);
 }
 
-function findModule(modules: readonly string[]): string {
-  for (const name of modules) {
-    try {
-      return import.meta.resolve(name);
-    } catch {
-      // The other name is the right one.
-    }
-  }
-  throw new Error(`none of ${modules.join(", ")} is installed`);
+function startWorker(url: string): Worker {
+  const { Worker } = process.getBuiltinModule("node:worker_threads");
+  const worker = new Worker(program, { eval: true, workerData: url });
+  worker.on("error", () => workers.delete(url)).unref();
+  workers.set(url, worker);
+  return worker;
 }
 
-function replyOf(port: MessagePort, received: { readonly message: Reply } | undefined): Reply {
-  port.close();
-  if (received === undefined) throw new Error(`the check did not end within ${limitMs / 1000} s`);
-  return received.message;
+/** Blocks until the worker sends a result, and serves its requests for files in the meantime. */
+function waitForResult(port: MessagePort, posted: Int32Array, readFile: CallOptions["readFile"]) {
+  const { receiveMessageOnPort } = process.getBuiltinModule("node:worker_threads");
+  for (let received = 0; ; received++) {
+    Atomics.wait(posted, 0, received, timeoutMs);
+    const reply: Reply | undefined = receiveMessageOnPort(port)?.message;
+    if (reply === undefined) {
+      throw new Error(`the check did not finish within ${formatSeconds(timeoutMs)}`);
+    }
+    if (!("read" in reply)) return reply;
+    port.postMessage(readFile?.(reply.read));
+    Atomics.add(posted, 1, 1);
+    Atomics.notify(posted, 1);
+  }
+}
+
+/** Resolves with `require`'s algorithm, because test runners do not always provide `import.meta.resolve`. */
+function resolveModule(specifiers: readonly string[]): string {
+  const { resolve } = process.getBuiltinModule("node:module").createRequire(import.meta.url);
+  for (const specifier of specifiers) {
+    try {
+      return process.getBuiltinModule("node:url").pathToFileURL(resolve(specifier)).href;
+    } catch {
+      // Try the next specifier.
+    }
+  }
+  throw new Error(`cannot find ${specifiers.join(" or ")}: reinstall leaderlab`);
 }

@@ -1,8 +1,9 @@
 /** What `leaderlab check` needs. The lab is only loaded when something is run. */
 
 export * from "./check/index.ts";
-export type { CheckReport } from "./model/check-report.ts";
+export { type CheckReport, isSkipped } from "./model/check-report.ts";
 export { isKubernetesVersion } from "./model/cluster/kubernetes-version.ts";
+export { isBlank } from "./model/files/is-blank.ts";
 export type { SourceText } from "./model/files/source-text.ts";
 export {
   conclusionOf,

@@ -40,8 +40,8 @@ export function judgeCommand(argv: readonly string[], node: JudgedNode): Judgeme
 function judge(check: string | readonly string[], node: JudgedNode): Judgement {
   const { state, isSyncing = false, spaces, env } = node;
   const args = [[isSyncing ? "syncing" : state], check, { spaces, env }];
-  const [judgement = "unknown"] = callInThread("judgeIn", args, ["@leaderlab/check/shell"]) as [
-    Judgement?,
-  ];
+  const [judgement = "unknown"] = callInThread("judgeIn", args, {
+    modules: ["@leaderlab/check/shell"],
+  }) as [Judgement?];
   return judgement;
 }

@@ -1,9 +1,35 @@
-export { type FixedFile, proposeFixes, type Unfixed } from "./check/fix/fix-file.ts";
+export {
+  type FixedFile,
+  proposeFixes,
+  proposeRewrites,
+  type Unfixed,
+} from "./check/fix/fix-file.ts";
 export { judgeFile, type LintedFile, type LintFileSettings } from "./check/judge-file.ts";
 export type { Unmended } from "./deprecated.ts";
 export { duplicateIds } from "./findings/settings/duplicate-ids.ts";
 export { readConf } from "./formats/manifests/lnd-conf/read-conf.ts";
-export * from "./model/check-report.ts";
+export {
+  breaks,
+  type CheckContract,
+  type CheckEvidence,
+  type CheckOutcome,
+  type CheckReport,
+  type HeldState,
+  heldStates,
+  isSkipped,
+  type Lane,
+  type LaneSegment,
+  lndStates,
+  type Measure,
+  outcomeOf,
+  type ProbeRun,
+  type ScenarioVerdict,
+  type StateVerdict,
+  type Survival,
+  type SurvivalAnswer,
+  type TrafficContract,
+  type TruthTable,
+} from "./model/check-report.ts";
 export { expectationsOf, expectedOf } from "./model/deployment/expected-of.ts";
 export {
   kubernetesTimings,
@@ -15,14 +41,15 @@ export {
 } from "./model/deployment/probe.ts";
 export { shellOf } from "./model/deployment/read-probe.ts";
 export {
-  type FileKind,
   type Linted,
   type LintSettings,
+  type Rewrite,
   type Shell,
   shells,
   type Unjudged,
 } from "./model/file-kind.ts";
 export { hasLine } from "./model/files/has-line.ts";
+export { isBlank } from "./model/files/is-blank.ts";
 export { SourceError } from "./model/files/source-error.ts";
 export { maxSourceBytes, tooLarge } from "./model/files/source-limit.ts";
 export { sourceOf } from "./model/files/source-of.ts";
@@ -35,6 +62,7 @@ export {
   fileKinds,
   fixFile,
   type LintingFileKind,
+  type LintingFileKind as FileKind,
   lintFile,
   lndConfKind,
 } from "./synchronous.ts";

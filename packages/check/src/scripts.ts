@@ -37,7 +37,9 @@ const texts = new WeakMap<Block, string>();
 export function readScript(text: string, [from, to]: Range = [0, text.length]): Block {
   // What is before the part stays as blanks, so that its places are those of the whole text.
   const part = text.slice(0, from).replace(/[^\n]/g, " ") + text.slice(from, to);
-  const read = callInThread("tryReadScript", [part], ["@leaderlab/check/shell"]) as Read;
+  const read = callInThread("tryReadScript", [part], {
+    modules: ["@leaderlab/check/shell"],
+  }) as Read;
   if ("message" in read) throw new ShellSyntaxError(read.message, read.offset);
   texts.set(read, part);
   return read;

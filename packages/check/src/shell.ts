@@ -7,7 +7,7 @@ import { type Block, ShellSyntaxError } from "./model/scripts/syntax.ts";
 import { playedNodesFor } from "./play/lab/start-played-nodes.ts";
 import { PlayedScript } from "./play/scripts/played-script.ts";
 import type { Judgement } from "./play/scripts/script-verdict.ts";
-import { readScript } from "./play/scripts/syntax/read-script.ts";
+import { IsolatedScript } from "./play/scripts/worker/isolated-script.ts";
 
 export { lndStates } from "./model/check-report.ts";
 export type { Judgement } from "./play/scripts/script-verdict.ts";
@@ -42,7 +42,7 @@ export async function tryReadScript(
   text: string,
 ): Promise<Block | { readonly message: string; readonly offset: number }> {
   try {
-    return await readScript(text);
+    return (await IsolatedScript.parse(text)).block;
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;
     return { message: error.message, offset: error.offset };

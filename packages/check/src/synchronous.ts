@@ -1,50 +1,69 @@
 import { callInThread } from "./call-in-thread.ts";
 import type { FixedFile } from "./check/fix/fix-file.ts";
 import type { LintedFile, LintFileSettings } from "./check/judge-file.ts";
-import { fileKindOf as kindOf, fileKinds as kinds } from "./formats/file-kinds.ts";
-import type { FileKind, LintSettings } from "./model/file-kind.ts";
+import { fileKindOf as detectKind, fileKinds as readers } from "./formats/file-kinds.ts";
+import type { FileKind, LintSettings, Rewrite } from "./model/file-kind.ts";
 import type { SourceText } from "./model/files/source-text.ts";
 
 /**
- * Like `judgeFile`, but blocks until the result is there. Needs Node.
+ * Like `judgeFile`, but blocks until the result is available. Requires Node.
  *
  * @deprecated Use `judgeFile`.
  */
 export function lintFile(source: SourceText, settings: LintFileSettings): LintedFile {
-  return callInThread("judgeFile", [source, settings]) as LintedFile;
+  return callSync("judgeFile", source, settings) as LintedFile;
 }
 
 /**
- * Like `proposeFixes`, but blocks until the result is there. Needs Node.
+ * Like `proposeFixes`, but blocks until the result is available. Requires Node.
  *
  * @deprecated Use `proposeFixes`.
  */
 export function fixFile(source: SourceText, settings: LintFileSettings): FixedFile {
-  return callInThread("proposeFixes", [source, settings]) as FixedFile;
+  return callSync("proposeFixes", source, settings) as FixedFile;
 }
 
-/** A kind of file with its former method. */
+/** Copies only the known settings, because the caller's object may hold functions, which cannot be sent to a thread. */
+function callSync(name: string, source: SourceText, settings: LintFileSettings): unknown {
+  const { contract, kind, shell, role, timeoutMs, kubernetes, readFile } = settings;
+  const args = [source, { contract, kind, shell, role, timeoutMs, kubernetes }];
+  return callInThread(name, args, { readFile });
+}
+
+/** A kind of file that can be checked, with the synchronous methods of earlier releases. */
 export interface LintingFileKind extends FileKind {
-  /** @deprecated Use `judgeFile`. */
+  /**
+   * Parses and lints a file of this kind. Throws a SourceError when it cannot be parsed.
+   *
+   * @deprecated Use `judgeFile`.
+   */
   lint(source: SourceText, settings: LintSettings): LintedFile;
+  /**
+   * Returns alternative ways to write each of the file's probes.
+   *
+   * @deprecated Use `proposeRewrites`.
+   */
+  rewrites?(source: SourceText, settings: LintSettings): readonly Rewrite[];
 }
 
 /** The kinds of files that can be checked. */
-export const fileKinds: readonly LintingFileKind[] = kinds.map((kind) => ({
+export const fileKinds: readonly LintingFileKind[] = readers.map((kind) => ({
   ...kind,
   lint: (source, settings) => lintFile(source, { ...settings, kind: kind.name }),
+  rewrites: (source, settings) =>
+    callSync("proposeRewrites", source, { ...settings, kind: kind.name }) as readonly Rewrite[],
 }));
 
-/** The kind of `lnd.conf`. */
-export const lndConfKind = namedKind("lnd.conf");
+/** The file kind of `lnd.conf`. */
+export const lndConfKind = getKind("lnd.conf");
 
-/** The named kind, or the one that a file looks like. Throws a SourceError if it looks like none of them. */
+/** Returns the kind with this name, or else detects the kind of the file. Throws a SourceError if there is none. */
 export function fileKindOf(source: SourceText, name?: string): LintingFileKind {
-  return namedKind(kindOf(source, name).name);
+  return getKind(detectKind(source, name).name);
 }
 
-function namedKind(name: string): LintingFileKind {
+function getKind(name: string): LintingFileKind {
   const found = fileKinds.find((kind) => kind.name === name);
-  if (found === undefined) throw new Error(`there is no kind ${name}`);
+  if (found === undefined) throw new Error(`unknown file kind: ${name}`);
   return found;
 }

@@ -138,11 +138,13 @@ test("a folder's files are checked; those that have nothing to do with lnd are c
     write("logo.png", "\0");
     write("node_modules/lnd/lnd.yaml", manifest(script));
     const others = await lint([folder]);
-    assert.deepEqual(others.ending, { code: 0 }, others.seen);
-    assert.equal(others.stdout, "4 files have nothing to do with lnd\n");
+    assert.deepEqual(others.ending, { code: 2 }, others.seen);
+    assert.match(others.stdout, /Not judged: .*\n\n4 files have nothing to do with lnd\n$/);
     write("lnd.yaml", manifest("lncli state | grep -q SERVER_ACTIVE"));
     const good = await lint([folder]);
     assert.deepEqual(good.ending, { code: 0 }, good.seen);
+    const named = await lint([join(folder, "lnd.yaml"), join(folder, "empty.yaml")]);
+    assert.deepEqual(named.ending, { code: 2 }, "an empty file that is named is not skipped");
     write("volume.yaml", "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: lnd}\n");
     const beside = await lint([folder]);
     assert.deepEqual(beside.ending, { code: 0 }, "nothing to judge, beside a file that is judged");

@@ -8,6 +8,8 @@ import {
   conclusionOf,
   exitCodes,
   formatReports,
+  isBlank,
+  isSkipped,
   logLines,
   overallOutcome,
   type SourceText,
@@ -31,7 +33,7 @@ import { type FoundFiles, filesIn } from "./files-in.ts";
 import { prepareProcess } from "./prepare-process.ts";
 import { probePlanLines } from "./probe-plan-lines.ts";
 import { createProgress } from "./progress.ts";
-import { readSource } from "./read-source.ts";
+import { describeEmptyInput, readSource } from "./read-source.ts";
 
 /** Checks everything that the command line names. On a signal it first stops what it runs and removes its files. */
 export async function runChecks(options: CheckOptions, terminal: Terminal): Promise<Ending> {
@@ -57,7 +59,7 @@ async function checkAll(
   signal: AbortSignal,
 ): Promise<Ending> {
   const isForPeople = options.format === "table";
-  const runsHere = options.shells !== undefined && !options.isLintOnly;
+  const runsHere = (options.shells !== undefined || options.runsAnything) && !options.isLintOnly;
   if (runsHere && options.files.length > 0 && !isForPeople) {
     terminal.err(
       "leaderlab check: commands in a checked file are run on this machine; check only files that you trust, " +
@@ -147,10 +149,13 @@ async function readAll(
 ): Promise<ReadFiles> {
   const sources = new Map<string, SourceText>();
   const failed: CheckReport[] = [];
+  const emptyReport = (target: string): CheckReport => {
+    const nothing = { probes: [], findings: [], notices: [], tables: [], scenarios: [] };
+    return { target, contract, ...nothing, problems: [] };
+  };
   const fail = (target: string, error: unknown) => {
     signal?.throwIfAborted();
-    const nothing = { probes: [], findings: [], notices: [], tables: [], scenarios: [] };
-    failed.push({ target, contract, ...nothing, problems: [(error as Error).message] });
+    failed.push({ ...emptyReport(target), problems: [(error as Error).message] });
   };
   for (const path of paths) {
     let found: FoundFiles;
@@ -162,7 +167,11 @@ async function readAll(
     }
     for (const file of found.files) {
       try {
-        sources.set(file, await readSource(file, terminal, signal));
+        const source = await readSource(file, terminal, signal);
+        // An empty file in a folder is harmless. One that was named is usually the output of a command that failed.
+        if (!isBlank(source.text)) sources.set(file, source);
+        else if (found.isFolder) failed.push({ ...emptyReport(file), isUnrelated: true });
+        else fail(file, new Error(describeEmptyInput(file)));
       } catch (error) {
         // A folder may have programs and pictures in it.
         if (!(found.isFolder && error instanceof SourceError)) fail(file, error);
@@ -197,5 +206,6 @@ async function printReports(
     return { code: 2 };
   }
   for (const report of reports) terminal.out(`${logLines(conclusionOf(report)).join(" ")}\n`);
+  if (reports.every(isSkipped)) terminal.out("Not judged: found nothing about lnd to check.\n");
   return { code };
 }

@@ -1,6 +1,8 @@
 import {
   type Finding,
   type FixedFile,
+  isBlank,
+  type Notice,
   proposeFixes,
   SourceError,
   type SourceText,
@@ -8,21 +10,30 @@ import {
 } from "@leaderlab/check/lint";
 import { replaceFile } from "@leaderlab/files";
 import { filesBeside } from "../check/files-beside.ts";
-import { readSource } from "../check/read-source.ts";
+import { describeEmptyInput, readSource } from "../check/read-source.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
 import type { FixOptions } from "./fix-options.ts";
 
-/** Fixes each file: the patch goes to standard output, what is fixed and what is left to standard error. */
+/** The result for one file. `empty` means that it has nothing that any rule applies to. */
+type FixOutcome = "clean" | "findings-left" | "inconclusive" | "empty";
+
+const exitCodes = { clean: 0, "findings-left": 1, inconclusive: 2 } as const;
+
+/** Fixes each file. Prints the patch to standard output, and what was fixed or left to standard error. */
 export async function fixFiles(options: FixOptions, terminal: Terminal): Promise<Ending> {
-  let code = 0;
-  for (const file of options.files) code = Math.max(code, await fixPath(file, options, terminal));
-  return { code };
+  const codes: number[] = [];
+  for (const file of options.files) {
+    const outcome = await fixPath(file, options, terminal);
+    if (outcome !== "empty") codes.push(exitCodes[outcome]);
+  }
+  // As in `check`, a file with nothing to judge only matters when no other file has anything.
+  return { code: codes.length === 0 ? exitCodes.inconclusive : Math.max(...codes) };
 }
 
-async function fixPath(file: string, options: FixOptions, terminal: Terminal): Promise<number> {
+async function fixPath(file: string, options: FixOptions, terminal: Terminal): Promise<FixOutcome> {
   const problem = (message: string) => {
     terminal.err(`leaderlab fix: ${visibleText(message)}\n`);
-    return 2;
+    return "inconclusive" as const;
   };
   let source: SourceText;
   try {
@@ -30,6 +41,7 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
   } catch (error) {
     return problem((error as Error).message);
   }
+  if (isBlank(source.text)) return problem(describeEmptyInput(file));
   if (source.isUtf16 === true) return problem(`${file} is UTF-16: save it as UTF-8 first`);
   let fixed: FixedFile;
   try {
@@ -51,21 +63,42 @@ async function fixPath(file: string, options: FixOptions, terminal: Terminal): P
       return problem((error as Error).message);
     }
   }
-  report(file, fixed, terminal);
-  return fixed.unmended.length > 0 ? 1 : 0;
+  if (fixed.isDiffRedacted === true && !options.writes) {
+    terminal.err("leaderlab fix: the patch has secrets masked and will not apply; use --write\n");
+  }
+  return printSummary(file, fixed, terminal);
 }
 
-function report(file: string, { mended, unmended }: FixedFile, terminal: Terminal): void {
-  if (mended.length + unmended.length === 0) terminal.err(`${visibleText(file)}: nothing to fix\n`);
-  for (const finding of mended) terminal.err(`fixed    ${said(file, finding)}\n`);
+function printSummary(file: string, fixed: FixedFile, terminal: Terminal): FixOutcome {
+  const { mended, unmended, unexplained = [], unjudged = [], evidence } = fixed;
+  const print = (label: string, ...lines: readonly string[]) =>
+    terminal.err(`${label.padEnd(8)} ${lines.map(visibleText).join("\n         ")}\n`);
+  for (const finding of mended) print("fixed", formatFinding(file, finding));
   for (const { finding, reason } of unmended) {
+    print("left", formatFinding(file, finding), `${reason}. ${finding.advice}`);
+  }
+  for (const failure of unexplained) {
+    print("left", `${file}  ${failure}`, "No rule explains this. Run leaderlab check for details.");
+  }
+  for (const part of unjudged)
+    print("not judged", `${formatLocation(file, part)}  ${part.message}`);
+  const { linted = 0, states = 0 } = evidence ?? {};
+  const hasFindings = unmended.length + unexplained.length > 0;
+  if (fixed.isEmpty === true && !hasFindings && file !== "-") return "empty";
+  if (unjudged.length > 0 && !hasFindings) return "inconclusive";
+  if (hasFindings) return "findings-left";
+  if (mended.length === 0) {
     terminal.err(
-      `left     ${said(file, finding)}\n         ${visibleText(`${reason}. ${finding.advice}`)}\n`,
+      `${visibleText(file)}: nothing to fix (linted: ${linted}, states run: ${states})\n`,
     );
   }
+  return "clean";
 }
 
-function said(file: string, { rule, message, position }: Finding): string {
-  const place = position === undefined ? file : `${file}:${position.line}:${position.column}`;
-  return visibleText(`${place}  ${rule}  ${message}`);
+function formatFinding(file: string, finding: Finding): string {
+  return `${formatLocation(file, finding)}  ${finding.rule}  ${finding.message}`;
+}
+
+function formatLocation(file: string, { position }: Notice): string {
+  return position === undefined ? file : `${file}:${position.line}:${position.column}`;
 }

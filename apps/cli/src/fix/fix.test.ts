@@ -55,7 +55,7 @@ test("fix prints a patch that git and patch apply, and --write writes the same",
     assert.deepEqual(await run(runFix, path), {
       code: 0,
       out: "",
-      err: `${path}: nothing to fix\n`,
+      err: `${path}: nothing to fix (linted: 1, states run: 13)\n`,
     });
   });
 });
@@ -119,4 +119,22 @@ test("explain lists the ids when none is similar, and ends its list with exit co
   assert.match(err, /^leaderlab explain: there is no rule "\?"; the rules:\n.*PROBE001 /);
   assert.match((await run(runExplain, "time9")).err, /^[^\n]*\?\n$/);
   assert.equal((await run(runExplain)).code, 0);
+});
+
+test("fix exits with 2 unless it could judge something, and everything that is about lnd", async () => {
+  await inFolder(async (path, folder) => {
+    const write = (name: string, text: string) => {
+      writeFileSync(join(folder, name), text);
+      return join(folder, name);
+    };
+    await run(runFix, path, "--write");
+    const unparsable = write("a.sh", 'lncli state | grep -q "SERVER_ACTIVE\n');
+    const unrelated = write("b.sh", "echo hello\n");
+    const codeFor = async (...paths: string[]) => (await run(runFix, ...paths)).code;
+    assert.match((await run(runFix, unparsable)).err, /^not judged .*a\.sh:\d.*not understood/);
+    assert.equal(await codeFor(path, unparsable), 2);
+    assert.equal(await codeFor(path, write("c.yaml", "# nothing\n")), 2);
+    assert.equal(await codeFor(unrelated), 2);
+    assert.equal(await codeFor(path, unrelated), 0);
+  });
 });

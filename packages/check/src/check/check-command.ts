@@ -1,5 +1,6 @@
 import { checkOptions } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
+import { redactText } from "../model/secrets/redactor.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 
@@ -13,7 +14,7 @@ export const commandFile = "command";
 export async function checkCommand(command: string, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkCommand", settings, checkSettingTable);
   const { role = "readiness" } = settings;
-  const asScript = { ...settings, role, kind: "script", runsAnything: true };
-  const report = await checkSource({ file: commandFile, text: command }, asScript, true);
-  return { ...report, target: command };
+  const asScript = { ...settings, role, kind: "script" };
+  const report = await checkSource({ file: commandFile, text: command }, asScript, "command");
+  return { ...report, target: redactText(command) };
 }

@@ -116,10 +116,10 @@ test("a file with nothing to judge never holds: it is unrelated, or a problem if
     `could-not-run isUnjudged isEmpty 0 ${what}, so there is nothing to judge`;
   const unknown = "lncli state && my-check";
   await assertRows(resultOf, [
-    [["a.txt", "words"], "holds isUnrelated 0"],
-    [["nginx.conf", "include a;"], "holds isUnrelated 0"],
+    [["a.txt", "words"], "could-not-run isUnrelated 0"],
+    [["nginx.conf", "include a;"], "could-not-run isUnrelated 0"],
     [
-      ["nginx.conf", "# lnd"],
+      ["nginx.conf", "user lnd;"],
       nothing("nginx.conf was read as nginx: it has no backend for lnd's gRPC or REST"),
     ],
     [
@@ -129,7 +129,7 @@ test("a file with nothing to judge never holds: it is unrelated, or a problem if
     [["nginx.conf", "lnd"], "could-not-run 0 nginx.conf:1:1: this directive has no ;"],
     [
       ["a.sh", unknown],
-      "could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here",
+      "could-not-run isUnjudged 0 a.sh:1:16: a.sh: its result depends on my-check, which is not known here; check --run-anything runs it on this machine",
     ],
     [
       [
@@ -262,7 +262,10 @@ test("only probes with known results that matter on a standby are played over ti
     const tables = named(known).map((role) => ({ probe: role, role, rows: [] }));
     const containers = [{ name: "c", probes, ...(standbys && { standbys }) }];
     const signal = AbortSignal.abort("played");
-    const run = runContainers({ containers, tables, onMachine: [] }, { ...settings, signal });
+    const run = runContainers(
+      { containers, tables, onMachine: [], guessed: [] },
+      { ...settings, signal },
+    );
     return run.then(({ notices }) => notices.map(({ message }) => message).join(), String);
   };
   await assertRows(playedOf, [
@@ -341,8 +344,8 @@ type Settings = Parameters<typeof planProbes>[2];
 
 /** How many containers of a file run with this machine's shells, and the notices about the others. */
 async function decide(file: string, text: string, given: Settings) {
-  const { kind, containers } = await judgeFile({ file, text }, { contract: "serving" });
-  const plan = planProbes(kind, containers, given);
+  const linted = await judgeFile({ file, text }, { contract: "serving" });
+  const plan = planProbes(linted, "lnd-file", given);
   return { runs: plan.containers.length, said: plan.notices.map(({ message }) => message).join() };
 }
 

@@ -1,54 +1,90 @@
 import { checkOptions } from "@leaderlab/options";
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import type { CheckReport } from "../model/check-report.ts";
+import { isBlank } from "../model/files/is-blank.ts";
 import { mentionsLnd } from "../model/files/mentions-lnd.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { Redactor } from "../model/secrets/redactor.ts";
 import { placeWord } from "../model/verdict-words.ts";
-import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
+import { type CheckSettings, checkSettingTable, validateSettings } from "./check-settings.ts";
 import { judgeFile, type LintedFile } from "./judge-file.ts";
-import { planProbes } from "./plan-probes.ts";
-import { nothing } from "./run-part.ts";
+import { planProbes, type TargetKind } from "./plan-probes.ts";
+import { redactReport } from "./redact-report.ts";
+import { nothing, type RunPart } from "./run-part.ts";
+import { unlessAborted } from "./unless-aborted.ts";
+import { withEvidence } from "./with-evidence.ts";
 import { withFixes } from "./with-fixes.ts";
-import { withUnjudged } from "./with-unjudged.ts";
 
 /**
- * Checks a file: reads it, plays the probes in it, and applies the rules. Commands only run on this machine when
- * `shells` are given. A file that cannot be read becomes a problem in the report; the promise rejects only when the
- * signal aborts, with the signal's reason.
+ * Checks a file: parses it, runs its probes against simulated nodes, and applies the rules. Commands run on this machine
+ * only if `shells` or `runsAnything` is set. A file that cannot be parsed becomes a problem in the report; the promise
+ * rejects only with the signal's reason. Passwords and the data of Secrets are redacted.
+ *
+ * @example
+ * const report = await checkFile({ file: "lnd.yaml", text }, { clock, random });
+ * if (outcomeOf(report) !== "holds") console.log(formatReports([report], "table"));
  */
 export function checkFile(source: SourceText, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkFile", settings, checkSettingTable);
-  return checkSource(source, settings, mentionsLnd(source.text));
+  const isMeant = settings.role !== undefined && settings.kind === "script";
+  const target = isMeant || mentionsLnd(source.text) ? "lnd-file" : "other-file";
+  return checkSource(source, settings, target);
 }
 
-/** As `checkFile`, also for what only has the form of a file. */
+/** Checks a file, or a command or URL in the form of one. */
 export async function checkSource(
   source: SourceText,
   settings: CheckSettings,
-  isAboutLnd: boolean,
+  target: TargetKind,
 ): Promise<CheckReport> {
-  const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes, together } = settings;
-  const empty: CheckReport = { target: source.file, contract, ...nothing };
-  const rules = {
-    ...{ contract, kind, role, timeoutMs, readFile, kubernetes },
-    shell: settings.shells?.[0],
+  validateSettings(settings);
+  const redactor = new Redactor();
+  const { readFile, onRun } = settings;
+  const readAndLearn = (path: string) => {
+    const text = readFile?.(path);
+    if (text !== undefined) redactor.learn({ file: path, text });
+    return text;
   };
+  const announce = (commands: readonly string[]) => {
+    redactor.learn(source);
+    onRun?.(commands.map((command) => redactor.redact(command)));
+  };
+  const redacting = { ...settings, readFile: readAndLearn, onRun: announce };
+  return redactReport(await createReport(source, redacting, target), source, redactor);
+}
+
+async function createReport(
+  source: SourceText,
+  settings: CheckSettings,
+  target: TargetKind,
+): Promise<CheckReport> {
+  const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes, signal } = settings;
+  const empty: CheckReport = { target: source.file, contract, ...nothing };
+  const shell = settings.shells?.[0];
+  const lintSettings = { contract, kind, role, timeoutMs, readFile, kubernetes, shell };
+  const isAboutLnd = target !== "other-file";
+  if (isBlank(source.text)) {
+    // Like any other file with nothing to check, it is skipped beside one that has something.
+    const problems = [`${source.file} is empty or has only comments, so there is nothing to check`];
+    return { ...empty, problems, isUnjudged: true, isEmpty: true };
+  }
   let linted: LintedFile;
   try {
-    linted = await judgeFile(source, { ...rules, together });
+    const { together } = settings;
+    linted = await unlessAborted(signal, judgeFile(source, { ...lintSettings, together }));
   } catch (error) {
-    const problems = [problemOf(error)];
-    // What is in a folder beside the cluster's own files is often of no kind that can be read.
+    const problems = [describeSourceError(error)];
+    // A folder usually has other files too, in formats that are not supported.
     return kind === undefined && !isAboutLnd
       ? { ...empty, isUnrelated: true }
       : { ...empty, problems };
   }
   const { containers, notices, tables = [], scenarios = [], survivals = [] } = linted;
   const findings = settings.hasNoFixes
-    ? linted.findings.map(({ edits: _untried, ...finding }) => finding)
-    : await withFixes(source, linted.findings, rules);
-  const read = {
+    ? linted.findings.map(({ edits: _unverified, ...finding }) => finding)
+    : await unlessAborted(signal, withFixes(source, linted.findings, lintSettings));
+  const report: CheckReport = {
     ...empty,
     probes: containers.flatMap(({ probes }) => probes),
     findings,
@@ -57,32 +93,48 @@ export async function checkSource(
     scenarios,
     ...(survivals.length > 0 && { survivals }),
   };
-  if (settings.isLintOnly) return withUnjudged(read, linted, isAboutLnd);
-  const plan = planProbes(linted.kind, containers, settings);
-  const run =
-    linted.kind in proxyFormats
-      ? await (await import("./run-proxy.ts")).runProxyFile(source, linted, settings)
-      : await (await import("./run-containers.ts")).runContainers(
-          {
-            containers,
-            tables: settings.isOnMachine === true ? [] : tables,
-            onMachine: plan.containers,
-          },
-          { ...settings, ...(timeoutMs !== undefined && { waiterLimitMs: timeoutMs }) },
-        );
-  const report = {
-    ...read,
+  if (settings.isLintOnly) return withEvidence(report, linted, isAboutLnd);
+  const run = await runFile(source, linted, settings, target);
+  const merged = {
+    ...report,
     ...run,
-    probes: read.probes,
+    probes: report.probes.length > 0 ? report.probes : run.probes,
     findings: [...findings, ...run.findings],
     scenarios: [...scenarios, ...run.scenarios],
-    notices: [...notices, ...plan.notices, ...run.notices],
+    notices: [...notices, ...run.notices],
   };
-  return withUnjudged(report, linted, isAboutLnd);
+  return withEvidence(merged, linted, isAboutLnd);
 }
 
-/** The message of a SourceError, with its position. Rethrows any other error. */
-function problemOf(error: unknown): string {
+/** Does what `isLintOnly` skips: starts the proxy, or runs the probes in real shells and through the scenarios. */
+async function runFile(
+  source: SourceText,
+  linted: LintedFile,
+  settings: CheckSettings,
+  target: TargetKind,
+): Promise<RunPart> {
+  if (linted.kind in proxyFormats) {
+    const { runProxyFile } = await import("./run-proxy.ts");
+    return runProxyFile(source, linted, settings);
+  }
+  const { runContainers } = await import("./run-containers.ts");
+  const { timeoutMs, isOnMachine } = settings;
+  const plan = planProbes(linted, target, settings);
+  const guessed = (linted.unsimulated ?? []).flatMap(({ probes }) => probes);
+  const run = await runContainers(
+    {
+      containers: linted.containers.length > 0 ? linted.containers : plan.containers,
+      tables: isOnMachine === true ? [] : (linted.tables ?? []),
+      onMachine: plan.containers,
+      guessed: guessed.map(({ name }) => name),
+    },
+    { ...settings, ...(timeoutMs !== undefined && { waiterLimitMs: timeoutMs }) },
+  );
+  return { ...run, notices: [...plan.notices, ...run.notices] };
+}
+
+/** Returns a SourceError's message with its position. Rethrows any other error. */
+function describeSourceError(error: unknown): string {
   if (!(error instanceof SourceError)) throw error;
   const { position, message } = error;
   return position === undefined ? message : `${placeWord(position)}: ${message}`;

@@ -6,6 +6,7 @@ import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { checkFile } from "./check-file.ts";
 import { type CheckSettings, contractOf } from "./check-settings.ts";
+import { unlessAborted } from "./unless-aborted.ts";
 
 /** Fixes take longer to find than mistakes: further files have none. */
 const maxFixed = 10;
@@ -26,7 +27,10 @@ export async function checkFiles(
   const together =
     deployments.length < 2
       ? undefined
-      : await judgeTogether(deployments, { contract: contractOf(settings), kubernetes });
+      : await unlessAborted(
+          settings.signal,
+          judgeTogether(deployments, { contract: contractOf(settings), kubernetes }),
+        );
   const reports: CheckReport[] = [];
   for (const source of sources) {
     settings.signal?.throwIfAborted();
@@ -43,7 +47,14 @@ function beside(reports: readonly CheckReport[]): readonly CheckReport[] {
   const isJudged = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
   if (!reports.some(isJudged)) return reports;
   return reports.map((report) => {
-    if (report.isEmpty !== true) return report;
+    // Something was piped in to be checked. If it is not about lnd, the command that produced it has probably failed.
+    if (report.target === "-" && report.isUnrelated === true) {
+      const problems = [
+        "standard input has nothing to do with lnd: check the command that wrote it",
+      ];
+      return { ...report, isUnrelated: false, isUnjudged: true, problems };
+    }
+    if (report.isEmpty !== true || report.target === "-") return report;
     const { problems, isUnjudged: _isUnjudged, ...others } = report;
     const notices = [...report.notices, ...problems.map((message) => ({ message }))];
     return { ...others, problems: [], notices };

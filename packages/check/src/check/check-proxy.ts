@@ -11,6 +11,7 @@ import {
   type LabScenarioName,
   labScenarioNames,
   labScenarios,
+  validateScenarios,
 } from "../play/proxies/lab-scenarios.ts";
 import { startLeaderProxyProcess } from "../play/proxies/leader-proxy-place.ts";
 import { Observation } from "../play/proxies/observation.ts";
@@ -26,6 +27,7 @@ import { inOrder } from "../play/proxies/scenario-facts.ts";
 import { startEngine } from "../play/proxies/start-proxy.ts";
 import { supervise } from "../play/proxies/supervise.ts";
 import { ConcurrencyLimit } from "../play/run/concurrency-limit.ts";
+import { unlessAborted } from "./unless-aborted.ts";
 
 /** The proxy in front of a lab's cluster. */
 export type ProxyUnderTest =
@@ -85,6 +87,8 @@ export async function checkProxies(
   proxies: readonly NamedProxy[],
   options: CheckProxiesOptions,
 ): Promise<readonly ScenarioVerdict[]> {
+  if (proxies.length === 0) throw new ProxyProblem("no proxy was given");
+  if (options.scenarios !== undefined) validateScenarios(options.scenarios);
   const isRunning = proxies.some(({ proxy }) => proxy.kind === "running");
   // Only the program that starts a proxy can shorten its times.
   const all = labScenarioNames.filter((name) => !(isRunning && name === "idle"));
@@ -221,15 +225,4 @@ async function settle(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
     });
   while (!isSettled() && clock.now() < untilMs) await clock.sleep(100);
   await early.stop();
-}
-
-/** Gives up waiting when the signal aborts; what was waited for continues until its own end. */
-function unlessAborted<T>(signal: AbortSignal | undefined, work: Promise<T>): Promise<T> {
-  if (signal === undefined) return work;
-  return new Promise((resolve, reject) => {
-    const abort = () => reject(signal.reason as Error);
-    if (signal.aborted) abort();
-    signal.addEventListener("abort", abort, { once: true });
-    void work.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
-  });
 }

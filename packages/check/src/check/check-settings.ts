@@ -63,6 +63,21 @@ export function contractOf({ contract = "serving" }: CheckSettings): CheckContra
   return contract;
 }
 
+/** Throws a TypeError for a value that would otherwise switch parts of a check off without a word. */
+export function validateSettings({
+  contract = "serving",
+  role = "readiness",
+  timeoutMs = 1,
+}: Pick<CheckSettings, "contract" | "role" | "timeoutMs">): void {
+  const requireOneOf = (name: string, value: string, allowed: readonly string[]) => {
+    if (allowed.includes(value)) return;
+    throw new TypeError(`${name} must be one of ${allowed.join(", ")}, not "${value}"`);
+  };
+  requireOneOf("contract", contract, ["serving", "leader", "synced"]);
+  requireOneOf("role", role, ["readiness", "liveness", "startup", "waiter"]);
+  if (!(timeoutMs > 0)) throw new TypeError(`timeoutMs must be above 0, not ${timeoutMs}`);
+}
+
 /** The settings of `checkFile`, `checkCommand` and `checkUrl`. */
 export const checkSettingTable: OptionTable<CheckSettings> = {
   clock: true,

@@ -1,6 +1,7 @@
 import { checkOptions } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
+import { redactText } from "../model/secrets/redactor.ts";
 import { portOfUrl } from "../play/url-port.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
@@ -24,8 +25,9 @@ const fields: { readonly [Role in ProbeRole]: string } = {
 export async function checkUrl(text: string, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkUrl", settings, checkSettingTable);
   const { contract = "serving", role = "readiness", timeoutMs } = settings;
+  const target = redactText(text);
   const url = readUrl(text);
-  if (typeof url === "string") return { target: text, contract, ...nothing, problems: [url] };
+  if (typeof url === "string") return { target, contract, ...nothing, problems: [redactText(url)] };
   if (url.pathname === "/" && url.search === "") {
     const { checkRunningProxy } = await import("./run-proxy.ts");
     return checkRunningProxy(url, settings);
@@ -42,7 +44,7 @@ export async function checkUrl(text: string, settings: CheckSettings): Promise<C
   const pod = { apiVersion: "v1", kind: "Pod", metadata, spec: { containers: [container] } };
   const source = { file: "url", text: JSON.stringify(pod) };
   const asPod = { ...settings, kind: "kubernetes", hasNoFixes: true };
-  return { ...named(await checkSource(source, asPod, true)), target: text };
+  return { ...named(await checkSource(source, asPod, "lnd-file")), target };
 }
 
 /** The report without the places of a manifest, which does not exist. */

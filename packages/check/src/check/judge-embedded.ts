@@ -1,9 +1,10 @@
 import { judgeDeployment } from "../findings/judge-deployment.ts";
-import { type EmbeddedFile, embeddedFiles } from "../formats/embedded-files.ts";
+import { ruleTable } from "../findings/rules/rule-table.ts";
+import { type EmbeddedFile, embeddedFiles, maxEmbeddedFiles } from "../formats/embedded-files.ts";
 import { fileKindOf } from "../formats/file-kinds.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
 import { isAboutLnd } from "../model/deployment/read-probe.ts";
-import type { Linted, LintSettings } from "../model/file-kind.ts";
+import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
 import { mentionsLnd } from "../model/files/mentions-lnd.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { SourcePositions } from "../model/files/source-positions.ts";
@@ -18,40 +19,79 @@ export async function judgeEmbedded(
   source: SourceText,
   settings: LintSettings,
   { containers }: Deployment,
-): Promise<Pick<Linted, "findings" | "notices" | "judged">> {
+): Promise<EmbeddedResult> {
   // What a probe of the file runs has been judged as that probe.
   const known = containers.flatMap(({ probes }) => probes.map((one) => one.script?.text.text));
   const findings: Finding[] = [];
   const notices: Notice[] = [];
   const isInLndsFile = mentionsLnd(source.text);
   let judged = 0;
-  for (const file of embeddedFiles(source)) {
+  const files = embeddedFiles(source);
+  for (const file of files) {
     if (known.includes(file.text.text)) continue;
     const inner = { file: file.name, text: file.text.text, isInLndsFile };
-    const deployment = read(inner, settings);
-    if (deployment === undefined) continue;
-    const found = within(file, inner, await judgeDeployment(deployment, settings));
+    const linted = await lintEmbedded(inner, settings);
+    if (linted === undefined) continue;
+    const found = within(file, inner, file.isSecret ? conceal(linted, file.name) : linted);
     findings.push(...found.findings);
     notices.push(...found.notices);
     judged += found.judged;
   }
+  if (files.length === maxEmbeddedFiles && isInLndsFile) {
+    notices.push({
+      message: `any embedded files after the first ${maxEmbeddedFiles}: split the file`,
+    });
+  }
   return { findings, notices, judged };
 }
 
-/** What an embedded text says of a cluster; undefined when it is no file of a known kind, or not about lnd. */
-function read(inner: SourceText, settings: LintSettings): Deployment | undefined {
+type EmbeddedResult = Pick<Linted, "findings" | "notices" | "judged">;
+
+/**
+ * Lints an embedded file. Returns undefined when it is of no known kind, or not about lnd. Parts that cannot be judged
+ * become notices, since nothing shows that the file is used, and do not count as evidence.
+ */
+async function lintEmbedded(
+  inner: SourceText,
+  settings: LintSettings,
+): Promise<EmbeddedResult | undefined> {
+  let kind: FileKind | undefined;
   try {
-    const kind = fileKindOf(inner);
+    kind = fileKindOf(inner);
     if (kind.name === "script" && !isAboutLnd(inner.text)) return undefined;
-    return kind.read(inner, settings);
+    const linted = await judgeDeployment(kind.read(inner, settings), settings);
+    const { findings, notices, unjudged = [] } = linted;
+    const judged = Math.max(0, linted.judged - unjudged.length);
+    return { findings, notices: [...notices, ...unjudged], judged };
   } catch (error) {
-    if (error instanceof SourceError) return undefined;
-    throw error;
+    if (!(error instanceof SourceError)) throw error;
+    if (kind === undefined || !mentionsLnd(`${inner.file} ${inner.text}`)) return undefined;
+    const { message, position } = error;
+    const notice = { message: `${inner.file}: ${message}`, ...(position && { position }) };
+    return { findings: [], notices: [notice], judged: 0 };
   }
 }
 
+/** Replaces every text that could quote a file in a Secret with the rule's generic one. */
+function conceal({ findings, notices, judged }: EmbeddedResult, name: string): EmbeddedResult {
+  const locate = (position: Position | undefined) =>
+    `${position === undefined ? "" : `line ${position.line} of `}${name}, whose content is secret`;
+  return {
+    findings: findings.map((finding) => {
+      const { title, advice } = ruleTable[finding.rule];
+      const message = `${title} (${locate(finding.position)})`;
+      return { ...finding, message, advice, subject: name };
+    }),
+    notices: notices.map(({ position }) => ({
+      message: locate(position),
+      ...(position && { position }),
+    })),
+    judged,
+  };
+}
+
 /** What was found in an embedded file, as part of the file around it. */
-function within({ name, text }: EmbeddedFile, inner: SourceText, linted: Linted) {
+function within({ name, text }: EmbeddedFile, inner: SourceText, linted: EmbeddedResult) {
   const positions = new SourcePositions(inner);
   const rangeOf = (position: Position) => positions.offsetsOf(position);
   const placed = <Part extends { readonly position?: Position }>(part: Part): Part =>

@@ -36,7 +36,7 @@ export async function judgeFile(
 }
 
 /** Judges a file of a known kind, with the files that it contains. */
-export async function judgeAs(
+async function judgeAs(
   kind: FileKind,
   source: SourceText,
   settings: LintSettings,

@@ -1,5 +1,6 @@
 import { durationsOf, timeoutFinding } from "../findings/probes/timeout-finding.ts";
 import type { ScenarioVerdict, TruthTable } from "../model/check-report.ts";
+import { breaks } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Finding, Notice } from "../model/finding.ts";
 import { actionWord } from "../model/verdict-words.ts";
@@ -21,6 +22,8 @@ export interface PlayedContainers {
   readonly tables: readonly TruthTable[];
   /** Those that run with the programs of this machine, too. */
   readonly onMachine: readonly ProbedContainer[];
+  /** Names of the probes for which the virtual shell had to guess what a program does. A real run replaces the guess. */
+  readonly guessed: readonly string[];
 }
 
 /**
@@ -28,13 +31,21 @@ export interface PlayedContainers {
  * signal's reason when it aborts.
  */
 export async function runContainers(
-  { containers, tables: played, onMachine }: PlayedContainers,
+  { containers, tables: played, onMachine, guessed }: PlayedContainers,
   settings: CheckSettings,
 ): Promise<RunPart> {
   const probes = containers.flatMap((container) => container.probes);
   if (probes.length === 0) return nothing;
   const real = onMachine.length === 0 ? nothing : await runOnMachine(onMachine, played, settings);
-  const tables = withSecondOpinion(played, real.tables);
+  const isReplaced = ({ probe }: TruthTable) =>
+    guessed.includes(probe) && real.tables.some((table) => table.probe === probe);
+  const kept = played.filter((table) => !isReplaced(table));
+  const tables = withSecondOpinion(kept, real.tables);
+  // Nothing else shows that the user's own program queries lnd at all.
+  const unproven = real.tables
+    .filter((table) => guessed.includes(table.probe) && !table.rows.some(breaks))
+    .filter(({ rows }) => rows.every(({ verdict }) => verdict === "yes"))
+    .map(({ probe }) => `${probe} passes in every state, even without lnd: make it query the node`);
   const scenarios = settings.hasNoScenarios ? [] : await overTime(containers, tables, settings);
   return {
     ...real,
@@ -42,6 +53,7 @@ export async function runContainers(
     tables,
     notices: [...real.notices, ...containers.flatMap(trafficNotice)],
     scenarios,
+    problems: [...real.problems, ...unproven],
   };
 }
 

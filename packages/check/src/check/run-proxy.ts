@@ -1,7 +1,8 @@
 import { type ProxyEngineName, proxyEngines } from "../formats/proxies/proxy-formats.ts";
-import type { CheckReport } from "../model/check-report.ts";
+import { type CheckReport, collectEvidence } from "../model/check-report.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import type { Notice } from "../model/finding.ts";
+import { redactText } from "../model/secrets/redactor.ts";
 import { type ProxyEndpoint, speaksTls } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
@@ -72,6 +73,7 @@ const askLimitMs = 2000;
 export async function checkRunningProxy(url: URL, settings: CheckSettings): Promise<CheckReport> {
   const { contract = "serving", runningProxy = {} } = settings;
   const { nodes = defaultPlaces, grpc } = runningProxy;
+  const target = redactText(url.href);
   const isTls = url.protocol === "https:";
   const port = portOfUrl(url);
   const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
@@ -80,13 +82,13 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
     isTls: await speaksTls(grpc, settings.clock, askLimitMs),
   };
   const endpoints = { rest, ...(asked !== undefined && { grpc: asked }) };
-  settings.onProgress?.(`${url.href} in front of a cluster that fails over`);
+  settings.onProgress?.(`${target} in front of a cluster that fails over`);
   const run = await inFront(
     { kind: "running", entrances: endpoints, places: nodes },
-    url.href,
+    target,
     settings,
   );
-  return { target: url.href, contract, ...run };
+  return { target, contract, ...run, evidence: collectEvidence(run, 0, "url") };
 }
 
 async function inFront(

@@ -17,4 +17,11 @@ export interface Contract<Subject> {
 /** A case that did not pass. */
 export class ContractError extends Error {
   override readonly name = "ContractError";
+  /** True if the case could not be decided, rather than having failed. */
+  readonly isInconclusive?: boolean;
+}
+
+/** Creates the error for a case that lacks the evidence to pass or fail. */
+export function inconclusive(message: string): ContractError {
+  return Object.assign(new ContractError(message), { isInconclusive: true });
 }

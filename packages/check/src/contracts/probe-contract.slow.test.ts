@@ -1,5 +1,11 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
+import { createRealClock, createSeededRandom } from "@leaderlab/clock";
+import { checkCommand } from "../check/check-command.ts";
+import { outcomeOf } from "../model/check-report.ts";
 import { ContractError } from "./contract.ts";
 import { type ProbeSubject, probeContract } from "./probe-contract.ts";
 
@@ -39,4 +45,24 @@ test("what cannot be run fails every case with the reason", async () => {
   const found = await failures(contract, { url: "ftp://localhost/v1/state" });
   assert.equal(found.size, contract.cases.length);
   assert.match(found.get("states/SERVER_ACTIVE") ?? "", /could not be run: --url takes/);
+});
+
+test("a probe that is a program of the user's is run, and has to query the node", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "leaderlab-own-probe-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const command = join(folder, "live");
+  writeFileSync(command, "#!/bin/sh\npidof lnd\n", { mode: 0o755 });
+  const settings = { clock: createRealClock(), random: createSeededRandom(1) };
+  const options = {
+    ...settings,
+    role: "liveness",
+    timeoutMs: 20_000,
+    hasNoScenarios: true,
+  } as const;
+  const outcomeWith = async (runsAnything: boolean) =>
+    outcomeOf(await checkCommand(command, { ...options, runsAnything }));
+  assert.equal(await outcomeWith(false), "could-not-run");
+  assert.equal(await outcomeWith(true), "holds");
+  writeFileSync(command, "#!/bin/sh\nexit 0\n");
+  assert.equal(await outcomeWith(true), "could-not-run");
 });

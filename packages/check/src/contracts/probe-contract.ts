@@ -1,6 +1,7 @@
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
+import { validateSettings } from "../check/check-settings.ts";
 import { type CheckSettings, checkCommand, checkUrl } from "../check/index.ts";
 import { type CheckContract, type CheckReport, heldStates } from "../model/check-report.ts";
 import { expectedOf } from "../model/deployment/expected-of.ts";
@@ -9,7 +10,7 @@ import { expectedWord } from "../model/verdict-words.ts";
 import { timeScenarios } from "../play/over-time/index.ts";
 import type { RunLncli } from "../play/run/run-settings.ts";
 import { casesOf, type ReportCase } from "../report/report-case.ts";
-import { type Contract, ContractError } from "./contract.ts";
+import { type Contract, ContractError, inconclusive } from "./contract.ts";
 
 /** The probe under test. It is checked once, however many cases use the result. */
 export type ProbeSubject = { readonly command: string } | { readonly url: string };
@@ -31,6 +32,7 @@ export interface ProbeContractOptions
  */
 export function probeContract(options: ProbeContractOptions = {}): Contract<ProbeSubject> {
   checkOptions("probeContract", options, probeContractTable);
+  validateSettings(options);
   const { contract = "serving", role = "readiness" } = options;
   const reports = new WeakMap<ProbeSubject, Promise<CheckReport>>();
   const reportOf = (subject: ProbeSubject) => {
@@ -75,11 +77,11 @@ function check(subject: ProbeSubject, options: ProbeContractOptions): Promise<Ch
 }
 
 function couldRun({ problems }: CheckReport): void {
-  if (problems.length > 0) throw new ContractError(`it could not be run: ${problems.join("; ")}`);
+  if (problems.length > 0) throw inconclusive(`it could not be run: ${problems.join("; ")}`);
 }
 
 function holds(cases: readonly ReportCase[]): void {
-  if (cases.length === 0) throw new ContractError("it was not checked");
+  if (cases.every(({ outcome }) => outcome === "skipped")) throw inconclusive("it was not checked");
   const failed = cases.filter(({ outcome }) => outcome === "failed");
   if (failed.length === 0) return;
   const said = failed.map(({ message, detail }) => [message, ...detail].join("\n  "));

@@ -10,10 +10,11 @@ import {
   type LabScenarioName,
   labScenarioNames,
   labScenarios,
+  validateScenarios,
 } from "../play/proxies/lab-scenarios.ts";
 import type { ProxyEndpoints } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
-import { type Contract, ContractError } from "./contract.ts";
+import { type Contract, ContractError, inconclusive } from "./contract.ts";
 
 /** The proxy under test: a configuration of HAProxy, nginx or Caddy, or a running proxy. */
 export type ProxySubject =
@@ -34,6 +35,7 @@ export interface ProxyContractOptions {
 export function proxyContract(options: ProxyContractOptions = {}): Contract<ProxySubject> {
   checkOptions("proxyContract", options, proxyContractTable);
   const { scenarios = labScenarioNames, signal } = options;
+  validateScenarios(scenarios);
   return {
     name: "a proxy in front of an lnd cluster",
     cases: scenarios.map((name) => ({
@@ -48,7 +50,8 @@ export function proxyContract(options: ProxyContractOptions = {}): Contract<Prox
           scenarios: [name],
           signal,
         });
-        if (verdict !== undefined) holds(verdict);
+        if (verdict === undefined) throw inconclusive(`the scenario ${name} was not run`);
+        holds(verdict);
       },
     })),
   };
@@ -62,7 +65,7 @@ function underTest(subject: ProxySubject): ProxyUnderTest {
     (known) => known === name,
   );
   if (engine !== undefined) return { kind: "config", engine, source: config };
-  throw new ContractError(`${config.file} is a ${name} file: no proxy can be started with it here`);
+  throw inconclusive(`${config.file} is a ${name} file: no proxy can be started with it here`);
 }
 
 function holds({ holds: isKept, demands, measures }: ScenarioVerdict): void {

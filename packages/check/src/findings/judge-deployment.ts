@@ -26,11 +26,18 @@ export async function judgeDeployment(
   const { pools, nodes: lnds = [] } = deployment;
   if (pools === undefined) return linted;
   const flags = answerFlags(lnds[0]?.entries ?? []);
-  const { findings, notices, judged, nodes } = await judgePools(pools, settings, flags);
+  const {
+    findings,
+    notices,
+    unjudged = [],
+    judged,
+    nodes,
+  } = await judgePools(pools, settings, flags);
   return {
     ...linted,
     findings: [...linted.findings, ...findings],
     notices: [...linted.notices, ...notices],
+    unjudged: [...(linted.unjudged ?? []), ...unjudged],
     judged: linted.judged + judged,
     nodes,
   };

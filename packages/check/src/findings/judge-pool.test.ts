@@ -120,11 +120,11 @@ test("a standby opens its ports for clients, but not the one for other nodes", a
 test("a finding about a pool names what lnd answered, or the times that do not fit", async () => {
   const said = async ([check = "", server = ""]: string[]) => {
     const text = haproxy(check, server);
-    const { findings, notices } = await judgeFile(
+    const { findings, unjudged = [] } = await judgeFile(
       { file: "haproxy.cfg", text },
       { contract: "serving" },
     );
-    return [...findings, ...notices]
+    return [...findings, ...unjudged]
       .map(({ message }) => message.replace(": every server is down", ""))
       .join("\n");
   };
@@ -150,7 +150,10 @@ test("a finding about a pool names what lnd answered, or the times that do not f
     [[`${state} string state`, rest], "state also matches a standby's response (WAITING_TO_START)"],
     [[`${state} string ACTIVE`, rest], "ACTIVE also matches in RPC_ACTIVE, before lnd serves"],
     [[`${state} status 204`, rest], "the status does not match lnd's response in any state"],
-    [[`${state} rstring (`, rest], ""],
+    [
+      [`${state} rstring (`, rest],
+      "backend lnd_grpc: its health check cannot be evaluated (Invalid regular expression: /(/: Unterminated group); simplify the pattern",
+    ],
     [
       ["option httpchk GET /up", "check port 81"],
       "backend lnd_grpc asks another program for /up: whether that finds the leader is unknown",

@@ -10,6 +10,7 @@ import type { Linted, LintSettings } from "../model/file-kind.ts";
 import type { Finding, Notice } from "../model/finding.ts";
 import type { PlayedNodes } from "../play/lab/played-node.ts";
 import { playedNodesFor } from "../play/lab/start-played-nodes.ts";
+import { explainUnsupportedPattern } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
 import { askedBy, judgeCheck, judgeTransport } from "./judge-requests.ts";
 import { findingOf } from "./rules/finding-of.ts";
@@ -22,7 +23,7 @@ export async function judgePools(
   pools: readonly ProxiedPool[],
   settings: LintSettings,
   flags: readonly string[] = [],
-): Promise<Pick<Linted, "findings" | "notices" | "judged" | "nodes">> {
+): Promise<Pick<Linted, "findings" | "notices" | "unjudged" | "judged" | "nodes">> {
   const judged = lndPools(pools);
   const direct = judged.filter((pool) => !leadsToLeaderProxy(pool));
   const nodes = Math.max(0, ...direct.map(({ servers }) => servers.length));
@@ -32,6 +33,8 @@ export async function judgePools(
     const broken = await brokenRulesOf(pool, settings, played);
     findings.push(...broken.map((one) => poolFinding(pool, one)));
   }
+  // Where the proxy has to find the leader itself, a health check with an unknown result leaves the verdict open.
+  const choosing = direct.filter(({ servers }) => servers.length > 1);
   const others = pools.filter((pool) => !judged.includes(pool));
   return {
     findings,
@@ -40,9 +43,10 @@ export async function judgePools(
         message: `${subject} is not judged: nothing shows that it leads to lnd's gRPC or REST`,
         position,
       })),
-      ...judged.flatMap(unknownAnswer),
+      ...judged.filter((pool) => !choosing.includes(pool)).flatMap(unknownAnswer),
       ...(nodes === 1 ? direct.slice(0, 1).map(onlyNode) : []),
     ],
+    unjudged: choosing.flatMap(unknownAnswer),
     judged: judged.length,
     nodes: direct.length === 0 ? undefined : nodes,
   };
@@ -145,6 +149,11 @@ function judgeIdleLimits({ idleLimits }: ProxiedPool): readonly BrokenRule[] {
 function unknownAnswer(pool: ProxiedPool): readonly Notice[] {
   const { check, subject } = pool;
   const { position } = check;
+  const unsupported = check.kind === "http" ? explainUnsupportedPattern(check) : undefined;
+  if (unsupported !== undefined) {
+    const message = `${subject}: its health check cannot be evaluated (${unsupported}); simplify the pattern`;
+    return [{ message, position }];
+  }
   const isOther = check.kind === "http" && askedBy(check, pool) === "other";
   if (check.kind !== "unknown" && !isOther) return [];
   const asked = check.kind === "unknown" ? check.reason : `asks another program for ${check.path}`;

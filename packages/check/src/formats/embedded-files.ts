@@ -2,7 +2,9 @@ import { SourcePositions } from "../model/files/source-positions.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { yamlRoots } from "../model/files/yaml-document.ts";
 import type { YamlNode, YamlScalar } from "../model/files/yaml-node.ts";
-import { type ScriptText, scriptOfScalar } from "../model/scripts/script-text.ts";
+import { ScriptText, scriptOfScalar } from "../model/scripts/script-text.ts";
+import { decodeBase64Text, isBase64 } from "../model/secrets/base64.ts";
+import { findSecretValues } from "../model/secrets/secret-values.ts";
 import { kindsByName, refusalOf } from "./kind-by-name.ts";
 
 /** A file that another one contains as a text: in a ConfigMap, in the values of a chart, in a compose file's configs. */
@@ -10,25 +12,42 @@ export interface EmbeddedFile {
   /** Its key: `haproxy.cfg`. */
   readonly name: string;
   readonly text: ScriptText;
+  /** Whether it is the data of a Secret, which no report may quote. */
+  readonly isSecret: boolean;
 }
 
-const maxFiles = 100;
+/** The most embedded files that are checked in one file. */
+export const maxEmbeddedFiles = 100;
 const maxDepth = 10;
 
 /** The texts of several lines in a YAML file that may be files, besides commands. */
 export function embeddedFiles(source: SourceText): readonly EmbeddedFile[] {
   const positions = new SourcePositions(source);
+  const secrets = findSecretValues(source);
   const found: EmbeddedFile[] = [];
+  const add = (name: string, scalar: YamlScalar) => {
+    const isSecret = secrets.has(scalar);
+    if (!(isSecret && isBase64(scalar.text))) {
+      const text = mayBeFile(scalar, name) && scriptOfScalar(source, positions, scalar);
+      if (text) found.push({ name, text, isSecret });
+      return;
+    }
+    const decoded = decodeBase64Text(scalar.text);
+    if (decoded === undefined || !mayBeFile({ value: decoded, text: decoded }, name)) return;
+    // Only the whole value has a position, and it cannot be edited.
+    const mapping = { offsets: undefined, whole: scalar.range, encode: () => undefined };
+    found.push({ name, text: new ScriptText(decoded, positions, mapping), isSecret });
+  };
   const visit = (node: YamlNode, key: string, depth: number) => {
-    if (depth > maxDepth || found.length >= maxFiles) return;
+    if (depth > maxDepth || found.length >= maxEmbeddedFiles) return;
     if (node.kind === "map") {
       for (const entry of node.entries) visit(entry.value, nameOf(entry.key, key), depth + 1);
     } else if (node.kind === "list") {
       // Texts in lists are words of commands, except for patches.
       const parts = node.items.filter(({ kind }) => kind !== "scalar" || key.startsWith("patches"));
       for (const part of parts) visit(part, key, depth + 1);
-    } else if (node.kind === "scalar" && mayBeFile(node, key)) {
-      found.push({ name: key, text: scriptOfScalar(source, positions, node) });
+    } else {
+      add(key, node);
     }
   };
   for (const root of yamlRoots(source)) visit(root, "", 0);
@@ -41,7 +60,7 @@ function nameOf(key: string, parent: string): string {
 }
 
 /** A text with a file's name, or one of several lines that is of no other kind. */
-function mayBeFile({ value, text }: YamlScalar, key: string): boolean {
+function mayBeFile({ value, text }: Pick<YamlScalar, "value" | "text">, key: string): boolean {
   if (typeof value !== "string") return false;
   if (kindsByName(key) !== undefined) return true;
   if (/^(command|test|run|description|args|entrypoint)$/.test(key)) return false;

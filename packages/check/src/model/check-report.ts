@@ -115,6 +115,28 @@ export interface Survival {
   readonly answers: readonly SurvivalAnswer[];
 }
 
+/** What a check exercised. A pass is only as strong as this. */
+export interface CheckEvidence {
+  /** The kind of file that the target was read as, such as `kubernetes`. */
+  readonly kind: string;
+  /** Number of probes, proxy backends and node configurations that the rules were applied to. */
+  readonly linted: number;
+  /** Number of times that a probe was run against a node state, counting each pair once. */
+  readonly states: number;
+  /** Number of scenarios that were run. */
+  readonly scenarios: number;
+}
+
+/** Counts what a check ran. `linted` is the number of parts that the rules were applied to. */
+export function collectEvidence(
+  { tables = [], scenarios = [] }: Partial<Pick<CheckReport, "tables" | "scenarios">>,
+  linted: number,
+  kind: string,
+): CheckEvidence {
+  const states = tables.reduce((sum, { rows }) => sum + rows.length, 0);
+  return { kind, linted, states, scenarios: scenarios.length };
+}
+
 /** Everything that a check found. Plain values, so JSON can hold all of it. */
 export interface CheckReport {
   /** What was checked: a path, a command, a URL. */
@@ -129,6 +151,8 @@ export interface CheckReport {
   readonly survivals?: readonly Survival[];
   /** What could not be done, and what to do about it; with any of these the check could not run. */
   readonly problems: readonly string[];
+  /** What was exercised. Absent when the target could not be read. */
+  readonly evidence?: CheckEvidence;
   /** Whether its problems are parts that were read and could not be judged; then nothing else went wrong. */
   readonly isUnjudged?: boolean;
   /** Whether it is about lnd, but has no probe, proxy or election that could be judged. */
@@ -147,7 +171,14 @@ export function outcomeOf(report: CheckReport): CheckOutcome {
     report.tables.some(({ rows }) => rows.some(breaks)) ||
     report.scenarios.some(({ holds }) => !holds);
   if (isBroken) return "broken";
-  return report.problems.length > 0 ? "could-not-run" : "holds";
+  const hasNothing = report.isEmpty === true || report.isUnrelated === true;
+  return hasNothing || report.problems.length > 0 ? "could-not-run" : "holds";
+}
+
+/** Tells whether a report is about a file with nothing to check, which does not count towards the overall outcome. */
+export function isSkipped(report: CheckReport): boolean {
+  const hasNothing = report.isEmpty === true || report.isUnrelated === true;
+  return hasNothing && report.problems.length === 0 && outcomeOf(report) !== "broken";
 }
 
 /** Whether a verdict is not what the contract asks for. */

@@ -37,6 +37,8 @@ export interface LintSettings {
 export interface Linted {
   /** The probes to run; empty for a proxy's configuration. */
   readonly containers: readonly ProbedContainer[];
+  /** The probes that call a program which the virtual shell does not have. Only a real shell can tell what it does. */
+  readonly unsimulated?: readonly ProbedContainer[];
   readonly findings: readonly Finding[];
   readonly notices: readonly Notice[];
   /** Parts that may hold a probe and could not be judged: what was found, and what it would need. */

@@ -1,4 +1,11 @@
-import { breaks, type CheckOutcome, type CheckReport, outcomeOf } from "../model/check-report.ts";
+import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
+import {
+  breaks,
+  type CheckOutcome,
+  type CheckReport,
+  isSkipped,
+  outcomeOf,
+} from "../model/check-report.ts";
 import { shortText } from "./visible-text.ts";
 
 /** The exit code for each outcome. */
@@ -10,7 +17,7 @@ export const exitCodes: { readonly [Outcome in CheckOutcome]: 0 | 1 | 2 } = {
 
 /** The outcome of several reports: `broken` when one of them is; `could-not-run` when there are none. */
 export function overallOutcome(reports: readonly CheckReport[]): CheckOutcome {
-  const outcomes = reports.map(outcomeOf);
+  const outcomes = reports.filter((report) => !isSkipped(report)).map(outcomeOf);
   if (outcomes.includes("broken")) return "broken";
   return outcomes.length === 0 || outcomes.includes("could-not-run") ? "could-not-run" : "holds";
 }
@@ -20,7 +27,7 @@ export function conclusionOf(report: CheckReport): string {
   const outcome = outcomeOf(report);
   const { contract, problems, findings } = report;
   if (report.isUnrelated === true) return "Unrelated to lnd.";
-  if (report.isEmpty === true && outcome === "holds") return "Nothing to judge.";
+  if (isSkipped(report)) return "Nothing to judge.";
   if (outcome === "could-not-run") {
     const head = report.isUnjudged === true ? "Not judged" : "Could not run";
     return `${head}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
@@ -69,14 +76,17 @@ function nextStep({ target, findings, tables, scenarios }: CheckReport): string 
   return `Next: see the scenario ${shortText(scenario, 80)}; --format html draws it`;
 }
 
-function checkedParts({ probes, tables, scenarios }: CheckReport): string {
+function checkedParts({ probes, tables, scenarios, evidence }: CheckReport): string {
   const rows = tables.reduce((sum, table) => sum + table.rows.length, 0);
   const parts = [
     ...(probes.length > 0 ? [count(probes.length, "probe")] : []),
     ...(rows > 0 ? [count(rows, "state")] : []),
     ...(scenarios.length > 0 ? [count(scenarios.length, "scenario")] : []),
   ];
-  return parts.length === 0 ? "no rule is broken" : parts.join(", ");
+  if (parts.length > 0) return parts.join(", ");
+  if (evidence === undefined) return "no rule is broken";
+  const unit = evidence.kind in proxyFormats ? "backend" : "configuration";
+  return `no rule is broken in ${count(evidence.linted, unit)}`;
 }
 
 /** `1 state`, `13 states`. */

@@ -1,10 +1,12 @@
-import type { CheckReport } from "../model/check-report.ts";
+import { type CheckReport, isSkipped } from "../model/check-report.ts";
+import { count } from "./conclusion.ts";
 import { asGithub } from "./github.ts";
 import { asHtml } from "./html.ts";
 import { asJson } from "./json.ts";
 import { asJunit } from "./junit.ts";
 import { withoutLogCommands } from "./log-commands.ts";
 import { asMarkdown } from "./markdown.ts";
+import { maskSources } from "./mask-sources.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { asSarif } from "./sarif.ts";
 import { asTable } from "./table.ts";
@@ -44,9 +46,29 @@ export function formatReports(
   context: Partial<ReportContext> = {},
 ): string {
   const { version = "0", hasColor = false, sourceOf = () => undefined } = context;
-  const shown = countsOthers.has(format)
+  const listed = countsOthers.has(format)
     ? reports
     : reports.filter((report) => report.isUnrelated !== true);
-  const text = formats[format](shown, { version, hasColor, sourceOf });
+  const shown = reports.every(isSkipped) ? [...listed, nothingChecked(reports)] : listed;
+  const masked = maskSources(sourceOf, reports);
+  const text = formats[format](shown, { version, hasColor, sourceOf: masked });
   return withoutLogCommands(text, format);
+}
+
+/** Returns a report that makes a run without any evidence show up as an error in every format. */
+function nothingChecked(skipped: readonly CheckReport[]): CheckReport {
+  const { target = "no files", contract = "serving" } = skipped[0] ?? {};
+  return {
+    target: skipped.length > 1 ? count(skipped.length, "file") : target,
+    contract,
+    probes: [],
+    findings: [],
+    notices: skipped.length === 1 ? (skipped[0]?.notices ?? []) : [],
+    tables: [],
+    scenarios: [],
+    problems: [
+      "found no lnd probe, proxy or configuration; pass the files that deploy lnd, or name their format with --kind",
+    ],
+    isUnjudged: true,
+  };
 }

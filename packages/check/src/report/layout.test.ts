@@ -113,10 +113,15 @@ test("the table aligns states and scenarios in columns, and lists what went wron
   ]);
   const unrelated = { isUnrelated: true, notices: [{ message: "N" }] };
   assert.deepEqual(linesOf("table", unrelated), [
+    "a.yaml",
     "not checked: N",
+    "✗ Not judged: found no lnd probe, proxy or configuration; pass the files that deploy lnd, or name their format with --kind",
     "1 file has nothing to do with lnd",
   ]);
-  assert.deepEqual(linesOf("table", unrelated, unrelated), ["2 files have nothing to do with lnd"]);
+  assert.equal(
+    linesOf("table", unrelated, unrelated).at(-1),
+    "2 files have nothing to do with lnd",
+  );
 });
 
 test("scenarios that need more than 130 columns are listed, and a failure in all is named once", () => {
@@ -271,7 +276,7 @@ test("JUnit and TAP count, time and explain each case", () => {
       ],
     ],
   );
-  assert.equal(linesOf("tap").at(-1), "1..0 # SKIP nothing was checked");
+  assert.deepEqual(linesOf("tap").slice(-2), ["not ok 1 - no files", "1..1"]);
 });
 
 test("SARIF has a location for each result, and a fix for each file that is edited", () => {

@@ -1,4 +1,4 @@
-import { type CheckReport, outcomeOf, type TruthTable } from "../model/check-report.ts";
+import { type CheckReport, isSkipped, outcomeOf, type TruthTable } from "../model/check-report.ts";
 import { placeWord } from "../model/verdict-words.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { isWithinLimit, measureWord } from "./report-case.ts";
@@ -12,7 +12,7 @@ export const asMarkdown: ReportFormat = (reports) =>
 
 function onePart(report: CheckReport): readonly string[] {
   const { target, findings, tables, scenarios, notices, problems } = report;
-  const mark = outcomeOf(report) === "holds" ? "✅" : "❌";
+  const mark = isSkipped(report) ? "➖" : outcomeOf(report) === "holds" ? "✅" : "❌";
   return [
     `## ${mark} ${code(target)}`,
     escaped(conclusionOf(report)),

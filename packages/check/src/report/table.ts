@@ -1,5 +1,6 @@
 import {
   type CheckReport,
+  isSkipped,
   outcomeOf,
   type Survival,
   type TruthTable,
@@ -22,11 +23,10 @@ export const asTable: ReportFormat = (reports, context) => {
   const paint = createPaint(context.hasColor);
   const related = reports.filter((report) => report.isUnrelated !== true);
   const parts = related.map((report) => onePart(report, context, paint));
-  if (related.length > 1) parts.push(closing(related, paint));
+  const counted = related.filter((report) => !isSkipped(report));
+  if (related.length > 1 && counted.length > 0) parts.push(closing(counted, paint));
   const others = reports.length - related.length;
   if (others > 0) {
-    // Why, when it is the only file: a backend that may lead to lnd, included files that were not read.
-    if (reports.length === 1) parts.push(...reports.flatMap((one) => noticeLines(one, paint)));
     parts.push(
       paint.dim(`${count(others, "file")} ${others === 1 ? "has" : "have"} nothing to do with lnd`),
     );
@@ -36,8 +36,6 @@ export const asTable: ReportFormat = (reports, context) => {
 
 function onePart(report: CheckReport, context: ReportContext, paint: Paint): string {
   const { findings, tables, scenarios, problems, survivals = [] } = report;
-  const isGood = outcomeOf(report) === "holds";
-  const conclusion = conclusionOf(report);
   const sections = [
     paint.bold(shortText(report.target, 200)),
     ...survivals.map((survival) => survivalLines(survival, paint).join("\n")),
@@ -49,9 +47,17 @@ function onePart(report: CheckReport, context: ReportContext, paint: Paint): str
     ...problems
       .slice(outcomeOf(report) === "broken" ? 0 : 1)
       .map((problem) => paint.bad(`${notDone(report)}: ${visibleText(problem)}`)),
-    isGood ? paint.good(`✓ ${conclusion}`) : paint.bad(`✗ ${conclusion}`),
+    conclusionLine(report, paint),
   ];
   return sections.join("\n\n");
+}
+
+function conclusionLine(report: CheckReport, paint: Paint): string {
+  const conclusion = conclusionOf(report);
+  if (isSkipped(report)) return paint.dim(`– ${conclusion}`);
+  return outcomeOf(report) === "holds"
+    ? paint.good(`✓ ${conclusion}`)
+    : paint.bad(`✗ ${conclusion}`);
 }
 
 /** What was not checked, as one paragraph. */

@@ -14,7 +14,7 @@ export const asTap: ReportFormat = (reports) => {
     lines.push(`# Subtest: ${described(report.target)}`, ...subtest(report, cases));
     lines.push(`${isGood ? "ok" : "not ok"} ${index + 1} - ${described(report.target)}`);
   }
-  lines.push(reports.length === 0 ? "1..0 # SKIP nothing was checked" : `1..${reports.length}`);
+  lines.push(`1..${reports.length}`);
   return `${lines.join("\n")}\n`;
 };
 

@@ -1,14 +1,18 @@
-import { createTwoFilesPatch, diffLines, FILE_HEADERS_ONLY } from "diff";
+import { diffLines } from "diff";
 import { rewritesOf } from "../../findings/probes/rewrites.ts";
 import { fileKindOf } from "../../formats/file-kinds.ts";
-import type { Rewrite } from "../../model/file-kind.ts";
+import { breaks, type CheckEvidence, collectEvidence } from "../../model/check-report.ts";
+import type { Rewrite, Unjudged } from "../../model/file-kind.ts";
 import type { Replacement } from "../../model/files/replace-ranges.ts";
 import { SourceError } from "../../model/files/source-error.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import type { Edit, Finding } from "../../model/finding.ts";
-import { judgeAs, type LintFileSettings } from "../judge-file.ts";
+import type { Edit, Finding, Notice } from "../../model/finding.ts";
+import { Redactor } from "../../model/secrets/redactor.ts";
+import { judgeFile, type LintedFile, type LintFileSettings } from "../judge-file.ts";
+import { explainNothingJudged } from "../with-evidence.ts";
 import { applyEdits } from "./apply-edits.ts";
+import { createPatch } from "./create-patch.ts";
 
 /** What is left, and why. */
 export interface Unfixed {
@@ -25,6 +29,16 @@ export interface FixedFile {
   /** The findings that were fixed, each with the edits that fix it. */
   readonly mended: readonly Finding[];
   readonly unmended: readonly Unfixed[];
+  /** Whether secrets are masked in `diff`, which then no longer applies. `text` is always complete. */
+  readonly isDiffRedacted?: boolean;
+  /** States and scenarios that still break the contract, although no rule says why. */
+  readonly unexplained?: readonly string[];
+  /** Why the file, or a part of it, could not be judged. Unless this is empty, no findings does not mean no mistakes. */
+  readonly unjudged?: readonly Notice[];
+  /** Whether the file has nothing that any rule applies to. `unjudged` then says what it lacks. */
+  readonly isEmpty?: boolean;
+  /** What was exercised to judge the fixed text. */
+  readonly evidence?: CheckEvidence;
 }
 
 /** The maximum number of probes that one run fixes; run it again to fix more. */
@@ -42,19 +56,9 @@ export async function proposeFixes(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<FixedFile> {
-  const kind = fileKindOf(source, settings.kind);
-  const judged = new Map<string, Promise<readonly Finding[]>>();
-  const judge = async (text: string) => {
-    const { findings } = await judgeAs(kind, { ...source, text }, settings);
-    return findings.filter(({ severity }) => severity !== "note");
-  };
-  const problemsOf = (text: string) => {
-    const problems = judged.get(text) ?? judge(text);
-    judged.set(text, problems);
-    return problems;
-  };
-  const rewritesIn = (text: string) =>
-    rewritesOf(kind.read({ ...source, text }, settings), settings);
+  const { lint, problemsOf } = createLinter(source, settings);
+  const kind = fileKindOf(source, settings.kind).name;
+  const rewritesIn = (text: string) => proposeRewrites({ ...source, text }, { ...settings, kind });
   const before = await problemsOf(source.text);
   let best: Attempt = { text: source.text, problems: before };
   let tried = best;
@@ -64,20 +68,86 @@ export async function proposeFixes(
     const choice = await improve(current, tried.problems, rewrites, problemsOf);
     const text = applyEdits(current, choice.edits());
     if (text === tried.text) break;
-    tried = { text, problems: await problemsOf(text), ...(round === 0 && { choice }) };
+    const problems = await problemsOf(text).catch((error: unknown) => {
+      if (!(error instanceof SourceError)) throw error;
+    });
+    if (problems === undefined) break;
+    tried = { text, problems, ...(round === 0 && { choice }) };
     if (isBetter(tried.problems, best.problems)) best = tried;
   }
   const { text, problems, choice } = best;
   const whole = choice === undefined ? changesIn(source, text) : [];
   const rewrites = problems.length === 0 ? [] : await rewritesIn(text);
+  const { diff, isRedacted } = createPatch(source, text, { before, after: problems });
+  const redactor = new Redactor();
+  redactor.learn(source);
+  const redact = <T extends Notice>(one: T): T => ({
+    ...one,
+    message: redactor.redact(one.message),
+  });
+  const linted = await lint(text);
+  const { unjudged = [] } = linted;
+  const isEmpty = linted.judged === 0 && unjudged.length === 0;
   return {
     text,
-    diff: text === source.text ? "" : patchOf(source, text),
+    diff,
+    isDiffRedacted: isRedacted,
     mended: before
       .filter((finding) => !problems.some((left) => isSame(left, finding)))
-      .map((finding) => ({ ...finding, edits: choice?.editsOf(finding.subject) ?? whole })),
-    unmended: problems.map((finding) => ({ finding, reason: reasonOf(finding, rewrites) })),
+      .map((finding) => redact({ ...finding, edits: choice?.editsOf(finding.subject) ?? whole })),
+    unmended: problems.map((finding) => ({
+      finding: redact(finding),
+      reason: reasonOf(finding, rewrites),
+    })),
+    unexplained: problems.length > 0 ? [] : listFailures(linted),
+    unjudged: isEmpty
+      ? [{ message: explainNothingJudged(source.file, linted) }]
+      : unjudged.map(redact),
+    isEmpty,
+    evidence: collectEvidence(linted, linted.judged, kind),
   };
+}
+
+/** Returns alternative ways to write each probe of a file. Rejects with a SourceError when it cannot be parsed. */
+export async function proposeRewrites(
+  source: SourceText,
+  settings: LintFileSettings,
+): Promise<readonly Rewrite[]> {
+  return rewritesOf(fileKindOf(source, settings.kind).read(source, settings), settings);
+}
+
+/** Lints versions of one file, each only once. */
+function createLinter(source: SourceText, settings: LintFileSettings) {
+  const kind = fileKindOf(source, settings.kind).name;
+  const cache = new Map<string, Promise<LintedFile>>();
+  const lint = (text: string) => {
+    const linted = cache.get(text) ?? judgeFile({ ...source, text }, { ...settings, kind });
+    cache.set(text, linted);
+    return linted;
+  };
+  const problemsOf = async (text: string) => {
+    const [original, edited] = [await lint(source.text), await lint(text)];
+    const isOriginal = ({ subject }: Unjudged) =>
+      original.unjudged?.some((part) => part.subject === subject) === true;
+    // Findings also disappear when an edit makes a probe impossible to judge. That is no fix.
+    if (edited.unjudged?.every(isOriginal) === false) {
+      throw new SourceError("the edited file cannot be judged");
+    }
+    return edited.findings.filter(({ severity }) => severity !== "note");
+  };
+  return { lint, problemsOf };
+}
+
+function listFailures({ tables = [], scenarios = [] }: LintedFile): readonly string[] {
+  return [
+    ...tables.flatMap(({ probe, rows }) => {
+      const states = rows.filter(breaks).map(({ state }) => state);
+      return states.length === 0 ? [] : [`${probe} has the wrong result in ${states.join(", ")}`];
+    }),
+    ...scenarios
+      .filter(({ holds }) => !holds)
+      .map(({ subject, scenario }) => `${subject} fails the scenario "${scenario}"`),
+  ];
 }
 
 interface Attempt {
@@ -142,12 +212,6 @@ function isBetter(after: readonly Finding[], before: readonly Finding[]): boolea
     weightOf(after) < weightOf(before) &&
     !after.some((finding) => finding.severity === "error" && isNew(finding))
   );
-}
-
-/** A patch that `patch -p0` and `git apply -p0` accept. */
-function patchOf({ file, text }: SourceText, fixed: string): string {
-  const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
-  return createTwoFilesPatch(file, file, text, fixed, undefined, undefined, options);
 }
 
 type Candidate = readonly Edit[];

@@ -1,6 +1,7 @@
-import type { HeldState } from "../../model/check-report.ts";
 import type { Deployment } from "../../model/deployment/deployment.ts";
+import { expectationsOf } from "../../model/deployment/expected-of.ts";
 import { isElected, type LndSettings } from "../../model/deployment/lnd-settings.ts";
+import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import type { ReadContainer, ReadProbe } from "../../model/deployment/read-probe.ts";
 import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
@@ -19,7 +20,9 @@ export async function lintProbes(
   played = new Map<ReadProbe, PlayedProbe>(),
 ): Promise<Linted> {
   const probes = containers.flatMap((container) => container.probes);
-  const judgedNodes = nodes.filter((node) => node.isFile === true || isElected(node.entries));
+  const judgedNodes = nodes.filter(({ isFile, entries }) =>
+    isFile === true ? entries.length > 0 : isElected(entries),
+  );
   for (const read of probes) {
     played.set(read, await PlayedProbe.play(read, settings, settingsFor(read, nodes)));
   }
@@ -29,21 +32,28 @@ export async function lintProbes(
     if (!gated.has(read)) return one;
     return { ...one, findings: one.findings.filter(({ rule }) => rule !== "PROBE006") };
   });
-  const isAsking = (read: ReadProbe) => played.get(read)?.isAboutLnd === true;
+  const select = (predicate: (probe: PlayedProbe) => boolean): readonly ProbedContainer[] =>
+    containers.flatMap(({ name, image, env, probes: all }) => {
+      const selected = all.flatMap((read) => {
+        const probe = played.get(read);
+        return read.isHook !== true && probe !== undefined && predicate(probe) ? [read.probe] : [];
+      });
+      const fields = { ...(image !== undefined && { image }), ...(env !== undefined && { env }) };
+      return selected.length === 0 ? [] : [{ name, ...fields, probes: selected }];
+    });
+  // A task that succeeds whatever lnd answers says nothing about the contract.
+  const judgedProbes = [...played.values()].filter(
+    (probe) => probe.isAboutLnd && !(probe.isTask && !probe.changesLnd),
+  );
   return {
-    containers: containers.flatMap(({ name, image, env, probes: read }) => {
-      const own = read
-        .filter((one) => one.isHook !== true && isAsking(one))
-        .map(({ probe }) => probe);
-      const parts = { ...(image !== undefined && { image }), ...(env !== undefined && { env }) };
-      return own.length === 0 ? [] : [{ name, ...parts, probes: own }];
-    }),
+    containers: select(({ isAboutLnd }) => isAboutLnd),
+    unsimulated: select(({ callsUnknownProgram }) => callsUnknownProgram),
     findings: [
       ...onceEach(linted.flatMap(({ findings }) => findings)),
       ...nodes.flatMap(judgeSettings),
       ...sameIdFindings(nodes),
     ],
-    judged: probes.filter(isAsking).length + judgedNodes.length,
+    judged: judgedProbes.length + judgedNodes.length,
     notices: [...notices, ...linted.flatMap((one) => one.notices)],
     unjudged: [...unjudged, ...linted.flatMap((one) => one.unjudged)],
     tables: gatedTables(
@@ -98,40 +108,46 @@ export function lintProbe(
   // A rule that knows the reason says enough.
   const reasons = found.filter(({ rule }) => rule !== "PROBE020");
   const findings = reasons.some(({ severity }) => severity === "error") ? reasons : found;
-  if (findings.length > 0) return { findings, notices: [], unjudged: [] };
+  // An error decides the verdict. A warning must not hide that the result is unknown.
+  if (findings.some(({ severity }) => severity === "error")) {
+    return { findings, notices: [], unjudged: [] };
+  }
   if (syntaxError !== undefined) {
     const { message, position } = syntaxError;
-    const said = `${read.probe.name}: the script is not understood (${message}), so rules about it are left out`;
-    return { findings, notices: [{ message: said, position }], unjudged: [unknownResult(played)] };
+    const subject = read.probe.name;
+    const reason = `${subject}: the script is not understood (${message}); fix its syntax, or check the part that queries lnd with --command`;
+    return { findings, notices: [], unjudged: [{ subject, message: reason, position }] };
   }
-  return { findings, notices: [], unjudged: isUnknown(played) ? [unknownResult(played)] : [] };
+  return { findings, notices: [], unjudged: isUnknown(played) ? [explainUnknown(played)] : [] };
 }
 
-/** Whether a script's result is unknown for a standby and for a serving node. */
+/** Tells whether a script's result is unknown in a state that matters for the contract. */
 function isUnknown(played: PlayedProbe): boolean {
-  if (played.read.probe.action.kind !== "exec") return false;
-  // One that opens the wallet again and again does not have to say more.
-  if (played.opensWallet && played.script?.isWatcher && played.script.unknown.size === 0) {
-    return false;
+  const { read, role, script, settings } = played;
+  if (read.probe.action.kind !== "exec") return false;
+  // A daemon that keeps unlocking the wallet has no result to know.
+  if (played.opensWallet && script?.isWatcher && script.unknown.size === 0) return false;
+  // What a script goes on to do once lnd serves is its own business, as long as it waits for that.
+  if (role === "waiter" || read.isHook === true || played.changesLnd) {
+    return played.verdict("WAITING_TO_START") === "unknown";
   }
-  const isOpen = (state: HeldState) => played.verdict(state) === "unknown";
-  return isOpen("WAITING_TO_START") && isOpen("SERVER_ACTIVE");
+  return expectationsOf(role, settings.contract).some(
+    ({ state, expected }) => expected !== "either" && played.verdict(state) === "unknown",
+  );
 }
 
-/** Names the program that the result depends on, and its line. */
-function unknownResult(played: PlayedProbe): Unjudged {
-  const { name, position } = played.read.probe;
-  const [program, command] = [...(played.script?.unknown ?? [])][0] ?? [];
-  const reason =
-    program === undefined
-      ? "its result in lnd's states is unknown"
-      : `its result depends on ${pathOf(program, command)}, which is not known here`;
-  const place = command && played.read.script?.text.position(command.range);
-  return {
-    subject: name,
-    message: `${name}: ${reason}`,
-    ...((place ?? position) && { position: place ?? position }),
-  };
+/** Says why a result is unknown, with the line of the program that it depends on. */
+function explainUnknown({ read, script }: PlayedProbe): Unjudged {
+  const { name } = read.probe;
+  const [program, command] = [...(script?.unknown ?? [])][0] ?? [];
+  let reason = "its result in lnd's states is unknown";
+  if (script?.abortReason !== undefined) {
+    reason = `the script was stopped because ${script.abortReason}; check the part that queries lnd with --command`;
+  } else if (program !== undefined) {
+    reason = `its result depends on ${pathOf(program, command)}, which is not known here; check --run-anything runs it on this machine`;
+  }
+  const position = (command && read.script?.text.position(command.range)) ?? read.probe.position;
+  return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };
 }
 
 /** A program with its folder, if the script names that. */

@@ -122,7 +122,7 @@ test("a probe that restarts is advised to ask only whether lnd responds, and a h
   assert.equal(await advised(early, "liveness"), "PROBE006,PROBE014 responds");
   assert.equal(await advised("pidof lnd", "waiter", { isHook: true }), "");
   const { unjudged } = lintProbe(await play(`${serves} && my-check`, "readiness"));
-  assert.deepEqual(unjudged, [], "its result on a standby is known");
+  assert.equal(unjudged.length, 1, "whether the leader ever passes is unknown");
 });
 
 test("less is expected of a probe behind a startup probe, and where standbys are absent or ready", () => {

@@ -101,7 +101,15 @@ export class PlayedProbe {
     const { script } = this;
     if (script === undefined || script.asksLnd) return true;
     if (this.role !== "waiter" && this.read.image !== undefined) return true;
-    return script.syntaxError !== undefined && isAboutLightning(script.text);
+    const hasNotRun = script.syntaxError !== undefined || script.abortReason !== undefined;
+    return hasNotRun && isAboutLightning(script.text);
+  }
+
+  /** Whether it calls a program that the virtual shell does not have, and uses the result. */
+  get callsUnknownProgram(): boolean {
+    return (this.script?.runs ?? []).some(({ unknown, unknownOutputs }) =>
+      [...unknown.keys(), ...unknownOutputs.keys()].some((name) => !name.startsWith("lncli ")),
+    );
   }
 
   /** Whether it waits for a while on a standby, and then passes. */
@@ -121,9 +129,14 @@ export class PlayedProbe {
   get isTask(): boolean {
     if (this.read.hasNoLimit !== true || this.role === "waiter") return false;
     return (
-      this.commands.some(({ name, args }) => name === "lncli" && !onlyAsks(args)) ||
+      this.changesLnd ||
       (this.accepted().length > 0 && playedStates.every((state) => this.verdict(state) !== "no"))
     );
+  }
+
+  /** Whether it calls lncli with a command that is not read-only. */
+  get changesLnd(): boolean {
+    return this.commands.some(({ name, args }) => name === "lncli" && !onlyAsks(args));
   }
 
   /** Whether it opens or creates the wallet: then it rightly passes before lnd serves. */

@@ -225,11 +225,11 @@ test("other programs' ports, and the one that lnd opens when it serves, are no m
   );
 });
 
-test("a script that cannot be parsed is left alone, with a notice", async () => {
+test("a script that cannot be parsed has no findings, and is not judged", async () => {
   const { lint } = linterOf();
-  const { findings, notices } = await lint("if lncli state; then");
+  const { findings, unjudged = [] } = await lint("if lncli state; then");
   assert.deepEqual(findings, []);
-  assert.match(notices[0]?.message ?? "", /not understood/);
+  assert.match(unjudged[0]?.message ?? "", /not understood/);
 });
 
 test("an unknown result breaks no rule", async () => {

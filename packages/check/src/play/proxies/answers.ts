@@ -122,6 +122,8 @@ export function openRest(
     sent.once("response", resolve);
     sent.once("upgrade", (response, socket, head) => {
       response.socket.unref();
+      // A refused upgrade is never read, so nothing else would handle a reset.
+      socket.on("error", () => {});
       // Frames that came together with the response.
       if (head.length > 0) socket.unshift(head);
       // The frames of a WebSocket are read as plain bytes: only their arrival and their end matter.
@@ -129,7 +131,7 @@ export function openRest(
         Object.assign(socket, { statusCode: response.statusCode }) as unknown as IncomingMessage,
       );
     });
-    sent.once("error", reject);
+    sent.on("error", reject);
     sent.end();
   });
 }

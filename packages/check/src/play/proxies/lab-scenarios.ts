@@ -132,6 +132,14 @@ export type LabScenarioName = keyof typeof labScenarios;
 /** All of them. */
 export const labScenarioNames = Object.keys(labScenarios) as readonly LabScenarioName[];
 
+/** Throws for an unknown scenario, and for an empty list, which would pass without testing anything. */
+export function validateScenarios(names: readonly string[]): void {
+  const unknown = names.find((name) => !Object.hasOwn(labScenarios, name));
+  if (names.length > 0 && unknown === undefined) return;
+  const problem = unknown === undefined ? "scenarios is empty" : `unknown scenario "${unknown}"`;
+  throw new ProxyProblem(`${problem}; choose from ${labScenarioNames.join(", ")}`);
+}
+
 /** The node that serves; waits for one, should the leader have changed just now. Rejects with a ProxyProblem. */
 async function leaderOf({ cluster, clock }: ProxyLab) {
   const untilMs = clock.now() + patienceMs;

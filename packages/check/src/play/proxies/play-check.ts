@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import type { HttpCheck, Transport } from "../../model/deployment/proxied-pool.ts";
 import type { HttpReply, PlayedNode } from "../lab/played-node.ts";
 
@@ -54,13 +55,46 @@ export function passesWith(
 ): boolean {
   if (typeof reply === "string" || !acceptsStatus(reply.status)) return false;
   return bodies.every(({ pattern, isRegex, isNegated }) => {
-    const matches = isRegex ? regexOf(pattern).test(reply.body) : reply.body.includes(pattern);
+    const matches = isRegex ? matchesInTime(pattern, reply.body) : reply.body.includes(pattern);
     return matches !== isNegated;
   });
 }
 
-/** Converts PCRE's and RE2's leading flags to JavaScript's. */
-function regexOf(pattern: string): RegExp {
-  const [start = "", flags] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
-  return new RegExp(pattern.slice(start.length), flags);
+/** Returns why a health check cannot be evaluated here, if `passesWith` has thrown or would throw for it. */
+export function explainUnsupportedPattern({
+  acceptsStatus,
+  bodies,
+}: HttpCheck): string | undefined {
+  try {
+    acceptsStatus?.(200);
+    for (const { pattern, isRegex } of bodies) if (isRegex) matchesInTime(pattern, "");
+    return undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return error.message;
+    throw error;
+  }
+}
+
+/** A match takes microseconds unless the pattern backtracks catastrophically. */
+const matchTimeoutMs = 2000;
+const maxSlowPatterns = 1000;
+/** Patterns that have timed out, so that each costs the timeout only once. */
+const slowPatterns = new Set<string>();
+/** Reused, because creating a context takes about a millisecond. */
+const sandbox = { test: () => false };
+
+function matchesInTime(pattern: string, text: string): boolean {
+  // PCRE and RE2 take flags at the start of the pattern.
+  const [prefix = "", flags] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
+  const regex = new RegExp(pattern.slice(prefix.length), flags);
+  if (!slowPatterns.has(pattern)) {
+    sandbox.test = () => regex.test(text);
+    try {
+      return runInNewContext("test()", sandbox, { timeout: matchTimeoutMs }) === true;
+    } catch {
+      if (slowPatterns.size >= maxSlowPatterns) slowPatterns.clear();
+      slowPatterns.add(pattern);
+    }
+  }
+  throw new SyntaxError(`${regex} takes too long to match`);
 }

@@ -19,6 +19,8 @@ export interface ProgramOptions {
 /** Where Debian keeps servers that are not on every user's PATH. */
 const path = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
 const maxOutput = 20_000;
+/** A configuration check can hang, for example on a DNS lookup or on including a pipe. */
+const validateTimeoutMs = 60_000;
 
 /** A running program, and its output. */
 export class RunningProgram {
@@ -31,17 +33,18 @@ export class RunningProgram {
     const own = { ...process.env, ...env, PATH: path(), HOME: folder };
     this.#child = spawn(name, args, { cwd: folder, env: own, stdio: ["ignore", "pipe", "pipe"] });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
+      stream?.on("error", () => {});
       stream?.on("data", (piece: Buffer) => {
         this.#output = `${this.#output}${piece.toString()}`.slice(-maxOutput);
       });
     }
     this.#exited = new Promise((resolve, reject) => {
-      this.#child.once("error", (error: NodeJS.ErrnoException) => {
+      this.#child.on("error", (error: NodeJS.ErrnoException) => {
         this.#hasExited = true;
         reject(
           error.code === "ENOENT"
             ? new ProxyProblem(`${name} is not installed: apt-get install ${debianPackage}`)
-            : error,
+            : new ProxyProblem(`${name} cannot be started: ${error.message}`),
         );
       });
       this.#child.once("close", (code) => {
@@ -69,7 +72,12 @@ export class RunningProgram {
   async stop(clock: Clock): Promise<void> {
     if (this.#hasExited) return;
     this.#child.kill("SIGTERM");
-    const timer = clock.setTimer(3000, () => this.#child.kill("SIGKILL"));
+    const timer = clock.setTimer(3000, () => {
+      this.#child.kill("SIGKILL");
+      // A child of the program may still hold the pipes open.
+      this.#child.stdout?.destroy();
+      this.#child.stderr?.destroy();
+    });
     await this.#exited.catch(() => {});
     timer.cancel();
   }
@@ -79,10 +87,11 @@ export class RunningProgram {
 export async function validate(
   program: Program,
   options: ProgramOptions,
-  file: string,
+  { file, clock }: { readonly file: string; readonly clock: Clock },
 ): Promise<void> {
   const running = new RunningProgram(program, options);
-  const code = await running.exited;
+  const timer = clock.setTimer(validateTimeoutMs, () => running.stop(clock));
+  const code = await running.exited.finally(() => timer.cancel());
   if (code === 0) return;
   throw new ProxyProblem(
     `${program.name} refuses ${file} (as it was rewritten for the lab): ${running.output.trim().slice(-2000)}`,

@@ -26,7 +26,7 @@ export function listens(host: string, port: number): Promise<boolean> {
       socket.destroy();
       resolve(true);
     });
-    socket.once("error", () => resolve(false));
+    socket.on("error", () => resolve(false));
   });
 }
 
@@ -64,7 +64,7 @@ function tryTls(host: string, port: number, clock: Clock): Promise<boolean | und
       resolve(answer);
     };
     socket.once("secureConnect", () => end(true));
-    socket.once("error", (error: NodeJS.ErrnoException) => {
+    socket.on("error", (error: NodeJS.ErrnoException) => {
       // A plain HTTP server answers a TLS hello with something that is not TLS.
       const isPlain = /WRONG_VERSION_NUMBER|PACKET_LENGTH|wrong version|packet length/i.test(
         `${error.code} ${error.message}`,

@@ -42,7 +42,7 @@ export async function startEngine(
   const path = writeText(join(folder, engine.fileName), rewritten.text);
   const env = engine.env?.(folder) ?? {};
   const args = engine.validateArgs(path, folder);
-  await validate(engine.program, { args, folder, env }, source.file);
+  await validate(engine.program, { args, folder, env }, { file: source.file, clock: lab.clock });
   const running = new RunningProgram(engine.program, {
     args: engine.runArgs(path, folder),
     folder,

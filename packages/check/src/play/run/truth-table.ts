@@ -56,7 +56,8 @@ export async function truthTable(
   const { action, role } = probe;
   if (action.kind !== "exec")
     return playedTable(probe, await playNetwork(action, playedNodesFor()), options);
-  const { shells = ["dash"], lncli } = options;
+  const { lncli } = options;
+  const shells = options.shells?.length ? options.shells : (["dash"] as const);
   const { command } = action;
   const variants = execVariants(command, shells, lncli !== undefined);
   const limitMs = limitOf(probe, options);

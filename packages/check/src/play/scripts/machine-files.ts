@@ -1,4 +1,4 @@
-import type { PlayedNode } from "../lab/played-node.ts";
+import type { ScriptTarget } from "./machine.ts";
 
 /** One of lnd's files with its folder, wherever an image keeps it. */
 const ownFiles = /((?:\/[\w.-]+)+)\/(?:tls\.cert|data\/chain\/|[\w-]+\.macaroon)/g;
@@ -19,7 +19,7 @@ const usualFolders = new Map([
  * variables, names, since an image may have them anywhere.
  */
 export function machineFiles(
-  { files }: PlayedNode,
+  { files }: ScriptTarget,
   text: string,
 ): { [path: string]: Uint8Array | string } {
   const named = [...text.matchAll(ownFiles)].map(([, folder = ""]) => folder);

@@ -2,6 +2,11 @@ import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { PlayedNode, ProgramEnd } from "../lab/played-node.ts";
 import { LabTime } from "./lab-time.ts";
 
+/** The node that a script runs against. In the shell's worker thread, even `connects` has to wait for an answer. */
+export interface ScriptTarget extends Omit<PlayedNode, "connects"> {
+  connects(port: number): boolean | Promise<boolean>;
+}
+
 /** What a script does with a command's result. */
 export interface CommandUse {
   /** Its exit code decides something, or is that of the script. */
@@ -23,7 +28,7 @@ export interface ProgramRun {
 
 /** What a script's machine is. */
 export interface MachineOptions {
-  readonly node: PlayedNode;
+  readonly node: ScriptTarget;
   /** Spaces after a colon in lncli's output. */
   readonly spaces: 1 | 2;
   /** Whether programs that are not known succeed. */
@@ -34,7 +39,7 @@ export interface MachineOptions {
 
 /** The machine on which a script is played: its lnd, its time, and what is not known about it. */
 export class Machine {
-  readonly node: PlayedNode;
+  readonly node: ScriptTarget;
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
   /** Another one while a background job runs. */

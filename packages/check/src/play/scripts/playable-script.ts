@@ -1,4 +1,4 @@
-import type { Block } from "../../model/scripts/syntax.ts";
+import type { Block, SimpleCommand } from "../../model/scripts/syntax.ts";
 import { adaptScript, setOptions } from "./adapt-script.ts";
 import { usesOf } from "./command-uses.ts";
 import type { ScriptNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
@@ -16,6 +16,8 @@ const usualVariables = { HOME: "/root", HOSTNAME: "localhost", POD_IP: "127.0.0.
 export class PlayableScript implements PreparedScript {
   readonly text: string;
   readonly block: Block;
+  /** Every simple command of the script, in a stable order. */
+  readonly commands: readonly SimpleCommand[];
   readonly env: ReadonlyMap<string, string>;
   readonly comparesUnknown: boolean;
   readonly functions: readonly StatementNode[];
@@ -37,6 +39,7 @@ export class PlayableScript implements PreparedScript {
     const jobs: StatementNode[] = [];
     this.text = text;
     this.block = block;
+    this.commands = [...commands.values()];
     this.env = new Map([...known, ...outer.values]);
     this.comparesUnknown = outer.isCompared;
     adaptScript(script, jobs);

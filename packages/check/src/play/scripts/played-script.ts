@@ -12,13 +12,13 @@ import {
 import type { PlayedNodes } from "../lab/played-node.ts";
 import { AskedNode, type Exchange } from "./asked-node.ts";
 import { isAboutLightning } from "./lnd-addresses.ts";
-import { PlayableScript } from "./playable-script.ts";
 import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { hasPassed, type Judgement, judgeWatcher } from "./script-verdict.ts";
 import { commandsIn } from "./syntax/commands-in.ts";
-import { readScript } from "./syntax/read-script.ts";
+import { IsolatedScript } from "./worker/isolated-script.ts";
+import { ScriptAbortedError } from "./worker/shell-worker.ts";
 
 /** How a command is played. */
 export interface PlayedScriptOptions {
@@ -54,7 +54,7 @@ export class PlayedScript {
   readonly syntaxError: ShellSyntaxError | undefined;
   /** The scripts of `sh -c` in it, by their texts. */
   readonly inner: ReadonlyMap<string, Block>;
-  #script: PlayableScript | undefined;
+  #script: IsolatedScript | undefined;
   readonly #options: ReadOptions;
   readonly #played = new Map<string, Promise<Played>>();
   /** What is known after all states have been played. */
@@ -62,10 +62,11 @@ export class PlayedScript {
   /** What was asked in each run, and what came of it: a node that answers the same has the same result. */
   readonly #asked: { readonly exchanges: readonly Exchange[]; readonly played: Played }[] = [];
   #isWatcher = false;
+  #abortReason: string | undefined;
 
   private constructor(
     text: string,
-    script: PlayableScript | ShellSyntaxError,
+    script: IsolatedScript | ShellSyntaxError,
     inner: ReadonlyMap<string, Block>,
     options: ReadOptions,
   ) {
@@ -89,7 +90,7 @@ export class PlayedScript {
   }
 
   static async #parse(text: string, options: ReadOptions): Promise<PlayedScript> {
-    const read = (script: string) => PlayableScript.read(script, options.env, options.shellOptions);
+    const read = (script: string) => parseWith(script, options);
     const script = await read(text)
       .then((whole) => {
         const end = whole.block.items.at(-1);
@@ -110,7 +111,22 @@ export class PlayedScript {
 
   /** Plays it at nodes in these states, where that has not been done. */
   async playIn(states: readonly HeldState[]): Promise<void> {
-    if (this.#script === undefined) return;
+    try {
+      await this.#playIn(states);
+    } catch (error) {
+      if (!(error instanceof ScriptAbortedError || error instanceof ShellSyntaxError)) throw error;
+      this.#abortReason = error.message;
+    }
+    if (this.#abortReason !== undefined) this.#results.clear();
+  }
+
+  /** Why the virtual shell gave up on the script, if it did. All of its results are unknown then. */
+  get abortReason(): string | undefined {
+    return this.#abortReason;
+  }
+
+  async #playIn(states: readonly HeldState[]): Promise<void> {
+    if (this.#script === undefined || this.#abortReason !== undefined) return;
     for (const state of states) {
       const { run } = await this.at(state);
       // Only where something looks at more than words can the spaces that lncli prints change the result.
@@ -119,10 +135,10 @@ export class PlayedScript {
     const wait = this.#otherWait();
     if (wait === undefined) return this.#markUncertain();
     const rest = without(wait, this.#script.text);
-    this.#script = await PlayableScript.read(rest, this.#options.env, this.#options.shellOptions);
+    this.#script = await parseWith(rest, this.#options);
     for (const known of [this.#played, this.#results]) known.clear();
     this.#asked.length = 0;
-    return this.playIn(states);
+    return this.#playIn(states);
   }
 
   /** A loop that waits for another program, which would never let the script come to its lnd. */
@@ -233,6 +249,10 @@ export class PlayedScript {
   }
 }
 
+function parseWith(text: string, { env, shellOptions }: ReadOptions): Promise<IsolatedScript> {
+  return IsolatedScript.parse(text, { env: env ?? new Map(), options: shellOptions });
+}
+
 /** The options that a command gives to the shell that runs its script: `sh -ec`. */
 function shellOptionsOf(command: readonly string[]): readonly string[] {
   const words = command.slice(0, shellOf(command)?.index ?? 0);
@@ -285,7 +305,7 @@ async function readInner(block: Block, found: Map<string, Block>): Promise<void>
     const script = shell < 0 ? undefined : inlineScript(words.slice(shell + 1))?.script;
     if (script === undefined || found.has(script) || found.size >= maxInner) continue;
     try {
-      const inner = await readScript(script);
+      const { block: inner } = await IsolatedScript.parse(script);
       found.set(script, inner);
       await readInner(inner, found);
     } catch (error) {

@@ -1,11 +1,10 @@
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
-import type { PlayedNode } from "../lab/played-node.ts";
 import type { ScriptNode, StatementNode } from "./just-bash.ts";
-import type { CommandUse } from "./machine.ts";
+import type { CommandUse, ScriptTarget } from "./machine.ts";
 
-/** How a script is played. */
+/** Options for one run of a script. */
 export interface PlayOptions {
-  readonly node: PlayedNode;
+  readonly node: ScriptTarget;
   /** Spaces after a colon in lncli's output; default 2. */
   readonly spaces?: 1 | 2;
   /** Whether programs that are not known succeed; default true. */

@@ -59,3 +59,32 @@ test("a script of the build's folder is judged in place of its call", async () =
   const found = findings.map(({ rule, position }) => `${rule} ${position?.file}:${position?.line}`);
   assert.deepEqual(found, ["PROBE002 lnd/check.sh:2"]);
 });
+
+test("a healthcheck is found wherever Docker finds it", async () => {
+  const check = "HEALTHCHECK CMD lncli state";
+  for (const text of [
+    `FROM lnd AS Base\n${check}\nFROM base\n`,
+    `FROM --platform=linux/arm64 lnd as base\n${check}\nFROM BASE\n`,
+    `FROM lnd\n${check}\nRUN python3 <<EOF\nfrom os import path\nEOF\n`,
+    `FROM lnd\n${check}\nCOPY <<-"EOF" /notes\n\tHEALTHCHECK NONE\n\tEOF\n`,
+    `ARG IMAGE="lnd"\nFROM $IMAGE\nhealthcheck cmd lncli state\n`,
+    "FROM lnd\nHEALTHCHECK CMD lncli \\\n  # a comment\n\n  state\n",
+    "FROM lnd\r\nHEALTHCHECK --timeout=3s \\\r\n  CMD lncli \\\r\n  state\r\n",
+    "# escape=`\nFROM lnd\nHEALTHCHECK CMD lncli `\n  state\n",
+    'FROM lnd\nHEALTHCHECK CMD ["lncli", \\\n  "state"]\n',
+    "FROM lnd\nCOPY <<EOF /check.sh\nlncli state\nEOF\nHEALTHCHECK CMD sh /check.sh\n",
+  ]) {
+    const { findings } = await lint(text);
+    assert.deepEqual(
+      findings.map(({ rule }) => rule),
+      ["PROBE002"],
+      text,
+    );
+  }
+});
+
+test("SHELL decides which shell runs a healthcheck", async () => {
+  const text = 'FROM lnd\nSHELL ["/bin/bash", "-ec"]\nHEALTHCHECK CMD lncli state\n';
+  const [probe] = (await lint(text)).containers.flatMap(({ probes }) => probes);
+  assert.deepEqual(probe?.action, { kind: "exec", command: ["/bin/bash", "-ec", "lncli state"] });
+});

@@ -6,6 +6,7 @@ import type { SourceText } from "../../../model/files/source-text.ts";
 import { isKubernetesObject, readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
+import { decodeBase64Text } from "../../../model/secrets/base64.ts";
 import { ingressPools } from "../../proxies/nginx/ingress-pools.ts";
 import { ingressRoutePools } from "../../proxies/traefik/ingress-routes.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
@@ -90,7 +91,12 @@ function itemsOf(root: YamlNode): readonly YamlNode[] {
 /** The lnd.conf in a ConfigMap or a Secret. */
 function mountedSettings(root: YamlNode): readonly (readonly [string, readonly ConfEntry[]])[] {
   const file = textAt(root, "metadata", "name") ?? "";
-  const texts = [...textsAt(root, "data").values(), ...textsAt(root, "stringData").values()];
+  const isEncoded = textAt(root, "kind") === "Secret";
+  const data = [...textsAt(root, "data")].map(
+    ([key, value]) => [key, isEncoded ? (decodeBase64Text(value) ?? "") : value] as const,
+  );
+  // `stringData` overrides a key of `data`.
+  const texts = [...new Map([...data, ...textsAt(root, "stringData")]).values()];
   const entries = settingsIn(texts.map((text) => ({ file, text })));
   return entries.length === 0 || nodeAt(root, "metadata") === undefined ? [] : [[file, entries]];
 }

@@ -44,6 +44,9 @@ function passesOf(file: NginxFile): readonly NginxPass[] {
         kind: name === "grpc_pass" ? "grpc" : isStream ? "stream" : "http",
         isTls: isStream ? isOn(directive, "proxy_ssl") : first.scheme.endsWith("s://"),
         ...first,
+        targetFrom:
+          url.from +
+          (/^["']?(?:\w+:\/\/)?/.exec(file.text.slice(url.from, url.to))?.[0].length ?? 0),
         others: others.map(({ target }) => target),
         upstream: upstreams.find((one) => one.args[0]?.text === first.target),
       },

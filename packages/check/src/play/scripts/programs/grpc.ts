@@ -9,11 +9,11 @@ function asksLnd({ args, machine }: ProgramCall): boolean {
 }
 
 /** grpc_health_probe: lnd has no health service. */
-export const grpcHealthProbe: ShellProgram = (call) => {
+export const grpcHealthProbe: ShellProgram = async (call) => {
   const { machine } = call;
   if (!asksLnd(call)) return machine.guess(call);
   machine.asksLnd = true;
-  const isOpen = machine.node.connects(machine.node.ports.rpc);
+  const isOpen = await machine.node.connects(machine.node.ports.rpc);
   return isOpen
     ? endedWith(3, "", "error: this server does not implement the grpc health protocol\n")
     : endedWith(2, "", "connection refused\n");

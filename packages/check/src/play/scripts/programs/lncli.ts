@@ -1,5 +1,5 @@
-import type { PlayedNode } from "../../lab/played-node.ts";
 import { lndPorts } from "../lnd-addresses.ts";
+import type { ScriptTarget } from "../machine.ts";
 import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
@@ -32,7 +32,7 @@ const sameForAll = /^(?:state|getinfo|version|help|unlock|create|changepassword|
 
 /** Where nothing says on which port lnd listens, the one that a script names is right. */
 const withPortOf =
-  ({ ports }: PlayedNode) =>
+  ({ ports }: ScriptTarget) =>
   (arg: string) =>
     ports.rpc === lndPorts.rpc
       ? arg.replace(/^((?:--?rpcserver=)?[\w.-]+):\d+$/, `$1:${ports.rpc}`)

@@ -3,13 +3,13 @@ import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
 
 /** How an attempt to connect ends: with 1 when nothing listens. */
-function connect(call: ProgramCall, host: string, port: string) {
+async function connect(call: ProgramCall, host: string, port: string) {
   const { machine } = call;
   const found = lndPortOf(host, Number(port), machine.isAboutLnd);
   if (found === undefined) return machine.guess(call);
   machine.asksLnd = true;
   const { node } = machine;
-  const isOpen = node.connects(found === "peers" ? Number(port) : node.ports[found]);
+  const isOpen = await node.connects(found === "peers" ? Number(port) : node.ports[found]);
   return endedWith(isOpen ? 0 : 1, "", isOpen ? "" : "Connection refused\n");
 }
 
@@ -28,13 +28,13 @@ export const connectToPort: ShellProgram = (call) => {
 };
 
 /** wait-for-it, dockerize and their like: they wait until a port is open, and give up after a while. */
-export const waitForPort: ShellProgram = (call) => {
+export const waitForPort: ShellProgram = async (call) => {
   const { args, machine } = call;
   const places = [...args.join(" ").matchAll(/([\w.-]+):(\d+)/g)];
   const isLnds = ([, host = "", port]: RegExpExecArray) =>
     lndPortOf(host, Number(port), machine.isAboutLnd) !== undefined;
   const [, host = "", port = ""] = places.find(isLnds) ?? places[0] ?? [];
-  const ended = connect(call, host, port);
+  const ended = await connect(call, host, port);
   if (ended.exitCode !== 0) machine.time.pass(waitingMs);
   return ended;
 };

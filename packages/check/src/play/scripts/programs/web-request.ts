@@ -51,7 +51,7 @@ export async function askWeb(call: ProgramCall, request: WebRequest): Promise<We
   machine.asksLnd = true;
   const reply = await node.rest({
     ...{ isTls, method, headers, body },
-    port: node.connects(Number(url.port)) ? Number(url.port) : node.ports.rest,
+    port: (await node.connects(Number(url.port))) ? Number(url.port) : node.ports.rest,
     path: `${url.pathname}${url.search}`,
   });
   const tookMs =

@@ -104,6 +104,11 @@ export async function runExec(
       ...(signal !== undefined && { signal }),
     });
     return place.waitsOn() ? { ...run, outcome: "timeout", exitCode: null } : run;
+  } catch (error) {
+    // `spawn` throws for a command that is too long for the system, or has a NUL byte.
+    const { code = "" } = (error ?? {}) as NodeJS.ErrnoException;
+    if (code !== "E2BIG" && code !== "ERR_INVALID_ARG_VALUE") throw error;
+    throw new ProbeProblem(`this machine cannot start the command (${code})`);
   } finally {
     place.leave();
   }

@@ -1,0 +1,55 @@
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from "diff";
+import type { SourceText } from "../../model/files/source-text.ts";
+import type { Finding } from "../../model/finding.ts";
+import { Redactor } from "../../model/secrets/redactor.ts";
+
+/** A unified diff that is safe to print. */
+export interface Patch {
+  readonly diff: string;
+  /** Whether secrets in it are masked, so that it can be read but not applied. */
+  readonly isRedacted: boolean;
+}
+
+/**
+ * Creates a patch that `patch -p0` and `git apply -p0` accept. It has fewer lines of context where the usual three would
+ * include a secret. If even one line would, the secrets are masked.
+ */
+export function createPatch(
+  source: SourceText,
+  fixedText: string,
+  findings: Record<"before" | "after", readonly Finding[]>,
+): Patch {
+  const { file, text } = source;
+  if (fixedText === text) return { diff: "", isRedacted: false };
+  const redactor = new Redactor();
+  const masked = {
+    before: redactor.mask(source, findings.before).split("\n"),
+    after: redactor.mask({ file, text: fixedText }, findings.after).split("\n"),
+  };
+  const diffWith = (context: number) =>
+    createTwoFilesPatch(file, file, text, fixedText, undefined, undefined, {
+      context,
+      headerOptions: FILE_HEADERS_ONLY,
+    });
+  for (const context of [3, 2, 1]) {
+    const diff = diffWith(context);
+    if (maskPatch(diff, masked) === diff) return { diff, isRedacted: false };
+  }
+  return { diff: maskPatch(diffWith(3), masked), isRedacted: true };
+}
+
+/** Replaces each line of a patch's hunks with the same line of the masked file. */
+function maskPatch(diff: string, masked: Record<"before" | "after", readonly string[]>): string {
+  let next: { before: number; after: number } | undefined;
+  const lines = diff.split("\n").map((line) => {
+    const [, before, after] = /^@@ -(\d+)\S* \+(\d+)/.exec(line) ?? [];
+    if (before !== undefined) next = { before: Number(before) - 1, after: Number(after) - 1 };
+    if (next === undefined) return line;
+    if (line.startsWith("+")) return `+${masked.after[next.after++]}`;
+    if (line.startsWith("-")) return `-${masked.before[next.before++]}`;
+    if (!line.startsWith(" ")) return line;
+    next.after++;
+    return ` ${masked.before[next.before++]}`;
+  });
+  return lines.join("\n");
+}

@@ -1,0 +1,61 @@
+import type { CheckReport } from "../model/check-report.ts";
+import type { ProbeAction } from "../model/deployment/probe.ts";
+import { SourcePositions } from "../model/files/source-positions.ts";
+import type { SourceText } from "../model/files/source-text.ts";
+import type { Edit, Finding } from "../model/finding.ts";
+import { isCredentialName } from "../model/secrets/find-passwords.ts";
+import { Redactor, redacted } from "../model/secrets/redactor.ts";
+import { findSecretValues } from "../model/secrets/secret-values.ts";
+
+/** Hides secrets in every field of a report that can quote a checked file or a probe's output. */
+export function redactReport(
+  report: CheckReport,
+  source: SourceText,
+  redactor = new Redactor(),
+): CheckReport {
+  redactor.learn(source);
+  const redact = (text: string) => redactor.redact(text);
+  const exposesSecret = createEditFilter(source, redact);
+  const redactFinding = ({ edits, ...finding }: Finding): Finding => ({
+    ...finding,
+    message: redact(finding.message),
+    advice: redact(finding.advice),
+    // A redacted edit would corrupt the file, so such a fix is left out. `leaderlab fix --write` still applies it.
+    ...(edits !== undefined && !edits.some(exposesSecret) && { edits }),
+  });
+  return {
+    ...report,
+    probes: report.probes.map((one) => ({ ...one, action: redactAction(one.action, redact) })),
+    findings: report.findings.map(redactFinding),
+    notices: report.notices.map((one) => ({ ...one, message: redact(one.message) })),
+    tables: report.tables.map((table) => ({
+      ...table,
+      rows: table.rows.map((row) => ({
+        ...row,
+        runs: row.runs.map((run) => ({ ...run, output: redact(run.output) })),
+      })),
+    })),
+    problems: report.problems.map(redact),
+  };
+}
+
+/** Returns a test for edits that contain a secret, or that change a Secret's data. */
+function createEditFilter(source: SourceText, redact: (text: string) => string) {
+  const positions = new SourcePositions(source);
+  const secretRanges = [...findSecretValues(source)].map(({ range }) => range);
+  return ({ position, text }: Edit): boolean => {
+    const [at] = positions.offsetsOf(position);
+    const isInSecret = secretRanges.some(([start, end]) => start <= at && at < end);
+    return redact(text) !== text || (position.file === source.file && isInSecret);
+  };
+}
+
+/** Hides the secrets in a probe's command, path or headers. */
+function redactAction(action: ProbeAction, redact: (text: string) => string): ProbeAction {
+  if (action.kind === "exec") return { ...action, command: action.command.map(redact) };
+  if (action.kind !== "http") return action;
+  const headers = action.headers.map(
+    ([name, value]) => [name, isCredentialName(name) ? redacted : redact(value)] as const,
+  );
+  return { ...action, path: redact(action.path), headers };
+}

@@ -1,0 +1,66 @@
+import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
+import { type CheckReport, collectEvidence, outcomeOf } from "../model/check-report.ts";
+import type { Unjudged } from "../model/file-kind.ts";
+import { placeWord } from "../model/verdict-words.ts";
+import type { LintedFile } from "./judge-file.ts";
+
+/**
+ * Records what a check exercised, and makes the report inconclusive if that is not enough for a pass: when nothing was
+ * judged, or a part could not be. A report that fails anyway lists such parts as notices.
+ */
+export function withEvidence(
+  checked: CheckReport,
+  linted: LintedFile,
+  isAboutLnd: boolean,
+): CheckReport {
+  const { unjudged = [], judged, kind } = linted;
+  const report = { ...checked, evidence: collectEvidence(checked, judged, kind) };
+  const holds = outcomeOf(report) === "holds";
+  const hasRun = report.tables.length + report.scenarios.length > 0;
+  if (judged === 0 && unjudged.length === 0 && !hasRun) {
+    if (!holds) return report;
+    if (!isAboutLnd) return { ...report, notices: [], isUnrelated: true };
+    const problems = [explainNothingJudged(report.target, linted)];
+    return { ...report, problems, isUnjudged: true, isEmpty: true };
+  }
+  // Running a probe in a real shell, or starting the proxy, can settle what linting could not.
+  const isSettled = ({ subject }: Unjudged) =>
+    report.tables.some(({ probe }) => probe === subject) ||
+    (kind in proxyFormats && report.scenarios.length > 0);
+  const open = unjudged.filter((part) => !isSettled(part));
+  if (open.length === 0) return report;
+  if (!holds) return { ...report, notices: [...report.notices, ...open] };
+  const problems = open.map(({ message, position }) =>
+    position === undefined ? message : `${placeWord(position)}: ${message}`,
+  );
+  return { ...report, problems, isUnjudged: true };
+}
+
+/** Says what a file lacks when no rule applies to anything in it. */
+export function explainNothingJudged(file: string, linted: LintedFile): string {
+  const { kind, containers, unsimulated = [] } = linted;
+  if (kind === "script" && containers.length > 0) {
+    return `${file} looks like a one-off task, not a probe, so there is nothing to judge; pass --role to check it as a probe`;
+  }
+  const missing =
+    missingByKind[kind] ??
+    (kind in proxyFormats
+      ? "no backend for lnd's gRPC or REST"
+      : "no probe, proxy or settings of an lnd cluster");
+  const hint =
+    kind === "script" && unsimulated.length > 0
+      ? "; it calls a program that the virtual shell does not have, which check --run-anything runs on this machine"
+      : "";
+  return `${file} was read as ${kind}: it has ${missing}, so there is nothing to judge${hint}`;
+}
+
+const missingByKind: { readonly [kind: string]: string } = {
+  kubernetes: "no lnd probe, no lnd with leader election and no proxy for lnd",
+  compose: "no lnd healthcheck, no lnd with leader election and no proxy for lnd",
+  kustomization: "no patch that changes an lnd probe",
+  workflow: "no step that waits for lnd",
+  systemd: "no lnd, and no command that waits for one",
+  dockerfile: "no HEALTHCHECK for lnd",
+  script: "no reachable command that queries lnd",
+  "lnd.conf": "no options",
+};

@@ -1,0 +1,110 @@
+import { SourcePositions } from "../files/source-positions.ts";
+import type { SourceText } from "../files/source-text.ts";
+import type { Finding } from "../finding.ts";
+import type { Range } from "../scripts/syntax.ts";
+import { decodeBase64Text } from "./base64.ts";
+import { findPasswords } from "./find-passwords.ts";
+import { findSecretValues } from "./secret-values.ts";
+
+/** What a report shows in place of a secret. */
+export const redacted = "***";
+
+/** A shorter secret is only hidden where it is defined: elsewhere, the same characters are most likely a coincidence. */
+const minSearchLength = 4;
+/** Bounds the search in a dump of a whole cluster. Further secrets are still hidden where they are defined. */
+const maxSearched = 1000;
+
+/** Hides the secrets of the checked files in whatever is printed about them. */
+export class Redactor {
+  /** The known secrets, which are hidden wherever they appear. */
+  readonly #secrets = new Set<string>();
+
+  /** Collects the secrets of a file, and returns the ranges in which it defines them. */
+  learn(source: SourceText): readonly Range[] {
+    const ranges = [...this.#learnPasswords(source.text)];
+    for (const { text, range } of findSecretValues(source)) {
+      ranges.push(range);
+      for (const value of [text, decodeBase64Text(text) ?? ""]) {
+        this.#add(value.trim());
+        this.#learnPasswords(value);
+      }
+    }
+    return ranges;
+  }
+
+  /** Replaces each secret in a message or a program's output with `***`. */
+  redact(text: string): string {
+    return replace(text, [...findPasswords(text), ...this.#findKnown(text)], () => redacted);
+  }
+
+  /** Overwrites a file's secrets with asterisks, keeping lines and columns. `findings` are those of that file. */
+  mask(source: SourceText, findings: readonly Finding[] = []): string {
+    const ranges = [
+      ...this.learn(source),
+      ...this.#findKnown(source.text),
+      ...findUnknownOptionValues(source, findings),
+    ];
+    return replace(source.text, ranges, (secret) => secret.replace(/\S/g, "*"));
+  }
+
+  #learnPasswords(text: string): readonly Range[] {
+    const ranges = findPasswords(text);
+    for (const range of ranges) this.#add(text.slice(...range));
+    return ranges;
+  }
+
+  #add(secret: string): void {
+    const isSearchable = secret.length >= minSearchLength && !/^(true|false)$/i.test(secret);
+    if (isSearchable && this.#secrets.size < maxSearched) this.#secrets.add(secret);
+  }
+
+  /** A short secret only counts as a whole word, so that the password `test` does not garble `latest`. */
+  #findKnown(text: string): readonly Range[] {
+    const ranges: Range[] = [];
+    for (const secret of this.#secrets) {
+      for (let at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, at + secret.length)) {
+        const end = at + secret.length;
+        const isInsideWord = /[a-z0-9]/i.test(text.charAt(at - 1) + text.charAt(end));
+        if (secret.length >= 12 || !isInsideWord) ranges.push([at, end]);
+      }
+    }
+    return ranges;
+  }
+}
+
+/** Hides the secrets in a text that stands alone, such as a command or a URL. */
+export function redactText(text: string): string {
+  const redactor = new Redactor();
+  redactor.learn({ file: "", text });
+  return redactor.redact(text);
+}
+
+/** Finds the values of unknown lnd options. A misspelled name no longer shows that its value is a password. */
+function findUnknownOptionValues(source: SourceText, findings: readonly Finding[]) {
+  const positions = new SourcePositions(source);
+  return findings.flatMap(({ rule, position }): readonly Range[] => {
+    if (rule !== "START006" || position?.file !== source.file) return [];
+    const [, nameEnd] = positions.offsetsOf(position);
+    const lineEnd = positions.offsetOf(position.endLine + 1, 1);
+    const rest = source.text.slice(nameEnd, lineEnd);
+    const isHarmless = /^\s*=\s*(true|false|\d{1,3}[a-z]{0,2})\s*$/.test(rest);
+    return isHarmless || !rest.includes("=") ? [] : [[nameEnd + rest.indexOf("=") + 1, lineEnd]];
+  });
+}
+
+/** Replaces ranges of a text. Overlapping ranges are merged first. */
+function replace(text: string, ranges: readonly Range[], hide: (secret: string) => string): string {
+  const merged: [number, number][] = [];
+  for (const [start, end] of ranges.toSorted(([a], [b]) => a - b)) {
+    const last = merged.at(-1);
+    if (last !== undefined && start <= last[1]) last[1] = Math.max(last[1], end);
+    else merged.push([start, end]);
+  }
+  let result = "";
+  let at = 0;
+  for (const [start, end] of merged) {
+    result += text.slice(at, start) + hide(text.slice(start, end));
+    at = end;
+  }
+  return result + text.slice(at);
+}
