@@ -40,3 +40,15 @@ test("an error in a call to the node aborts the run instead of leaving it pendin
   const failing = { ...node, lncli: () => Promise.reject(new Error("no node")) };
   await assert.rejects(script.play({ node: failing }), /no node/);
 });
+
+test("the CPU limit applies to all runs of a script together", async () => {
+  const worker = new ShellWorker();
+  const source = { text: "while :; do :; done", env: new Map(), options: [] };
+  const { state, ports, files } = node;
+  const request = { kind: "run", source, node: { state, ports, files }, options: {} } as const;
+  const exhausted = { usedMs: 8000 };
+  await assert.rejects(
+    worker.send(request, async () => true, exhausted),
+    ScriptAbortedError,
+  );
+});

@@ -3,7 +3,7 @@ import type { ScriptTarget } from "../machine.ts";
 import type { PlayOptions } from "../prepared-script.ts";
 import type { ScriptRun } from "../script-run.ts";
 import type { CommandIndex, NodeCall, ParseResult, RunResult, ScriptSource } from "./protocol.ts";
-import { ScriptAbortedError, ShellWorker } from "./shell-worker.ts";
+import { type CpuAccount, ScriptAbortedError, ShellWorker } from "./shell-worker.ts";
 
 let sharedWorker: ShellWorker | undefined;
 
@@ -19,6 +19,7 @@ export class IsolatedScript {
   readonly #commands: readonly SimpleCommand[];
   readonly #source: ScriptSource;
   readonly #worker: ShellWorker;
+  readonly #account: CpuAccount = { usedMs: 0 };
 
   private constructor(
     source: ScriptSource,
@@ -40,7 +41,7 @@ export class IsolatedScript {
   ): Promise<IsolatedScript> {
     const source = { text, env, options };
     const result = (await worker
-      .send({ kind: "parse", source }, async () => undefined)
+      .send({ kind: "parse", source }, async () => undefined, { usedMs: 0 })
       .catch((error: unknown) => {
         if (error instanceof ScriptAbortedError) return { message: error.message, offset: 0 };
         throw error;
@@ -55,6 +56,7 @@ export class IsolatedScript {
     const run = (await this.#worker.send(
       { kind: "run", source: this.#source, node: { state, ports, files }, options },
       async (call) => dispatch(call, node),
+      this.#account,
     )) as RunResult;
     const toCommand = (index: CommandIndex) => this.#commands[index ?? -1];
     const toMap = (entries: RunResult["unknown"]) =>

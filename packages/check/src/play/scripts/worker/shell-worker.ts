@@ -15,8 +15,13 @@ export class ScriptAbortedError extends Error {
   override readonly name = "ScriptAbortedError";
 }
 
-/** A probe normally needs a few milliseconds, and a loop that hits the shell's own limits about a second. */
-const defaultMaxCpuMs = 5000;
+/** The CPU time that one script has used so far, over all of its requests. */
+export interface CpuAccount {
+  usedMs: number;
+}
+
+/** The CPU time that one script may use in total. A typical probe needs well under a second for all states. */
+const defaultMaxCpuMs = 8000;
 const maxHeapMb = 512;
 const watchdogIntervalMs = 100;
 
@@ -44,10 +49,16 @@ export class ShellWorker {
   }
 
   /** Resolves with the request's result. Rejects with a ScriptAbortedError, after which the next request works again. */
-  send(request: ShellRequest, callNode: CallNode): Promise<ParseResult | RunResult> {
+  send(
+    request: ShellRequest,
+    callNode: CallNode,
+    account: CpuAccount,
+  ): Promise<ParseResult | RunResult> {
     return this.#queue.take(async () => {
+      if (account.usedMs >= this.#maxCpuMs) throw new ScriptAbortedError(this.#timeoutReason);
       this.#worker ??= await this.#start();
-      if (this.#worker !== undefined) return this.#exchange(this.#worker, request, callNode);
+      if (this.#worker !== undefined)
+        return this.#exchange(this.#worker, request, callNode, account);
       const { handleRequest } = await import("./handle-request.ts");
       return handleRequest(request, callNode);
     });
@@ -72,15 +83,25 @@ export class ShellWorker {
     return worker;
   }
 
+  get #timeoutReason(): string {
+    return `it was still computing after ${formatSeconds(this.#maxCpuMs)} of CPU time`;
+  }
+
   #discard(worker: Worker): void {
     if (this.#worker === worker) this.#worker = undefined;
     void worker.terminate();
   }
 
-  #exchange(worker: Worker, request: ShellRequest, callNode: CallNode) {
+  #exchange(worker: Worker, request: ShellRequest, callNode: CallNode, account: CpuAccount) {
     const post = (message: ToWorker) => worker.postMessage(message);
     return new Promise<ParseResult | RunResult>((resolve, reject) => {
+      const cpuAtStart = process.cpuUsage();
+      const totalUsedMs = () => {
+        const { user, system } = process.cpuUsage(cpuAtStart);
+        return account.usedMs + (user + system) / 1000;
+      };
       const cleanUp = () => {
+        account.usedMs = totalUsedMs();
         watchdog.cancel();
         worker.off("message", onMessage).off("messageerror", onError).off("error", onError);
       };
@@ -101,11 +122,9 @@ export class ShellWorker {
           resolve(message.result);
         }
       };
-      const cpuAtStart = process.cpuUsage();
       const watchdog = this.#clock.setTimer(watchdogIntervalMs, () => {
-        const { user, system } = process.cpuUsage(cpuAtStart);
-        if ((user + system) / 1000 < this.#maxCpuMs) watchdog.reset(watchdogIntervalMs);
-        else abort(`it was still computing after ${formatSeconds(this.#maxCpuMs)} of CPU time`);
+        if (totalUsedMs() < this.#maxCpuMs) watchdog.reset(watchdogIntervalMs);
+        else abort(this.#timeoutReason);
       });
       worker.on("message", onMessage).on("messageerror", onError).on("error", onError);
       post({ type: "request", request });
