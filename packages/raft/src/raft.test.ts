@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createRaft } from "./raft.ts";
+import { createRaft, type RaftOptions } from "./raft.ts";
 import { createRaftLog } from "./state/raft-log.ts";
 import { dataOf, TestCluster, type TestMember } from "./testing/test-cluster.ts";
 
@@ -173,4 +173,68 @@ test("a member does not start with more applied than its log has committed", () 
   const log = createRaftLog<string, string>({ voters: [1n] });
   const start = () => createRaft({ id: 1n, log, applied: 7, drawTicks: () => 0 });
   assert.throws(start, /applied is 7, but the log has entries from 2 to 1/);
+});
+
+/** A leader of two voters whose follower has acknowledged its first entry. */
+function electedLeader(options: Partial<RaftOptions<string, string>>) {
+  const log = createRaftLog<string, string>({ voters: [1n, 2n] });
+  const raft = createRaft({
+    id: 1n,
+    log,
+    applied: 1,
+    drawTicks: () => 0,
+    preVote: false,
+    ...options,
+  });
+  const fromFollower = { from: 2n, to: 1n, term: 2, bytes: 0, reject: false };
+  /** Returns the number of entries in each append that the leader sends. */
+  const appends = () => {
+    const sizes: number[] = [];
+    for (let batch = raft.take(); batch !== undefined; batch = raft.take()) {
+      for (const sent of batch.messages)
+        if (sent.kind === "append") sizes.push(sent.entries.length);
+    }
+    return sizes;
+  };
+  const acknowledge = () => {
+    raft.step({
+      ...fromFollower,
+      kind: "appendResponse",
+      index: raft.lastIndex,
+      hint: 0,
+      logTerm: 0,
+    });
+    appends();
+  };
+  raft.campaign();
+  appends();
+  raft.step({ ...fromFollower, kind: "voteResponse" });
+  appends();
+  acknowledge();
+  return { raft, appends, acknowledge };
+}
+
+test("with batchAppends, proposals share as few appends as the message size allows", () => {
+  const sizes = [{}, { batchAppends: true }, { batchAppends: true, maxMessageBytes: 250 }].map(
+    (options) => {
+      const { raft, appends, acknowledge } = electedLeader(options);
+      for (const data of ["a", "b", "c"]) raft.propose(data, 100);
+      const sent = appends();
+      acknowledge();
+      assert.equal(raft.commit, 5);
+      return sent;
+    },
+  );
+  assert.deepEqual(sizes, [[1, 1, 1], [3], [2, 1]]);
+});
+
+test("a leader drops proposals beyond its uncommitted limits, until entries are committed", () => {
+  for (const limit of [{ maxUncommittedBytes: 200 }, { maxUncommittedEntries: 2 }]) {
+    const { raft, appends, acknowledge } = electedLeader(limit);
+    for (const data of ["a", "b"]) raft.propose(data, 100);
+    assert.throws(() => raft.propose("c", 1), { reason: "proposalDropped" });
+    appends();
+    acknowledge();
+    raft.propose("larger than the limit", 1000);
+  }
 });

@@ -99,3 +99,24 @@ test("leases of a corrupt store do not expire until the alarm is disarmed", () =
   etcd.advance(60_000);
   assert.equal(etcd.counts.keys, 0);
 });
+
+test("a replica applies a write beyond its quota, and only reports that it is full", () => {
+  let reports = 0;
+  const replica = createEtcd({ peers: [], quotaBytes: 21_000, onFull: () => reports++ });
+  const request = { key: "a", value: "x".repeat(5000) };
+  const { admission } = replica;
+  assert.equal(admission.hasRoomFor({ kind: "leaseGrant" }), true);
+  assert.equal(admission.hasRoomFor({ kind: "put", request }), false);
+  assert.equal(replica.put(request).revision, 2);
+  replica.txn({ compare: [], success: [{ kind: "put", request }], failure: [] });
+  replica.leaseGrant(1n, 5);
+  replica.deleteRange({ key: "a", rangeEnd: "" });
+  assert.deepEqual([reports, replica.revision, replica.alarms], [3, 4, []]);
+});
+
+test("a replica does not change the cluster version by its own clock", () => {
+  const replica = createEtcd({ peers: [] });
+  replica.clusterVersion.enableDowngrade("3.5");
+  replica.advance(60_000);
+  assert.deepEqual([replica.clusterVersion.version, replica.nextDeadline()], ["3.6.0", undefined]);
+});

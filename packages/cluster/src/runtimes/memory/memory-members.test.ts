@@ -65,3 +65,34 @@ test("after the death of a leader the next one leads within 2 s, nearly always",
   }
   assert.ok(late.length <= 1, `split votes with the seeds ${late}`);
 });
+
+test("a leader whose followers are frozen stops after 7 s, as it does on sockets", async () => {
+  await using cluster = await startEtcd(1);
+  const leader = cluster.etcd.members.find(({ name, leader }) => name === leader);
+  assert.ok(leader);
+  for (const member of cluster.etcd.members) if (member !== leader) member.pause();
+  void leader.stop();
+  await cluster.time.advance(6999);
+  assert.equal(leader.isRunning, true);
+  await cluster.time.advance(1);
+  assert.equal(leader.isRunning, false);
+});
+
+test("a write that its client abandons while there is no leader is never applied", async () => {
+  await using cluster = await startEtcd(1);
+  const [first, ...others] = cluster.etcd.members;
+  const client = cluster.connectEtcd("writer", { member: first?.name ?? "" });
+  const { id } = await cluster.finish(client.grant(600));
+  for (const member of others) await member.kill();
+  await cluster.time.advance(3000);
+  const impatient = new AbortController();
+  const revocation = client.revoke(id, impatient.signal).catch(() => {});
+  await cluster.time.advance(100);
+  impatient.abort();
+  await revocation;
+  for (const member of others) await member.start();
+  await cluster.time.advance(6000);
+  // This fails if the lease is already gone.
+  await cluster.finish(client.revoke(id));
+  client.close();
+});

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { createVirtualClock, settle } from "@leaderlab/clock";
 import { createEtcd, type Etcd } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
@@ -80,8 +82,8 @@ function member() {
     const { endpoint, call } = begin("Snapshot", hasleader);
     return router.answerServerStream(endpoint, {}, call)[Symbol.asyncIterator]();
   };
-  const watch = (requests: Iterable<etcd.WatchRequestInput>) => {
-    const { endpoint, call, whole } = begin("Watch");
+  const watch = (requests: Iterable<etcd.WatchRequestInput>, hasleader?: string) => {
+    const { endpoint, call, whole } = begin("Watch", hasleader);
     async function* decoded() {
       for (const request of requests) yield whole(request);
     }
@@ -163,6 +165,29 @@ test("a stream whose client leaves stops checking for a leader", async () => {
   await stream.next();
   leaving.abort();
   assert.deepEqual([(await stream.next()).done, clock.pending], [true, 0]);
+});
+
+test("a stream that requires a leader retains no response, and closes its watchers when it is left", async () => {
+  setFlagsFromString("--expose-gc");
+  const collectGarbage = runInNewContext("gc") as () => void;
+  const { store, watch } = member();
+  const stream = watch([{ create_request: { key } }], "true");
+  await stream.next();
+  const responses: WeakRef<object>[] = [];
+  for (let count = 0; count < 20; count++) {
+    store.core.put({ key: "k", value: "" });
+    responses.push(new WeakRef((await stream.next()).value));
+  }
+  await settle();
+  collectGarbage();
+  // The generators on the way may still hold the last few.
+  assert.deepEqual(
+    responses.slice(0, 10).filter((response) => response.deref()),
+    [],
+  );
+  await stream.return?.();
+  await settle();
+  assert.equal(store.core.counts.watchStreams, 0);
 });
 
 test("a watch stream reads no requests while 1024 responses wait, and continues when one is taken", async () => {
