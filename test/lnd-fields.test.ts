@@ -82,5 +82,8 @@ test("each field of a served request is read by its handler, or listed in packag
 
 test("a field is reported when it is missing from the tables", () => {
   const ignored = ignoredFields("lnrpc.InitWalletRequest", wordsReachedFrom("InitWallet"), []);
-  assert.ok(ignored.includes("watch_only") && !ignored.includes("aezeed_passphrase"));
+  assert.ok(
+    ignored.includes("extended_master_key_birthday_timestamp") &&
+      !ignored.includes("aezeed_passphrase"),
+  );
 });

@@ -60,7 +60,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "proto",
     "rpc",
   ],
-  "lnd-lightning": ["clock", "golang", "ledger", "lnd-node", "proto", "rpc"],
+  "lnd-lightning": ["clock", "files", "golang", "ledger", "lnd-node", "proto", "rpc"],
   "lnd-sim": ["clock", "golang", "ledger", "lnd-lightning", "lnd-node", "options", "proto", "rpc"],
   lncli: ["clock", "golang", "proto", "rpc", "lnd-sim"],
   "leader-proxy": ["clock", "golang", "proto", "rpc", "election", "lnd-timing", "options"],

@@ -104,3 +104,4 @@ export { deriveAccountKey } from "./seed/node-key.ts";
 export { type WalletState, walletStates } from "./state/wallet-state.ts";
 export { createNodeKeys, type NodeKeys } from "./wallet/node-keys.ts";
 export { decipherSeed } from "./wallet/seed.ts";
+export type { ChannelBackups } from "./wallet/wallet-loader.ts";

@@ -49,7 +49,9 @@ export function createChannelStore(store: KeyValueStore, identity: string): Chan
     async read() {
       const range = { from: "", to: maxKey, limit: maxChannels };
       const stored = await viewBuckets(store, (view) => view.scan(openChannels, range));
-      const records = stored.flatMap(({ value }) => readRecord<ChannelRecord>(value) ?? []);
+      const records = stored.flatMap(
+        ({ value }) => readRecord<ChannelRecord>(value, "updates") ?? [],
+      );
       return new Map(records.map(({ point, updates }) => [point, updates]));
     },
     async save(channels) {
@@ -61,7 +63,7 @@ export function createChannelStore(store: KeyValueStore, identity: string): Chan
             tx.delete(openChannels, name);
             continue;
           }
-          const stored = readRecord<ChannelRecord>(await tx.get(openChannels, name));
+          const stored = readRecord<ChannelRecord>(await tx.get(openChannels, name), "updates");
           if (stored !== undefined && stored.updates > record.updates) continue;
           await tx.put(openChannels, name, writeRecord(record));
         }

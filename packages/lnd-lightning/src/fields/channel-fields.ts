@@ -6,6 +6,7 @@ const otherTypes = [
   "commitment_type=SIMPLE_TAPROOT_OVERLAY",
 ] as const;
 const alsoInLnd = "lnd ignores it too";
+const unsigned = "channel announcements are not signed, so no edge has an `auth_proof`";
 const inBackup = "the backup itself names its channels";
 
 /**
@@ -17,7 +18,10 @@ export const channelFields = [
       refused: ["funding_shim.chan_point_shim", ...otherTypes],
       noEffect: { node_pubkey_string: "as in lnd, only OpenChannelSync reads it" },
     },
-    OpenChannelSync: { refused: ["funding_shim", ...otherTypes] },
+    OpenChannelSync: {
+      refused: otherTypes,
+      noEffect: { funding_shim: "as in lnd, only OpenChannel uses it" },
+    },
     BatchOpenChannel: { refused: otherTypes.map((type) => `channels.${type}` as const) },
     FundingStateStep: {
       refused: ["shim_register.chan_point_shim"],
@@ -44,8 +48,9 @@ export const channelFields = [
     RestoreChannelBackups: { noEffect: { "chan_backups.chan_backups.chan_point": inBackup } },
     ConnectPeer: { noEffect: { timeout: "a connection succeeds or fails at once" } },
     ListPeers: { noEffect: { latest_error: "errors of peers are not kept" } },
-    DescribeGraph: { refused: ["include_auth_proof"] },
-    GetChanInfo: { refused: ["include_auth_proof"] },
+    DescribeGraph: { noEffect: { include_auth_proof: unsigned } },
+    GetChanInfo: { noEffect: { include_auth_proof: unsigned } },
+    GetNodeInfo: { noEffect: { include_auth_proof: unsigned } },
   }),
   ...fieldRules(lnd.walletKit, {
     DeriveNextKey: { noEffect: { key_finger_print: alsoInLnd } },

@@ -1,12 +1,9 @@
 import * as lnd from "@leaderlab/proto/lnd";
 import { fieldRules } from "./field-rules.ts";
 
-const backups = [
-  "channel_backups.single_chan_backups.chan_backups",
-  "channel_backups.multi_chan_backup.multi_chan_backup",
-] as const;
 const recovery = {
   recovery_window: "the chain is not rescanned",
+  "channel_backups.single_chan_backups.chan_backups.chan_point": "lnd ignores it too",
   "channel_backups.multi_chan_backup.chan_points": "lnd ignores it too",
 };
 const fromAddress = "as in lnd, the output's address determines the key and script";
@@ -15,15 +12,13 @@ const fromAddress = "as in lnd, the output's address determines the key and scri
 export const nodeFields = [
   ...fieldRules(lnd.walletUnlocker, {
     InitWallet: {
-      refused: ["watch_only.accounts", ...backups],
       noEffect: {
         ...recovery,
         extended_master_key_birthday_timestamp: "`extended_master_key` is refused",
-        "watch_only.master_key_birthday_timestamp": "only used with accounts",
-        "watch_only.master_key_fingerprint": "only used with accounts",
+        watch_only: "ignored if there is a seed, as in lnd; refused otherwise",
       },
     },
-    UnlockWallet: { refused: backups, noEffect: recovery },
+    UnlockWallet: { noEffect: recovery },
   }),
   ...fieldRules(lnd.lightning, {
     GetDebugInfo: { noEffect: { include_log: "there is no log file" } },

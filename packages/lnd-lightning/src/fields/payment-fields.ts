@@ -29,7 +29,6 @@ export const paymentFields = [
       },
     },
     LookupHtlcResolution: { noEffect: { chan_id: notStored, htlc_index: notStored } },
-    QueryRoutes: { refused: ["blinded_payment_paths.features"] },
   }),
   ...fieldRules(lnd.router, {
     HtlcInterceptor: { refused: ["failure_message"] },

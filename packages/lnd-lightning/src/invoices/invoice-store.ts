@@ -65,7 +65,10 @@ export function createInvoiceStore(store: KeyValueStore): InvoiceStore {
     viewBuckets(store, async (view) => {
       const number = await view.get(path, name);
       if (number === undefined) return undefined;
-      return readRecord<InvoiceRecord>(await view.get(invoices, number.toString("latin1")));
+      return readRecord<InvoiceRecord>(
+        await view.get(invoices, number.toString("latin1")),
+        "addIndex",
+      );
     });
   return {
     add: (invoice) => updateBuckets(store, (tx) => addInvoice(tx, invoice)),
@@ -105,7 +108,7 @@ async function updateInvoice(
 ): Promise<InvoiceRecord | undefined> {
   const number = (await tx.get(byHash, hexKey(hash)))?.toString("latin1");
   if (number === undefined) return undefined;
-  const before = readRecord<InvoiceRecord>(await tx.get(invoices, number));
+  const before = readRecord<InvoiceRecord>(await tx.get(invoices, number), "addIndex");
   if (before === undefined) return undefined;
   const changed = change(before);
   if (changed === undefined) return before;
@@ -149,7 +152,10 @@ async function* listInvoices(
     const range = { from: numberKey(from, 4), to: numberKey(to, 4), limit: pageSize, isReversed };
     const page = await viewBuckets(store, (view) => view.scan(invoices, range));
     let last: number | undefined;
-    for await (const record of readRecordsAsync<InvoiceRecord>(page.map(({ value }) => value))) {
+    for await (const record of readRecordsAsync<InvoiceRecord>(
+      page.map(({ value }) => value),
+      "addIndex",
+    )) {
       last = record.addIndex;
       yield record;
     }
@@ -167,7 +173,7 @@ async function* listSettled(store: KeyValueStore, after: number): AsyncIterable<
       return Promise.all(found.map(({ value }) => view.get(invoices, value.toString("latin1"))));
     });
     const first = from;
-    for await (const invoice of readRecordsAsync<InvoiceRecord>(page)) {
+    for await (const invoice of readRecordsAsync<InvoiceRecord>(page, "addIndex")) {
       // An AMP invoice appears once per set, and its sets are stored in order of settlement.
       const set = Object.entries(invoice.settledSets ?? {}).find(([, index]) => index >= from);
       from = (set?.[1] ?? invoice.settleIndex) + 1;

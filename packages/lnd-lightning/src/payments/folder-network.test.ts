@@ -1,5 +1,14 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,11 +25,11 @@ let made = 0;
 const newFolder = () => join(root, String(++made));
 
 const identity = `02${"ab".repeat(32)}`;
-const place = (folder: string) => join(folder, identity.slice(0, 20));
+const socketPath = (folder: string) => join(folder, identity.slice(0, 20));
 const payment: IncomingPayment = {
   hash: "01".repeat(32),
   paymentAddr: "02".repeat(32),
-  amountMsat: 21_000_000_000_000_000_001n,
+  amountMsat: 2_100_000_000_000_000_001n,
   totalMsat: "5",
   amp: { setId: "04".repeat(32), share: "05".repeat(32), childIndex: 6 },
   records: { 5482373484: "07" },
@@ -96,7 +105,7 @@ test("the socket of a killed node is unused, and the next node replaces it", asy
   const folder = newFolder();
   const network = createFolderNetwork(folder, createVirtualClock());
   (await network.join("02cd", async () => settled))();
-  writeFileSync(place(folder), "");
+  writeFileSync(socketPath(folder), "");
   assert.equal(await network.find(identity), undefined);
   const leave = await network.join(identity, async () => settled);
   assert.notEqual(await network.find(identity), undefined);
@@ -108,7 +117,7 @@ test("an invalid payment or reply only ends its connection", async () => {
   const network = createFolderNetwork(folder, createVirtualClock());
   const leave = await network.join(identity, async () => settled);
   for (const line of ["GET / HTTP/1.1\n", "null\n", "{}\n", '{"hash":1}\n', "x".repeat(300_000)]) {
-    const socket = connect(place(folder));
+    const socket = connect(socketPath(folder));
     socket.on("error", () => {});
     socket.write(line);
     await new Promise((resolve) => socket.once("close", resolve).resume());
@@ -118,7 +127,7 @@ test("an invalid payment or reply only ends its connection", async () => {
 
   const replies = ["[]\n", '{"outcome":"settled"}\n', "nonsense\n", "x".repeat(300_000)];
   const server = createServer((socket) => socket.on("error", () => {}).end(replies.pop() ?? ""));
-  await new Promise<void>((resolve) => server.listen(place(folder), resolve));
+  await new Promise<void>((resolve) => server.listen(socketPath(folder), resolve));
   const receive = await network.find(identity);
   while (replies.length > 0) {
     assert.deepEqual(await receive?.(payment, signal), { outcome: "lost" });
@@ -168,4 +177,65 @@ test("a payment with one invalid part is ignored, and invalid optional parts are
     Array(3).fill({ hash, paymentAddr: "", amountMsat, htlc, wireRecords: records }),
   );
   leave();
+});
+
+test("a payment with a number that does not fit its RPC field is dropped", async () => {
+  const folder = newFolder();
+  const network = createFolderNetwork(folder, createVirtualClock());
+  const leave = await network.join(identity, async () => settled);
+  const receive = await network.find(identity);
+  const invalid: readonly Partial<IncomingPayment>[] = [
+    { amountMsat: 2n ** 63n },
+    { htlc: { ...payment.htlc, chanId: String(2n ** 64n) } },
+    { htlc: { ...payment.htlc, htlcIndex: -1 } },
+    { htlc: { ...payment.htlc, expiryHeight: 2 ** 31 } },
+  ];
+  const replies = [];
+  for (const changes of invalid) replies.push(await receive?.({ ...payment, ...changes }, signal));
+  leave();
+  assert.deepEqual(
+    replies,
+    invalid.map(() => ({ outcome: "lost" })),
+  );
+});
+
+test("a payer that keeps sending after its payment is disconnected", async () => {
+  const folder = newFolder();
+  const network = createFolderNetwork(folder, createVirtualClock());
+  const leave = await network.join(identity, () => new Promise(() => {}));
+  const socket = connect(socketPath(folder)).on("error", () => {});
+  socket.write(`${JSON.stringify({ ...payment, amountMsat: "1" })}\n`);
+  const chunk = Buffer.alloc(1024 * 1024, "x");
+  let megabytes = 0;
+  while (megabytes < 8 && !(await new Promise((done) => socket.write(chunk, done)))) megabytes++;
+  leave();
+  assert.ok(megabytes < 8);
+});
+
+test("a connection that sends no payment is closed after 10 seconds", async () => {
+  const folder = newFolder();
+  const clock = createVirtualClock();
+  const network = createFolderNetwork(folder, clock);
+  const leave = await network.join(identity, async () => settled);
+  const idle = connect(socketPath(folder)).resume();
+  const closed = once(idle, "close");
+  // Connections are accepted in order, so the idle one is open once this payment is answered.
+  await (await network.find(identity))?.(payment, signal);
+  await clock.advance(10_000);
+  await closed;
+  leave();
+});
+
+test("a folder that others have tampered with fails a join cleanly, and never a leave", async () => {
+  const folder = newFolder();
+  const network = createFolderNetwork(folder, createVirtualClock());
+  const leave = await network.join(identity, async () => settled);
+  rmSync(socketPath(folder));
+  symlinkSync(socketPath(folder), socketPath(folder));
+  assert.doesNotThrow(leave);
+
+  rmSync(socketPath(folder));
+  mkdirSync(socketPath(folder));
+  await assert.rejects(network.join(identity, async () => settled));
+  assert.deepEqual(readdirSync(folder), [identity.slice(0, 20)]);
 });

@@ -10,6 +10,7 @@ import { answerPayment, dial, sendPayment } from "./payment-socket.ts";
 const maxConnections = 1000;
 /** How often a waiting payer checks whether another node has replaced the payee. */
 const watchMs = 1000;
+
 /**
  * Creates a network for nodes in different processes on one machine. Each node listens on a unix
  * socket in `folder`, named after the start of its public key. A node that joins with the same key,
@@ -26,7 +27,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
       const server = createServer((socket) => {
         connections.add(socket);
         socket.once("close", () => connections.delete(socket));
-        void answerPayment(socket, receive);
+        void answerPayment(socket, receive, clock);
       });
       server.maxConnections = maxConnections;
       const inode = await listenAt(server, path);
@@ -34,7 +35,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
         server.close();
         for (const socket of connections) socket.destroy();
         // Another node may have taken over this identity in the meantime.
-        if (getInode(path) === inode) unlinkSync(path);
+        if (getInode(path) === inode) tryUnlink(path);
       };
     },
     async find(identity) {
@@ -65,10 +66,29 @@ async function listenAt(server: Server, path: string): Promise<number> {
     server.on("error", reject);
     server.listen(temporaryPath, resolve);
   });
-  renameSync(temporaryPath, path);
-  return statSync(path).ino;
+  try {
+    const { ino } = statSync(temporaryPath);
+    renameSync(temporaryPath, path);
+    return ino;
+  } catch (error) {
+    server.close();
+    throw error;
+  }
 }
 
+/** Returns undefined if the path is missing or cannot be examined. */
 function getInode(path: string): number | undefined {
-  return statSync(path, { throwIfNoEntry: false })?.ino;
+  try {
+    return statSync(path).ino;
+  } catch {
+    return undefined;
+  }
+}
+
+function tryUnlink(path: string): void {
+  try {
+    unlinkSync(path);
+  } catch {
+    // A socket that stays behind refuses connections, like that of a killed node.
+  }
 }

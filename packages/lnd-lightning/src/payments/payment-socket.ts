@@ -1,11 +1,15 @@
 import { connect, type Socket } from "node:net";
+import type { Clock } from "@leaderlab/clock";
+import { LineSplitter } from "@leaderlab/files/streams";
 import type { CustomRecords } from "@leaderlab/ledger";
 import type { AmpShare } from "../htlc/amp.ts";
 import type { IncomingPayment } from "../htlc/incoming-payment.ts";
 import type { ReceivePayment, Reply } from "../htlc/lightning-network.ts";
 
-/** The longest line that is accepted. */
-const maxLineBytes = 256 * 1024;
+/** How much a peer may send on one connection. */
+const maxBytes = 256 * 1024;
+/** How long a payer may take to send its payment after connecting. */
+const requestTimeoutMs = 10_000;
 const lost: Reply = { outcome: "lost" };
 
 /** Connects to a unix socket. Resolves with undefined if nothing is listening. */
@@ -54,11 +58,17 @@ export async function sendPayment(
 /**
  * Handles the payment on an incoming connection. Drops the connection if the request is malformed.
  */
-export async function answerPayment(socket: Socket, receive: ReceivePayment): Promise<void> {
+export async function answerPayment(
+  socket: Socket,
+  receive: ReceivePayment,
+  clock: Pick<Clock, "setTimer">,
+): Promise<void> {
   const closed = new AbortController();
   socket.on("error", () => {});
   socket.once("close", () => closed.abort(new Error("the payer hung up")));
+  const timer = clock.setTimer(requestTimeoutMs, () => socket.destroy());
   const payment = parsePayment(await readLine(socket));
+  timer.cancel();
   if (payment !== undefined) {
     const reply = await receive(payment, closed.signal).catch(() => lost);
     if (!socket.destroyed) socket.end(`${JSON.stringify(reply)}\n`);
@@ -66,18 +76,15 @@ export async function answerPayment(socket: Socket, receive: ReceivePayment): Pr
 }
 
 /**
- * Reads the first line. Resolves with undefined if it is too long, or if the connection closes
- * first.
+ * Reads the first line. Resolves with undefined if the connection closes first. Drops the
+ * connection once the peer has sent more than `maxBytes` in total.
  */
 function readLine(socket: Socket): Promise<string | undefined> {
   return new Promise((resolve) => {
-    let text = "";
-    socket.setEncoding("utf8");
-    socket.on("data", (part: string) => {
-      text += part;
-      const end = text.indexOf("\n");
-      if (end >= 0) resolve(text.slice(0, end));
-      else if (text.length > maxLineBytes) socket.destroy();
+    const lines = new LineSplitter(resolve, maxBytes);
+    socket.on("data", (chunk: Buffer) => {
+      if (socket.bytesRead > maxBytes) socket.destroy();
+      else lines.push(chunk);
     });
     socket.once("close", () => resolve(undefined));
   });
@@ -91,21 +98,30 @@ function parseReply(line: string | undefined): Reply {
   return lost;
 }
 
+/**
+ * Returns undefined if a required field is invalid, and drops invalid optional ones. Ranges matter,
+ * because a stored value that does not fit its RPC field would break ListInvoices.
+ */
 function parsePayment(line: string | undefined): IncomingPayment | undefined {
   const { hash, paymentAddr, amountMsat, htlc, totalMsat, amp, records, wireRecords } =
     parseObject(line);
-  const { chanId, ...numbers } = asObject(htlc);
-  // A payment address may be missing. The payee then rejects the payment.
-  const hasAddress = paymentAddr === "" || isHash(paymentAddr);
-  const isComplete = isHash(hash) && hasAddress && isDigits(amountMsat) && isDigits(chanId);
-  if (!isComplete || !Object.values(numbers).every(Number.isSafeInteger)) return undefined;
-  const { htlcIndex = 0, acceptHeight = 0, expiryHeight = 0 } = numbers as Record<string, number>;
+  const { chanId, htlcIndex = 0, acceptHeight = 0, expiryHeight = 0 } = asObject(htlc);
+  const isValid =
+    isHash(hash) &&
+    // A payment address may be missing. The payee then rejects the payment.
+    (paymentAddr === "" || isHash(paymentAddr)) &&
+    isDecimal(amountMsat, 63) &&
+    isDecimal(chanId, 64) &&
+    isInteger(htlcIndex, 53) &&
+    isInteger(acceptHeight, 31) &&
+    isInteger(expiryHeight, 31);
+  if (!isValid) return undefined;
   return {
     hash,
     paymentAddr,
     amountMsat: BigInt(amountMsat),
     htlc: { chanId, htlcIndex, acceptHeight, expiryHeight },
-    ...(isDigits(totalMsat) && { totalMsat }),
+    ...(isDecimal(totalMsat, 63) && { totalMsat }),
     ...(isShare(amp) && { amp }),
     ...(isRecords(records) && { records }),
     ...(isRecords(wireRecords) && { wireRecords }),
@@ -130,18 +146,28 @@ function isHash(value: unknown): value is string {
   return typeof value === "string" && /^[0-9a-f]{64}$/.test(value);
 }
 
-function isDigits(value: unknown): value is string {
-  return typeof value === "string" && /^\d{1,20}$/.test(value);
+/** Returns whether a value is a decimal string for an unsigned integer of at most `bits` bits. */
+function isDecimal(value: unknown, bits: number): value is string {
+  return (
+    typeof value === "string" && /^\d{1,20}$/.test(value) && BigInt(value) < 2n ** BigInt(bits)
+  );
+}
+
+function isInteger(value: unknown, bits: number): value is number {
+  return Number.isInteger(value) && Number(value) >= 0 && Number(value) < 2 ** bits;
 }
 
 function isShare(value: unknown): value is AmpShare {
   const { setId, share, childIndex } = asObject(value);
-  return isHash(setId) && isHash(share) && childIndex === Number(childIndex) >>> 0;
+  return isHash(setId) && isHash(share) && isInteger(childIndex, 32);
 }
 
 function isRecords(value: unknown): value is CustomRecords {
+  const isRecord = ([type, hex]: [string, unknown]) =>
+    isDecimal(type, 64) &&
+    typeof hex === "string" &&
+    /^[0-9a-f]*$/.test(hex) &&
+    hex.length % 2 === 0;
   const entries = Object.entries(asObject(value));
-  return (
-    entries.length > 0 && entries.every(([type, hex]) => isDigits(type) && typeof hex === "string")
-  );
+  return entries.length > 0 && entries.every(isRecord);
 }

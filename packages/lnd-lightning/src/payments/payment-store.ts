@@ -61,7 +61,7 @@ export interface PaymentStore {
 /** Creates the payment store on top of a database. `blockHeight` is used to upgrade old records. */
 export function createPaymentStore(store: KeyValueStore, blockHeight: () => number): PaymentStore {
   const find = async (tx: Pick<BucketTx, "get">, hash: string) => {
-    const stored = readRecord<StoredPayment>(await tx.get(byHash, hexKey(hash)));
+    const stored = readRecord<StoredPayment>(await tx.get(byHash, hexKey(hash)), "index");
     return stored && upgradePayment(stored, blockHeight);
   };
   const write = (
@@ -166,7 +166,7 @@ async function* listPayments(
       return Promise.all(found.map(({ value }) => view.get(byHash, value.toString("latin1"))));
     });
     let last: number | undefined;
-    for await (const record of readRecordsAsync<StoredPayment>(page)) {
+    for await (const record of readRecordsAsync<StoredPayment>(page, "index")) {
       last = record.index;
       yield upgradePayment(record, blockHeight);
     }

@@ -1,11 +1,14 @@
 import { goJoinPath } from "@leaderlab/golang";
 import {
+  type ChannelBackups,
   describeFlags,
   LndError,
+  type Log,
   masterRelease,
   type NodeContext,
   type Server,
   type ServerHooks,
+  startupTexts,
   type UnlockedWallet,
 } from "@leaderlab/lnd-node";
 import {
@@ -13,6 +16,7 @@ import {
   keepBackupFile,
   refreshBackupFile,
 } from "../backup/channel-backup.ts";
+import { unpackBackups } from "../backup/unpack-backups.ts";
 import { chainTip } from "../chain/chain-tip.ts";
 import { createLightningNetwork, type LightningNetwork } from "../htlc/lightning-network.ts";
 import type { NodeInfo } from "../node/describe-node.ts";
@@ -86,13 +90,15 @@ export function createLightningServer(
 /** Keeps channel.backup up to date, and resumes the payments that the last leader left in flight. */
 function createHooks(
   { config, files, log }: NodeContext,
-  { store, signal }: UnlockedWallet,
-  { backup, streams, payments }: NodeServices,
+  { store, signal, channelBackups }: UnlockedWallet,
+  services: NodeServices,
 ): ServerHooks {
+  const { backup, streams, payments } = services;
   const path = goJoinPath(config.networkDir, "channel.backup");
   const refresh = () => refreshBackupFile(files, path, backup);
   return {
     onStarting() {
+      if (channelBackups) restoreChannels(services, channelBackups, log);
       refresh();
       void keepBackupFile(streams.backups.subscribe(signal), refresh, log);
     },
@@ -104,6 +110,23 @@ function createHooks(
     },
     onStopping: () => backUpChannelsAtStop({ store, log, refresh }),
   };
+}
+
+/** Restores the backups that came with the unlock call. As in lnd, an invalid one is fatal. */
+function restoreChannels(
+  { backup, ledger, identity }: NodeServices,
+  backups: ChannelBackups,
+  log: Log,
+): void {
+  try {
+    for (const point of unpackBackups(backup, backups)) {
+      const channel = ledger?.channelAt(point);
+      if (channel) ledger?.restoreChannel(channel, identity);
+      else log("WRN", "CHBU", `Not restoring channel ${point}, which is not on this lab's chain`);
+    }
+  } catch (error) {
+    throw new Error(startupTexts.serverStart((error as Error).message), { cause: error });
+  }
 }
 
 /** Collects the values that GetInfo reports. */

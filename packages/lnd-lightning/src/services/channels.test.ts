@@ -116,7 +116,6 @@ test("a private channel is only in the graphs of its two sides", async () => {
   });
   await bob.refuses(ln.GetNodeInfo, { pub_key: carol.key }, [
     [{ include_auth_proof: true }, "depends on include_channels"],
-    [{ include_auth_proof: true, include_channels: true }, "is not simulated"],
     [{ pub_key: "02" }, "invalid vertex string length of 2"],
     [{ pub_key: foreignKey }, "unable to find node"],
   ]);

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { after, before, test } from "node:test";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { after, before, type TestContext, test } from "node:test";
 import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { LndError } from "../errors/index.ts";
@@ -19,8 +21,10 @@ after(async () => {
   await postgres[Symbol.asyncDispose]();
 });
 
-async function open(dsn = postgres.dsn): Promise<KeyValueStore> {
-  const { signal } = new AbortController();
+async function open(
+  dsn = postgres.dsn,
+  signal = new AbortController().signal,
+): Promise<KeyValueStore> {
   const limits = { timeoutMs: 0, maxConnections: 4 };
   const [clock, random] = [createRealClock(), createSystemRandom()];
   const store = await openPostgresStore({ dsn, ...limits, clock, random, signal });
@@ -113,4 +117,49 @@ test("an unreachable Postgres is reported in the driver's words", async () => {
         "dial tcp 127.0.0.1:1: connect: connection refused",
     ),
   );
+});
+
+/** Starts a proxy for Postgres that calls `onInsert` instead of forwarding the first INSERT. */
+async function startProxy(t: TestContext, onInsert: (client: Socket) => void): Promise<string> {
+  const url = new URL(postgres.dsn);
+  const [host, port] = [url.hostname, Number(url.port || 5432)];
+  let isArmed = true;
+  const server = createServer((client) => {
+    const upstream = connect(port, host);
+    for (const socket of [client, upstream]) socket.on("error", () => {});
+    client.on("close", () => upstream.destroy());
+    upstream.pipe(client);
+    client.on("data", (bytes) => {
+      if (!isArmed || !bytes.includes("INSERT INTO")) return void upstream.write(bytes);
+      isArmed = false;
+      onInsert(client);
+    });
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => void server.close());
+  url.host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return String(url);
+}
+
+for (const how of ["end", "resetAndDestroy"] as const) {
+  test(`a connection lost in a transaction (${how}) fails only that transaction`, async (t) => {
+    const store = await open(await startProxy(t, (client) => client[how]()));
+    const key = newKey();
+    const write = (text: string) => store.update(async (tx) => tx.put(key, Buffer.from(text)));
+    await assert.rejects(write("lost"), { name: "DatabaseError" });
+    assert.equal(await read(store, key), undefined);
+    await write("kept");
+    assert.equal(String(await read(store, key)), "kept");
+  });
+}
+
+test("a shutdown cancels a transaction that Postgres does not answer", async (t) => {
+  const shutdown = new AbortController();
+  const dsn = await startProxy(t, () => shutdown.abort(new Error("context canceled")));
+  const store = await open(dsn, shutdown.signal);
+  await assert.rejects(
+    store.update(async (tx) => tx.put(newKey(), Buffer.alloc(1))),
+    { name: "DatabaseError", message: "context canceled" },
+  );
+  await store.close();
 });

@@ -48,7 +48,10 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     max: options.maxConnections > 0 ? options.maxConnections : maxConnections,
     ...(options.timeoutMs > 0 && { statement_timeout: options.timeoutMs }),
   });
-  pool.on("error", () => {}); // an idle connection was cut: the next transaction takes another one
+  // Without listeners, a lost connection would crash the process. The pool listens to a client only
+  // while it is idle, and replaces it; in a transaction, the pending or next query rejects.
+  pool.on("error", () => {});
+  pool.on("connect", (client) => client.on("error", () => {}));
   const store = new PostgresStore(pool, dsn, options);
   try {
     await store.createTables();
@@ -63,12 +66,15 @@ class PostgresStore implements KeyValueStore {
   readonly #pool: pg.Pool;
   readonly #dsn: PostgresDsn;
   readonly #options: PostgresStoreOptions;
+  /** The clients that are in a transaction. */
+  readonly #active = new Set<pg.PoolClient>();
   #ended: Promise<void> | undefined;
 
   constructor(pool: pg.Pool, dsn: PostgresDsn, options: PostgresStoreOptions) {
     this.#pool = pool;
     this.#dsn = dsn;
     this.#options = options;
+    options.signal.addEventListener("abort", () => this.#dropActive(), { once: true });
   }
 
   async createTables(): Promise<void> {
@@ -108,19 +114,33 @@ class PostgresStore implements KeyValueStore {
 
   async #transactOnce<T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> {
     const client = await this.#connect();
-    let isBroken = true;
+    this.#active.add(client);
+    let isBroken = false;
     try {
       await client.query("BEGIN ISOLATION LEVEL SERIALIZABLE");
       const result = await work(client);
       await client.query("COMMIT");
-      isBroken = false;
       return result;
     } catch (error) {
       isBroken = !(await tryRollback(client));
-      throw error;
+      throw isBroken ? this.#connectionError(error) : error;
     } finally {
-      client.release(isBroken);
+      if (this.#active.delete(client)) client.release(isBroken);
     }
+  }
+
+  /** Converts the error of a transaction whose connection was lost, which has no SQLSTATE. */
+  #connectionError(error: unknown): unknown {
+    const { signal } = this.#options;
+    if (signal.aborted) return new DatabaseError((signal.reason as Error).message);
+    if (error instanceof LndError || error instanceof DatabaseError) return error;
+    return new DatabaseError(statementFailure(error), { cause: error });
+  }
+
+  /** Closes the connections of open transactions, so that a silent server cannot block a shutdown. */
+  #dropActive(): void {
+    for (const client of this.#active) client.release(true);
+    this.#active.clear();
   }
 
   async #connect(): Promise<pg.PoolClient> {

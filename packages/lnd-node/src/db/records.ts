@@ -1,4 +1,5 @@
 import { partsInTurns } from "@leaderlab/clock";
+import { DatabaseError } from "./key-value-store.ts";
 
 /** Encodes a number as a big-endian key of 8 or 4 bytes, so that keys sort numerically. */
 export function numberKey(value: number, bytes: 4 | 8 = 8): string {
@@ -19,18 +20,32 @@ export function writeRecord(record: object): Buffer {
   return Buffer.from(JSON.stringify(record));
 }
 
-/** Parses a JSON record, or returns undefined for a missing value. */
-export function readRecord<T>(value: Buffer | undefined): T | undefined {
-  return value === undefined ? undefined : (JSON.parse(value.toString()) as T);
+/**
+ * Parses a JSON record, or returns undefined for a missing value. Other clients can write to the
+ * database, so this throws a `DatabaseError` unless the value is an object with `requiredField`.
+ */
+export function readRecord<T>(value: Buffer | undefined, requiredField: keyof T): T | undefined {
+  if (value === undefined) return undefined;
+  try {
+    const record = JSON.parse(value.toString());
+    if (requiredField in record) return record;
+  } catch {
+    // Reported below, without quoting the value, which may be a secret.
+  }
+  throw new DatabaseError(
+    `corrupt record in the database: expected a JSON object with "${String(requiredField)}". ` +
+      "Restore the database, and check that no other program writes to its keys",
+  );
 }
 
 /** Parses a page of records and skips missing ones. Yields to the event loop between batches. */
 export async function* readRecordsAsync<T>(
   page: readonly (Buffer | undefined)[],
+  requiredField: keyof T,
 ): AsyncGenerator<T> {
-  for await (const part of partsInTurns(page)) {
-    for (const value of part) {
-      const record = readRecord<T>(value);
+  for await (const batch of partsInTurns(page)) {
+    for (const value of batch) {
+      const record = readRecord<T>(value, requiredField);
       if (record !== undefined) yield record;
     }
   }

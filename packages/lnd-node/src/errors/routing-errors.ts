@@ -73,6 +73,7 @@ export const routingErrors = {
   ),
   blindedWithHints: goError("route hints and blinded path can't both be set"),
   blindedWithDelta: goError("final cltv delta should be zero for blinded paths"),
+  blindedFeaturesDiffer: goError("all blinded paths must have the same set of features"),
   selfIntroduction: goError("introduction point as own node not supported"),
 
   // HtlcInterceptor and HtlcModifier.

@@ -52,6 +52,8 @@ export const startupTexts = {
   foreignBackup:
     "unable to start server: unable to refresh backup file: unable to extract on disk " +
     "encrypted SCB: chacha20poly1305: message authentication failed",
+  /** From lnd's source, not observed. */
+  serverStart: (reason: string) => `unable to start server: ${reason}`,
 } as const;
 
 /** Matches the prefix that says which step of lnd's main function failed. */

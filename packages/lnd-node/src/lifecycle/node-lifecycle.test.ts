@@ -239,3 +239,13 @@ test("a password file opens the wallet, without its line end; a missing wallet n
   node.files.set("/password", Buffer.from("12345678 "));
   assert.match(exitOf(await run(node, flag))?.message ?? "", /from file: invalid passphrase/);
 });
+
+test("a database that fails to close is logged, and the leader still resigns and exits", async () => {
+  const node = await createCluster().join("a");
+  Object.assign(node.store, { close: () => Promise.reject(new Error("input/output error")) });
+  const exited = node.process.stop();
+  await clock.advance(1000);
+  assert.deepEqual(kindsOf(node).slice(2), ["resigning", "resigned", "exited"]);
+  assert.deepEqual(await exited, { code: 0 });
+  assertLogged(node, ["ERR LTND Unable to close the database: input/output error"]);
+});

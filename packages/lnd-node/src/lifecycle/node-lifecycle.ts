@@ -61,6 +61,7 @@ export class NodeLifecycle {
   /** Aborts when the node is killed. */
   readonly #killed = new AbortController();
   readonly #database = new NodeDatabase();
+  #databaseClosed: Promise<void> | undefined;
   #elector: LeaderElector | undefined;
   #wasElected = false;
   /** Whether the server has begun to start, and so must be stopped. */
@@ -115,7 +116,7 @@ export class NodeLifecycle {
     let exit = await this.#startAndServe(server);
     if (!this.#isKilled) await Promise.race([this.#shutDown(), aborted(this.#killed.signal)]);
     if (this.#isKilled) exit = { code: killedExitCode };
-    await closePorts();
+    await this.#cleanUp("close the ports", closePorts);
     await this.#disconnect();
     this.#report({ kind: "exited", exit });
     return exit;
@@ -242,6 +243,7 @@ export class NodeLifecycle {
       store,
       entropy: opened.wallet.entropy,
       macaroons,
+      channelBackups: opened.channelBackups,
       serverStarted: this.#serverStarted.promise,
       signal: this.#stopping.signal,
     });
@@ -266,10 +268,10 @@ export class NodeLifecycle {
     const { clock, log } = this.#deps;
     if (this.#hasServerStarted) {
       this.#serverStarted.resolve();
-      await this.#unlocked?.hooks.onStopping?.();
+      await this.#cleanUp("stop the server", async () => this.#unlocked?.hooks.onStopping?.());
     }
     this.#unlocked?.macaroons.lock();
-    await this.#database.close();
+    await this.#closeDatabase();
     const elector = this.#elector;
     if (!this.#wasElected || elector === undefined || this.#isKilled) return;
     const { id } = this.#config.cluster;
@@ -286,8 +288,23 @@ export class NodeLifecycle {
   }
 
   async #disconnect(): Promise<void> {
-    await this.#database.close();
-    await this.#elector?.close();
+    await this.#closeDatabase();
+    await this.#cleanUp("close the leader elector", async () => this.#elector?.close());
+  }
+
+  #closeDatabase(): Promise<void> {
+    this.#databaseClosed ??= this.#cleanUp("close the database", () => this.#database.close());
+    return this.#databaseClosed;
+  }
+
+  /** Runs a shutdown step. A failure is logged, so that the remaining steps still run. */
+  async #cleanUp(action: string, step: () => Promise<void>): Promise<void> {
+    try {
+      await step();
+    } catch (error) {
+      if (this.#isKilled) return;
+      this.#deps.log("ERR", "LTND", `Unable to ${action}: ${(error as Error).message}`);
+    }
   }
 
   /** Applies the overrides for leaving a state: a delay, a hold or a failure. */

@@ -8,6 +8,7 @@ import type { LogLevels } from "../log/log-levels.ts";
 import type { MiddlewareChain } from "../middleware/middleware-chain.ts";
 import type { SimulationOverrides } from "../overrides/simulation-overrides.ts";
 import type { StateHub } from "../state/state-hub.ts";
+import type { ChannelBackups } from "../wallet/wallet-loader.ts";
 import type { MacaroonService } from "./macaroon-service.ts";
 
 /**
@@ -52,6 +53,8 @@ export interface UnlockedWallet {
   /** The seed's 16 bytes of entropy, from which every key is derived. */
   readonly entropy: Uint8Array;
   readonly macaroons: MacaroonService;
+  /** The backups that came with InitWallet or UnlockWallet, if any. */
+  readonly channelBackups: ChannelBackups | undefined;
   /** Resolves when the server has started, which is after the node accepts its first calls. */
   readonly serverStarted: Promise<void>;
   /** Aborts when the node begins to shut down. */
@@ -60,7 +63,7 @@ export interface UnlockedWallet {
 
 /** The points at which the life cycle calls an open server. */
 export interface ServerHooks {
-  /** Called just before the node enters SERVER_ACTIVE. */
+  /** Called just before the node enters SERVER_ACTIVE. If it throws, the node exits. */
   onStarting?(): void;
   /** Called just after the node has entered SERVER_ACTIVE. */
   onServing?(): void;

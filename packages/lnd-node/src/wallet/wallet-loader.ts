@@ -16,6 +16,12 @@ import {
 /** How long a WalletUnlocker call waits for the node to produce its admin macaroon. */
 const replyTimeoutMs = 5 * 60_000;
 
+/** Encrypted static channel backups that a client has supplied. */
+export interface ChannelBackups {
+  readonly singles: readonly Buffer[];
+  readonly multi: Buffer | undefined;
+}
+
 /** An unlocked wallet, with the options of the call that unlocked it. */
 export interface UnlockResult {
   readonly wallet: OpenWallet;
@@ -26,12 +32,17 @@ export interface UnlockResult {
   readonly rootKey?: Buffer;
   /** Whether to replace the root key, which invalidates all existing macaroons. */
   readonly replaceRootKey?: boolean;
+  /** Backups to restore when the server starts. */
+  readonly channelBackups?: ChannelBackups;
   /** Completes the call that unlocked the wallet. */
   reply(adminMacaroon: Buffer): void;
 }
 
 /** The options of calls that open the wallet. */
-export type UnlockOptions = Pick<UnlockResult, "statelessInit" | "rootKey" | "replaceRootKey">;
+export type UnlockOptions = Pick<
+  UnlockResult,
+  "statelessInit" | "rootKey" | "replaceRootKey" | "channelBackups"
+>;
 
 /** The options of a password change. */
 export interface PasswordChangeOptions extends UnlockOptions {

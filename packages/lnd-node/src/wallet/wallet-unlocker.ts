@@ -7,7 +7,7 @@ import type { DeriveKey } from "../crypto/derive-key.ts";
 import { LndError } from "../errors/index.ts";
 import type { Files } from "../host/files.ts";
 import { type DecipheredSeed, decipherSeed, generateSeed } from "./seed.ts";
-import type { WalletLoader } from "./wallet-loader.ts";
+import type { UnlockOptions, WalletLoader } from "./wallet-loader.ts";
 
 const minPasswordBytes = 8;
 const rootKeyBytes = 32;
@@ -58,12 +58,12 @@ export function createWalletUnlockerService(
       const seed = await readSeed(request, deriveKey);
       const adminMacaroon = await loader.create(
         { password, entropy: seed.entropy, birthday: Math.floor(seed.birthdayUnixMs / 1000) },
-        { statelessInit: request.stateless_init, ...(rootKey.length > 0 && { rootKey }) },
+        { ...readUnlockOptions(request), ...(rootKey.length > 0 && { rootKey }) },
       );
       return { admin_macaroon: adminMacaroon };
     },
     async UnlockWallet(request) {
-      await loader.unlock(request.wallet_password, { statelessInit: request.stateless_init });
+      await loader.unlock(request.wallet_password, readUnlockOptions(request));
       return {};
     },
     async ChangePassword(request) {
@@ -86,6 +86,21 @@ export function createWalletUnlockerService(
   });
 }
 
+/** Reads the fields that InitWallet and UnlockWallet share. Mirrors: lnd extractChanBackups. */
+function readUnlockOptions(
+  request: lnd.InitWalletRequest | lnd.UnlockWalletRequest,
+): UnlockOptions {
+  const { single_chan_backups, multi_chan_backup } = request.channel_backups ?? {};
+  const multi = multi_chan_backup?.multi_chan_backup;
+  return {
+    statelessInit: request.stateless_init,
+    channelBackups: {
+      singles: single_chan_backups?.chan_backups.map(({ chan_backup }) => chan_backup) ?? [],
+      multi: multi?.length ? multi : undefined,
+    },
+  };
+}
+
 /** Decodes the seed of a new wallet. Only mnemonics are simulated, not extended master keys. */
 function readSeed(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise<DecipheredSeed> {
   const words = request.cipher_seed_mnemonic;
@@ -95,6 +110,9 @@ function readSeed(request: lnd.InitWalletRequest, deriveKey: DeriveKey): Promise
   if (words.length > 0) return decipherSeed(words, request.aezeed_passphrase, deriveKey);
   if (request.extended_master_key !== "") {
     throw new LndError("notSimulated", "InitWallet with extended_master_key");
+  }
+  if (request.watch_only?.accounts.length) {
+    throw new LndError("notSimulated", "InitWallet with watch_only.accounts");
   }
   throw new LndError("seedMissing");
 }

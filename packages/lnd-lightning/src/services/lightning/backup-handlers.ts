@@ -1,6 +1,7 @@
 import { mapInTurns } from "@leaderlab/clock";
 import { LndError, wrapError } from "@leaderlab/lnd-node";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { unpackBackups } from "../../backup/unpack-backups.ts";
 import { formatChannelPoint } from "../../chain/channel-point.ts";
 import { getChannelPoint, toChannelPointMessage } from "../../channels/describe-channel.ts";
 import type { NodeServices } from "../../node/node-services.ts";
@@ -42,14 +43,10 @@ export function backupHandlers(deps: HandlerDeps): LightningHandlers {
     },
     async RestoreChannelBackups({ chan_backups: singles, multi_chan_backup: multi }) {
       const { backup, ledger, identity } = requireStarted(deps);
-      const points =
-        multi === undefined
-          ? wrapError("unpackSingles", () =>
-              (singles?.chan_backups ?? []).flatMap(({ chan_backup }) =>
-                backup.open(chan_backup, "single"),
-              ),
-            )
-          : wrapError("unpackMulti", () => backup.open(multi, "multi"));
+      const points = unpackBackups(backup, {
+        singles: singles?.chan_backups.map(({ chan_backup }) => chan_backup) ?? [],
+        multi,
+      });
       const channels = points.map((point) => {
         const channel = ledger?.channelAt(point);
         if (channel === undefined)

@@ -33,8 +33,6 @@ export function graphHandlers({ getNodeInfo, getServices }: HandlerDeps): Lightn
     },
     async GetNodeInfo({ pub_key, include_channels, include_auth_proof }) {
       if (include_auth_proof && !include_channels) throw new LndError("authProofAlone");
-      if (include_auth_proof)
-        throw new LndError("notSimulated", "GetNodeInfo with include_auth_proof");
       if (pub_key.length !== 66) throw new LndError("vertexTextLength", pub_key.length);
       const key = readHex(pub_key).toString("hex");
       const node = nodes().find((node) => node.pub_key === key);

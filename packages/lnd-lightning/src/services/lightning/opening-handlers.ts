@@ -16,6 +16,7 @@ export function openingHandlers(deps: HandlerDeps): LightningHandlers {
   return {
     async OpenChannelSync(request) {
       const services = requireStarted(deps);
+      if (request.funding_shim && request.fund_max) throw new LndError("shimAndFundMax");
       const node_pubkey =
         request.node_pubkey.length > 0 ? request.node_pubkey : readHex(request.node_pubkey_string);
       return toChannelPointMessage(

@@ -27,7 +27,7 @@ export async function queryRoutes(
   const target = readTarget(request, from);
   if (cltvLimit <= target.finalCltvDelta)
     throw new LndError("cltvLimitTooSmall", cltvLimit, target.finalCltvDelta);
-  if (missingFeature(request.dest_features) !== undefined)
+  if (missingFeature(readDestFeatures(request)) !== undefined)
     throw new LndError("routeFeatureMissing");
   if (!(Math.abs(time_pref) <= 1)) throw new LndError("timePreferenceRange");
   const { route, probability } = await requireRoute(services.paths, {
@@ -61,6 +61,14 @@ function readFeeLimit(limit: lnd.FeeLimit | null, amountMsat: bigint): bigint {
   if (limit?.fixed !== undefined) return BigInt(limit.fixed) * 1000n;
   if (limit?.percent !== undefined) return (amountMsat * BigInt(limit.percent)) / 100n;
   return amountMsat <= 1_000_000n ? amountMsat : amountMsat / 20n;
+}
+
+/** Returns the destination's features, which are those of the blinded paths if there are any. */
+function readDestFeatures(request: lnd.QueryRoutesRequest): readonly lnd.FeatureBit[] {
+  const paths = request.blinded_payment_paths;
+  const featureSets = new Set(paths.map(({ features }) => [...new Set(features)].sort().join()));
+  if (featureSets.size > 1) throw new LndError("blindedFeaturesDiffer");
+  return paths[0]?.features ?? request.dest_features;
 }
 
 function readTarget(
