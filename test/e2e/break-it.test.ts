@@ -60,7 +60,7 @@ describe("a playground that is broken from the command line", { timeout }, () =>
     assert.equal(code, 0);
     assert.match(said, /^holds {4}leaseKept: a lease lasts for its full TTL/m);
     assert.match(said, /^unknown {2}clusterRecovers: /m);
-    assert.match(said, /^overlap: [01], longest .* s, together .* s/m);
+    assert.match(said, /^overlap: [01], longest .* s, total .* s/m);
     assert.doesNotMatch(said, /broken/);
     const report = JSON.parse((await lab.ask("invariants", "--json")).said);
     assert.equal(report.windows[0].window, "overlap");

@@ -123,6 +123,7 @@ const answersWithOne: ReadonlySet<string> = new Set([
   "generate",
   "race",
   "upgrade",
+  "invariants",
   "replay",
   "scenario",
   "sim",

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import express, { type RequestHandler } from "express";
+import { handleError } from "./http/handle-error.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
 
@@ -45,6 +46,7 @@ export async function startRecordingPage(text: string, port: number): Promise<Re
     response.type("application/jsonl").send(text);
   });
   app.use(express.static(playerFolder, { cacheControl: false }));
+  app.use(handleError);
   const served = await serveApp(app, "127.0.0.1", port);
   const url = `http://127.0.0.1:${served.port}/#file=recording.jsonl`;
   return { url, [Symbol.asyncDispose]: served.stop };

@@ -1,6 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster, LabNetwork } from "@leaderlab/cluster";
 import express from "express";
+import { handleError } from "./http/handle-error.ts";
 import { rejectCrossSite } from "./http/reject-cross-site.ts";
 import { securityHeaders } from "./http/security-headers.ts";
 import { serveApp } from "./http/serve-app.ts";
@@ -49,8 +50,10 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     app.use(servePlayer("api/", "live"));
   }
   app.use((_request, response) => {
-    response.status(404).type("text").send("not found\n"); // express' own page would replace the policy
+    // Express's default 404 page would override the security headers.
+    response.status(404).type("text").send("not found\n");
   });
+  app.use(handleError);
   const served = await serveApp(app, host, port);
   const stop = () => {
     api.close();

@@ -62,6 +62,7 @@ export type {
   ReportedViolation,
   WindowSummary,
 } from "./invariants/invariant-report.ts";
+export type { RunVerdict } from "./invariants/verdict.ts";
 export { type Peer, type PeerOptions, startPeer } from "./lightning/peer.ts";
 export { watchLedger } from "./lightning/watch-ledger.ts";
 export { watchPayments } from "./lightning/watch-payments.ts";
@@ -71,11 +72,13 @@ export type { EtcdEndpoint } from "./runtimes/node-flags.ts";
 export type { ProgramLink } from "./runtimes/program-link.ts";
 export type { ProxySettings } from "./runtimes/runtime-proxy.ts";
 export * from "./scenarios/index.ts";
+export type { ScenarioEvidence, ScenarioOutcome } from "./scenarios/judge-scenario.ts";
 export { type NetworkPlan, networkOf, readNetworkPlan } from "./scenarios/lab-network.ts";
-export { runScenario, type ScenarioOutcome, scenarioCluster } from "./scenarios/run-scenario.ts";
+export { runScenario, scenarioCluster } from "./scenarios/run-scenario.ts";
 export { ScenarioNetwork } from "./scenarios/scenario-network.ts";
 export { drawSchedule } from "./simulation/chaos.ts";
 export { type FaultProfile, faultProfiles } from "./simulation/fault-profiles.ts";
+export type { SimulationEvidence } from "./simulation/judge-simulation.ts";
 export { type RecordedRun, type ReplayOutcome, recordedRun, replay } from "./simulation/replay.ts";
 export { describeScheduledFault, type ScheduledFault } from "./simulation/scheduled-fault.ts";
 export { type FailingRun, type ShrinkOptions, shrink } from "./simulation/shrink.ts";
@@ -91,6 +94,7 @@ export type { TimeControl, TimeMode } from "./time/time-control.ts";
 export { TimeError } from "./time/time-error.ts";
 export { type AwaitEventOptions, awaitEvent } from "./timeline/await-event.ts";
 export {
+  type InvariantChecks,
   type InvariantName,
   invariantNames,
   invariantTable,

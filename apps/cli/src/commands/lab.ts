@@ -9,13 +9,13 @@ const defaultApi = "http://127.0.0.1:5170";
 const commonFlags = {
   api: flag({
     placeholder: "URL",
-    help: `The playground's page. Default: LEADERLAB_API, or ${defaultApi}.`,
+    help: `The playground's URL. Default: LEADERLAB_API, or ${defaultApi}.`,
     read: anyText,
   }),
   json: toggle("Print the reply as JSON."),
 };
 
-/** A command that sends a request to a running playground. Exits with 1 when it refuses, with 2 for bad usage. */
+/** Creates a command that sends a request to a running playground. It exits with 1 if that fails. */
 export function labCommand(name: LabVerbName): Command {
   const verb = labVerbs[name] as LabVerb<Flags>;
   const line = {
@@ -38,13 +38,14 @@ export function labCommand(name: LabVerbName): Command {
     const base = flags.api ?? terminal.env["LEADERLAB_API"] ?? defaultApi;
     try {
       const api = new LabApi(String(base), !isJson);
-      const { json, text } = await verb.run({ api, words, flags });
+      const { json, text, code = 0 } = await verb.run({ api, words, flags });
       terminal.out(`${isJson ? JSON.stringify(json) : text}\n`);
-      return { code: 0 };
+      return { code };
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       terminal.err(`leaderlab ${name}: ${error.message}\n`);
-      return { code: 1 };
+      // For `invariants`, exit code 1 means that an invariant was violated.
+      return { code: name === "invariants" ? 2 : 1 };
     }
   });
 }

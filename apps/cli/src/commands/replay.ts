@@ -3,7 +3,9 @@ import { duration, flag, port, toggle } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
 const flags = {
-  page: toggle("Show the recording on a page instead: any timeline, also one of a playground."),
+  page: toggle(
+    "Show the recording on a web page instead. This works for any timeline, including a playground's.",
+  ),
   at: flag({
     placeholder: "D",
     help: "Print the cluster as it was at this time of the recording: 66s, 2m5s.",
@@ -32,7 +34,7 @@ const replayLine: CommandLine<typeof flags, ReplayOptions> = {
   flags,
   examples: ["failure.jsonl", "--page run.jsonl", "--at 66s run.jsonl"],
   notes:
-    "Exit code 0: they are equal, or the recording is from a release that simulated differently; 1: they differ, or the page's port is taken; 2: bad input. The first difference is always shown.",
+    "Exit code 0: the timelines are identical, or the recording is valid but comes from a release that simulates differently; 1: they differ, or the page's port is in use; 2: the recording has no events, or bad input. The first difference is always shown.",
   hasWords: true,
   read({ page, at, port: pagePort }, [path, ...more]) {
     if (path === undefined || more.length > 0) throw new UsageError("expected exactly one file");
@@ -41,7 +43,7 @@ const replayLine: CommandLine<typeof flags, ReplayOptions> = {
   },
 };
 
-/** `leaderlab replay`. */
+/** Implements `leaderlab replay`. */
 export const runReplay = defineCommand(
   replayLine,
   async ({ path, isPage, atMs, port }, terminal) => {

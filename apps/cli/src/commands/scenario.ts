@@ -1,7 +1,7 @@
 import { defineCommand } from "../command-line/command-line.ts";
 import { scenarioLine } from "../scenario/scenario-options.ts";
 
-/** `leaderlab scenario`. Exits with 1 when an expectation did not hold, with 2 for bad input. */
+/** Implements `leaderlab scenario`. Exits with 1 on a failure, and 2 if the run is inconclusive. */
 export const runScenarioCommand = defineCommand(scenarioLine, async (options, terminal) => {
   const { runOrList } = await import("../scenario/run-or-list.ts");
   return runOrList(options, terminal);

@@ -1,9 +1,7 @@
 import { defineCommand } from "../command-line/command-line.ts";
 import { simLine } from "../sim/sim-options.ts";
 
-/**
- * `leaderlab sim`. Exits with 1 when an invariant was violated, with 2 for bad input or a file that cannot be written.
- */
+/** Implements `leaderlab sim`. Exits with 1 on a violation, and 2 if the run is inconclusive. */
 export const runSim = defineCommand(simLine, async (options, terminal) => {
   const { simulate } = await import("../sim/simulate.ts");
   return simulate(options, terminal);

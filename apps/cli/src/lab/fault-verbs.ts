@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSnapshot } from "@leaderlab/cluster";
 import {
   type FaultField,
@@ -113,7 +114,7 @@ function parseNumber(name: string, text: string): number {
 }
 
 function formatFault({ id, words, remainingMs }: FaultSnapshot): string {
-  const left = remainingMs === null ? "" : ` (for ${(remainingMs / 1000).toFixed(1)} s more)`;
+  const left = remainingMs === null ? "" : ` (for ${formatSeconds(remainingMs, 1)} more)`;
   return `${id}  ${words}${left}`;
 }
 

@@ -1,35 +1,64 @@
+import { formatSeconds } from "@leaderlab/clock";
 import type { InvariantReport, InvariantStatus, WindowSummary } from "@leaderlab/cluster";
 import { UsageError } from "../command-line/usage-error.ts";
+import { formatCount, formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
+import { LabError } from "./lab-api.ts";
 import type { LabVerb } from "./lab-verb.ts";
 
-/** `leaderlab invariants`: lists the invariants of a running playground, and whether they hold. */
+/** Implements `leaderlab invariants`, which reports on the invariants of a running playground. */
 export const invariantsVerb: LabVerb = {
   about:
-    "Lists the invariants of a running playground with their violations, and the times in which two nodes served, none did, or a leader had no key, which also happens with a real lnd.",
+    "Lists the invariants of a running playground and their violations. It also lists the periods in which two nodes served, none did, or a leader had no key, which happen with real lnd too. Exit code 0: every exercised invariant holds; 1: one was violated; 2: none has been exercised yet, or the playground cannot be reached.",
   flags: {},
   examples: ["", "--json"],
   async run({ api, words }) {
     if (words.length > 0) throw new UsageError("this command takes no arguments");
-    const report = await api.get<InvariantReport>("invariants");
+    const report = await api.get<InvariantReport | null>("invariants");
+    if (!Array.isArray(report?.invariants) || !Array.isArray(report.windows)) {
+      throw new LabError("the response is not an invariant report; check --api");
+    }
+    const {
+      invariants,
+      windows,
+      verdict = "inconclusive",
+      missing = [noVerdict],
+    }: InvariantReport = report;
+    const exercised = invariants.filter(({ holds }) => holds !== null).length;
+    const conclusion = {
+      pass: [
+        `Exercised ${exercised} of ${formatCount(invariants.length, "invariant")}; none was violated.`,
+      ],
+      fail: ["An invariant was violated."],
+      inconclusive: formatMissing(missing),
+    }[verdict];
     const lines = [
-      ...report.invariants.flatMap(invariantLines),
+      ...invariants.flatMap(formatInvariant),
       "",
-      ...report.windows.map(windowLine),
+      ...windows.map(formatWindow),
+      "",
+      ...conclusion,
     ];
-    return { json: report, text: lines.join("\n") };
+    return { json: report, text: lines.join("\n"), code: verdictCodes[verdict] };
   },
 };
 
-function invariantLines({ name, says, holds, violations }: InvariantStatus): readonly string[] {
-  const word = holds === null ? "unknown" : holds ? "holds" : "broken";
+const noVerdict = "this playground does not report what it exercised; upgrade it";
+
+function formatInvariant(status: InvariantStatus): readonly string[] {
+  const { name, says, holds, violations, checks, missing } = status;
+  const label = holds === null ? "unknown" : holds ? "holds" : "broken";
+  const count = holds === true && checks !== undefined ? ` (${formatCount(checks, "check")})` : "";
+  const details = [
+    ...violations.map(({ seq, message }) => `event ${seq}: ${message}`),
+    ...(missing ? [missing] : []),
+  ];
   return [
-    `${word.padEnd(7)}  ${name}: ${says}`,
-    ...violations.map(({ seq, message }) => `           event ${seq}: ${message}`),
+    `${label.padEnd(7)}  ${name}: ${says}${count}`,
+    ...details.map((line) => `           ${line}`),
   ];
 }
 
-function windowLine({ window, count, totalMs, longestMs, open }: WindowSummary): string {
-  const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
-  const now = open.length > 0 ? `; open now for ${seconds(open[0]?.durationMs ?? 0)}` : "";
-  return `${window}: ${count}, longest ${seconds(longestMs)}, together ${seconds(totalMs)}${now}`;
+function formatWindow({ window, count, totalMs, longestMs, open: [open] }: WindowSummary): string {
+  const now = open === undefined ? "" : `; open now for ${formatSeconds(open.durationMs, 1)}`;
+  return `${window}: ${count}, longest ${formatSeconds(longestMs, 1)}, total ${formatSeconds(totalMs, 1)}${now}`;
 }

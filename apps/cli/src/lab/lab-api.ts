@@ -1,4 +1,7 @@
+import { readBody } from "@leaderlab/files/streams";
 import { visibleValue } from "../terminal/visible-terminal.ts";
+
+const maxResponseBytes = 64 * 1024 * 1024;
 
 /** The playground rejected a request or could not be reached. */
 export class LabError extends Error {
@@ -34,7 +37,9 @@ export class LabApi {
 
   async #request<Reply>(method: string, path: string, body?: unknown): Promise<Reply> {
     const response = await this.#fetch(method, path, body);
-    const text = await response.text();
+    const text = await readBody(response.body, maxResponseBytes).then(String, (error: Error) => {
+      throw new LabError(`cannot read the response from ${this.#base}: ${error.message}`);
+    });
     let reply: unknown;
     try {
       reply = JSON.parse(text);
@@ -45,7 +50,7 @@ export class LabApi {
     }
     if (this.#escapesText) reply = visibleValue(reply);
     if (response.ok) return reply as Reply;
-    const { error } = reply as { readonly error?: unknown };
+    const { error } = (reply ?? {}) as { readonly error?: unknown };
     throw new LabError(typeof error === "string" ? error : `it returned HTTP ${response.status}`);
   }
 

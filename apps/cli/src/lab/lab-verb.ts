@@ -13,6 +13,8 @@ export interface VerbCall<Known extends Flags> {
 export interface VerbReply {
   readonly json: unknown;
   readonly text: string;
+  /** The exit code. Default: 0. */
+  readonly code?: number;
 }
 
 /** A command that controls a running playground. */

@@ -135,23 +135,54 @@ test("blocks are mined, and amounts in bitcoin are converted without losing a sa
 
 test("invariants are listed with their violations, and windows with their durations", async () => {
   const invariants = [
-    { name: "a", says: "A", holds: true, violations: [] },
+    { name: "a", says: "A", holds: true, checks: 2, violations: [] },
     { name: "b", says: "B", holds: false, violations: [{ seq: 4, message: "two leaders" }] },
-    { name: "c", says: "C", holds: null, violations: [] },
+    { name: "c", says: "C", holds: null, missing: "do C", violations: [] },
   ];
   const times = { count: 2, totalMs: 900_000, longestMs: 1500 };
   const windows = [
     { window: "overlap", ...times, open: [] },
     { window: "noLeader", ...times, open: [{ durationMs: 200 }] },
   ];
-  const printed = `holds    a: A
+  const printed = `holds    a: A (2 checks)
 broken   b: B
            event 4: two leaders
 unknown  c: C
+           do C
 
-overlap: 2, longest 1.5 s, together 900.0 s
-noLeader: 2, longest 1.5 s, together 900.0 s; open now for 0.2 s`;
-  await assertExchange("invariants", "GET invariants", { invariants, windows }, printed);
+overlap: 2, longest 1.5 s, total 900.0 s
+noLeader: 2, longest 1.5 s, total 900.0 s; open now for 0.2 s
+
+An invariant was violated.
+`;
+  const { seen, ending } = await lab("invariants", { invariants, windows, verdict: "fail" });
+  assert.deepEqual([seen, ending], [printed, { code: 1 }]);
+});
+
+test("invariants exits with 0 only for a pass, and with 2 when there is no evidence", async () => {
+  const report = { invariants: [{ name: "a", holds: true, violations: [] }], windows: [] };
+  const cases = [
+    [{ ...report, verdict: "pass" }, 0, /Exercised 1 of 1 invariant; none was violated/],
+    [
+      { ...report, verdict: "inconclusive", missing: ["start a node"] },
+      2,
+      /Inconclusive:\n {2}start a node/,
+    ],
+    [report, 2, /upgrade it/],
+    [{}, 2, /not an invariant report/],
+    [() => Response.json(null, { status: 500 }), 2, /HTTP 500/],
+    [
+      () =>
+        new Response(new ReadableStream({ pull: (body) => body.enqueue(new Uint8Array(2 ** 20)) })),
+      2,
+      /exceeds the limit/,
+    ],
+  ] as const;
+  for (const [reply, code, text] of cases) {
+    const { seen, ending } = await lab("invariants", reply);
+    assert.deepEqual(ending, { code });
+    assert.match(seen, text);
+  }
 });
 
 test("bad arguments are refused with exit code 2, before any request", async () => {

@@ -1,12 +1,14 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { type ReplayOutcome, readTimeline, replay } from "@leaderlab/cluster";
 import { readLines } from "../files/read-file.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
+import { formatMissing } from "../terminal/verdict-text.ts";
 import { isFileProblem } from "./is-file-problem.ts";
 
-/** The header with a schedule of a year has about 50 MiB. */
+/** The longest line is the header, which reaches about 50 MiB for a year-long schedule. */
 const maxLineBytes = 256 * 1024 * 1024;
 
-/** Repeats the recording in a file, and prints where the two differ. */
+/** Reruns a recorded simulation and prints the first event that differs. */
 export async function compareReplay(path: string, terminal: Terminal): Promise<Ending> {
   let outcome: ReplayOutcome;
   try {
@@ -17,10 +19,15 @@ export async function compareReplay(path: string, terminal: Terminal): Promise<E
     return { code: 2 };
   }
   const { difference, result, recordedEvents, isSameRevision } = outcome;
+  if (recordedEvents === 0) {
+    const missing = `${path} has no events to compare; record it again with \`leaderlab sim --timeline\``;
+    terminal.out(`${formatMissing([missing]).join("\n")}\n`);
+    return { code: 2 };
+  }
   if (difference !== undefined) {
     if (!isSameRevision) {
       terminal.out(
-        `The recording is intact: ${recordedEvents} events, from a release that simulated differently.\n`,
+        `The recording is intact: ${recordedEvents} events, from a release that simulated differently. It cannot be verified by a rerun.\n`,
       );
     }
     terminal.out(
@@ -32,7 +39,7 @@ export async function compareReplay(path: string, terminal: Terminal): Promise<E
   }
   terminal.out(`${result.events} events, each as recorded.\n`);
   for (const { invariant, message, atMs } of result.violations) {
-    terminal.out(`Broken after ${(atMs / 1000).toFixed(1)} s: ${invariant}: ${message}\n`);
+    terminal.out(`Broken after ${formatSeconds(atMs, 1)}: ${invariant}: ${message}\n`);
   }
   return { code: 0 };
 }

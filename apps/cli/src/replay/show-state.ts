@@ -1,4 +1,5 @@
-import { describeFault, parseTimeline } from "@leaderlab/cluster";
+import { formatSeconds } from "@leaderlab/clock";
+import { describeFault, FaultError, parseTimeline } from "@leaderlab/cluster";
 import { type ClusterState, type NodeState, placeOf, StateHistory } from "@leaderlab/cluster/state";
 import { decodeText, readFile } from "../files/read-file.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
@@ -19,6 +20,13 @@ export function showState(path: string, atMs: number, terminal: Terminal): Endin
     terminal.out(`${[heading, ...describeState(state, atMs)].join("\n")}\n`);
     return { code: 0 };
   } catch (error) {
+    // The parser checks only the fields that all events share.
+    if (error instanceof TypeError || error instanceof FaultError) {
+      terminal.err(
+        `leaderlab replay: ${path} has an invalid event: ${visibleValue(error.message)}\n`,
+      );
+      return { code: 2 };
+    }
     if (!isFileProblem(error)) throw error;
     terminal.err(`leaderlab replay: ${error.message}\n`);
     return { code: 2 };
@@ -32,7 +40,7 @@ function describeState(state: ClusterState, atMs: number): readonly string[] {
     ...(state.isEtcdRunning ? [] : ["  etcd is down"]),
     ...state.faults.map(({ spec }) => `  ${describeFault(spec)}`),
     ...state.windows.map(({ window, nodes, sinceMs }) => {
-      const duration = `for ${((atMs - sinceMs) / 1000).toFixed(2)} s`;
+      const duration = `for ${formatSeconds(atMs - sinceMs, 2)}`;
       return `  ${[window, ...nodes].join(" ")} ${duration}`;
     }),
   ];

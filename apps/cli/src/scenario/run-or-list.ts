@@ -4,7 +4,9 @@ import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { namedScenario, scenarioJsonSchema, scenarioNames } from "@leaderlab/cluster/scenarios";
 import { createStyle } from "../terminal/style.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
+import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
+import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
@@ -52,8 +54,8 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
     const slackMs = runtime === "sockets" ? socketsSlackMs : 0;
     const outcome = await runScenario(scenario, cluster, { slackMs });
     stopShowing();
-    terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : render(outcome));
-    return { code: outcome.holds ? 0 : 1 };
+    terminal.out(isJson ? `${JSON.stringify(outcome)}\n` : render(outcome, style));
+    return { code: verdictCodes[outcome.verdict] };
   } catch (error) {
     // lnd reports invalid flags and timings with this prefix.
     const { message } = error as Error;
@@ -64,19 +66,22 @@ async function run(options: RunOptions, terminal: Terminal): Promise<Ending> {
     await cluster?.stop();
     if (folder !== undefined) remove(folder);
   }
+}
 
-  function render(outcome: ScenarioOutcome): string {
-    const { verdicts, holds } = visibleValue(outcome);
-    const lines = verdicts.map(({ expectation, problem }) =>
-      problem === undefined
-        ? `  ${style.good("holds ")}  ${expectation}`
-        : `  ${style.bad("broken")}  ${expectation}: ${problem}`,
-    );
-    const last = holds
-      ? style.good("Every expectation held.")
-      : style.bad("Not every expectation held.");
-    return `\n${[...lines, last].join("\n")}\n`;
-  }
+function render(outcome: Required<ScenarioOutcome>, style: ReturnType<typeof createStyle>): string {
+  const { verdicts, verdict, evidence, missing } = visibleValue(outcome);
+  const lines = verdicts.map(({ expectation, problem, missing }) => {
+    if (problem !== undefined) return `  ${style.bad("broken")}  ${expectation}: ${problem}`;
+    return missing === undefined
+      ? `  ${style.good("holds ")}  ${expectation}`
+      : `  unknown ${expectation}`;
+  });
+  const conclusion = {
+    pass: [formatEvidence([evidence]), style.good("Every expectation held.")],
+    fail: [style.bad("Not every expectation held.")],
+    inconclusive: formatMissing(missing),
+  }[verdict];
+  return `\n${[...lines, ...conclusion].join("\n")}\n`;
 }
 
 /**

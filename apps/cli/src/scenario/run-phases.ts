@@ -1,15 +1,18 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { type PlayedPhase, playPhase } from "@leaderlab/cluster/memory";
 import { ScenarioError } from "@leaderlab/cluster/scenarios";
 import { type Harm, worstHarm } from "@leaderlab/cluster/state";
 import { createStyle } from "../terminal/style.ts";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
+import { formatMissing, verdictCodes } from "../terminal/verdict-text.ts";
 import { visibleValue } from "../terminal/visible-terminal.ts";
+import { formatEvidence } from "./format-evidence.ts";
 import type { ScenarioOptions } from "./scenario-options.ts";
 
 type RunOptions = Extract<ScenarioOptions, { verb: "run" }>;
-type PhaseResult = Omit<PlayedPhase, "events">;
+type PhaseResult = Omit<Required<PlayedPhase>, "events">;
 
-/** Plays a scenario once for each phase, and prints a row for each and one with the worst figures. */
+/** Runs a scenario once per phase, and prints a row for each plus one with the worst figures. */
 export async function runPhases(
   options: RunOptions,
   count: number,
@@ -19,7 +22,7 @@ export async function runPhases(
   const style = createStyle(terminal.hasColor);
   const print = (json: object, ...lines: string[]) =>
     terminal.out(`${isJson ? JSON.stringify(json) : lines.join("\n")}\n`);
-  const cellsOf = ({ noInvoiceMs, twoLeadersMs, wrongTrafficMs }: Harm) => [
+  const formatCells = ({ noInvoiceMs, twoLeadersMs, wrongTrafficMs }: Harm) => [
     duration(noInvoiceMs),
     duration(twoLeadersMs),
     scenario.probes || scenario.proxy ? duration(wrongTrafficMs) : "no probes",
@@ -31,10 +34,14 @@ export async function runPhases(
   const results: PhaseResult[] = [];
   try {
     for (let index = 0; index < count; index++) {
-      const { shiftMs, harm, verdicts } = await playPhase({ scenario, seed }, index, count);
-      const result = { shiftMs, harm, verdicts };
+      const { events: _, ...result } = await playPhase({ scenario, seed }, index, count);
+      const { shiftMs, harm } = result;
       results.push(result);
-      print(result, ...(index === 0 ? heading : []), row(`+${seconds(shiftMs)}`, ...cellsOf(harm)));
+      print(
+        result,
+        ...(index === 0 ? heading : []),
+        row(`+${seconds(shiftMs)}`, ...formatCells(harm)),
+      );
     }
   } catch (error) {
     const { message } = error as Error;
@@ -44,16 +51,28 @@ export async function runPhases(
     return { code: 2 };
   }
   const worst = worstHarm(results);
-  const broken = visibleValue(describeBroken(results));
-  const holds = broken.length === 0;
-  const last = holds
-    ? style.good("Every expectation held in every phase.")
-    : style.bad("Not every expectation held in every phase.");
-  print({ worst, holds }, style.bold(row("worst", ...cellsOf(worst))), "", ...broken, last);
-  return { code: holds ? 0 : 1 };
+  const verdict =
+    (["fail", "inconclusive"] as const).find((one) =>
+      results.some((result) => result.verdict === one),
+    ) ?? "pass";
+  const missing = [...new Set(results.flatMap((result) => result.missing))];
+  const conclusion = {
+    pass: [
+      formatEvidence(results.map(({ evidence }) => evidence)),
+      style.good("Every expectation held in every phase."),
+    ],
+    fail: [
+      ...visibleValue(describeBroken(results)),
+      style.bad("Not every expectation held in every phase."),
+    ],
+    inconclusive: formatMissing(visibleValue(missing)),
+  }[verdict];
+  const summary = { worst, holds: verdict === "pass", verdict, missing };
+  print(summary, style.bold(row("worst", ...formatCells(worst))), "", ...conclusion);
+  return { code: verdictCodes[verdict] };
 }
 
-/** Each broken expectation once, with the first phase that broke it. */
+/** Lists each failed expectation once, with the first phase in which it failed. */
 function describeBroken(results: readonly PhaseResult[]): readonly string[] {
   const broken = results.flatMap(({ shiftMs, verdicts }) =>
     verdicts
@@ -69,7 +88,7 @@ function describeBroken(results: readonly PhaseResult[]): readonly string[] {
 
 const row = (first: string, ...cells: string[]) =>
   first.padStart(9) + cells.map((cell) => cell.padStart(16)).join("");
-const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
+const seconds = (ms: number) => formatSeconds(ms, 1);
 
 function duration(ms: number): string {
   if (ms === 0) return "never";

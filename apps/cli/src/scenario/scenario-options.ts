@@ -46,7 +46,7 @@ const flags = {
   fabric: choice({ placeholder: "NAME", help: "The former name of --runtime.", names: runtimes }),
   etcd: repeatedFlag({
     placeholder: "URL",
-    help: "A real etcd, on sockets; faults of etcd's own process are refused then.",
+    help: "Use an external etcd. This implies --runtime sockets and rules out faults on etcd's process.",
     read: anyText,
   }),
   seed: flag({
@@ -68,14 +68,15 @@ export const scenarioLine: CommandLine<typeof flags, ScenarioOptions> = {
   name: "scenario",
   forms: ["list", "run NAME|FILE [flags]", "schema"],
   about:
-    'Runs a scenario: the nodes, the faults and their times, and the expected result, from a YAML file or by the name of one that comes with the lab. "list" shows those; "schema" prints the JSON schema of such a file.',
+    'Runs a scenario from a YAML file, or a built-in one by name. A scenario describes the nodes, the faults and their timing, and the expected result. "list" shows the built-in scenarios, and "schema" prints the JSON schema of the file format.',
   flags,
   examples: [
     "run leader-cut-off",
     "run killed-leader --phases 20",
     "run paused-leader --runtime sockets",
   ],
-  notes: "Exit code 0: every expectation held; 1: one did not; 2: bad input.",
+  notes:
+    "Exit code 0: every expectation held; 1: one did not; 2: inconclusive (the run could not have shown a failure), or bad input.",
   hasWords: true,
   read(values, [verb, name, ...more]) {
     if ((verb === "list" || verb === "schema") && name === undefined) return { verb };

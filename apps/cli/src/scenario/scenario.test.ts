@@ -132,8 +132,12 @@ test("phases are a table with one heading, and end with 0 when every expectation
     );
   }
   assert.deepEqual(
-    [rest, ending],
+    [rest.toSpliced(1, 1), ending],
     [["", "Every expectation held in every phase.", ""], { code: 0 }],
+  );
+  assert.match(
+    rest[1] ?? "",
+    /^Exercised: 8 steps; 2 faults, each seen to take effect; 4 elections/,
   );
   const refused = await run("run", file(`${mine}lnd: { lnd-1: [--nonsense] }\n`), "--phases=2");
   assert.match(refused.err, /^leaderlab scenario: mine: failed to load config/);
@@ -150,4 +154,20 @@ test("list and schema exit with 0, and the schema is indented", async () => {
   const [list, schema] = [await run("list"), await run("schema")];
   assert.deepEqual([list.ending, schema.ending], [{ code: 0 }, { code: 0 }]);
   assert.match(schema.out, /^\{\n {2}"/);
+});
+
+test("a pass says what was exercised, and a run that proves nothing exits with 2", async () => {
+  assert.match(
+    (await run("run", file(mine))).out,
+    /^Exercised: 3 steps; 1 fault, seen to take effect; 2 elections; 1 failover; \d invariants\.$/m,
+  );
+  const path = file(`${mine}  - never: { kind: exited, node: lnd-9 }\n`);
+  for (const flags of [[], ["--phases=1"]]) {
+    const { ending, out } = await run("run", path, ...flags);
+    assert.deepEqual(ending, { code: 2 });
+    assert.match(out, /\nInconclusive:\n {2}never exited lnd-9: lnd-9 never ran; check the name/);
+    const json = (await run("run", path, "--json", ...flags)).out.trim().split("\n").at(-1);
+    const { holds, verdict, missing } = JSON.parse(json ?? "");
+    assert.deepEqual([holds, verdict, missing.length], [false, "inconclusive", 1]);
+  }
 });

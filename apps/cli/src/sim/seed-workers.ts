@@ -12,11 +12,11 @@ export interface SeedSearch {
   readonly profile: FaultProfile;
   /** Aborts at the time limit, which cuts short the runs still in progress. */
   readonly signal: AbortSignal;
-  /** Called after each run. */
-  onRun(done: number): void;
+  /** Called after each run, with the number of runs completed so far. */
+  onRun(done: number, result: SimulationResult): void;
 }
 
-/** The last seed that counts, with its result: the first that fails, or else the last one. */
+/** The seed that decides a search: the first that fails, or else the last one. */
 export interface TriedSeed {
   readonly seed: number;
   readonly result: SimulationResult;
@@ -54,20 +54,28 @@ export async function trySeeds(search: SeedSearch): Promise<TriedSeed> {
   const stop = () => void Atomics.store(stopFlag, 0, 1);
   if (signal.aborted) stop();
   signal.addEventListener("abort", stop, { once: true });
-  const results = new Map<number, SimulationResult>();
+  let deciding: TriedSeed | undefined;
+  let done = 0;
   let next = firstSeed;
   let hasFailed = false;
   const work = async () => {
     const workerData = { built: built.href, stopFlag };
     const worker = new Worker(workerCode, { eval: true, workerData });
+    // An error between two runs must not end the process. `runOnWorker` reports all others.
+    worker.on("error", () => {});
     try {
       do {
         const seed = next++;
         const result = await runOnWorker(worker, { simulation: { ...shared, seed }, profile });
-        results.set(seed, result);
         if (result.violations.length > 0) hasFailed = true;
-        onRun(results.size);
+        if (deciding === undefined || takesPrecedence({ seed, result }, deciding))
+          deciding = { seed, result };
+        onRun(++done, result);
       } while (next < firstSeed + runs && !hasFailed && !signal.aborted);
+    } catch (error) {
+      hasFailed = true;
+      stop();
+      throw error;
     } finally {
       await worker.terminate();
     }
@@ -78,18 +86,23 @@ export async function trySeeds(search: SeedSearch): Promise<TriedSeed> {
   } finally {
     signal.removeEventListener("abort", stop);
   }
-  const tried = [...results].sort(([one], [other]) => one - other);
-  const counted = tried.find(([, { violations }]) => violations.length > 0) ?? tried.at(-1);
-  if (counted === undefined) throw new Error(`${fileURLToPath(built)} simulated nothing`);
-  return { seed: counted[0], result: counted[1] };
+  if (deciding === undefined) throw new Error(`${fileURLToPath(built)} simulated nothing`);
+  return deciding;
+}
+
+function takesPrecedence(one: TriedSeed, other: TriedSeed): boolean {
+  const fails = ({ result }: TriedSeed) => result.violations.length > 0;
+  if (fails(one) !== fails(other)) return fails(one);
+  return fails(one) ? one.seed < other.seed : one.seed > other.seed;
 }
 
 /** Runs one simulation on a worker. Rejects if the worker fails. */
 function runOnWorker(worker: Worker, request: object): Promise<SimulationResult> {
   return new Promise((resolve, reject) => {
-    worker.once("error", reject);
+    const onExit = (code: number) => reject(new Error(`a worker exited with code ${code}`));
+    worker.once("error", reject).once("exit", onExit);
     worker.once("message", (result: SimulationResult) => {
-      worker.off("error", reject);
+      worker.off("error", reject).off("exit", onExit);
       resolve(result);
     });
     worker.postMessage(request);

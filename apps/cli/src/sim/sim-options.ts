@@ -73,11 +73,11 @@ const flags = {
     initial: "chaos",
   }),
   proxy: toggle(
-    "Adds a leader-aware proxy in front of the nodes, a client that writes through it, and with chaos faults on the proxy's own links.",
+    "Add a leader-aware proxy in front of the nodes and a client that writes through it. With chaos, the proxy's links get faults too.",
   ),
   "etcd-members": flag({
     placeholder: "N",
-    help: "The number of members of etcd, from 1 to 7; with chaos and several, also faults on them and on the links between them.",
+    help: "The number of etcd members, from 1 to 7. With chaos, the members and their peer links get faults too.",
     initial: "1",
     read: integerBetween(1, 7),
   }),
@@ -105,11 +105,11 @@ export const simLine: CommandLine<typeof flags, SimOptions> = {
   name: "sim",
   forms: ["[flags]"],
   about:
-    'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. While it runs, the invariants of lnd and etcd are checked; a run that violates one is made as small as possible and written to a file for "leaderlab replay".',
+    'Simulates etcd and lnd nodes in memory, on a virtual clock, with random faults from a seed. The same seed and flags give the same timeline on any machine. While it runs, the invariants of lnd and etcd are checked; a run that violates one is minimized and written to a file for "leaderlab replay".',
   flags,
   examples: ["--nodes 10 --hours 24", "--faults chaos --runs 100 --limit 60"],
   notes:
-    "Exit code 0: no invariant was violated; 1: one was; 2: bad input, or a file that cannot be written.",
+    "Exit code 0: no invariant was violated; 1: one was; 2: inconclusive (cut short, or no fault took effect), bad input, or a file that cannot be written.",
   read({ seed, runs, timeline, ...values }) {
     if (runs > 1 && timeline !== undefined) {
       throw new UsageError("--timeline cannot be combined with --runs");

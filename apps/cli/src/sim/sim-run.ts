@@ -3,6 +3,7 @@ import { join } from "node:path";
 import {
   drawSchedule,
   type FailingRun,
+  type RunVerdict,
   type ScheduledFault,
   type SimulationResult,
   shrink,
@@ -13,6 +14,7 @@ import {
 } from "@leaderlab/cluster";
 import { FileReplacement, isSameFile } from "@leaderlab/files";
 import type { Terminal } from "../terminal/terminal.ts";
+import { SeedTotals } from "./seed-totals.ts";
 import { canRunInParallel, type TriedSeed, trySeeds } from "./seed-workers.ts";
 import type { SimOptions } from "./sim-options.ts";
 
@@ -23,7 +25,14 @@ export interface SimOutcome {
   readonly runs: number;
   readonly seed: number;
   readonly tookMs: number;
-  readonly failure?: { readonly run: FailingRun; readonly path: string };
+  readonly verdict: RunVerdict;
+  readonly evidence: SeedTotals;
+  /** For an inconclusive verdict, what is missing and how to supply it. */
+  readonly missing: readonly string[];
+  /** The minimized failing run. `path` is null if its timeline could not be written. */
+  readonly failure?: { readonly run: FailingRun; readonly path: string | null };
+  /** Why a timeline could not be written. This does not affect the verdict. */
+  readonly writeError?: string;
 }
 
 const progressEveryMs = 1000;
@@ -38,26 +47,61 @@ export async function runSimulations(
   const startMs = terminal.clock.now();
   const isPastDeadline = () => terminal.clock.now() - startMs > options.limitSeconds * 1000;
   const isParallel = options.runs > 1 && canRunInParallel();
-  const { seed, result } = isParallel
-    ? await tryOnAllCores(options, terminal, log)
-    : await tryInOrder(options, { terminal, log, isPastDeadline });
+  const evidence = new SeedTotals();
+  let writeError: string | undefined;
+  const onWriteError = (error: Error) => {
+    writeError ??= error.message;
+  };
+  const context = { terminal, log, isPastDeadline, evidence, onWriteError };
+  const { seed, result } = await (isParallel ? tryOnAllCores : tryInOrder)(options, context);
   const runs = seed - options.firstSeed + 1;
-  const tookMs = terminal.clock.now() - startMs;
+  const outcome = { result, runs, seed, tookMs: terminal.clock.now() - startMs, evidence };
   const [violation] = result.violations;
-  if (violation === undefined) return { result, runs, seed, tookMs };
+  if (violation === undefined) {
+    const missing = findMissingEvidence(options, evidence, result);
+    const verdict = missing.length > 0 ? "inconclusive" : "pass";
+    return { ...outcome, verdict, missing, ...(writeError && { writeError }) };
+  }
   log(`seed ${seed} breaks ${violation.invariant}: ${violation.message}; shrinking …`);
   const simulation = { seed, ...sharedOptions(options) };
   const schedule = drawSchedule({ ...simulation, profile: options.profile });
   const found = { options: simulation, schedule, violation };
   const run = await shrink(found, { maxRuns: shrinkRuns, onRun: () => !isPastDeadline() });
-  const path = await record(run, options, terminal);
-  return { result, runs, seed, tookMs, failure: { run, path } };
+  const path = await record(run, options, terminal).catch((error: Error) => {
+    onWriteError(error);
+    return null;
+  });
+  return {
+    ...outcome,
+    verdict: "fail",
+    missing: [],
+    failure: { run, path },
+    ...(writeError && { writeError }),
+  };
+}
+
+/** A search passes if at least one seed did, and at least one of the requested faults took effect. */
+function findMissingEvidence(
+  { profile }: SimOptions,
+  evidence: SeedTotals,
+  last: SimulationResult,
+): readonly string[] {
+  if (evidence.passedSeeds === 0) {
+    return last.isCutShort
+      ? ["no run finished within the time limit; raise --limit or lower --hours"]
+      : (last.missing ?? []);
+  }
+  if (profile === "none" || evidence.effectiveFaults > 0) return [];
+  return [
+    `the run was too short for any fault of --faults ${profile}; raise --hours, or pass --faults none`,
+  ];
 }
 
 async function tryInOrder(options: SimOptions, context: ProgressContext): Promise<TriedSeed> {
   for (let seed = options.firstSeed; ; seed++) {
     const schedule = drawSchedule({ seed, ...sharedOptions(options), profile: options.profile });
     const result = await simulateOnce(options, schedule, seed, context);
+    context.evidence.add(result);
     const isLast = seed + 1 >= options.firstSeed + options.runs;
     if (result.violations.length > 0 || isLast || context.isPastDeadline()) return { seed, result };
   }
@@ -65,14 +109,14 @@ async function tryInOrder(options: SimOptions, context: ProgressContext): Promis
 
 async function tryOnAllCores(
   options: SimOptions,
-  { clock }: Terminal,
-  log: (line: string) => void,
+  { terminal: { clock }, log, evidence }: ProgressContext,
 ): Promise<TriedSeed> {
   const { firstSeed, runs, profile } = options;
   const limit = new AbortController();
   const timer = clock.setTimer(options.limitSeconds * 1000, () => limit.abort());
   let reportedMs = clock.now();
-  const onRun = (done: number) => {
+  const onRun = (done: number, result: SimulationResult) => {
+    evidence.add(result);
     if (clock.now() - reportedMs < progressEveryMs) return;
     reportedMs = clock.now();
     log(`${done} of ${runs} seeds`);
@@ -87,6 +131,8 @@ async function tryOnAllCores(
 
 interface ProgressContext {
   readonly terminal: Terminal;
+  readonly evidence: SeedTotals;
+  onWriteError(error: Error): void;
   log(line: string): void;
   isPastDeadline(): boolean;
 }
@@ -95,7 +141,7 @@ async function simulateOnce(
   options: SimOptions,
   schedule: readonly ScheduledFault[],
   seed: number,
-  { terminal, log, isPastDeadline }: ProgressContext,
+  { terminal, log, isPastDeadline, onWriteError }: ProgressContext,
 ): Promise<SimulationResult> {
   const { durationMs, timelinePath } = options;
   const shared = sharedOptions(options);
@@ -105,17 +151,19 @@ async function simulateOnce(
       reportedMs = terminal.clock.now();
       log(`seed ${seed}: ${hours(atMs)} of ${hours(durationMs)} virtual hours, ${events} events`);
     }
-    return !isPastDeadline() && lines?.problem === undefined;
+    return !isPastDeadline();
   };
   const lines = timelinePath === undefined ? undefined : new LineFile(timelinePath, terminal);
   lines?.add(timelineHeaderLine({ seed, options: shared, schedule }));
   const onEvent = (event: TimelineEvent) => lines?.add(timelineEventLine(event));
   const hooks = { onProgress, onEvent };
+  const result = await simulate({ seed, ...shared }, schedule, hooks);
   try {
-    return await simulate({ seed, ...shared }, schedule, hooks);
-  } finally {
     lines?.close();
+  } catch (error) {
+    onWriteError(error as Error);
   }
+  return result;
 }
 
 /** Returns the simulation options that all seeds share. */
@@ -134,7 +182,7 @@ export function hours(ms: number): string {
   return (ms / 3_600_000).toFixed(2);
 }
 
-/** Writes a failing run with its timeline, so that it can be replayed. */
+/** Writes a failing run's timeline for `leaderlab replay`, and returns the file's path. */
 async function record(
   { options, schedule }: FailingRun,
   { folder, timelinePath }: SimOptions,

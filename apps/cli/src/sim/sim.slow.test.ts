@@ -49,9 +49,9 @@ test("a simulation prints what happened, and its timeline is replayed event by e
 
 test("several seeds run on all cores, with the results of each by itself", async () => {
   const resultOf = async (...argv: string[]) => {
-    const { ending, out } = await run("sim", "--nodes=2", "--hours=0.01", "--json", ...argv);
+    const { ending, out } = await run("sim", "--nodes=2", "--hours=0.05", "--json", ...argv);
     assert.deepEqual(ending, { code: 0 });
-    const { tookMs: _tookMs, ...outcome } = JSON.parse(out);
+    const { tookMs: _tookMs, evidence: _evidence, ...outcome } = JSON.parse(out);
     return outcome;
   };
   const together = await resultOf("--seed=3", "--runs=4");
@@ -88,7 +88,17 @@ test("on one core the seeds are tried in order, and seed 0 is a seed like any ot
   for (const runs of [1, 2]) {
     const { stdout } = await runAt([...brief, "--seed=0", `--runs=${runs}`, "--json"]);
     const result = await simulate({ seed: runs - 1, ...briefShape }, []);
-    assert.deepEqual(JSON.parse(stdout), { version: 1, result, runs, seed: runs - 1, tookMs: 0 });
+    const { evidence, ...outcome } = JSON.parse(stdout);
+    assert.deepEqual(outcome, {
+      version: 1,
+      result,
+      runs,
+      seed: runs - 1,
+      tookMs: 0,
+      verdict: "pass",
+      missing: [],
+    });
+    assert.equal(evidence.passedSeeds, runs);
   }
 });
 
@@ -104,30 +114,37 @@ test("a long run reports its progress each second, and is cut short after its li
     clock,
     err: (text) => lines.push(text),
   });
-  assert.deepEqual(await ended, { code: 0 });
+  assert.deepEqual(await ended, { code: 2 });
   assert.match(lines.join(""), /^seed 1: 0\.\d\d of 9\.00 virtual hours, \d+ events\n$/);
   assert.match(
     terminal.stdout,
-    /; 999\.0 s\n.*\n {2}no failover\n.*was cut short\.\nNo invariant/s,
+    /; 999\.0 s\n.*\n {2}no failover\n.*was cut short\.\nInconclusive:\n.*raise --limit/s,
   );
 });
 
 test("a timeline that cannot be written gives exit code 2", {
   skip: !existsSync("/dev/full"),
 }, async () => {
-  const { ending, stderr } = await runAt([...brief, "--timeline=/dev/full"]);
+  const { ending, stdout, stderr } = await runAt([...brief, "--timeline=/dev/full"]);
+  assert.match(stdout, /No invariant was broken/);
   assert.deepEqual(ending, { code: 2 });
   assert.match(stderr, /ENOSPC/);
 });
 
 const window = { count: 2, longestMs: 1500, totalMs: 900_000 };
 const passing = {
-  ...{ violations: [], events: 9, hash: "0123456789abcdefff", ranMs: 5_400_000, isCutShort: false },
+  violations: [],
+  events: 9,
+  hash: "0123456789abcdefff",
+  ranMs: 5_400_000,
+  isCutShort: false,
+  verdict: "pass",
+  evidence: { scheduledFaults: 2, effectiveFaults: 1, elections: 1, invariantChecks: {} },
   failoversMs: Array.from({ length: 200 }, (_, index) => (200 - index) * 1000),
   windows: { overlap: window },
 } as unknown as SimulationResult;
 const violation = { invariant: "oneLeader", message: "two lead", atMs: 1 };
-const failing = { ...passing, violations: [violation] };
+const failing = { ...passing, violations: [violation], verdict: "fail" };
 
 /** Replaces the machine by one with two cores, whose workers answer when the test does. */
 function scriptWorkers(t: TestContext) {
@@ -197,7 +214,10 @@ test("at the time limit the workers are stopped, and no further seed is tried", 
   assert.equal(workers.isOver(), true);
   for (const seed of [2, 3]) await workers.answer(seed, "message", passing);
   assert.deepEqual([await ended, workers.seeds()], [{ code: 0 }, [1, 2, 3]]);
-  assert.match(terminal.stdout, /^3 seeds from 1 to 3: .*\nNo invariant was broken\.\n$/);
+  assert.match(
+    terminal.stdout,
+    /^3 seeds from 1 to 3: .*\nExercised: 3 of 9 seeds; 6 faults, 3 seen to take effect; .*\nNo invariant was broken\.\n$/,
+  );
 });
 
 test("the summary of a single seed has the spread of its failovers, and each kind of window", async (t) => {
@@ -209,7 +229,7 @@ test("the summary of a single seed has the spread of its failovers, and each kin
   assert.deepEqual(terminal.stdout.split("\n").slice(1, 4), [
     "  1.50 virtual hours, 9 events, timeline 0123456789abcdef",
     "  200 failovers: 1.00 s at best, 101.00 s median, 199.00 s p99, 200.00 s at worst",
-    "  overlap: 2, longest 1.5 s, together 900.0 s",
+    "  overlap: 2, longest 1.5 s, total 900.0 s",
   ]);
 });
 
@@ -243,4 +263,37 @@ test("a timeline names the shape of its run, and Ctrl-C discards one that is not
   await sim.ended;
   assert.match(sim.terminal.stderr, /\{"signal":"SIGINT"\}/);
   assert.deepEqual([readdirSync(folder), readFileSync(path, "utf8")], [["run.jsonl"], complete]);
+});
+
+test("a search that is too short for any fault is inconclusive", async () => {
+  for (const flag of ["--faults=chaos", "--faults=failovers", "--hours=0.0000001"]) {
+    const { ending, out } = await run(...brief, flag);
+    assert.deepEqual(ending, { code: 2 }, flag);
+    assert.match(out, /\nInconclusive:\n.*(raise --hours|simulate for longer).*\n$/);
+  }
+});
+
+test("a violation is reported although its timeline cannot be written", async (t) => {
+  const workers = scriptWorkers(t);
+  const notAFolder = join(tempFolder(t), "file");
+  writeFileSync(notAFolder, "");
+  const { terminal, ended } = startAt([...brief, "--runs=2", `--out=${notAFolder}`]);
+  for (const seed of [1, 2]) await workers.answer(seed, "message", failing);
+  assert.deepEqual(await ended, { code: 1 });
+  assert.match(terminal.seen, /Broken: oneLeader.*the timeline could not be written/s);
+});
+
+test("a recording without events is inconclusive, whichever release made it", async (t) => {
+  const path = join(tempFolder(t), "empty.jsonl");
+  const header = {
+    format: "leaderlab-timeline",
+    version: 1,
+    seed: 1,
+    options: briefShape,
+    schedule: [],
+  };
+  writeFileSync(path, JSON.stringify(header));
+  const { ending, out } = await run("replay", path);
+  assert.deepEqual(ending, { code: 2 });
+  assert.match(out, /has no events to compare/);
 });

@@ -1,26 +1,37 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { describeScheduledFault, type SimulationResult } from "@leaderlab/cluster";
 import type { Ending, Terminal } from "../terminal/terminal.ts";
+import {
+  formatCount,
+  formatFaultEvidence,
+  formatInvariantEvidence,
+  formatMissing,
+  verdictCodes,
+} from "../terminal/verdict-text.ts";
 import type { SimOptions } from "./sim-options.ts";
 import { hours, runSimulations, type SimOutcome } from "./sim-run.ts";
 
-/** Runs the simulations, and prints what they showed. */
+/** Runs the simulations and prints the verdict. */
 export async function simulate(options: SimOptions, terminal: Terminal): Promise<Ending> {
   const outcome = await runSimulations(options, terminal, (line) => terminal.err(`${line}\n`));
   terminal.out(
     options.isJson ? `${JSON.stringify({ version: 1, ...outcome })}\n` : render(outcome, options),
   );
-  return { code: outcome.failure === undefined ? 0 : 1 };
+  const { verdict, writeError } = outcome;
+  if (writeError === undefined) return { code: verdictCodes[verdict] };
+  terminal.err(`leaderlab sim: the timeline could not be written: ${writeError}\n`);
+  return { code: verdict === "fail" ? 1 : 2 };
 }
 
 function render(outcome: SimOutcome, options: SimOptions): string {
   const { result, runs, seed, tookMs, failure } = outcome;
   const seeds = runs === 1 ? `seed ${seed}` : `${runs} seeds from ${options.firstSeed} to ${seed}`;
   const lines = [
-    `${seeds}: ${options.nodes} nodes, TTL ${options.ttlSeconds} s, faults: ${options.profile}; ${(tookMs / 1000).toFixed(1)} s`,
+    `${seeds}: ${options.nodes} nodes, TTL ${options.ttlSeconds} s, faults: ${options.profile}; ${formatSeconds(tookMs, 1)}`,
     ...(runs === 1 ? summary(result) : []),
     ...(result.isCutShort ? ["The time limit was reached: the last run was cut short."] : []),
   ];
-  if (failure === undefined) return `${[...lines, "No invariant was broken."].join("\n")}\n`;
+  if (failure === undefined) return `${[...lines, ...conclude(outcome, options)].join("\n")}\n`;
   const { run, path } = failure;
   const { violation, schedule } = run;
   return `${[
@@ -30,9 +41,23 @@ function render(outcome: SimOutcome, options: SimOptions): string {
     ...(schedule.length === 0
       ? ["  no fault at all"]
       : schedule.map((span) => `  ${describeScheduledFault(span)}`)),
-    "Run it again:",
-    `  leaderlab replay ${path}`,
+    ...(path === null ? [] : ["Run it again:", `  leaderlab replay ${path}`]),
   ].join("\n")}\n`;
+}
+
+function conclude(
+  { verdict, evidence, missing }: SimOutcome,
+  { runs }: SimOptions,
+): readonly string[] {
+  if (verdict === "inconclusive") return formatMissing(missing);
+  const parts = [
+    ...(runs > 1 ? [`${evidence.passedSeeds} of ${runs} seeds`] : []),
+    formatFaultEvidence(evidence.scheduledFaults, evidence.effectiveFaults),
+    formatCount(evidence.elections, "election"),
+    formatCount(evidence.failovers, "failover"),
+    formatInvariantEvidence(evidence.invariantChecks),
+  ];
+  return [`Exercised: ${parts.join("; ")}.`, "No invariant was broken."];
 }
 
 function summary({ events, hash, ranMs, failoversMs, windows }: SimulationResult): string[] {
@@ -43,7 +68,7 @@ function summary({ events, hash, ranMs, failoversMs, windows }: SimulationResult
     );
   const spans = Object.entries(windows).map(
     ([name, { count, longestMs, totalMs }]) =>
-      `  ${name}: ${count}, longest ${(longestMs / 1000).toFixed(1)} s, together ${(totalMs / 1000).toFixed(1)} s`,
+      `  ${name}: ${count}, longest ${formatSeconds(longestMs, 1)}, total ${formatSeconds(totalMs, 1)}`,
   );
   return [
     `  ${hours(ranMs)} virtual hours, ${events} events, timeline ${hash.slice(0, 16)}`,

@@ -16,11 +16,9 @@ export interface ServedApp {
 export async function serveApp(app: Express, host: string, port: number): Promise<ServedApp> {
   const server = createServer(app);
   await new Promise<void>((resolve, reject) => {
-    server.once("error", reject);
-    server.listen(port, host, () => {
-      server.off("error", reject);
-      resolve();
-    });
+    // The listener stays, so that a later accept error (such as EMFILE) is not fatal.
+    server.on("error", reject);
+    server.listen(port, host, resolve);
   });
   return {
     port: (server.address() as AddressInfo).port,

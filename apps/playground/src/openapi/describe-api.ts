@@ -59,7 +59,7 @@ const snapshot = ref("Snapshot");
 const node = { name: "A node, such as lnd-1." };
 
 const paths: Paths = {
-  "/health": { get: jsonOperation("Whether the playground answers.", { reply: ref("Health") }) },
+  "/health": { get: jsonOperation("A health check.", { reply: ref("Health") }) },
   "/metrics": {
     get: {
       summary: "The cluster in the text format of Prometheus.",
@@ -88,7 +88,7 @@ const paths: Paths = {
     },
   },
   "/api/invariants": {
-    get: jsonOperation("Which invariants hold, and when two nodes served or none did.", {
+    get: jsonOperation("The verdict on the invariants, and when two nodes served or none did.", {
       reply: ref("Invariants"),
     }),
   },
@@ -99,7 +99,10 @@ const paths: Paths = {
       ],
       summary: "Server-sent events named timeline (an Event) and snapshot (a Snapshot).",
       responses: {
-        200: { description: "Until the client leaves.", content: { "text/event-stream": {} } },
+        200: {
+          description: "Streams until the client disconnects.",
+          content: { "text/event-stream": {} },
+        },
         503: { description: "Too many clients are connected.", content: json(ref("Error")) },
       },
     },
@@ -115,7 +118,7 @@ const paths: Paths = {
     }),
   },
   "/api/nodes/{name}/knobs": {
-    patch: jsonOperation("Changes how a node behaves beyond lnd's own flags.", {
+    patch: jsonOperation("Changes a node's simulation-only settings.", {
       reply: snapshot,
       body: { type: "object", description: "Some of the node's `knobs` in a snapshot." },
       names: node,
@@ -171,7 +174,7 @@ const paths: Paths = {
         errorStatuses: [400],
       }),
       parameters: [
-        query("prefix", "Only keys that begin with it."),
+        query("prefix", "Only keys with this prefix."),
         query("limit", "The maximum number of keys, up to 1000 (the default)."),
       ],
     },
@@ -199,7 +202,7 @@ const paths: Paths = {
     }),
   },
   "/api/etcd/leases/{id}": {
-    delete: jsonOperation("Ends a lease as if it had expired.", {
+    delete: jsonOperation("Expires a lease immediately.", {
       reply: listOf(ref("Lease")),
       names: { id: "In hexadecimal, as etcdctl prints it." },
       errorStatuses: [400, 404],
@@ -207,17 +210,17 @@ const paths: Paths = {
   },
   "/api/etcd/dump": {
     get: {
-      summary: "The whole state of etcd as JSON lines, with the hashes of passwords.",
+      summary: "The whole state of etcd as JSON lines, including password hashes.",
       responses: {
         200: { description: "Done.", content: { "application/jsonl": {} } },
         400: { description: errorDescriptions[400], content: json(ref("Error")) },
       },
     },
     put: {
-      ...jsonOperation("Restarts etcd from a dump; clients have to reconnect.", {
-        reply: listOf(ref("Lease")),
-        errorStatuses: [400],
-      }),
+      ...jsonOperation(
+        "Restarts etcd from a dump; clients have to reconnect. The limit is 256 MiB.",
+        { reply: listOf(ref("Lease")), errorStatuses: [400, 409] },
+      ),
       requestBody: { required: true, content: { "application/jsonl": {} } },
     },
   },
@@ -247,7 +250,7 @@ const paths: Paths = {
   },
   "/api/payments": {
     post: jsonOperation(
-      "Lets one node pay a new invoice of another. The route is on the timeline.",
+      "Makes one node pay a new invoice from another. The route is recorded on the timeline.",
       {
         reply: ref("PaymentResult"),
         body: ref("PaymentOrder"),
@@ -259,7 +262,7 @@ const paths: Paths = {
     get: jsonOperation("The channels that are not closed, with their balances in satoshis.", {
       reply: listOf(ref("Channel")),
     }),
-    post: jsonOperation("Opens a channel, with the coins and the blocks that it needs.", {
+    post: jsonOperation("Funds and opens a channel, and mines its confirmations.", {
       reply: {
         type: "object",
         properties: { channelPoint: { type: "string" }, id: { type: "string" } },
@@ -289,7 +292,7 @@ const paths: Paths = {
     }),
   },
   "/api/time": {
-    get: jsonOperation("How the cluster's time runs.", { reply: ref("Time") }),
+    get: jsonOperation("The mode and speed of the cluster's clock.", { reply: ref("Time") }),
     post: jsonOperation("Pauses, resumes, advances or speeds up time.", {
       reply: ref("Time"),
       body: ref("TimeAction"),

@@ -17,17 +17,26 @@ export const ref = (name: keyof typeof schemas): JsonSchema => ({
   $ref: `#/components/schemas/${name}`,
 });
 
-/**
- * Returns the schema of an object whose fields are all required. Later releases may add more
- * fields.
- */
-const object = (properties: Readonly<Record<string, JsonSchema>>): JsonSchema => ({
+type Properties = Readonly<Record<string, JsonSchema>>;
+
+/** Returns the schema of an object. Later releases may add more fields. */
+const object = (properties: Properties, optional: Properties = {}): JsonSchema => ({
   type: "object",
-  properties,
+  properties: { ...properties, ...optional },
   required: Object.keys(properties),
 });
 
 const violation = object({ seq: number, atMs: number, message: text });
+const invariant = object(
+  {
+    name: oneOf(...invariantNames),
+    says: text,
+    holds: { ...orNull(boolean), description: "Null until the invariant has been exercised." },
+    checks: { ...number, description: "How many times it was exercised." },
+    violations: listOf(violation),
+  },
+  { missing: { ...text, description: "If holds is null, what would exercise it." } },
+);
 const closedWindow = object({ window: text, nodes: listOf(text), durationMs: number });
 const windowSummary = object({
   window: text,
@@ -102,14 +111,12 @@ export const schemas = {
     description: "Further fields depend on the kind.",
   },
   Invariants: object({
-    invariants: listOf(
-      object({
-        name: oneOf(...invariantNames),
-        says: text,
-        holds: orNull(boolean),
-        violations: listOf(violation),
-      }),
-    ),
+    verdict: oneOf("pass", "fail", "inconclusive"),
+    missing: {
+      ...listOf(text),
+      description: "If inconclusive, what is missing and how to supply it.",
+    },
+    invariants: listOf(invariant),
     windows: listOf(windowSummary),
   }),
   Fault: object({ id: text, spec: { type: "object" }, words: text, remainingMs: orNull(number) }),
@@ -147,14 +154,17 @@ export const schemas = {
     to: text,
     satoshis: number,
   }),
-  PaymentResult: object({ payment: { ...text, description: "Its hash." }, isSettled: boolean }),
+  PaymentResult: object({
+    payment: { ...text, description: "The payment hash." },
+    isSettled: boolean,
+  }),
   ChannelOrder: {
     type: "object",
     properties: {
       from: { ...text, description: "A peer, or lnd for the cluster." },
       to: text,
       capacity: { ...number, description: "In satoshis, from 20000 to 16777215." },
-      pushed: { ...number, description: "What the other side has from the start; default 0." },
+      pushed: { ...number, description: "The other side's initial balance; default 0." },
     },
     required: ["from", "to", "capacity"],
   },

@@ -3,34 +3,27 @@ import {
   type Cluster,
   type ClusterNode,
   type ClusterProcess,
-  FaultError,
   type LabNetwork,
-  NodeStateError,
-  OverrideError,
   parseOverrides,
   startDryRuns,
-  TimeError,
   writeTimeline,
 } from "@leaderlab/cluster";
-import express, { type ErrorRequestHandler, type Response, type Router } from "express";
-import { BadRequestError } from "../http/bad-request-error.ts";
+import express, { type Response, type Router } from "express";
 import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
+import { withTimeout } from "../http/with-timeout.ts";
 import { chainRoutes } from "./chain-routes.ts";
+import { streamEvents } from "./event-stream.ts";
 import { faultRoutes } from "./fault-routes.ts";
 import { programRoutes } from "./program-routes.ts";
 import { storeRoutes } from "./store-routes.ts";
 import { timeRoutes } from "./time-routes.ts";
 
-/** How often a page gets the current leases, besides after each event. */
-const refreshMs = 500;
-/** A page that reads so slowly that this many bytes are waiting is disconnected; it reconnects on its own. */
-const maxWaitingBytes = 1024 * 1024;
-/** A page that connects gets this many past events. */
-const maxReplayed = 2000;
+/** How long a request waits for a node action. A partitioned leader takes 35 s to stop. */
+const actionTimeoutMs = 60_000;
 /** The request body limit, in Express's notation. */
 const maxBody = "16kb";
-/** How many pages may be connected at the same time; further ones are refused. */
+/** The maximum number of concurrent event streams. */
 const maxWatchers = 100;
 
 /** The node actions, keyed by the last path segment. */
@@ -51,19 +44,15 @@ export interface Api {
 }
 
 /**
- * The API behind the page:
+ * Creates the HTTP API. `openapi/describe-api.ts` documents every route; these are defined here:
  *
- *     GET  /snapshot              the cluster's current state
- *     GET  /timeline              every event; with ?format=jsonl as a file of JSON lines, header first; with
- *                                 ?format=state { before, events }, where `before` is the state before the oldest event
- *     GET  /invariants            each invariant: name, description, holds (null: not checked here), violations; and
- *                                 the windows so far (two leaders, none, one without a key) with their durations
- *     GET  /events                snapshot and timeline, live: server-sent events `timeline` (one event) and `snapshot`
- *     POST /nodes/NAME/ACTION     kill, stop, start, restart, pause or resume, for a node or a member of etcd; for a
- *                                 member also lead; 404 for an unknown one, 409 when it is not possible now
- *     PATCH /nodes/NAME/knobs     changes knobs: an object with some of the snapshot's; 400 for an unknown one
- *
- * and the routes of `fault-routes`, `time-routes`, `program-routes`, `store-routes` and `chain-routes`.
+ *     GET   /snapshot            the cluster's current state
+ *     GET   /timeline            all events; ?format=jsonl returns a timeline file, and
+ *                                ?format=state adds the state before the oldest event
+ *     GET   /invariants          the verdict, the status of each invariant, and the windows
+ *     GET   /events              server-sent `timeline` and `snapshot` events
+ *     POST  /nodes/NAME/ACTION   kills, stops, starts, restarts, pauses or resumes a node or member
+ *     PATCH /nodes/NAME/knobs    changes a node's simulation-only settings
  */
 export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork): Api {
   const watchers = new Set<Response>();
@@ -88,7 +77,9 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
         .status(503)
         .json({ error: "too many clients are connected to the event stream; close one and retry" });
     else {
-      watch(cluster, clock, response, watchers);
+      streamEvents(cluster, clock, response);
+      watchers.add(response);
+      response.on("close", () => watchers.delete(response));
       if (request.query["measure"] === "service") measureFor(response);
     }
   });
@@ -99,7 +90,10 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
     if (member !== undefined && action === "lead") await transferLeadership(member);
     else if (act === undefined) throw new NotFoundError(`unknown action ${action}`);
-    else await act(process);
+    else {
+      const message = `${action} of ${name} is still in progress; check that the node and the clock are not paused`;
+      await withTimeout(act(process), { clock, timeoutMs: actionTimeoutMs, message });
+    }
     response.json(cluster.snapshot());
   });
   router.patch("/nodes/:name/knobs", express.json({ limit: maxBody }), (request, response) => {
@@ -113,7 +107,7 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
   router.use((request) => {
     throw new NotFoundError(`there is no ${request.method} ${request.path} here`);
   });
-  router.use(handleError);
+
   return {
     router,
     close: () => {
@@ -147,47 +141,4 @@ function findNode(cluster: Cluster, name: string): ClusterNode {
     throw new NotFoundError(`unknown node ${name}; there are ${names}`);
   }
   return node;
-}
-
-/** Sends an error as JSON. Express recognizes error handlers by their four parameters. */
-const handleError: ErrorRequestHandler = (error, _request, response, _next) => {
-  response
-    .status(toHttpStatus(error))
-    .json({ error: error instanceof Error ? error.message : "failed" });
-};
-
-function toHttpStatus(error: unknown): number {
-  if (error instanceof NotFoundError) return 404;
-  if (error instanceof NodeStateError) return 409;
-  if (error instanceof TimeError || error instanceof ConflictError) return 409;
-  if (error instanceof OverrideError || error instanceof FaultError) return 400;
-  if (error instanceof BadRequestError || error instanceof RangeError) return 400;
-  // Body parser errors (too large, invalid JSON) carry their own status.
-  const { status } = (error ?? {}) as { readonly status?: unknown };
-  return typeof status === "number" && status >= 400 && status < 500 ? status : 500;
-}
-
-function watch(cluster: Cluster, clock: Clock, response: Response, watchers: Set<Response>): void {
-  response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
-  const send = (event: string, content: unknown) => {
-    response.write(`event: ${event}\ndata: ${JSON.stringify(content)}\n\n`);
-  };
-  const sendSnapshot = () => send("snapshot", cluster.snapshot());
-  for (const event of cluster.timeline.events.slice(-maxReplayed)) send("timeline", event);
-  sendSnapshot();
-  const stopTimeline = cluster.timeline.onEvent((event) => send("timeline", event));
-  const stopChanges = cluster.onChange(sendSnapshot);
-  let timer = clock.setTimer(refreshMs, refresh);
-  function refresh() {
-    if (response.writableLength > maxWaitingBytes) response.destroy();
-    sendSnapshot();
-    timer = clock.setTimer(refreshMs, refresh);
-  }
-  watchers.add(response);
-  response.on("close", () => {
-    watchers.delete(response);
-    timer.cancel();
-    stopTimeline();
-    stopChanges();
-  });
 }

@@ -4,6 +4,7 @@ import { nextState } from "@leaderlab/cluster/state";
 import express, { type Router } from "express";
 import { BadRequestError } from "../http/bad-request-error.ts";
 import { ConflictError } from "../http/conflict-error.ts";
+import { withTimeout } from "../http/with-timeout.ts";
 
 /** How long a request waits for a payment's result, in real time. */
 const paymentLimitMs = 20_000;
@@ -66,11 +67,8 @@ export function chainRoutes(
     };
     if (order.satoshis === 0) throw new BadRequestError("satoshis must be 1 or more");
     const paying = asBadRequest(() => new ScenarioNetwork(cluster, lab()).pay(order));
-    const answered = new AbortController();
-    const timeout = clock.sleep(paymentLimitMs, answered.signal).then(() => {
-      throw new ConflictError("the payment has no result yet; the timeline will show it");
-    });
-    response.json(await Promise.race([paying, timeout]).finally(() => answered.abort()));
+    const message = "the payment has no result yet; the timeline will show it";
+    response.json(await withTimeout(paying, { clock, timeoutMs: paymentLimitMs, message }));
   });
   return router;
 }

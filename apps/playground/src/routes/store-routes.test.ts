@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { request } from "node:http";
+import { Readable } from "node:stream";
 import { after, before, test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import { type Cluster, startCluster } from "@leaderlab/cluster";
@@ -72,4 +75,35 @@ test("what cannot be done is refused with the reason, and changes nothing", asyn
   await cluster.etcd.stop();
   assert.match((await ask("GET", "keys")).text, /etcd is down: start it first/);
   await cluster.etcd.start();
+});
+
+test("concurrent loads each succeed, and those beyond the limit get 409", async () => {
+  const { text } = await ask("GET", "dump");
+  const replies = await Promise.all(Array.from({ length: 12 }, () => ask("PUT", "dump", text)));
+  assert.deepEqual(
+    replies.filter(({ status }) => status !== 200 && status !== 409),
+    [],
+  );
+  assert.ok(replies.filter(({ status }) => status === 200).length >= 8);
+});
+
+test("a dump that exceeds the size limit gets 413", async () => {
+  const headers = { "Content-Length": 600 * 2 ** 20 };
+  const upload = request(new URL("api/etcd/dump", playground.url), { method: "PUT", headers });
+  const megabyte = Buffer.alloc(2 ** 20);
+  Readable.from(Array.from({ length: 600 }, () => megabyte)).pipe(upload);
+  const [response] = await once(upload, "response");
+  upload.destroy();
+  assert.equal(response.statusCode, 413);
+});
+
+test("a foreign election key reaches the event stream and the snapshot", async () => {
+  const stream = await fetch(new URL("api/events?measure=service", playground.url));
+  await put("cluster-leader/x", "y");
+  let received = "";
+  for await (const chunk of stream.body ?? []) {
+    received += Buffer.from(chunk).toString();
+    if (received.includes('"queue":[{"lease":"x","node":"y"')) break;
+  }
+  assert.match(received, /"queue":\[\{"lease":"x"/);
 });

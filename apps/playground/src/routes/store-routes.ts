@@ -1,13 +1,16 @@
 import type { Cluster } from "@leaderlab/cluster";
-import express, { type Router } from "express";
+import express, { type RequestHandler, type Router } from "express";
 import { BadRequestError } from "../http/bad-request-error.ts";
+import { ConflictError } from "../http/conflict-error.ts";
 import { NotFoundError } from "../http/not-found-error.ts";
 
 /** The maximum number of keys in a response. */
 const maxKeys = 1000;
 /** Body limits for a value and for a dump, in Express's notation. */
 const maxValue = "2mb";
-const maxDump = "1gb";
+const maxDump = "256mb";
+/** Each pending load holds its dump in memory. */
+const maxPendingLoads = 8;
 
 /**
  * Routes that read and write the data in the lab's etcd:
@@ -54,12 +57,35 @@ export function storeRoutes({ etcd }: Cluster): Router {
   router.get("/etcd/dump", (_request, response) => {
     response.type("application/jsonl").send(etcd.store.dump());
   });
-  const readDump = express.text({ limit: maxDump, type: () => true });
-  router.put("/etcd/dump", readDump, async (request, response) => {
-    await etcd.load(typeof request.body === "string" ? request.body : "");
-    response.json(listLeases(etcd));
-  });
+  router.put("/etcd/dump", loadDump(etcd));
   return router;
+}
+
+/** Handles loads one at a time, so that each response describes the dump that it loaded. */
+function loadDump(etcd: Cluster["etcd"]): RequestHandler[] {
+  let pending = 0;
+  let last: Promise<unknown> = Promise.resolve();
+  return [
+    (_request, response, next) => {
+      if (pending >= maxPendingLoads)
+        throw new ConflictError(`${maxPendingLoads} dumps are already being loaded; retry later`);
+      pending += 1;
+      response.on("close", () => {
+        pending -= 1;
+      });
+      next();
+    },
+    express.text({ limit: maxDump, type: () => true }),
+    async (request, response) => {
+      const loaded = last.then(async () => {
+        await etcd.load(typeof request.body === "string" ? request.body : "");
+        // Another request may have stopped etcd right after the load.
+        return etcd.isRunning ? listLeases(etcd) : [];
+      });
+      last = loaded.catch(() => {});
+      response.json(await loaded);
+    },
+  ];
 }
 
 function listLeases({ store }: Cluster["etcd"]) {

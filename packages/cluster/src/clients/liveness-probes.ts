@@ -1,4 +1,5 @@
 import type { Clock, Timer } from "@leaderlab/clock";
+import { ListenError } from "@leaderlab/lnd-sim";
 import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
 import { type ClusterNode, NodeStateError } from "../cluster/cluster-node.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -70,7 +71,7 @@ export function startLivenessProbes(options: LivenessProbesOptions): () => void 
   };
 }
 
-/** Another caller stopped or started the node meanwhile. */
+/** Ignores races with other callers, and a port that another program took while the node was down. */
 function ignoreStateError(error: unknown): void {
-  if (!(error instanceof NodeStateError)) throw error;
+  if (!(error instanceof NodeStateError || error instanceof ListenError)) throw error;
 }

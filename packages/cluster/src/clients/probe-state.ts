@@ -2,6 +2,7 @@ import type { Clock } from "@leaderlab/clock";
 import type { WalletState } from "@leaderlab/lnd-sim";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
+import type { RpcClient } from "@leaderlab/rpc/client";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
 
 /** Returns true if a probe passes in the given state. */
@@ -21,16 +22,18 @@ export async function probeState(
 ): Promise<boolean> {
   const timeout = new AbortController();
   const timer = clock.setTimer(timeoutMs, () => timeout.abort());
-  const client = node.connect();
+  let client: RpcClient | undefined;
   try {
+    client = node.connect();
     const signal = AbortSignal.any([timeout.signal, stopping.signal]);
     const { state } = await client.unary(lnd.state.methods.GetState, {}, { signal });
     return accepts(state as WalletState);
   } catch (error) {
-    if (!(error instanceof RpcError)) throw error;
+    // Connecting fails if the node has not written its TLS certificate yet.
+    if (client !== undefined && !(error instanceof RpcError)) throw error;
     return false;
   } finally {
     timer.cancel();
-    client.close();
+    client?.close();
   }
 }

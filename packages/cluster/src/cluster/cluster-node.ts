@@ -43,6 +43,8 @@ export class ClusterNode {
   #isResigning = false;
   /** The lease that this leader lost, until its next write is recorded as a `deposedWrite`. */
   #lostLease: string | undefined;
+  /** Pending while a process is being started or killed. Other actions wait for it. */
+  #transition: Promise<unknown> | undefined;
 
   constructor(flags: NodeFlagsOptions, deps: ClusterNodeDeps) {
     this.name = flags.name;
@@ -161,12 +163,14 @@ export class ClusterNode {
    * is already running.
    */
   async start(): Promise<void> {
+    while (this.#transition !== undefined) await this.#transition;
     if (this.isUp) throw new NodeStateError(`${this.name} is already running`);
     const { host, timeline } = this.#deps;
     this.#status = "running";
     this.#isElected = false;
     this.#isResigning = false;
     this.#lostLease = undefined;
+    const endTransition = this.#beginTransition();
     try {
       this.#lnd = await startHostedNode(
         { ...this.#config, knobs: this.#overrides },
@@ -180,10 +184,24 @@ export class ClusterNode {
     } catch (error) {
       this.#status = "stopped";
       throw error;
+    } finally {
+      endTransition();
     }
     this.#pinPorts(this.#lnd);
     const { member } = this.#deps;
     timeline.append({ kind: "nodeStarted", node: this.name, ...(member && { member }) });
+  }
+
+  /** Makes other actions wait until the returned function is called. */
+  #beginTransition(): () => void {
+    let release = () => {};
+    this.#transition = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    return () => {
+      this.#transition = undefined;
+      release();
+    };
   }
 
   /** Pins the ports that the OS assigned, so that the node restarts on the same ones. */
@@ -197,15 +215,22 @@ export class ClusterNode {
 
   /** Kills the process, like SIGKILL, even during a hung shutdown. Its lease is left to expire. */
   async kill(): Promise<void> {
+    while (this.#transition !== undefined) await this.#transition;
     const lnd = this.#requireProcess("kill", "running", "stopping");
     this.#status = "killed";
-    this.#deps.timeline.append({ kind: "killed", node: this.name });
-    await lnd.kill();
-    this.#deps.host.clock.end();
+    const endTransition = this.#beginTransition();
+    try {
+      this.#deps.timeline.append({ kind: "killed", node: this.name });
+      await lnd.kill();
+      this.#deps.host.clock.end();
+    } finally {
+      endTransition();
+    }
   }
 
   /** Stops the process gracefully, like SIGTERM. A leader resigns. */
   async stop(): Promise<NodeExit> {
+    while (this.#transition !== undefined) await this.#transition;
     const lnd = this.#requireProcess("stop", "running");
     this.#status = "stopping";
     this.#deps.timeline.append({ kind: "stopping", node: this.name });
@@ -217,6 +242,7 @@ export class ClusterNode {
    * not running.
    */
   async end(deadline: Promise<unknown>): Promise<void> {
+    while (this.#transition !== undefined) await this.#transition;
     if (!this.isUp) return;
     const exited = this.#status === "running" ? this.stop() : this.#lnd?.exited;
     const exitedInTime = exited?.then(() => true);
@@ -229,6 +255,7 @@ export class ClusterNode {
    * already paused.
    */
   async pause(): Promise<void> {
+    while (this.#transition !== undefined) await this.#transition;
     this.#requireProcess("pause", "running");
     if (this.isPaused) throw new NodeStateError(`${this.name} is already paused`);
     await this.#deps.host.pause();

@@ -3,6 +3,7 @@ import type { RpcClient } from "@leaderlab/rpc/client";
 import type { ClusterRuntime } from "../runtimes/cluster-runtime.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings, RuntimeProxy } from "../runtimes/runtime-proxy.ts";
+import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 
@@ -15,6 +16,7 @@ export interface ClusterProxyDeps {
   /** The election's key prefix, including the namespace. */
   readonly prefix: string;
   readonly settings: ProxySettings;
+  readonly checks: InvariantChecks;
 }
 
 /** The proxy in front of a cluster, as plain JSON. */
@@ -124,13 +126,15 @@ export class ClusterProxy {
  * Returns a callback that reports a violation when a request is routed to a running node that
  * should not get traffic.
  */
-function checkRouting({ nodes, timeline, settings }: ClusterProxyDeps) {
+function checkRouting({ nodes, timeline, settings, checks }: ClusterProxyDeps) {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const { contract = "serving" } = settings;
   let reported = 0;
   return (name: string) => {
     const state = byName.get(name)?.state;
-    if (state === undefined || getsTraffic(state, contract) || reported >= maxViolations) return;
+    if (state === undefined) return;
+    checks.proxyReachesLeader = (checks.proxyReachesLeader ?? 0) + 1;
+    if (getsTraffic(state, contract) || reported >= maxViolations) return;
     reported += 1;
     const message = `a request through the proxy has reached ${name}, which is ${state}`;
     timeline.append({ kind: "violation", invariant: "proxyReachesLeader", message });

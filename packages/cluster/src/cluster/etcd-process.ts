@@ -3,34 +3,39 @@ import type { OwnEtcd, OwnMember } from "../runtimes/cluster-runtime.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 
-/** The cluster's own etcd, as a process that can crash. Both methods reject with a FaultError when etcd is external. */
+/**
+ * Controls the cluster's built-in etcd. Concurrent calls run one at a time, in order. With an
+ * external etcd they reject with a FaultError.
+ */
 export interface EtcdProcess {
-  /** Whether it is running; always true for an external one. */
+  /** Whether etcd is running. Always true for an external one. */
   readonly isRunning: boolean;
-  /** Ends the process like a crash, and keeps its state. Has no effect if none is running. */
+  /** Stops etcd abruptly, like a crash, and keeps its data. Does nothing if it is already stopped. */
   stop(): Promise<void>;
-  /**
-   * Starts a process with the state of the last one: every lease has its whole TTL again. Has no effect if one is
-   * running.
-   */
+  /** Restarts etcd with its data, resetting every lease to its full TTL. Does nothing if it is running. */
   start(): Promise<void>;
-  /** What it stores. Throws a FaultError for an external etcd, one that is down, and a simulated one. */
+  /** Direct access to the data. Throws a FaultError if etcd is external, stopped or simulated. */
   readonly store: EtcdStore;
   /**
-   * Starts a new process with the state of a dump: clients connect again, and leases have the time that they had left.
-   * Rejects with a FaultError for text that is no dump, and for several members; nothing is changed then.
+   * Restarts etcd from a dump. Clients have to reconnect, and leases keep their remaining TTL.
+   * Rejects with a FaultError, and changes nothing, if the dump is invalid or cannot be loaded here.
    */
   load(dump: string): Promise<void>;
-  /** Its members, when there are several. Each can be killed, started, frozen and made the leader. */
+  /** The members, if there are several. Each can be killed, started, paused or made the leader. */
   readonly members: readonly OwnMember[];
-  /** By its name. Throws a FaultError for one that does not exist. */
+  /** Returns the member with this name. Throws a FaultError if there is none. */
   member(name: string): OwnMember;
 }
 
-/** Controls an etcd and records it in the timeline. */
-export function createEtcdProcess(etcd: OwnEtcd | undefined, timeline: Timeline): EtcdProcess {
+/** Controls `etcd` and records its starts and stops. `onLoaded` is called after a dump is loaded. */
+export function createEtcdProcess(
+  etcd: OwnEtcd | undefined,
+  timeline: Timeline,
+  onLoaded: () => void,
+): EtcdProcess {
   let isRunning = true;
-  const all = () => etcd?.members ?? [];
+  const serialize = createSerializer();
+
   const own = (): OwnEtcd => {
     if (etcd !== undefined) return etcd;
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
@@ -59,33 +64,50 @@ export function createEtcdProcess(etcd: OwnEtcd | undefined, timeline: Timeline)
           : "etcd is down: start it first",
       );
     },
-    async load(dump) {
-      const process = own();
-      if (process.startNextWith === undefined) {
-        throw new FaultError("loading a dump requires a single-member etcd on real sockets");
-      }
-      process.startNextWith(dump);
-      await stop();
-      await start();
-    },
+    load: (dump) =>
+      serialize(async () => {
+        const process = own();
+        if (process.startNextWith === undefined) {
+          throw new FaultError("loading a dump requires a single-member etcd on real sockets");
+        }
+        process.startNextWith(dump);
+        await stop();
+        await start();
+        onLoaded();
+      }),
     get members() {
-      return all();
+      return etcd?.members ?? [];
     },
-    member(name) {
-      const members = all();
-      const found = members.find((member) => member.name === name);
-      if (found !== undefined) return found;
-      const names = members.map((member) => member.name).join(", ");
-      throw new FaultError(
-        members.length === 0
-          ? `there is no ${name}: this etcd has one member; start the lab with several`
-          : `there is no ${name}; the members of etcd are ${names}`,
-      );
-    },
+    member: (name) => findMember(etcd?.members ?? [], name),
     get isRunning() {
       return isRunning;
     },
-    stop,
-    start,
+    stop: () => serialize(stop),
+    start: () => serialize(start),
+  };
+}
+
+function findMember(members: readonly OwnMember[], name: string): OwnMember {
+  const found = members.find((member) => member.name === name);
+  if (found !== undefined) return found;
+  const names = members.map((member) => member.name).join(", ");
+  throw new FaultError(
+    members.length === 0
+      ? `there is no ${name}: this etcd has one member; start the lab with several`
+      : `there is no ${name}; the members of etcd are ${names}`,
+  );
+}
+
+/** Returns a function that runs tasks one at a time. A task starts synchronously if none is pending. */
+function createSerializer(): (task: () => Promise<void>) => Promise<void> {
+  let last: Promise<void> | undefined;
+  return (task) => {
+    const result = last === undefined ? task() : last.then(task, task);
+    last = result;
+    const release = () => {
+      if (last === result) last = undefined;
+    };
+    result.then(release, release);
+    return result;
   };
 }

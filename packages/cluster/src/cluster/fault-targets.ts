@@ -52,6 +52,7 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
         await stopped.start();
       };
     },
+    isEtcdRunning: (name) => (name === undefined ? process : process.member(name)).isRunning,
     strikeRpc(fault) {
       if (etcd === undefined) throw new FaultError("this cluster uses an external etcd");
       return etcd.strike(fault);

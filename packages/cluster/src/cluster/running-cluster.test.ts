@@ -239,8 +239,6 @@ test("only links that are used take a fault, and a refusal names the first three
     );
     const names = proxy ? /are lnd-1, lnd-2, lnd-3 …$/ : /are lnd-1, lnd-2, lnd-3$/;
     await assert.rejects(cluster.link("a", "b").reset(), names);
-    const checked = cluster.invariants().invariants.filter(({ holds }) => holds === true);
-    assert.equal(checked.length, proxy ? 8 : 7);
   }
 });
 
@@ -294,7 +292,15 @@ test("a request that the proxy passes to a follower is a violation, up to 100 ti
       return { grpcAddress: null, tracker: { onChange: () => () => {} } };
     },
   } as unknown as ClusterRuntime;
-  await ClusterProxy.start({ runtime, timeline, nodes, etcd: undefined, prefix: "", settings: {} });
+  await ClusterProxy.start({
+    runtime,
+    timeline,
+    nodes,
+    etcd: undefined,
+    prefix: "",
+    settings: {},
+    checks: {},
+  });
   assert.deepEqual(
     timeline.events.map((event) => event.kind === "violation" && event.message),
     Array(100).fill("a request through the proxy has reached follower, which is WAITING_TO_START"),

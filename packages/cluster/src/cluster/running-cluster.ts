@@ -14,19 +14,21 @@ import type { ProgramLink } from "../runtimes/program-link.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
 import type { TimeControl } from "../time/time-control.ts";
 import { measureFailovers } from "../timeline/failovers.ts";
+import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { type ClusterNode, NodeStateError } from "./cluster-node.ts";
 import type { ClusterPeers } from "./cluster-peers.ts";
 import { type ClusterProcess, toClusterProcess } from "./cluster-process.ts";
 import { ClusterProxy } from "./cluster-proxy.ts";
+import { type ElectionKey, ElectionQueue } from "./election-queue.ts";
 import { createEtcdProcess, type EtcdProcess } from "./etcd-process.ts";
 import { createFaultTargets } from "./fault-targets.ts";
-import { type ElectionKeyChange, observeKeys } from "./observe-keys.ts";
 import { recordedTimeControl } from "./recorded-time-control.ts";
 import { type ClusterSnapshot, describeCluster } from "./snapshot.ts";
+import { stopCluster } from "./stop-cluster.ts";
 
-/** The grace period for nodes on real sockets to stop before they are killed, in real time. */
-const stopLimitMs = 1000;
+/** A snapshot lists at most this many election keys in addition to one per node. */
+const maxExtraKeys = 1000;
 
 /** A running cluster. */
 export interface Cluster extends AsyncDisposable {
@@ -107,6 +109,8 @@ export interface RunningClusterDeps {
   readonly sessionTtlSeconds: number;
   /** Whether to watch the election keys with an etcd client. */
   readonly followsElection: boolean;
+  /** How often each invariant has been exercised. */
+  readonly checks: InvariantChecks;
 }
 
 /**
@@ -133,8 +137,8 @@ export class RunningCluster implements Cluster {
   #proxy: ClusterProxy | undefined;
   /** The link names of external programs. */
   #programs: string[] = [];
-  /** The election's keys by lease, oldest first. */
-  readonly #keys = new Map<string, ElectionKeyChange>();
+  readonly #queue: ElectionQueue;
+  readonly #checks: InvariantChecks;
   /**
    * The node that campaigned with each lease. Keys alone are ambiguous, because two nodes can share
    * a `cluster.id`.
@@ -143,7 +147,7 @@ export class RunningCluster implements Cluster {
   readonly #listeners = new Set<() => void>();
   /** Aborts when `stop` begins. */
   readonly #ending = new AbortController();
-  readonly #stopped = new AbortController();
+  #stopping: Promise<void> | undefined;
   readonly #observing: Promise<void>;
 
   constructor(deps: RunningClusterDeps) {
@@ -163,7 +167,13 @@ export class RunningCluster implements Cluster {
     this.#electionPrefix = deps.electionPrefix;
     this.#endpoints = endpoints;
     this.time = recordedTimeControl(runtime.time, runtime.clock, timeline);
-    this.etcd = createEtcdProcess(deps.etcd, timeline);
+    this.#checks = deps.checks;
+    this.#queue = new ElectionQueue({
+      clock: runtime.clock,
+      prefix: deps.electionPrefix,
+      onChange: (change, key) => this.#recordKeyChange(change, key),
+    });
+    this.etcd = createEtcdProcess(deps.etcd, timeline, () => this.#queue.resync());
     const targets = createFaultTargets({
       runtime,
       etcd: deps.etcd,
@@ -174,6 +184,7 @@ export class RunningCluster implements Cluster {
     this.#registry = createFaultBoard({
       targets,
       clock: runtime.clock,
+      countsHits: true,
       onChange: ({ kind, fault: { id: fault, spec } }) =>
         timeline.append(kind === "faultInjected" ? { kind, fault, spec } : { kind, fault }),
     });
@@ -186,6 +197,7 @@ export class RunningCluster implements Cluster {
     this.invariants = followInvariants(timeline, windows, () => ({
       isObserved: deps.etcd !== undefined,
       hasProxy: this.#proxy !== undefined,
+      counts: this.#checks,
     }));
     timeline.onEvent((event) => {
       if (event.kind === "campaigning") this.#holders.set(event.lease, event.node);
@@ -201,13 +213,14 @@ export class RunningCluster implements Cluster {
     return this.#proxy;
   }
 
-  /** Adds a proxy, before the first node is started. Rejects with Node's error when a port is in use. */
+  /** Adds a proxy. Must be called before any node starts. Rejects if a port is in use. */
   async openProxy(settings: ProxySettings): Promise<void> {
     const { nodes, timeline } = this;
     const [etcd] = this.#endpoints;
     const prefix = this.#electionPrefix;
     const runtime = this.#runtime;
-    this.#proxy = await ClusterProxy.start({ runtime, timeline, nodes, etcd, prefix, settings });
+    const deps = { runtime, timeline, nodes, etcd, prefix, settings, checks: this.#checks };
+    this.#proxy = await ClusterProxy.start(deps);
   }
 
   get faults(): readonly ActiveFault[] {
@@ -269,7 +282,7 @@ export class RunningCluster implements Cluster {
       postgres: this.#postgresDsn,
       sessionTtlSeconds,
       unixMs: this.#runtime.clock.unixNow(),
-      keys: [...this.#keys.values()],
+      keys: this.#queue.list(nodes.length + maxExtraKeys),
       faults: this.faults,
       time: this.time,
       isEtcdRunning: this.etcd.isRunning,
@@ -291,74 +304,44 @@ export class RunningCluster implements Cluster {
     for (const listener of this.#listeners) listener();
   }
 
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
     this.#ending.abort();
-    this.#runtime.finishEarly?.();
-    await this.#registry.undoAll();
-    this.#stopped.abort(new Error("the cluster is stopping"));
-    if (this.#proxy !== undefined) await this.#runtime.finish(this.#proxy.stop());
-    const running = this.#all.filter((node) => node.status === "running");
-    // Nodes that cannot reach etcd would wait for it until they give up.
-    if (!this.etcd.isRunning) await this.etcd.start();
-    for (const member of this.etcd.members) {
-      if (member.isPaused) member.resume();
-      await member.start();
-    }
-    for (const node of running) if (node.isPaused) await node.resume();
-    if (this.#runtime.kind === "sockets") await this.#endNodes();
-    else await this.#runtime.finish(Promise.all(running.map((node) => node.stop())));
-    await this.#runtime.finish(this.#observing);
-    await this.#postgres?.stop();
-    await this.#etcd?.close();
-    await this.#runtime.close?.();
-  }
-
-  get #all(): readonly ClusterNode[] {
-    return [...this.nodes, ...this.peers.nodes];
-  }
-
-  async #endNodes(): Promise<void> {
-    const { clock, time } = this;
-    const over = new AbortController();
-    const isOver = clock.sleep(stopLimitMs * Math.max(1, time.speed), over.signal).catch(() => {});
-    await Promise.all(this.#all.map((node) => node.end(isOver)));
-    over.abort();
+    this.#stopping ??= stopCluster({
+      runtime: this.#runtime,
+      nodes: [...this.nodes, ...this.peers.nodes],
+      process: this.etcd,
+      etcd: this.#etcd,
+      postgres: this.#postgres,
+      proxy: this.#proxy,
+      undoFaults: () => this.#registry.undoAll(),
+      stopWatching: () => {
+        this.#queue.stop();
+        return this.#observing;
+      },
+    });
+    return this.#stopping;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.stop();
   }
 
-  /**
-   * Watches the election keys. A key that disappears without its holder resigning is recorded as an
-   * expired lease.
-   */
   async #observeQueue(etcd: EtcdEndpoint | undefined): Promise<void> {
     if (etcd === undefined) return;
-    const { clock } = this.#runtime;
     const client = this.#etcd?.observe?.() ?? this.#runtime.connectObserver(etcd);
-    const { signal } = this.#stopped;
-    const observed = { client, clock, prefix: this.#electionPrefix, signal };
-    try {
-      for await (const change of observeKeys(observed)) this.#receive(change);
-    } catch {
-      // The cluster is stopping, or etcd denied access. In the latter case the nodes report the
-      // same error.
-    } finally {
-      client.close();
-    }
+    await this.#queue.run(client);
+    client.close();
   }
 
-  #receive(change: ElectionKeyChange): void {
-    const { kind, lease, id } = change;
-    if (kind === "added") this.#keys.set(lease, change);
-    else this.#keys.delete(lease);
+  /** A key that disappears without its holder resigning is recorded as an expired lease. */
+  #recordKeyChange(change: "added" | "updated" | "removed", { lease, id }: ElectionKey): void {
     const node = this.#holders.get(lease) ?? id;
-    if (kind === "added") this.timeline.append({ kind: "queued", node, lease });
-    if (kind === "removed" && !this.#hasResigned(node, lease)) {
-      this.timeline.append({ kind: "leaseExpired", node, lease });
+    if (change === "added") this.timeline.append({ kind: "queued", node, lease });
+    if (change === "removed") {
+      if (!this.#hasResigned(node, lease))
+        this.timeline.append({ kind: "leaseExpired", node, lease });
+      this.#holders.delete(lease);
     }
-    if (kind === "removed") this.#holders.delete(lease);
     this.#changed();
   }
 

@@ -8,6 +8,7 @@ import type { MemberState } from "../timeline/state/member-state.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { ProxySnapshot } from "./cluster-proxy.ts";
+import type { ElectionKey } from "./election-queue.ts";
 
 /** The state of one node, as plain JSON. */
 export interface NodeSnapshot {
@@ -103,8 +104,8 @@ type LeaseLookup = ((lease: bigint) => number | undefined) | undefined;
 /** The inputs of a snapshot. */
 export interface SnapshotSources {
   readonly unixMs: number;
-  /** Lease and holder of each election key, oldest first. */
-  readonly keys: readonly { readonly lease: string; readonly id: string }[];
+  /** The election keys, oldest first. */
+  readonly keys: readonly ElectionKey[];
   readonly electionPrefix: string;
   readonly timeline: Timeline;
   readonly nodes: readonly ClusterNode[];
@@ -130,10 +131,10 @@ export function describeCluster(
   const remaining = new Map(nodes.map((node) => [node.lease, node.leaseRemainingMs]));
   return {
     unixMs: cluster.unixMs,
-    queue: cluster.keys.map(({ lease, id }) => ({
+    queue: cluster.keys.map(({ lease, id, leaseId }) => ({
       lease,
       node: id,
-      leaseRemainingMs: roundOrNull(remainingMs?.(BigInt(`0x${lease}`)) ?? remaining.get(lease)),
+      leaseRemainingMs: roundOrNull(remainingMs?.(leaseId) ?? remaining.get(lease)),
     })),
     electionPrefix: cluster.electionPrefix,
     etcdEndpoints: cluster.etcdEndpoints,

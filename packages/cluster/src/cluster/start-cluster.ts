@@ -12,6 +12,7 @@ import type {
 } from "../runtimes/cluster-runtime.ts";
 import type { DatabaseChoice, EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
+import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import { createTimeline, type Timeline } from "../timeline/timeline.ts";
 import { awaitCampaign } from "./await-campaign.ts";
 import { ClusterNode } from "./cluster-node.ts";
@@ -79,69 +80,79 @@ export async function startClusterOn(
   options: AnyClusterOptions,
   settings: RuntimeSettings = {},
 ): Promise<Cluster> {
-  const {
-    etcd: given,
-    openDatabase = useEtcdAsDatabase,
-    wrapEtcd = (core: Etcd) => core,
-  } = settings;
-  const { clock } = runtime;
-  const timeline = createTimeline(clock);
+  const { etcd: given, openDatabase = useEtcdAsDatabase, followsElection = true } = settings;
+  const timeline = createTimeline(runtime.clock);
   const { sessionTtlSeconds = defaultSessionTtlSeconds } = options;
   const prefix = `${options.namespace ?? ""}${options.electionPrefix ?? defaultElectionPrefix}`;
   let nodes: readonly ClusterNode[] = [];
-  const checker = checkInvariants({ timeline, prefix, nodes: () => nodes });
+  const checks: InvariantChecks = {};
+  const checker = checkInvariants({ timeline, prefix, nodes: () => nodes, checks });
   const wrapCore = (core: Etcd) => {
     options.onEtcdCore?.(core);
-    return checker(wrapEtcd(core));
+    return checker(settings.wrapEtcd?.(core) ?? core);
   };
   const use = describeHistoryUse(() => nodes, sessionTtlSeconds);
   const start = { runtime, timeline, use, wrapCore, members: options.etcdMembers ?? 1 };
   const etcd = given === undefined ? await startOwnEtcd(start) : undefined;
   const endpoints = given ?? listEndpoints(etcd);
   recordEndpoints(timeline, given ?? endpoints.slice(0, 1));
-  const { database, postgres } = await openDatabase(timeline).catch(async (error) => {
-    await etcd?.close();
+  let started: StartedDatabase | undefined;
+  let cluster: RunningCluster | undefined;
+  try {
+    started = await openDatabase(timeline);
+    const { database } = started;
+    const { createLightning = privateNetwork } = options;
+    const lightning = options.lightning ?? (await createLightning(runtime.clock));
+    const shared = { endpoints, members: etcd?.members ?? [], timeline, lightning };
+    nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
+      createNode(runtime, options, { ...shared, name: `lnd-${index + 1}`, index, database }),
+    );
+    forwardLeaseExpiries(timeline, nodes);
+    const peers = createPeers(runtime, options, { ...shared, index: nodes.length });
+    cluster = new RunningCluster({
+      ...started,
+      runtime,
+      timeline,
+      etcd,
+      endpoints,
+      nodes,
+      peers,
+      lightning,
+      electionPrefix: prefix,
+      sessionTtlSeconds,
+      followsElection,
+      checks,
+    });
+    if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
+    if (options.startsNodes !== false) await startInOrder(cluster, database);
+    return cluster;
+  } catch (error) {
+    // The startup error is the one to report, whatever happens during cleanup.
+    await Promise.allSettled(
+      cluster ? [cluster.stop()] : [started?.postgres?.stop(), etcd?.close()],
+    );
     throw error;
-  });
-  const lightning = options.lightning ?? (await (options.createLightning ?? privateNetwork)(clock));
-  const shared = { endpoints, members: etcd?.members ?? [], timeline, lightning };
-  nodes = Array.from({ length: options.nodes ?? 3 }, (_value, index) =>
-    createNode(runtime, options, { ...shared, name: `lnd-${index + 1}`, index, database }),
-  );
-  forwardLeaseExpiries(timeline, nodes);
-  const peers = new ClusterPeers({
-    clock,
-    create: (name, ownTimeline) =>
+  }
+}
+
+/** Creates the factory for peers. `context.index` is the index of the first peer. */
+function createPeers(
+  runtime: ClusterRuntime,
+  options: AnyClusterOptions,
+  context: Omit<NodeContext, "name" | "database">,
+): ClusterPeers {
+  const peers: ClusterPeers = new ClusterPeers({
+    clock: runtime.clock,
+    create: (name, timeline) =>
       createNode(runtime, peerOptions(options, name), {
-        ...shared,
-        timeline: ownTimeline,
+        ...context,
+        timeline,
         name,
-        index: nodes.length + peers.nodes.length,
+        index: context.index + peers.nodes.length,
         database: { backend: "etcd", hasElection: false },
       }),
   });
-  const cluster = new RunningCluster({
-    runtime,
-    timeline,
-    etcd,
-    postgres,
-    database,
-    endpoints,
-    nodes,
-    peers,
-    lightning,
-    electionPrefix: prefix,
-    sessionTtlSeconds,
-    followsElection: settings.followsElection ?? true,
-  });
-  try {
-    if (options.proxy !== undefined) await cluster.openProxy(options.proxy);
-    if (options.startsNodes !== false) await startInOrder(cluster, database);
-  } catch (error) {
-    await cluster.stop();
-    throw error;
-  }
-  return cluster;
+  return peers;
 }
 
 /** Starts each node only after the previous one has joined the election. */
@@ -164,7 +175,7 @@ function describeHistoryUse(nodes: () => readonly ClusterNode[], ttlSeconds: num
   };
 }
 
-/** Tells each node when its lease has expired. */
+/** Notifies each node when its lease expires. */
 function forwardLeaseExpiries(timeline: Timeline, nodes: readonly ClusterNode[]): void {
   timeline.onEvent((event) => {
     if (event.kind !== "leaseExpired") return;

@@ -7,6 +7,11 @@ export interface ActiveFault extends AsyncDisposable {
   readonly spec: FaultSpec;
   /** The remaining time until it is undone automatically, on the cluster's clock; undefined if it is not. */
   readonly remainingMs: number | undefined;
+  /**
+   * How many chunks, connections, requests or processes the fault has affected so far. Zero means
+   * that it has had no effect. Faults injected into a `Cluster` always have this field.
+   */
+  readonly hits?: number | undefined;
   /** Reverts the fault. Has no effect the second time. */
   undo(): Promise<void>;
 }

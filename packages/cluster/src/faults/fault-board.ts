@@ -1,6 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
-import { type AppliedToxic, FaultError, type FaultTargets, type Undo } from "./fault-kind.ts";
+import {
+  type AppliedToxic,
+  FaultError,
+  type FaultTargets,
+  type RuntimeKind,
+  type Undo,
+} from "./fault-kind.ts";
+import { FaultMeter } from "./fault-meter.ts";
 import { type FaultSpec, faultKind } from "./fault-table.ts";
 import { parseFaultSpec } from "./parse-fault.ts";
 
@@ -25,7 +32,7 @@ export interface FaultBoard {
    * it, or if 1,000 faults are already active.
    */
   inject(spec: FaultSpec, options?: InjectOptions): Promise<ActiveFault>;
-  /** Undoes every fault, the newest first. */
+  /** Undoes every fault, newest first. If some fail, it undoes the rest and then rejects. */
   undoAll(): Promise<void>;
 }
 
@@ -35,6 +42,8 @@ export interface FaultBoardOptions {
   readonly clock: Clock;
   /** Called when a fault has begun, and when it has been undone. */
   readonly onChange: (change: FaultChange) => void;
+  /** Whether to measure `ActiveFault.hits`. Default: false. */
+  readonly countsHits?: boolean;
 }
 
 /** The option names that `createFaultBoard` accepted in earlier releases. */
@@ -58,7 +67,7 @@ export function createFaultBoard(
   const targets = upgradeTargets(options.targets);
   const active = new Map<string, ActiveFault>();
   let injected = 0;
-  const begin = (spec: FaultSpec, undo: Undo, forMs: number | undefined): ActiveFault => {
+  const begin = (spec: FaultSpec, undo: Undo, forMs?: number, meter?: FaultMeter): ActiveFault => {
     injected += 1;
     const id = `fault-${injected}`;
     let undone: Promise<void> | undefined;
@@ -66,6 +75,7 @@ export function createFaultBoard(
     const end = async () => {
       timer?.cancel();
       active.delete(id);
+      meter?.stop();
       await undo();
       onChange({ kind: "faultUndone", fault });
     };
@@ -74,6 +84,9 @@ export function createFaultBoard(
       spec,
       get remainingMs() {
         return untilMs === undefined ? undefined : Math.max(0, untilMs - clock.now());
+      },
+      get hits() {
+        return meter?.hits;
       },
       undo: () => {
         undone ??= end();
@@ -96,25 +109,38 @@ export function createFaultBoard(
     },
     async inject(given, { forMs } = {}) {
       const spec = parseFaultSpec(given);
-      if (forMs !== undefined && !(forMs > 0 && forMs <= maxForMs)) {
-        throw new FaultError(`forMs is ${forMs}; expected more than 0 and at most ${maxForMs}`);
-      }
-      const kind = faultKind(spec.kind);
-      const runtime = targets.fabric;
-      if (!kind.fabrics.includes(runtime)) {
-        throw new FaultError(
-          `${spec.kind} only works in a simulation: on ${runtime} TCP hides it from applications`,
-        );
-      }
+      checkInjection(spec, forMs, targets.fabric);
       if (active.size >= maxFaults) {
         throw new FaultError(`${maxFaults} faults are already active; undo some first`);
       }
-      return begin(spec, await kind.start(spec, targets), forMs);
+      const meter =
+        "countsHits" in options && options.countsHits ? new FaultMeter(spec, clock) : undefined;
+      const undo = await faultKind(spec.kind).start(spec, meter?.wrap(targets) ?? targets);
+      return begin(spec, undo, forMs, meter);
     },
     async undoAll() {
-      for (const fault of [...active.values()].toReversed()) await fault.undo();
+      const errors: unknown[] = [];
+      for (const fault of [...active.values()].toReversed()) {
+        await fault.undo().catch((error) => errors.push(error));
+      }
+      if (errors.length > 0) throw errors[0];
     },
   };
+}
+
+function checkInjection(spec: FaultSpec, forMs: unknown, runtime: RuntimeKind): void {
+  if (forMs !== undefined && !(typeof forMs === "number" && forMs > 0 && forMs <= maxForMs)) {
+    throw new FaultError(
+      `forMs is ${typeof forMs === "number" ? forMs : JSON.stringify(forMs)}; expected more than 0 and at most ${maxForMs}`,
+    );
+  }
+  if (!faultKind(spec.kind).fabrics.includes(runtime)) {
+    const reason =
+      runtime === "sockets"
+        ? "only works in a simulation: on sockets TCP hides it from applications"
+        : "only works on real sockets: a simulation passes messages, not bytes";
+    throw new FaultError(`${spec.kind} ${reason}`);
+  }
 }
 
 /** Adapts targets that still use `poison`, the old name of `addToxic`. */

@@ -16,6 +16,8 @@ export interface RpcFault {
   readonly delayMs?: number;
   readonly rate?: number;
   readonly count?: number;
+  /** Receives a function that returns the number of affected requests, once per etcd process. */
+  readonly addHitCounter?: (count: () => number) => void;
 }
 
 /** A toxic and the links that it affects. */
@@ -39,6 +41,9 @@ export interface FaultTargets {
   driftClock(node: string, partsPerMillion: number, skewMs?: number): Undo | Promise<Undo>;
   /** Stops etcd, or one member. Undoing this restarts it with its data. */
   stopEtcd(stopMs: number, member?: string): Undo | Promise<Undo>;
+  /** Returns true if etcd, or the given member, is running. */
+  isEtcdRunning?(member?: string): boolean;
+  /** Makes etcd reject or delay requests. */
   strikeRpc(fault: RpcFault): Undo | Promise<Undo>;
 }
 

@@ -48,6 +48,8 @@ export interface Toxic {
   readonly changeBytes?: (bytes: Buffer, random: Random) => Buffer;
   /** Whether the toxic needs `LinkChunk.content`, which is not available over TLS. */
   readonly readsContent?: boolean;
+  /** Called when the toxic resets or holds a connection, or delays a FIN. */
+  readonly onHit?: () => void;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Etcd } from "@leaderlab/etcd-core";
+import type { InvariantChecks, InvariantName } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { type Contender, ElectionChecker } from "./election-checker.ts";
 import { type DetectedViolation, EtcdChecker } from "./etcd-checker.ts";
@@ -8,31 +9,44 @@ export interface CheckInvariantsOptions {
   /** The election's key prefix, including the namespace. */
   readonly prefix: string;
   readonly nodes: () => readonly (Contender & { readonly isResigning: boolean })[];
+  /** Updated with the number of times that each invariant is exercised. */
+  readonly checks?: InvariantChecks;
 }
 
 /** Caps the number of reported violations, since a broken cluster produces them continuously. */
 const maxViolations = 100;
 
 /**
- * Checks the invariants of one cluster, and reports each violation on its timeline. The returned function wraps the
- * core of each process of the cluster's etcd.
+ * Checks a cluster's invariants and records violations on its timeline. Returns a function that
+ * must wrap the state machine of each etcd process.
  */
 export function checkInvariants(options: CheckInvariantsOptions): (core: Etcd) => Etcd {
-  const { timeline, prefix, nodes } = options;
+  const { timeline, prefix, nodes, checks = {} } = options;
   let reported = 0;
   const report = ({ invariant, message }: DetectedViolation) => {
     reported += 1;
     if (reported <= maxViolations) timeline.append({ kind: "violation", invariant, message });
   };
+  const onExercised = (name: InvariantName) => {
+    checks[name] = (checks[name] ?? 0) + 1;
+  };
   const etcd = new EtcdChecker({
     prefix,
     report,
+    onExercised,
     isHeldByLiveNode: (lease) =>
       nodes().some(
         (node) => node.status === "running" && node.leaseId === lease && !node.isResigning,
       ),
     onChecked: (nowMs) => elections.check(nowMs),
   });
-  const elections = new ElectionChecker({ timeline, nodes, oldest: () => etcd.oldest, report });
+  const elections = new ElectionChecker({
+    timeline,
+    nodes,
+    oldest: () => etcd.oldest,
+    isBlocked: () => etcd.keys.isBlocked,
+    report,
+    onExercised,
+  });
   return (core) => etcd.wrapCore(core);
 }

@@ -1,4 +1,5 @@
 import { longestReconnectMs } from "@leaderlab/election";
+import type { InvariantName } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { DetectedViolation } from "./etcd-checker.ts";
@@ -20,7 +21,11 @@ export interface ElectionCheckerOptions {
   readonly nodes: () => readonly Contender[];
   /** Returns the oldest election key, according to etcd. */
   readonly oldest: () => KeyRecord | undefined;
+  /** Returns true if an older key without a lease, which never expires, blocks the election. */
+  readonly isBlocked?: () => boolean;
   readonly report: (violation: DetectedViolation) => void;
+  /** Called whenever something happens that could have violated the invariant. */
+  readonly onExercised?: (invariant: InvariantName) => void;
 }
 
 /**
@@ -77,7 +82,8 @@ export class ElectionChecker {
       holder?.status === "running" &&
       !holder.isElected &&
       !holder.isPaused &&
-      this.#faults === 0;
+      this.#faults === 0 &&
+      this.#options.isBlocked?.() !== true;
     if (holder?.isElected === true) this.#leaderKey = first?.key;
     if (!isDue) {
       this.#waiting = undefined;
@@ -109,7 +115,10 @@ export class ElectionChecker {
     const { nodes, oldest, report } = this.#options;
     const first = oldest();
     const revision = nodes().find((node) => node.name === name)?.keyRevision ?? 0;
-    if (first === undefined || revision === 0 || first.createRevision >= revision) return;
+    if (first === undefined || revision === 0) return;
+    this.#options.onExercised?.("electedInOrder");
+    this.#options.onExercised?.("firstInLineLeads");
+    if (first.createRevision >= revision) return;
     report({
       invariant: "electedInOrder",
       message:

@@ -23,6 +23,8 @@ export interface EtcdCheckerOptions {
   readonly prefix: string;
   /** Called for each violation. */
   readonly report: (violation: DetectedViolation) => void;
+  /** Called whenever something happens that could have violated the invariant. */
+  readonly onExercised?: (invariant: InvariantName) => void;
   /** Returns true if a running node holds this lease and is not resigning. */
   readonly isHeldByLiveNode: (lease: LeaseId) => boolean;
   /** Called after each request and whenever etcd's time has advanced, with its time in milliseconds. */
@@ -50,6 +52,7 @@ export class EtcdChecker {
   /** The lease that each key was originally attached to. */
   readonly #originalLeases = new Map<string, LeaseId>();
   #nowMs = 0;
+  #lastOldest: KeyRecord | undefined;
   #cause: ChangeCause | undefined;
   /** The revision and hash of the store when etcd last shut down. */
   #lastShutdown: { readonly revision: number; readonly hash: number } | undefined;
@@ -57,8 +60,10 @@ export class EtcdChecker {
 
   constructor(options: EtcdCheckerOptions) {
     this.#options = options;
-    this.#watches = new WatchChecker(this.keys, (message) =>
-      this.#report("watchComplete", message),
+    this.#watches = new WatchChecker(
+      this.keys,
+      (message) => this.#report("watchComplete", message),
+      () => options.onExercised?.("watchComplete"),
     );
   }
 
@@ -183,11 +188,13 @@ export class EtcdChecker {
     const record = this.keys.get(key);
     if (record === undefined || record.lease === 0n) return;
     const { lease } = record;
+    this.#options.onExercised?.("ownKeyOnly");
     if (this.#cause === "client" && this.#options.isHeldByLiveNode(lease)) {
       this.#report("ownKeyOnly", `${describe(record)} was deleted, and its holder did not resign`);
     }
     const expected = this.#leases.get(lease);
     if (this.#cause !== "expiry" || expected === undefined) return;
+    this.#options.onExercised?.("leaseKept");
     const earlyMs = Math.round(expected.dueMs - this.#nowMs);
     if (earlyMs > toleranceMs) {
       this.#report("leaseKept", `${describe(record)} went ${earlyMs} ms before its lease expired`);
@@ -198,6 +205,8 @@ export class EtcdChecker {
   #checkOldest(core: Etcd): void {
     const { oldest } = this.keys;
     if (oldest === undefined) return;
+    if (oldest !== this.#lastOldest) this.#options.onExercised?.("leaderKeyHasLease");
+    this.#lastOldest = oldest;
     const leftMs = core.leaseRemainingMs(oldest.lease);
     if (leftMs !== undefined && leftMs > -overdueMs) return;
     const how = leftMs === undefined ? "is gone" : `expired ${Math.round(-leftMs)} ms ago`;
@@ -212,6 +221,8 @@ export class EtcdChecker {
   #compare(core: Etcd): boolean {
     const previous = this.#lastShutdown;
     if (previous === undefined) return false;
+    // An empty store, which is at revision 1, has no writes to lose.
+    if (previous.revision > 1) this.#options.onExercised?.("acknowledgedWriteKept");
     const { hash } = core.hashKv(0);
     if (core.revision >= previous.revision && hash === previous.hash) return true;
     this.#report(

@@ -1,12 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
+import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
 import { startCluster } from "../cluster/cluster.ts";
+import type { Cluster } from "../cluster/running-cluster.ts";
 import { createTimeline } from "../timeline/timeline.ts";
 import { followInvariants } from "./invariant-report.ts";
 import { observeWindows } from "./windows.ts";
 
-function followed(checks = { isObserved: true, hasProxy: true }) {
+function followed(checks = { isObserved: true, hasProxy: true, counts: {} }) {
   const clock = createVirtualClock();
   const timeline = createTimeline(clock);
   const report = followInvariants(timeline, observeWindows(timeline, clock), () => checks);
@@ -27,6 +29,7 @@ test("a report lists what holds, and all windows", async () => {
       says: "a lease lasts for its full TTL after an acknowledged renewal or an etcd restart",
       holds: true,
       violations: [],
+      checks: 1,
     },
   );
   const [overlap] = windows;
@@ -45,7 +48,8 @@ test("a report lists what holds, and all windows", async () => {
 test("a broken invariant does not hold, and its violations are listed", () => {
   const { timeline, report } = followed();
   timeline.append({ kind: "violation", invariant: "ownKeyOnly", message: "another node did it" });
-  const { invariants } = report();
+  const { invariants, verdict } = report();
+  assert.equal(verdict, "fail");
   const broken = invariants.filter(({ holds }) => holds === false);
   assert.deepEqual(
     broken.map(({ name, violations }) => [name, violations]),
@@ -53,15 +57,52 @@ test("a broken invariant does not hold, and its violations are listed", () => {
   );
 });
 
-test("an unchecked invariant neither holds nor fails: all of them with an external etcd", () => {
-  const unchecked = (isObserved: boolean, hasProxy: boolean) =>
-    followed({ isObserved, hasProxy })
-      .report()
-      .invariants.filter(({ holds }) => holds === null)
-      .map(({ name }) => name);
-  assert.deepEqual(unchecked(true, true), ["clusterRecovers", "proxyFindsLeader"]);
-  assert.ok(unchecked(true, false).includes("proxyReachesLeader"));
-  assert.equal(unchecked(false, false).length, 10);
+const exercised = (cluster: Cluster) =>
+  cluster
+    .invariants()
+    .invariants.filter(({ holds }) => holds !== null)
+    .map(({ name }) => name);
+
+test("an invariant holds only once something has exercised it", async () => {
+  await using cluster = await startCluster({
+    runtime: "memory",
+    seed: 1,
+    nodes: 2,
+    startsNodes: false,
+    proxy: {},
+  });
+  await cluster.time.advance(60_000);
+  const { verdict, missing, invariants } = cluster.invariants();
+  assert.deepEqual([verdict, exercised(cluster)], ["inconclusive", []]);
+  assert.match(String(missing), /start a node/);
+  assert.ok(invariants.every((one) => one.missing?.includes("; ")));
+  const gains = async (action: () => Promise<unknown>) => {
+    const before = exercised(cluster);
+    await cluster.finish(action());
+    await cluster.time.advance(10_000);
+    return exercised(cluster).filter((name) => !before.includes(name));
+  };
+  const first = ["leaderKeyHasLease", "electedInOrder", "firstInLineLeads", "watchComplete"];
+  assert.deepEqual(await gains(() => cluster.node("lnd-1").start()), first);
+  assert.equal(cluster.invariants().verdict, "pass");
+  const { clock, proxy } = cluster;
+  const addInvoice = async () => startInvoiceWorkload({ clock, target: () => proxy }).stop();
+  assert.deepEqual(await gains(addInvoice), ["proxyReachesLeader"]);
+  assert.deepEqual(await gains(() => cluster.node("lnd-1").stop()), ["ownKeyOnly"]);
+  await gains(() => cluster.node("lnd-2").start());
+  assert.deepEqual(await gains(() => cluster.node("lnd-2").kill()), ["leaseKept"]);
+  await cluster.etcd.stop();
+  assert.deepEqual(await gains(() => cluster.etcd.start()), ["acknowledgedWriteKept"]);
+});
+
+test("with an external etcd, the report is inconclusive and says why", () => {
+  const { verdict, missing } = followed({
+    isObserved: false,
+    hasProxy: false,
+    counts: {},
+  }).report();
+  assert.equal(verdict, "inconclusive");
+  assert.match(String(missing), /external etcd/);
 });
 
 test("only the latest hundred windows are kept, and all are counted", () => {

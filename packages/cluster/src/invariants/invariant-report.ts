@@ -1,6 +1,12 @@
-import { type InvariantName, invariantNames, invariantTable } from "../timeline/invariant-table.ts";
+import {
+  type InvariantChecks,
+  type InvariantName,
+  invariantNames,
+  invariantTable,
+} from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import { type ClosedWindow, type WindowName, windowNames } from "../timeline/window-table.ts";
+import { decideVerdict, type RunVerdict } from "./verdict.ts";
 import type { WindowObserver } from "./windows.ts";
 
 /** A violation of an invariant. */
@@ -17,8 +23,12 @@ export interface InvariantStatus {
   readonly name: InvariantName;
   /** A description of the invariant. */
   readonly says: string;
-  /** null: not checked here. */
+  /** Null if the invariant cannot be checked in this cluster, or has not been exercised yet. */
   readonly holds: boolean | null;
+  /** How many times something happened that could have violated it. */
+  readonly checks?: number;
+  /** If `holds` is null, why, and what would exercise the invariant. */
+  readonly missing?: string;
   readonly violations: readonly ReportedViolation[];
 }
 
@@ -41,6 +51,10 @@ export interface WindowSummary {
 export interface InvariantReport {
   readonly invariants: readonly InvariantStatus[];
   readonly windows: readonly WindowSummary[];
+  /** `fail` after any violation, and `inconclusive` until an invariant has been exercised. */
+  readonly verdict?: RunVerdict;
+  /** For an inconclusive verdict, what is missing and how to supply it. */
+  readonly missing?: readonly string[];
 }
 
 /** How many violations to keep per invariant, and how many closed windows per kind. */
@@ -51,19 +65,52 @@ export interface EnabledChecks {
   /** Whether etcd is observed, which is impossible with an external one. */
   readonly isObserved: boolean;
   readonly hasProxy: boolean;
+  readonly counts: Readonly<InvariantChecks>;
 }
 
-/** Whether an invariant is checked; what must hold at the end is only checked in simulations. */
-function isChecked(name: InvariantName, { isObserved, hasProxy }: EnabledChecks): boolean {
-  if (name === "clusterRecovers" || name === "proxyFindsLeader") return false;
-  return name === "proxyReachesLeader" ? hasProxy : isObserved;
+const externalEtcd = "it cannot be checked with an external etcd; use the built-in one";
+const onlyInSimulations = "it is only checked at the end of a simulation; run `leaderlab sim`";
+const noElection = "no node has been elected yet; start one";
+
+/** Why an invariant has not been exercised, and what would exercise it. */
+const unexercised: Readonly<Record<InvariantName, string>> = {
+  leaderKeyHasLease: "no election key has been created yet; start a node",
+  leaseKept: "no election key has expired yet; kill a node and wait for its TTL",
+  ownKeyOnly: "no election key has been deleted yet; stop the leader",
+  electedInOrder: noElection,
+  firstInLineLeads: noElection,
+  clusterRecovers: onlyInSimulations,
+  proxyReachesLeader: "no request has gone through the proxy yet; send one",
+  proxyFindsLeader: onlyInSimulations,
+  acknowledgedWriteKept:
+    "etcd has not been restarted with data yet; stop and start a single-member etcd",
+  watchComplete: "no watcher has received a change yet; stop the leader",
+};
+
+function explainMissing(name: InvariantName, { isObserved, hasProxy }: EnabledChecks): string {
+  if (unexercised[name] === onlyInSimulations) return onlyInSimulations;
+  if (name === "proxyReachesLeader") {
+    return hasProxy ? unexercised[name] : "this cluster has no proxy; start it with one";
+  }
+  return isObserved ? unexercised[name] : externalEtcd;
 }
 
-/** Follows a timeline; the returned function gives the current report. */
+/** Returns the verdict on a cluster's invariants. */
+function judge(invariants: readonly InvariantStatus[], { isObserved }: EnabledChecks) {
+  const advice = isObserved
+    ? "start a node and let it be elected"
+    : "most of them cannot be checked with an external etcd, so use the built-in one";
+  const isExercised = invariants.some(({ holds }) => holds !== null);
+  const missing = isExercised ? [] : [`no invariant has been exercised; ${advice}`];
+  const hasFailed = invariants.some(({ holds }) => holds === false);
+  return { verdict: decideVerdict(hasFailed, missing), missing };
+}
+
+/** Subscribes to a timeline, and returns a function that builds the current report. */
 export function followInvariants(
   timeline: Timeline,
   windows: WindowObserver,
-  checks: () => EnabledChecks,
+  getChecks: () => EnabledChecks,
 ): () => InvariantReport {
   const violations = new Map<InvariantName, ReportedViolation[]>();
   const closedWindows = new Map<WindowName, Omit<WindowSummary, "open">>();
@@ -85,15 +132,20 @@ export function followInvariants(
       });
     }
   });
-  const getStatus = (name: InvariantName): InvariantStatus => {
+  const getStatus = (name: InvariantName, enabled: EnabledChecks): InvariantStatus => {
     const known = violations.get(name) ?? [];
-    const holds = known.length > 0 ? false : isChecked(name, checks()) ? true : null;
-    return { name, says: invariantTable[name], holds, violations: known };
+    const checks = enabled.counts[name] ?? 0;
+    const holds = known.length > 0 ? false : checks > 0 ? true : null;
+    const missing = holds === null && { missing: explainMissing(name, enabled) };
+    return { name, says: invariantTable[name], holds, violations: known, checks, ...missing };
   };
   return () => {
     const open = windows.open();
+    const enabled = getChecks();
+    const invariants = invariantNames.map((name) => getStatus(name, enabled));
     return {
-      invariants: invariantNames.map(getStatus),
+      ...judge(invariants, enabled),
+      invariants,
       windows: windowNames.map((name) => ({
         ...(closedWindows.get(name) ?? emptySummary(name)),
         open: open.filter(({ window }) => window === name),
@@ -104,4 +156,11 @@ export function followInvariants(
 
 function emptySummary(window: WindowName): Omit<WindowSummary, "open"> {
   return { window, count: 0, totalMs: 0, longestMs: 0, closed: [] };
+}
+
+/** Returns how often each invariant of a report was exercised, omitting those that never were. */
+export function countChecks({ invariants }: InvariantReport): InvariantChecks {
+  return Object.fromEntries(
+    invariants.flatMap(({ name, checks = 0 }) => (checks > 0 ? [[name, checks]] : [])),
+  );
 }

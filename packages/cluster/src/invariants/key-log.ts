@@ -76,6 +76,12 @@ export class KeyLog {
     return this.#oldest;
   }
 
+  /** Whether the very first key has no lease. Contenders wait for it all the same. */
+  get isBlocked(): boolean {
+    const [first] = this.#keys.values();
+    return first?.lease === 0n;
+  }
+
   #findOldest(): KeyRecord | undefined {
     for (const record of this.#keys.values()) if (record.lease !== 0n) return record;
     return undefined;

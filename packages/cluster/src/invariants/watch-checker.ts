@@ -38,6 +38,7 @@ interface Stream {
 export class WatchChecker {
   readonly #log: KeyLog;
   readonly #report: (message: string) => void;
+  readonly #onCompared: () => void;
   readonly #streams = new Set<Stream>();
   /**
    * Responses sent during the current request. They are compared afterwards, because the key log
@@ -47,7 +48,8 @@ export class WatchChecker {
   /** Watchers with undelivered events. */
   readonly #waiting = new Set<{ readonly stream: Stream; readonly watched: TrackedWatcher }>();
 
-  constructor(log: KeyLog, report: (message: string) => void) {
+  constructor(log: KeyLog, report: (message: string) => void, onCompared = () => {}) {
+    this.#onCompared = onCompared;
     this.#log = log;
     this.#report = report;
     log.onChange((change) => this.#expect(change));
@@ -141,6 +143,7 @@ export class WatchChecker {
 
   #compare({ range, expected }: TrackedWatcher, { events }: WatchResponse): void {
     for (const { type, kv } of events) {
+      this.#onCompared();
       const next = expected.shift();
       if (next !== undefined && next.revision === kv.modRevision && next.type === type) continue;
       const instead = next === undefined ? "nothing" : `revision ${next.revision}`;

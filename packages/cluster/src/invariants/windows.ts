@@ -101,6 +101,9 @@ function applyEvent(
   processes: Map<string, ProcessState>,
 ): event is TimelineEvent & { readonly node: string } {
   if (!("node" in event)) return false;
+  // These two also name the values of foreign keys, which are not nodes.
+  if ((event.kind === "queued" || event.kind === "leaseExpired") && !processes.has(event.node))
+    return false;
   const process = processes.get(event.node) ?? newProcessState(processes.size);
   processes.set(event.node, process);
   switch (event.kind) {

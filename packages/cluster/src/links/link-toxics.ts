@@ -50,9 +50,17 @@ export class LinkToxics {
   closeDelayMs(direction: Direction): number {
     let sumMs = 0;
     for (const applied of this.#applied) {
-      if (appliesTo(applied, direction)) sumMs += applied.toxic.closeDelayMs ?? 0;
+      const { closeDelayMs = 0, onHit } = applied.toxic;
+      if (closeDelayMs === 0 || !appliesTo(applied, direction)) continue;
+      sumMs += closeDelayMs;
+      onHit?.();
     }
     return sumMs;
+  }
+
+  /** Tells the toxics with this property that they have just affected a connection. */
+  reportHit(property: "resetsConnections" | "holdsNewConnections"): void {
+    for (const { toxic } of this.#applied) if (toxic[property] === true) toxic.onHit?.();
   }
 
   /** Calls `listener` after each change. Returns a function that unsubscribes. */

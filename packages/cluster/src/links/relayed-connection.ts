@@ -84,12 +84,14 @@ export class RelayedConnection {
   #toxicsChanged(): void {
     const { toxics, client } = this.#options;
     if (toxics.resetsConnections) {
+      toxics.reportHit("resetsConnections");
       this.reset();
     } else if (this.#flows !== undefined) {
       this.#flows.toServer.rejudge();
       this.#flows.toClient.rejudge();
-    } else if (this.#server === undefined && !toxics.holdsNewConnections && !client.destroyed) {
-      this.#dial();
+    } else if (this.#server === undefined && !client.destroyed) {
+      if (toxics.holdsNewConnections) toxics.reportHit("holdsNewConnections");
+      else this.#dial();
     }
   }
 

@@ -60,7 +60,8 @@ export async function startStandaloneLink(options: StandaloneLinkOptions): Promi
   };
   try {
     await new Promise<void>((resolve, reject) => {
-      server.once("error", reject);
+      // The listener stays, so that a later accept error (such as EMFILE) is not fatal.
+      server.on("error", reject);
       server.listen({ ...control }, resolve);
     });
   } catch (error) {
@@ -146,8 +147,8 @@ function injectJson(registry: FaultBoard, json: unknown) {
 
 async function readBody(request: IncomingMessage): Promise<string> {
   let body = "";
-  for await (const chunk of request) {
-    body += String(chunk);
+  for await (const chunk of request.setEncoding("utf8").iterator({ destroyOnReturn: false })) {
+    body += chunk;
     if (body.length > maxBodyBytes) throw new FaultError("the body is too large for a fault");
   }
   return body;

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { parseSpan } from "../time/parse-span.ts";
 import { initialState, nextState } from "../timeline/state/cluster-state.ts";
 import { measureService } from "../timeline/state/service-meter.ts";
@@ -5,6 +6,7 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import type { ClosedWindow } from "../timeline/window-table.ts";
 import { describeUnknownKind } from "./event-kinds.ts";
 import type { EventPattern, Expectation } from "./scenario.ts";
+import { explainUnmatchable } from "./vacuous-expectation.ts";
 
 /** The recorded run that expectations are evaluated against. */
 export interface ScenarioRecord {
@@ -18,6 +20,8 @@ export interface ScenarioRecord {
   readonly endMs?: number;
   /** Tolerance added to upper time bounds, in milliseconds, for slow machines on real sockets. */
   readonly slackMs: number;
+  /** Whether the nodes had readiness probes. Default: true. */
+  readonly hasProbes?: boolean;
 }
 
 type RecordedEvents = Pick<ScenarioRecord, "events" | "endMs">;
@@ -65,25 +69,29 @@ export function walletStates(
 /** The result of one expectation. */
 export interface ExpectationResult {
   readonly expectation: string;
-  /** What happened instead; undefined when it holds. */
+  /** What happened instead, if the expectation failed. */
   readonly problem?: string;
+  /** If it did not fail but the run could not have shown that, why not and how to fix it. */
+  readonly missing?: string;
 }
 
-/** Checks each expectation. */
+/** Evaluates each expectation. One holds only if it has neither `problem` nor `missing`. */
 export function judgeExpectations(
   expectations: readonly Expectation[],
   record: ScenarioRecord,
 ): readonly ExpectationResult[] {
   return expectations.map((expectation) => {
     const problem = judgeExpectation(expectation, record);
+    const missing = problem === undefined ? explainVacuous(expectation, record) : undefined;
     return {
       expectation: describeExpectation(expectation),
       ...(problem !== undefined && { problem }),
+      ...(missing !== undefined && { missing }),
     };
   });
 }
 
-/** What is expected of every run. */
+/** Evaluates the implicit expectation of every scenario: that no invariant is violated. */
 export function judgeInvariants(events: readonly TimelineEvent[]): ExpectationResult {
   const broken = events.flatMap((event) => (event.kind === "violation" ? [event.message] : []));
   return {
@@ -92,7 +100,36 @@ export function judgeInvariants(events: readonly TimelineEvent[]): ExpectationRe
   };
 }
 
-/** Undefined when it holds; otherwise what happened instead. */
+/** Explains why an expectation that did not fail was not really tested. */
+function explainVacuous(expectation: Expectation, record: ScenarioRecord): string | undefined {
+  const { events } = record;
+  if ("never" in expectation) {
+    if (expectation.never.kind === "readinessChanged" && record.hasProbes === false) {
+      return "there were no readiness probes; set `probes: true`";
+    }
+    return explainUnmatchable(expectation.never, events);
+  }
+  if ("state" in expectation) {
+    return Object.keys(expectation.state).length === 0 ? "it names no node; add one" : undefined;
+  }
+  if (!("window" in expectation)) return undefined;
+  const { window, nodes, lasts } = expectation;
+  const stillOpen = "it was still open when the run ended; add a step that waits for its end";
+  if (window === "noInvoice") {
+    const { outages } = measureService(events);
+    return outages.some(({ toMs }) => toMs === undefined) ? stillOpen : undefined;
+  }
+  const matching = findWindows(expectation, record);
+  if (matching.length === 0)
+    return explainUnmatchable({ kind: "windowOpened", window, ...(nodes && { nodes }) }, events);
+  const hasEnded = matching.some(
+    ({ isOpen, durationMs }) =>
+      !isOpen && checkDuration(durationMs, lasts, record.slackMs) === undefined,
+  );
+  return hasEnded ? undefined : stillOpen;
+}
+
+/** Returns what happened instead if the expectation failed, or undefined if it did not. */
 export function judgeExpectation(
   expectation: Expectation,
   record: ScenarioRecord,
@@ -155,11 +192,7 @@ function judgeWindow(
     if (!service.hasServed) return "no invoice ever got through";
     return checkDuration(service.longestMs(getEndMs(record)), lasts, slackMs);
   }
-  const wanted = nodes?.toSorted().join();
-  const matching = listWindows(record).filter(
-    (found) =>
-      found.window === window && (wanted === undefined || found.nodes.toSorted().join() === wanted),
-  );
+  const matching = findWindows({ window, ...(nodes && { nodes }) }, record);
   if (matching.length === 0) return parseSpan(lasts[0]) === 0 ? undefined : "there was none";
   const problems = matching.map(({ durationMs }) => checkDuration(durationMs, lasts, slackMs));
   return problems.includes(undefined) ? undefined : problems[0];
@@ -169,8 +202,11 @@ function getEndMs({ events, endMs }: RecordedEvents): number {
   return endMs ?? events.at(-1)?.atMs ?? 0;
 }
 
-/** Returns all windows. Those still open are treated as lasting until the end of the run. */
-function listWindows(record: RecordedEvents): readonly ClosedWindow[] {
+/** Returns the matching windows. Those still open are measured up to the end of the run. */
+function findWindows(
+  { window: kind, nodes }: { readonly window: string; readonly nodes?: readonly string[] },
+  record: RecordedEvents,
+): readonly (ClosedWindow & { readonly isOpen?: true })[] {
   const { events } = record;
   const lastMs = getEndMs(record);
   const closed = events.flatMap((event) => (event.kind === "windowClosed" ? [event] : []));
@@ -178,8 +214,13 @@ function listWindows(record: RecordedEvents): readonly ClosedWindow[] {
   const open = windows.map(({ sinceMs, ...window }) => ({
     ...window,
     durationMs: Math.round(lastMs - sinceMs),
+    isOpen: true as const,
   }));
-  return [...closed, ...open];
+  const wanted = nodes?.toSorted().join();
+  return [...closed, ...open].filter(
+    (found) =>
+      found.window === kind && (wanted === undefined || found.nodes.toSorted().join() === wanted),
+  );
 }
 
 function checkDuration(
@@ -189,5 +230,5 @@ function checkDuration(
 ): string | undefined {
   if (within === undefined) return undefined;
   const [minMs = 0, maxMs = 0] = within.map((text) => parseSpan(text) ?? 0);
-  return ms >= minMs && ms <= maxMs + slackMs ? undefined : `it took ${(ms / 1000).toFixed(2)} s`;
+  return ms >= minMs && ms <= maxMs + slackMs ? undefined : `it took ${formatSeconds(ms, 2)}`;
 }

@@ -1,14 +1,15 @@
 import { readLeaderSettings } from "@leaderlab/lnd-sim";
 import { type Harm, HarmMeter } from "../timeline/state/harm.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import { type ExpectationResult, judgeInvariants } from "./judge-expectation.ts";
+import type { ExpectationResult } from "./judge-expectation.ts";
+import type { ScenarioOutcome } from "./judge-scenario.ts";
 import { ScenarioError } from "./read-scenario.ts";
-import { scenarioCluster } from "./run-scenario.ts";
+import { isDisruptive, scenarioCluster, stepsLimitMs, stepsTooLong } from "./run-scenario.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 import { ScenarioRun, type ScenarioRunOptions } from "./scenario-run.ts";
 
 /** The result of one phase: a run of a scenario with its first fault shifted in time. */
-export interface PlayedPhase {
+export interface PlayedPhase extends Pick<ScenarioOutcome, "verdict" | "evidence" | "missing"> {
   /** How much later the first fault began than in the first phase, in milliseconds. */
   readonly shiftMs: number;
   readonly harm: Harm;
@@ -20,8 +21,7 @@ export interface PlayedPhase {
  * Delay before the first fault, so that probes have found the leader and invoices are succeeding.
  */
 const warmUpMs = 15_000;
-/** Time limit for the scenario's steps. */
-const stepsLimitMs = 86_400_000;
+
 /** Slightly longer than lnd takes to shut down when its database is unreachable. */
 const shutdownMs = 40_000;
 const stepMs = 5000;
@@ -36,7 +36,7 @@ export async function playPhase(
   { scenario, ...options }: Pick<ScenarioRunOptions, "scenario" | "seed" | "probes">,
   index: number,
   count: number,
-): Promise<PlayedPhase> {
+): Promise<Required<PlayedPhase>> {
   const { ttlMs, intervalMs, checkMs } = readTimings(scenario);
   const shiftMs = Math.round((Math.max(ttlMs / 3, intervalMs) * index) / count);
   const steps = delayIncident(scenario.steps, warmUpMs + shiftMs);
@@ -46,15 +46,12 @@ export async function playPhase(
     isDryRun: scenario.invoices === undefined,
   });
   await run.runToEnd(stepsLimitMs);
-  const problems = run.isDone ? run.problems : ["the steps take more than a day"];
-  const verdicts = [
-    ...problems.map((problem) => ({ expectation: "every step can be done", problem })),
-    ...run.judge(scenario.expect),
-    judgeInvariants(run.events),
-  ];
+  if (!run.isDone) throw new ScenarioError(stepsTooLong);
+  const results = run.judge(scenario.expect);
   const recoveryMs = Math.min(stepsLimitMs, 2 * (ttlMs + checkMs + shutdownMs));
   const harm = await runUntilRecovered(run, Math.max(ttlMs, shutdownMs) + stepMs, recoveryMs);
-  return { shiftMs, harm, verdicts, events: run.events };
+  const { holds: _, ...outcome } = run.outcome(results);
+  return { shiftMs, harm, ...outcome, events: run.events };
 }
 
 /**
@@ -76,10 +73,7 @@ function readTimings(scenario: Scenario) {
 }
 
 function delayIncident(steps: readonly ScenarioStep[], delayMs: number): ScenarioStep[] {
-  const index = steps.findIndex(
-    (step) =>
-      step.kill ?? step.stop ?? step.restart ?? step.pause ?? step.inject ?? step.moveLeader,
-  );
+  const index = steps.findIndex(isDisruptive);
   const incident = steps[index];
   if (incident === undefined) {
     throw new ScenarioError(

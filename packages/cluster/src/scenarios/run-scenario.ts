@@ -8,29 +8,22 @@ import { supervise } from "../simulation/play-schedule.ts";
 import { parseSpan } from "../time/parse-span.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import {
-  describePattern,
-  type ExpectationResult,
-  judgeExpectations,
-  judgeInvariants,
-  matches,
-  walletStates,
-} from "./judge-expectation.ts";
+import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";
+import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import type { EventPattern, Scenario, ScenarioStep } from "./scenario.ts";
 import { startClients } from "./scenario-clients.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
 
-/** The result of a scenario. */
-export interface ScenarioOutcome {
-  readonly verdicts: readonly ExpectationResult[];
-  readonly holds: boolean;
-}
+type LaterSettings = "proxy" | "probes" | "peers" | "channels";
+
+/** A scenario that may lack the settings that were added after the first release. */
+type ScenarioInput = Omit<Scenario, LaterSettings> & Partial<Pick<Scenario, LaterSettings>>;
 
 const defaultAwaitTimeoutMs = 120_000;
 
 /** Returns the cluster options that a scenario needs, for either runtime. */
-export function scenarioCluster(scenario: Scenario): AnyClusterOptions {
-  const { healthCheck = {}, lnd = {}, wrongPassword = [] } = scenario;
+export function scenarioCluster(scenario: ScenarioInput): AnyClusterOptions {
+  const { healthCheck = {}, lnd = {}, wrongPassword = [], peers = [] } = scenario;
   const check = Object.entries(healthCheck).map(
     ([field, value]) => `--healthcheck.leader.${field}=${value}`,
   );
@@ -42,38 +35,82 @@ export function scenarioCluster(scenario: Scenario): AnyClusterOptions {
     ...(scenario.etcdMembers !== undefined && { etcdMembers: scenario.etcdMembers }),
     ...(scenario.proxy && { proxy: { timings: { checkIntervalMs: 2000 } } }),
     lndFlags: (index) => [...check, ...(lnd["*"] ?? []), ...(lnd[nodeName(index)] ?? [])],
-    ...(scenario.peers.length > 0 && { createLightning: createChainNetwork }),
+    ...(peers.length > 0 && { createLightning: createChainNetwork }),
     hosts: (index) =>
       wrongPassword.includes(nodeName(index)) ? { unlockPassword: "mistyped" } : {},
   };
 }
 
-/** Runs a scenario on a cluster, and checks its expectations. The cluster keeps running. */
+/**
+ * Runs a scenario on a cluster and evaluates its expectations. The cluster keeps running.
+ *
+ * @example
+ * await using cluster = await startMemoryCluster({ seed: 1, ...scenarioCluster(scenario) });
+ * const { verdict, missing } = await runScenario(scenario, cluster);
+ */
 export async function runScenario(
-  scenario: Scenario,
+  input: ScenarioInput,
   cluster: Cluster,
   { slackMs = 0 }: { readonly slackMs?: number } = {},
-): Promise<ScenarioOutcome> {
+): Promise<Required<ScenarioOutcome>> {
+  const scenario = { proxy: false, probes: false, peers: [], channels: [], ...input };
   const events: TimelineEvent[] = [...cluster.timeline.events];
   const unsubscribe = cluster.timeline.onEvent((event) => events.push(event));
   const stopSupervising = scenario.supervised ? supervise(cluster) : () => {};
   const stopClients = startClients(scenario, cluster);
   const programs = new EtcdPrograms(cluster);
-  const verdicts: ExpectationResult[] = [];
+  const log = new StepLog();
+  const problems: string[] = [];
   try {
     const network = await cluster.finish(ScenarioNetwork.open(scenario, cluster));
-    await cluster.finish(runSteps(scenario.steps, cluster, { network, programs }));
+    await finishSteps(runSteps(scenario.steps, cluster, { network, programs, log }), cluster);
   } catch (error) {
-    verdicts.push({ expectation: "every step can be done", problem: (error as Error).message });
+    problems.push((error as Error).message);
   }
   stopClients();
   programs.close();
   stopSupervising();
   unsubscribe();
-  const record = { events, states: walletStates(cluster.nodes), slackMs };
-  verdicts.push(...judgeExpectations(scenario.expect, record));
-  verdicts.push(judgeInvariants(events));
-  return { verdicts, holds: verdicts.every((verdict) => verdict.problem === undefined) };
+  const last = events.at(-1);
+  const endMs = last === undefined ? 0 : last.atMs + cluster.clock.unixNow() - last.unixMs;
+  const record = {
+    events,
+    states: walletStates(cluster.nodes),
+    slackMs,
+    endMs,
+    hasProbes: scenario.probes,
+  };
+  const results = judgeExpectations(scenario.expect, record);
+  return judgeScenario({ scenario, cluster, events, log, problems, results });
+}
+
+/** The time limit for a scenario's steps in a simulation. */
+export const stepsLimitMs = 86_400_000;
+
+/** The error of a simulated scenario that exceeds `stepsLimitMs`. */
+export const stepsTooLong = "the steps take more than a day; shorten them";
+
+/** Waits for the steps in slices, because `cluster.finish` gives up after a virtual hour. */
+async function finishSteps(steps: Promise<void>, cluster: Cluster): Promise<void> {
+  if (cluster.time.mode !== "virtual") return cluster.finish(steps);
+  const sliceMs = 1_800_000;
+  let endSlice = () => {};
+  let isDone = false;
+  const onSettled = () => {
+    isDone = true;
+    endSlice();
+  };
+  steps.then(onSettled, onSettled);
+  for (let ranMs = 0; !isDone; ranMs += sliceMs) {
+    if (ranMs >= stepsLimitMs) throw new Error(stepsTooLong);
+    const slice = new Promise<void>((resolve) => {
+      endSlice = resolve;
+    });
+    const timer = cluster.clock.setTimer(sliceMs, endSlice);
+    await cluster.finish(slice);
+    timer.cancel();
+  }
+  return steps;
 }
 
 /** State shared by all steps that run on the same cluster. */
@@ -84,6 +121,8 @@ export interface StepsOptions {
   readonly programs?: EtcdPrograms;
   /** The Lightning network. Undefined if the scenario has no peers. */
   readonly network?: ScenarioNetwork | undefined;
+  /** Records what the steps did. */
+  readonly log?: StepLog;
 }
 
 /** Runs the steps in order. Rejects with an error that names the step that failed. */
@@ -93,8 +132,9 @@ export async function runSteps(
   options: StepsOptions = {},
 ): Promise<void> {
   const { faults = new Map<string, ActiveFault>(), network } = options;
-  const { programs = new EtcdPrograms(cluster) } = options;
+  const { programs = new EtcdPrograms(cluster), log = new StepLog() } = options;
   let afterSeq = 0;
+  let disruptedMs = cluster.clock.now();
   for (const [index, step] of steps.entries()) {
     try {
       if (step.after !== undefined) await cluster.clock.sleep(parseSpan(step.after) ?? 0);
@@ -103,12 +143,40 @@ export async function runSteps(
           step.within === undefined ? defaultAwaitTimeoutMs : (parseSpan(step.within) ?? 0);
         afterSeq = (await waitFor(step.await, cluster, { afterSeq, timeoutMs })).seq;
       }
-      await act(step, cluster, { faults, programs });
+      const reason = explainNoOp(step, cluster);
+      if (reason !== undefined) log.skipped.push({ step: index + 1, reason });
+      const actedMs = cluster.clock.now();
+      const fault = await act(step, cluster, { faults, programs });
+      if (isDisruptive(step) && reason === undefined) {
+        log.disruptions.push({ step: index + 1, ...(fault && { fault }) });
+        disruptedMs = actedMs;
+      }
       await useNetwork(step, network);
+      log.completed += 1;
+      log.observedMs = cluster.clock.now() - disruptedMs;
     } catch (error) {
       throw new Error(`step ${index + 1}: ${(error as Error).message}`);
     }
   }
+}
+
+/** Returns true if the step injects a fault or disturbs a process. */
+export function isDisruptive(step: ScenarioStep): boolean {
+  const { kill, stop, restart, pause, inject, moveLeader } = step;
+  return (kill ?? stop ?? restart ?? pause ?? inject ?? moveLeader) !== undefined;
+}
+
+/** Nodes reject an action that they cannot perform, but etcd members silently ignore it. */
+function explainNoOp(step: ScenarioStep, { etcd }: Cluster): string | undefined {
+  for (const { name, isRunning, isPaused } of etcd.members) {
+    if (step.start === name && isRunning) return `${name} was already running`;
+    if (step.start === name || step.restart === name) continue;
+    if ([step.kill, step.stop, step.pause].includes(name) && !isRunning)
+      return `${name} was already down`;
+    if (step.pause === name && isPaused) return `${name} was already paused`;
+    if (step.resume === name && step.pause !== name && !isPaused) return `${name} was not paused`;
+  }
+  return undefined;
 }
 
 async function useNetwork(
@@ -140,11 +208,12 @@ async function waitFor(
   }
 }
 
+/** Performs a step's actions. Returns the fault that it injected, if any. */
 async function act(
   step: ScenarioStep,
   cluster: Cluster,
   { faults, programs }: Required<Pick<StepsOptions, "faults" | "programs">>,
-): Promise<void> {
+): Promise<ActiveFault | undefined> {
   if (step.start !== undefined) await cluster.process(step.start).start();
   if (step.stop !== undefined) await cluster.process(step.stop).stop();
   if (step.restart !== undefined) await cluster.process(step.restart).restart();
@@ -159,13 +228,12 @@ async function act(
   }
   if (step.moveLeader !== undefined) await cluster.etcd.member(step.moveLeader).moveLeader();
   if (step.etcd !== undefined) programs.ask(step.etcd);
-  if (step.inject !== undefined) {
-    const fault = await cluster.inject(step.inject as FaultSpec);
-    faults.set(step.as ?? fault.id, fault);
-  }
+  const injected = step.inject && (await cluster.inject(step.inject as FaultSpec));
+  if (injected !== undefined) faults.set(step.as ?? injected.id, injected);
   if (step.undo !== undefined) {
     const fault = faults.get(step.undo);
     if (fault === undefined) throw new Error(`undo: there is no fault named ${step.undo}`);
     await fault.undo();
   }
+  return injected;
 }

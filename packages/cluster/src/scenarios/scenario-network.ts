@@ -5,12 +5,14 @@ import type { Cluster } from "../cluster/running-cluster.ts";
 import { callNode } from "../lightning/call-node.ts";
 import { watchLedger } from "../lightning/watch-ledger.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { networkOf } from "./lab-network.ts";
 import type { Scenario, ScenarioStep } from "./scenario.ts";
 
 /** The payment timeout, in seconds. */
 const paymentTimeoutSeconds = 10;
 const maxFeeSatoshis = 1000;
+const startTimeoutMs = 120_000;
 
 /** A scenario's peers and channels, which its `pay` and `mine` steps act on. */
 export class ScenarioNetwork {
@@ -36,10 +38,14 @@ export class ScenarioNetwork {
     if (peers.length === 0 || ledger === undefined) return undefined;
     for (const name of peers) await cluster.peers.start(name);
     const { timeline } = cluster;
-    await awaitEvent(
-      timeline,
-      (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
+    const timeout = new AbortController();
+    const timer = cluster.clock.setTimer(startTimeoutMs, () =>
+      timeout.abort(new Error("no node served within 2 minutes, so the channels cannot be opened")),
     );
+    const isServing = (event: TimelineEvent) =>
+      event.kind === "state" && event.state === "SERVER_ACTIVE";
+    await awaitEvent(timeline, isServing, { signal: timeout.signal });
+    timer.cancel();
     const lab = networkOf(ledger, cluster, cluster.peers.nodes);
     await watchLedger(ledger, cluster, cluster.peers.nodes);
     await lab.openChannels(channels);

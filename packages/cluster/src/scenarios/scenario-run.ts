@@ -5,6 +5,7 @@ import type { ActiveFault } from "../faults/active-fault.ts";
 import { supervise } from "../simulation/play-schedule.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
+import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { runSteps, scenarioCluster } from "./run-scenario.ts";
 import type { Expectation, Scenario, ScenarioStep } from "./scenario.ts";
 import { type ScenarioProbes, startClients } from "./scenario-clients.ts";
@@ -36,6 +37,8 @@ export interface ScenarioRunOptions {
  */
 export class ScenarioRun {
   readonly #cluster: Cluster;
+  readonly #scenario: Scenario;
+  readonly #log = new StepLog();
   readonly #events: TimelineEvent[];
   readonly #problems: string[] = [];
   /** The injected faults, by the name given in `as`. */
@@ -48,13 +51,14 @@ export class ScenarioRun {
   private constructor(cluster: Cluster, options: ScenarioRunOptions) {
     const { scenario, extraSteps = [], probes, isDryRun = false } = options;
     this.#cluster = cluster;
+    this.#scenario = scenario;
     this.#programs = new EtcdPrograms(cluster);
     this.#events = [...cluster.timeline.events];
     cluster.timeline.onEvent((event) => this.#events.push(event));
     if (scenario.supervised) supervise(cluster);
     startClients({ ...scenario, isDryRun }, cluster, probes);
     if (scenario.peers.length > 0) this.#network = ScenarioNetwork.open(scenario, cluster);
-    void this.#runSteps(scenario.steps).then(() => {
+    void this.#runSteps(scenario.steps, this.#log).then(() => {
       this.#isDone = true;
     });
     for (const { atMs, step } of extraSteps) {
@@ -102,20 +106,45 @@ export class ScenarioRun {
     while (!this.#isDone && this.nowMs < limitMs) await this.runTo(this.nowMs + 1000);
   }
 
-  /** Checks expectations against what has happened so far. */
+  /** Evaluates expectations against what has happened so far. */
   judge(expectations: readonly Expectation[]): readonly ExpectationResult[] {
     const states = walletStates(this.#cluster.nodes);
-    const record = { events: this.#events, states, slackMs: 0, endMs: this.nowMs };
+    const record = {
+      events: this.#events,
+      states,
+      slackMs: 0,
+      endMs: this.nowMs,
+      hasProbes: this.#scenario.probes,
+    };
     return judgeExpectations(expectations, record);
   }
 
-  async #runSteps(steps: readonly ScenarioStep[]): Promise<void> {
+  /**
+   * Returns the verdict on the run so far, which is never a pass while steps remain. By default, the
+   * scenario's expectations are evaluated now; pass `results` if they were evaluated earlier.
+   */
+  outcome(results = this.judge(this.#scenario.expect)): Required<ScenarioOutcome> {
+    const outcome = judgeScenario({
+      scenario: this.#scenario,
+      cluster: this.#cluster,
+      events: this.#events,
+      log: this.#log,
+      problems: this.#problems,
+      results,
+    });
+    if (this.#isDone) return outcome;
+    const missing = ["the steps have not finished; advance the run to its end"];
+    return { ...outcome, holds: false, verdict: "inconclusive", missing };
+  }
+
+  async #runSteps(steps: readonly ScenarioStep[], log = new StepLog()): Promise<void> {
     try {
       const network = this.#network && (await this.#network);
       await runSteps(steps, this.#cluster, {
         faults: this.#faults,
         programs: this.#programs,
         network,
+        log,
       });
     } catch (error) {
       this.#problems.push((error as Error).message);

@@ -1,4 +1,5 @@
 import type { Timer } from "@leaderlab/clock";
+import { ListenError } from "@leaderlab/lnd-sim";
 import { NodeStateError } from "../cluster/cluster-node.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import type { ActiveFault } from "../faults/active-fault.ts";
@@ -9,14 +10,23 @@ import { leaderName, type ScheduledFault } from "./scheduled-fault.ts";
 /** The delay before the supervisor restarts a node that has exited. */
 const restartDelayMs = 5000;
 
+/** Something that a schedule did to the cluster. Without hits, it had no effect. */
+type Applied = Pick<ActiveFault, "hits">;
+
 /**
- * Runs a schedule on a cluster's clock, starting now. Actions that are impossible when they are due, such as killing a
- * node that is already down, are skipped.
+ * Plays a schedule on the cluster's clock, starting now. Entries that are impossible when they come
+ * due, such as killing a node that is already down, are skipped. Returns a function that counts the
+ * entries that have had an effect.
  */
-export function playSchedule(cluster: Cluster, schedule: readonly ScheduledFault[]): void {
+export function playSchedule(cluster: Cluster, schedule: readonly ScheduledFault[]): () => number {
+  const applied: Applied[] = [];
   for (const entry of schedule) {
-    cluster.clock.setTimer(entry.atMs, () => void play(cluster, entry).catch(ignoreStateError));
+    cluster.clock.setTimer(
+      entry.atMs,
+      () => void play(cluster, entry, applied).catch(ignoreStateError),
+    );
   }
+  return () => applied.filter(({ hits = 0 }) => hits > 0).length;
 }
 
 /**
@@ -41,12 +51,13 @@ export function supervise(cluster: Cluster): () => void {
   };
 }
 
-async function play(cluster: Cluster, entry: ScheduledFault): Promise<void> {
+async function play(cluster: Cluster, entry: ScheduledFault, applied: Applied[]): Promise<void> {
   const { clock } = cluster;
   if ("fault" in entry) {
     const spec = resolveLeader(entry.fault, cluster);
     if (spec === undefined) return;
     const fault: ActiveFault = await cluster.inject(spec);
+    applied.push(fault);
     await clock.sleep(entry.lastsMs);
     await fault.undo();
     if (spec.kind === "dropWatchEvents") await breakStreams(cluster, spec.link);
@@ -55,6 +66,7 @@ async function play(cluster: Cluster, entry: ScheduledFault): Promise<void> {
   const name = "kill" in entry ? entry.kill : entry.stop;
   const node = name === leaderName ? findLeader(cluster) : cluster.node(name);
   if (node === undefined) return;
+  if ("kill" in entry ? node.isUp : node.status === "running") applied.push({ hits: 1 });
   if ("kill" in entry) await node.kill();
   else void node.stop().catch(ignoreStateError);
   await clock.sleep(entry.lastsMs);
@@ -86,5 +98,6 @@ function resolveLeader(fault: FaultSpec, cluster: Cluster): FaultSpec | undefine
 /** Ignores errors that mean an action is not possible at this moment. Anything else is a bug. */
 function ignoreStateError(error: unknown): void {
   if (error instanceof NodeStateError || error instanceof FaultError) return;
+  if (error instanceof ListenError) return;
   throw error;
 }

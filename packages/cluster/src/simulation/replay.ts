@@ -1,4 +1,5 @@
 import * as z from "zod";
+import type { RunVerdict } from "../invariants/verdict.ts";
 import {
   simulationRevision,
   TimelineFileError,
@@ -24,7 +25,13 @@ export interface RecordedRun {
 
 /** The result of comparing a rerun with its recording. */
 export interface ReplayOutcome {
+  /** The rerun, which stops shortly after the first difference. */
   readonly result: SimulationResult;
+  /**
+   * `pass` if the timelines are identical. It is `inconclusive` if the recording has no events, or if
+   * it differs but comes from another simulation revision.
+   */
+  readonly verdict?: RunVerdict;
   /** The number of events in the recording. */
   readonly recordedEvents: number;
   /**
@@ -52,6 +59,7 @@ export function recordedRun(
       `${name}:1:1: this timeline was not simulated: only one with a seed and a schedule is replayed`,
     );
   }
+  if (seed < 0) throw new TimelineFileError(`${name}:1:1: "seed" must not be negative`);
   const options = optionsSchema.safeParse(header.options);
   if (!options.success) throw headerError(name, "options", options.error);
   const scheduled = z.array(scheduledFaultSchema).safeParse(schedule);
@@ -99,7 +107,7 @@ export async function replay(file: TimelineReading, name: string): Promise<Repla
         difference = { seq: event.seq, recorded: before?.trimEnd(), replayed: now.trimEnd() };
       }
     },
-    onProgress: () => failure === undefined,
+    onProgress: () => failure === undefined && difference === undefined,
   });
   const left = difference === undefined ? next() : undefined;
   if (left !== undefined) {
@@ -112,5 +120,7 @@ export async function replay(file: TimelineReading, name: string): Promise<Repla
   while (failure === undefined && next() !== undefined);
   if (failure !== undefined) throw failure;
   const isSameRevision = (file.header.revision ?? 1) === simulationRevision;
-  return { result, recordedEvents, isSameRevision, ...(difference && { difference }) };
+  const isComparable = recordedEvents > 0 && (isSameRevision || difference === undefined);
+  const verdict = !isComparable ? "inconclusive" : difference === undefined ? "pass" : "fail";
+  return { result, verdict, recordedEvents, isSameRevision, ...(difference && { difference }) };
 }

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import * as z from "zod";
 import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
 
@@ -44,7 +45,7 @@ export type ScheduledFault =
 /** Formats a scheduled fault as one line. */
 export function describeScheduledFault(entry: ScheduledFault): string {
   const { atMs, lastsMs, ...action } = entry;
-  const lasts = `${(atMs / 1000).toFixed(1)} s, for ${(lastsMs / 1000).toFixed(1)} s:`;
+  const lasts = `${formatSeconds(atMs, 1)}, for ${formatSeconds(lastsMs, 1)}:`;
   if ("kill" in action) return `${lasts} ${action.kill} is killed`;
   if ("stop" in action) return `${lasts} ${action.stop} is stopped`;
   const { kind, ...fields } = action.fault;

@@ -61,7 +61,12 @@ const stops = [2000, 6000].map((atMs) => ({ atMs, lastsMs: 1000, stop: "@leader"
 
 async function recorded(schedule: readonly ScheduledFault[]) {
   const events: TimelineEvent[] = [];
-  const result = await simulate({ seed: 1, ...short }, schedule, {
+  const {
+    verdict: _,
+    evidence: __,
+    missing: ___,
+    ...result
+  } = await simulate({ seed: 1, ...short }, schedule, {
     onEvent: (event) => events.push(event),
   });
   return { events, result };

@@ -4,11 +4,14 @@ import { checkOptions } from "@leaderlab/options";
 import { startInvoiceWorkload } from "../clients/invoice-workload.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { startMemoryClusterWith } from "../cluster/start-memory-cluster.ts";
+import { countChecks } from "../invariants/invariant-report.ts";
 import type { PlantedBug } from "../invariants/planted-bug.ts";
-import type { InvariantName } from "../timeline/invariant-table.ts";
+import { decideVerdict, type RunVerdict } from "../invariants/verdict.ts";
+import type { InvariantChecks, InvariantName } from "../timeline/invariant-table.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { timelineEventLine } from "../timeline/timeline-file.ts";
 import { type WindowName, windowNames } from "../timeline/window-table.ts";
+import { findMissingEvidence, type SimulationEvidence } from "./judge-simulation.ts";
 import { playSchedule, supervise } from "./play-schedule.ts";
 import type { ScheduledFault } from "./scheduled-fault.ts";
 
@@ -66,6 +69,11 @@ export interface SimulationResult {
   readonly windows: Readonly<Record<WindowName, WindowTotals>>;
   /** Whether `onProgress` stopped the run early. */
   readonly isCutShort: boolean;
+  /** Check this rather than `violations`, which is also empty when nothing was exercised. */
+  readonly verdict?: RunVerdict;
+  readonly evidence?: SimulationEvidence;
+  /** For an inconclusive verdict, what is missing and how to supply it. */
+  readonly missing?: readonly string[];
 }
 
 const stepMs = 60_000;
@@ -77,14 +85,18 @@ export function recoveryMs({ ttlSeconds }: Pick<SimulationOptions, "ttlSeconds">
 }
 
 /**
- * Runs a cluster in memory through a schedule, with a supervisor that restarts nodes. At the end there are no faults
- * for `recoveryMs`; a cluster that does not serve then violates `clusterRecovers`.
+ * Simulates a cluster under a fault schedule, with a supervisor that restarts exited nodes. The run
+ * ends with a fault-free recovery period, after which a node must be serving.
+ *
+ * @example
+ * const options = { seed: 7, nodes: 3, ttlSeconds: 10, durationMs: 3_600_000 };
+ * const { verdict } = await simulate(options, drawSchedule({ ...options, profile: "chaos" }));
  */
 export async function simulate(
   options: SimulationOptions,
   schedule: readonly ScheduledFault[],
   hooks: SimulationHooks = {},
-): Promise<SimulationResult> {
+): Promise<Required<SimulationResult>> {
   checkOptions("simulate", options, simulationOptionTable);
   const { seed, nodes, ttlSeconds, durationMs } = options;
   const collector = new ResultCollector(hooks);
@@ -104,38 +116,55 @@ export async function simulate(
   const stopSupervising = supervise(cluster);
   const { proxy, clock } = cluster;
   const workload = proxy && startInvoiceWorkload({ clock, target: () => proxy, periodMs: 10_000 });
-  playSchedule(cluster, schedule);
+  const countEffective = playSchedule(cluster, schedule);
   const endMs = cluster.clock.now() + durationMs + recoveryMs(options);
   const isDone = () =>
     collector.isCutShort || (collector.violations.length > 0 && hooks.endsAtViolation !== false);
   while (!isDone() && cluster.clock.now() < endMs) {
     await cluster.time.advance(Math.min(stepMs, endMs - cluster.clock.now()));
-    collector.progress(cluster.clock.now());
+    collector.progress(cluster.clock.now(), endMs);
   }
-  if (!isDone()) requireRecovery(cluster);
+  const finalChecks = isDone() ? {} : checkRecovery(cluster);
   const ranMs = cluster.clock.now();
   workload?.stop();
   stopSupervising();
   const result = collector.result(ranMs);
+  const evidence = {
+    scheduledFaults: schedule.length,
+    effectiveFaults: countEffective(),
+    elections: collector.elections,
+    invariantChecks: { ...countChecks(cluster.invariants()), ...finalChecks },
+  };
   unsubscribe();
   await cluster.stop();
-  return result;
+  const hasFailed = result.violations.length > 0;
+  const run = {
+    evidence,
+    durationMs,
+    isCutShort: result.isCutShort,
+    hasProxy: proxy !== undefined,
+  };
+  const missing = hasFailed ? [] : findMissingEvidence(run);
+  return { ...result, verdict: decideVerdict(hasFailed, missing), evidence, missing };
 }
 
-function requireRecovery({ nodes, timeline, proxy }: Cluster): void {
+/** Checks the invariants that apply at the end of a run, and returns which ones it checked. */
+function checkRecovery({ nodes, timeline, proxy }: Cluster): InvariantChecks {
   const serving = nodes.filter(({ state }) => state === "SERVER_ACTIVE");
-  if (proxy !== undefined && serving.length > 0) {
-    const { leader, why } = proxy.snapshot;
-    if (serving.some(({ name }) => name === leader)) return;
+  if (serving.length === 0) {
+    const states = nodes
+      .slice(0, 5)
+      .map(({ name, status, state }) => `${name} is ${state ?? status}`);
+    const message = `no node serves, although all faults have ended: ${states.join(", ")}`;
+    timeline.append({ kind: "violation", invariant: "clusterRecovers", message });
+  }
+  if (proxy === undefined || serving.length === 0) return { clusterRecovers: 1 };
+  const { leader, why } = proxy.snapshot;
+  if (!serving.some(({ name }) => name === leader)) {
     const message = `the proxy connects to ${leader ?? "no node"}, although all faults have ended: ${why}`;
     timeline.append({ kind: "violation", invariant: "proxyFindsLeader", message });
   }
-  if (serving.length > 0) return;
-  const states = nodes
-    .slice(0, 5)
-    .map(({ name, status, state }) => `${name} is ${state ?? status}`);
-  const message = `no node serves, although all faults have ended: ${states.join(", ")}`;
-  timeline.append({ kind: "violation", invariant: "clusterRecovers", message });
+  return { clusterRecovers: 1, proxyFindsLeader: 1 };
 }
 
 const linesPerHash = 100;
@@ -144,6 +173,7 @@ const linesPerHash = 100;
 class ResultCollector {
   readonly violations: Violation[] = [];
   isCutShort = false;
+  elections = 0;
   readonly #hooks: SimulationHooks;
   readonly #hash = createSha256();
   /** Lines waiting to be hashed. Hashing them in batches is much cheaper. */
@@ -158,6 +188,7 @@ class ResultCollector {
 
   add(event: TimelineEvent): void {
     this.#events += 1;
+    if (event.kind === "elected") this.elections += 1;
     if (this.#lines.push(timelineEventLine(event)) >= linesPerHash) this.#hashLines();
     if (event.kind === "violation") {
       const { invariant, message, atMs } = event;
@@ -179,11 +210,12 @@ class ResultCollector {
     this.#lines = [];
   }
 
-  progress(atMs: number): void {
-    if (this.#hooks.onProgress?.(atMs, this.#events) === false) this.isCutShort = true;
+  progress(atMs: number, endMs: number): void {
+    const shouldStop = this.#hooks.onProgress?.(atMs, this.#events) === false;
+    if (shouldStop && atMs < endMs) this.isCutShort = true;
   }
 
-  result(ranMs: number): SimulationResult {
+  result(ranMs: number): Omit<SimulationResult, "verdict" | "evidence" | "missing"> {
     this.#hashLines();
     const windows = windowNames.map(
       (name) => [name, this.#windows.get(name) ?? noWindows] as const,

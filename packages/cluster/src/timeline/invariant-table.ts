@@ -21,3 +21,6 @@ export type InvariantName = keyof typeof invariantTable;
 
 /** Every invariant's name, in the order of the table. */
 export const invariantNames = Object.keys(invariantTable) as readonly InvariantName[];
+
+/** How often each invariant was exercised. One that is absent never had a chance to fail. */
+export type InvariantChecks = Partial<Record<InvariantName, number>>;

@@ -33,6 +33,9 @@ interface NodeHistory {
   paused?: EventFields;
 }
 
+/** Foreign election keys can introduce any number of node names. */
+const maxNodes = 20_000;
+
 type Rule = (event: EventFields, history: History) => EventFields | undefined;
 
 /**
@@ -253,7 +256,7 @@ function getNode({ nodes }: History, name = ""): NodeHistory {
   const known = nodes.get(name);
   if (known !== undefined) return known;
   const fresh: NodeHistory = {};
-  nodes.set(name, fresh);
+  if (nodes.size < maxNodes) nodes.set(name, fresh);
   return fresh;
 }
 

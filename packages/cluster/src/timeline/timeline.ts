@@ -38,10 +38,19 @@ export function createTimeline(clock: Clock): Timeline {
    */
   const deliver = (event: TimelineEvent) => {
     if (undelivered.push(event) > 1) return;
+    const errors: unknown[] = [];
     for (let next = undelivered[0]; next !== undefined; next = undelivered[0]) {
-      for (const listener of listeners) listener(next);
+      for (const listener of listeners) {
+        // A listener that throws must not keep this or later events from the others.
+        try {
+          listener(next);
+        } catch (error) {
+          errors.push(error);
+        }
+      }
       undelivered.shift();
     }
+    if (errors.length > 0) throw errors[0];
   };
   const drop = () => {
     const excess = events.length - maxEvents;

@@ -46,7 +46,7 @@ export class GrpcFilter {
   readonly #headers = new HpackDecoder(headerBounds);
   readonly #messageFilters = new Map<number, { direction: Direction; filter: GrpcMessageFilter }>();
   /** A header block that is waiting for CONTINUATION frames. */
-  #block: { readonly stream: number; readonly parts: Buffer[] } | undefined;
+  #block: { readonly stream: number; readonly parts: Buffer[]; bytes: number } | undefined;
   #isPassthrough = false;
 
   constructor(options: GrpcFilterOptions) {
@@ -126,8 +126,10 @@ export class GrpcFilter {
   #inspectHeaders(head: FrameHead, payload: Buffer): void {
     try {
       const isFirst = head.type === frameTypes.headers;
-      if (isFirst) this.#block = { stream: head.stream, parts: [] };
+      if (isFirst) this.#block = { stream: head.stream, parts: [], bytes: 0 };
       if (this.#block === undefined) throw new Error("CONTINUATION without HEADERS");
+      this.#block.bytes += frameHeadBytes + payload.length;
+      if (this.#block.bytes > maxFrameBytes) throw new Error("the header block is too large");
       this.#block.parts.push(isFirst ? headerBlockPart({ ...head, payload }) : payload);
       if ((head.flag & flags.endHeaders) === 0) return;
       const { stream, parts } = this.#block;
@@ -136,6 +138,7 @@ export class GrpcFilter {
       const path = raw.findIndex((text, at) => at % 2 === 0 && text === ":path");
       if (path >= 0) this.#open(stream, raw[path + 1] ?? "");
     } catch {
+      this.#block = undefined;
       this.#isPassthrough = true;
     }
   }

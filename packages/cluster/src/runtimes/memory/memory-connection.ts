@@ -113,8 +113,15 @@ export class MemoryConnection {
   /** Adds a toxic for everything sent from now on. */
   addToxic(key: object, toxic: Toxic, direction: Direction | "both"): void {
     const judge = toxic.openJudge?.(this.#options.random);
-    this.#toxics.set(key, { judge, direction, closeDelayMs: toxic.closeDelayMs ?? 0 });
-    if (toxic.resetsConnections) this.reset();
+    this.#toxics.set(key, {
+      judge,
+      direction,
+      closeDelayMs: toxic.closeDelayMs ?? 0,
+      onHit: toxic.onHit,
+    });
+    if (!toxic.resetsConnections) return;
+    toxic.onHit?.();
+    this.reset();
   }
 
   /** Removes a toxic and releases the packets that it held. */
@@ -182,6 +189,7 @@ export class MemoryConnection {
     for (const toxic of this.#toxics.values()) {
       if (toxic.direction !== "both" && toxic.direction !== direction) continue;
       if (packet.kind === "end" && toxic.closeDelayMs > 0) {
+        toxic.onHit?.();
         verdicts.push({ delayMs: toxic.closeDelayMs });
       }
       const verdict = toxic.judge?.({
@@ -202,6 +210,7 @@ interface ActiveToxic {
   readonly judge: Judge | undefined;
   readonly direction: Direction | "both";
   readonly closeDelayMs: number;
+  readonly onHit: Toxic["onHit"];
 }
 
 /** One side of a connection, as its process sees it. */

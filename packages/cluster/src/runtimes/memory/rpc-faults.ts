@@ -27,7 +27,7 @@ const services: Readonly<Record<string, string>> = {
  */
 export class RpcFaults {
   readonly #random: Random;
-  readonly #active = new Map<RpcFault, number>();
+  readonly #active = new Map<RpcFault, { hits: number }>();
 
   constructor(random: Random) {
     this.#random = random;
@@ -38,7 +38,9 @@ export class RpcFaults {
    * requests.
    */
   strike(fault: RpcFault): Undo {
-    this.#active.set(fault, 0);
+    const counter = { hits: 0 };
+    this.#active.set(fault, counter);
+    fault.addHitCounter?.(() => counter.hits);
     return () => void this.#active.delete(fault);
   }
 
@@ -49,12 +51,12 @@ export class RpcFaults {
   judge(method: string): RequestEffect {
     if (this.#active.size === 0) return noEffect;
     let delayMs = 0;
-    for (const [fault, hits] of this.#active) {
+    for (const [fault, counter] of this.#active) {
       const { rate = 1, count = Number.POSITIVE_INFINITY } = fault;
       if (!matchesMethod(fault.method, method)) continue;
       if (rate < 1 && this.#random.nextFloat() >= rate) continue;
-      if (hits + 1 >= count) this.#active.delete(fault);
-      else this.#active.set(fault, hits + 1);
+      counter.hits += 1;
+      if (counter.hits >= count) this.#active.delete(fault);
       delayMs += fault.delayMs ?? 0;
       if (fault.code === undefined) continue;
       const refusal = { code: fault.code as StatusCode, text: fault.text ?? "injected fault" };

@@ -1,5 +1,6 @@
 import type { VirtualClock } from "@leaderlab/clock";
 import type { TimeControl } from "../../time/time-control.ts";
+import { TimeError } from "../../time/time-error.ts";
 
 /** The furthest that `finish` advances the clock. No node takes an hour to shut down. */
 const finishLimitMs = 3_600_000;
@@ -17,15 +18,15 @@ export class VirtualTime implements TimeControl {
   }
 
   setSpeed(): void {
-    throw new Error("virtual time has no speed: advance it");
+    throw new TimeError("virtual time has no speed: advance it");
   }
 
   pause(): void {
-    throw new Error("virtual time is always paused");
+    throw new TimeError("virtual time is always paused");
   }
 
   resume(): void {
-    throw new Error("virtual time does not run on its own: advance it");
+    throw new TimeError("virtual time does not run on its own: advance it");
   }
 
   async step(): Promise<void> {
@@ -57,7 +58,7 @@ export class VirtualTime implements TimeControl {
 
   async #move(verb: string, work: () => Promise<void>): Promise<void> {
     if (this.#advancing !== undefined) {
-      throw new Error(
+      throw new TimeError(
         `${verb}: the clock is already being advanced; use a timer to act during an advance`,
       );
     }

@@ -120,11 +120,12 @@ export class SocketsEtcd implements OwnEtcd {
 /** Injects a fault into what etcd answers, and converts a refused one to a FaultError. */
 export function injectInto(
   server: Pick<EtcdServer, "injectFault">,
-  { code, ...rest }: RpcFault,
+  { code, addHitCounter, ...rest }: RpcFault,
 ): () => void {
   const fault = { ...rest, ...(code !== undefined && { code: code as Fault["code"] }) } as Fault;
   try {
     const injected = server.injectFault(fault);
+    addHitCounter?.(() => injected.struck);
     return () => injected.undo();
   } catch (error) {
     throw new FaultError(error instanceof Error ? error.message : String(error));

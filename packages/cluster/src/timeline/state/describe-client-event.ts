@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { EventWords } from "./event-description.ts";
 
@@ -11,7 +12,7 @@ export function describeClientEvent(event: ClientEvent): EventWords {
     case "etcdAsked":
       return { words: `${client} asks ${event.member}: ${formatRequest(event)}`, tone: "plain" };
     case "etcdAnswered": {
-      const after = event.tookMs < 100 ? "" : ` after ${(event.tookMs / 1000).toFixed(1)} s`;
+      const after = event.tookMs < 100 ? "" : ` after ${formatSeconds(event.tookMs, 1)}`;
       const words = `${client}, ${formatRequest(event)}${after}: ${formatResponse(event)}`;
       return { words, tone: event.code === "OK" ? "good" : "bad" };
     }

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import type { FaultSpec } from "../../faults/fault-table.ts";
 import type { TimelineEvent } from "../timeline-event.ts";
 import type { WindowName } from "../window-table.ts";
@@ -162,5 +163,5 @@ function line(words: string, tone: EventTone = "plain"): EventWords {
 }
 
 function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(2)} s`;
+  return formatSeconds(ms, 2);
 }

@@ -1,0 +1,27 @@
+import type { InvariantName, SimulationResult } from "@leaderlab/cluster";
+
+/** What the passing seeds of a search exercised, in total. */
+export class SeedTotals {
+  /** The number of seeds that ran to their end with the evidence for a pass. */
+  passedSeeds = 0;
+  scheduledFaults = 0;
+  effectiveFaults = 0;
+  elections = 0;
+  failovers = 0;
+  readonly invariantChecks: Partial<Record<InvariantName, number>> = {};
+
+  add({ verdict, evidence, failoversMs }: SimulationResult): void {
+    if (verdict !== "pass" || evidence === undefined) return;
+    this.passedSeeds += 1;
+    this.scheduledFaults += evidence.scheduledFaults;
+    this.effectiveFaults += evidence.effectiveFaults;
+    this.elections += evidence.elections;
+    this.failovers += failoversMs.length;
+    for (const [name, count] of Object.entries(evidence.invariantChecks) as [
+      InvariantName,
+      number,
+    ][]) {
+      this.invariantChecks[name] = (this.invariantChecks[name] ?? 0) + count;
+    }
+  }
+}

@@ -1,0 +1,74 @@
+import type { EmbeddedPostgres } from "../database/embedded-postgres.ts";
+import type { ClusterRuntime, OwnEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import type { EtcdProcess } from "./etcd-process.ts";
+
+/** The parts of a cluster that have to be stopped. */
+export interface StopClusterDeps {
+  readonly runtime: ClusterRuntime;
+  /** The nodes and the peers. */
+  readonly nodes: readonly ClusterNode[];
+  readonly process: EtcdProcess;
+  readonly etcd: Pick<OwnEtcd, "close"> | undefined;
+  readonly postgres: EmbeddedPostgres | undefined;
+  readonly proxy: { stop(): Promise<void> } | undefined;
+  undoFaults(): Promise<void>;
+  /** Stops watching the election, and resolves once the watch has ended. */
+  stopWatching(): Promise<void>;
+}
+
+/** The grace period for nodes on real sockets to stop before they are killed, in real time. */
+const gracePeriodMs = 1000;
+
+/** Stops every part of a cluster. If some fail to stop, it stops the rest and then rejects. */
+export async function stopCluster(deps: StopClusterDeps): Promise<void> {
+  const { runtime, nodes, proxy } = deps;
+  const errors: unknown[] = [];
+  const attempt = async (step: () => unknown) => {
+    try {
+      await step();
+    } catch (error) {
+      errors.push(error);
+    }
+  };
+  runtime.finishEarly?.();
+  await deps.undoFaults().catch(ignore);
+  const watchEnded = deps.stopWatching();
+  if (proxy !== undefined) await attempt(() => runtime.finish(proxy.stop()));
+  await revive(deps);
+  await attempt(() => stopNodes(runtime, nodes));
+  for (const node of nodes) if (node.isUp) await attempt(() => node.kill());
+  await attempt(() => runtime.finish(watchEnded));
+  await attempt(() => deps.postgres?.stop());
+  await attempt(() => deps.etcd?.close());
+  await attempt(() => runtime.close?.());
+  if (errors.length > 1) throw new AggregateError(errors, errors.map(String).join("; "));
+  if (errors.length === 1) throw errors[0];
+}
+
+/**
+ * Restarts and resumes whatever is down, because a node that cannot reach etcd hangs in its
+ * shutdown. This is best effort: a removed member cannot be restarted, for example.
+ */
+async function revive({ process, nodes }: StopClusterDeps): Promise<void> {
+  await process.start().catch(ignore);
+  for (const member of process.members) {
+    if (member.isPaused) member.resume();
+    await member.start().catch(ignore);
+  }
+  for (const node of nodes) if (node.isPaused) await node.resume().catch(ignore);
+}
+
+async function stopNodes(runtime: ClusterRuntime, nodes: readonly ClusterNode[]): Promise<void> {
+  if (runtime.kind === "memory") {
+    const running = nodes.filter(({ status }) => status === "running");
+    await runtime.finish(Promise.all(running.map((node) => node.stop())));
+    return;
+  }
+  const { clock, time } = runtime;
+  const done = new AbortController();
+  const deadline = clock.sleep(gracePeriodMs * Math.max(1, time.speed), done.signal).catch(ignore);
+  await Promise.all(nodes.map((node) => node.end(deadline))).finally(() => done.abort());
+}
+
+function ignore(): void {}

@@ -1,0 +1,143 @@
+import type { TimelineEvent } from "../timeline/timeline-event.ts";
+import { describeImpossibleField } from "./event-kinds.ts";
+import type { EventPattern } from "./scenario.ts";
+
+/** What a run must have contained for the absence of an event to mean anything. */
+interface Precondition {
+  /** The event kinds that depend on it. */
+  readonly kinds: RegExp;
+  isMet(event: TimelineEvent): boolean;
+  readonly advice: string;
+}
+
+const preconditions: readonly Precondition[] = [
+  {
+    kinds:
+      /^(campaigning|queued|elected|state|exited|walletCreated|readinessChanged|leaseExpired|killed|stopping|paused|resumed)$/,
+    isMet: ({ kind }) => kind === "nodeStarted",
+    advice: "no node was started; start one",
+  },
+  {
+    kinds: /^(failover|leadershipLost|resigned|deposedWrite|window.*)$/,
+    isMet: (event) => event.kind === "state" && event.state === "SERVER_ACTIVE",
+    advice: "no node ever served; await SERVER_ACTIVE in the first step",
+  },
+  {
+    kinds: /^violation$/,
+    isMet: ({ kind }) => kind === "elected",
+    advice: "no node was ever elected; start one",
+  },
+  {
+    kinds: /^invoice/,
+    isMet: ({ kind }) => kind === "invoiceAdded" || kind === "invoiceFailed",
+    advice: "no invoice was attempted; set `invoices` and let a node serve",
+  },
+  {
+    kinds: /^proxy/,
+    isMet: ({ kind }) => kind === "proxyStarted",
+    advice: "there was no proxy; set `proxy: true`",
+  },
+  {
+    kinds: /^member/,
+    isMet: ({ kind }) => kind === "memberStarted",
+    advice: "etcd had a single member; set `etcdMembers`",
+  },
+  {
+    kinds: /^channel/,
+    isMet: ({ kind }) => kind === "channelOpened",
+    advice: "no channel was opened; set `peers` and `channels`",
+  },
+  {
+    kinds: /^payment/,
+    isMet: ({ kind }) => kind === "paymentSent",
+    advice: "no payment was made; add a `pay` step",
+  },
+];
+
+/** The client requests that each client event depends on. */
+const clientRequests: Readonly<Record<string, RegExp>> = {
+  etcdAnswered: /./,
+  changeSeen: /watch/,
+  lockLost: /lock/,
+};
+
+/**
+ * Explains why `pattern` could not have matched in this run, whatever the cluster did. Returns
+ * undefined if it could have, in which case its absence is real evidence.
+ */
+export function explainUnmatchable(
+  pattern: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  const unmet = preconditions.find(
+    ({ kinds, isMet }) => kinds.test(pattern.kind) && !events.some(isMet),
+  );
+  return (
+    describeImpossibleField(pattern) ??
+    unmet?.advice ??
+    explainUnknownName(pattern, events) ??
+    explainImpossibleWindow(pattern, events) ??
+    explainMissingRequest(pattern, events)
+  );
+}
+
+/** Finds a node, member or client in the pattern that did not take part in the run. */
+function explainUnknownName(
+  pattern: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  const known = new Set(["etcd", "proxy", "lnd"]);
+  for (const event of events) {
+    if (event.kind === "nodeStarted") known.add(event.node);
+    if (event.kind === "memberStarted") known.add(event.member);
+    if ("client" in event) known.add(event.client);
+    if (event.kind === "channelOpened" || event.kind === "paymentSent")
+      known.add(event.from).add(event.to);
+  }
+  // That a node never starts is a fair expectation, even if it appears nowhere else.
+  if (pattern.kind === "nodeStarted" && /^lnd-\d+$/.test(String(pattern["node"]))) return undefined;
+  const unknown = ["node", "nodes", "member", "leader", "client", "from", "to", "by", "target"]
+    .flatMap((field) => pattern[field])
+    .find((name) => typeof name === "string" && !known.has(name));
+  return unknown === undefined ? undefined : `${unknown} never ran; check the name, or start it`;
+}
+
+function explainImpossibleWindow(
+  { window, nodes }: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  const started = new Set(
+    events.flatMap((event) => (event.kind === "nodeStarted" ? event.node : [])),
+  );
+  if (window === "overlap" && started.size < 2)
+    return "an overlap takes two nodes; start another one";
+  if (!Array.isArray(nodes)) return undefined;
+  if (window === "noLeader" && nodes.length > 0) return "noLeader has no nodes; remove `nodes`";
+  if (window === "overlap" && new Set(nodes).size < 2)
+    return "`nodes` must list every node of the overlap";
+  if (window === "leaderWithoutKey" && nodes.length !== 1)
+    return "`nodes` must list exactly one node";
+  return undefined;
+}
+
+/** Checks that a client sent a request that could have led to the event. */
+function explainMissingRequest(
+  pattern: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  const request = Object.hasOwn(clientRequests, pattern.kind)
+    ? clientRequests[pattern.kind]
+    : undefined;
+  if (request === undefined) return undefined;
+  const wasSent = events.some(
+    (event) =>
+      event.kind === "etcdAsked" &&
+      request.test(event.request) &&
+      (["client", "key", "request", "member"] as const).every(
+        (field) => (pattern[field] ?? event[field]) === event[field],
+      ),
+  );
+  return wasSent
+    ? undefined
+    : "no client sent a matching request; check the names, or add an `etcd` step";
+}
