@@ -1,4 +1,6 @@
-/** What `leaderlab check` needs. The lab is only loaded when something is run. */
+/**
+ * The entry point for `leaderlab check`. Code that starts nodes is loaded only when it is needed.
+ */
 
 export * from "./check/index.ts";
 export { type CheckReport, isSkipped } from "./model/check-report.ts";

@@ -1,4 +1,4 @@
-/** Names of earlier releases; they keep working. */
+/** Aliases for types that were renamed after a release. */
 export type {
   /** @deprecated Use `Unfixed`. */
   Unfixed as Unmended,

@@ -1,5 +1,6 @@
-/*
- * Names of earlier releases for the results of checks. They block until the check has been played, and need Node.
+/**
+ * Synchronous functions of earlier releases that evaluate a probe. They block until the result is
+ * available, and require Node.
  */
 import { callInThread } from "./call-in-thread.ts";
 import type { HeldState } from "./model/check-report.ts";
@@ -10,28 +11,28 @@ import { textOfScript } from "./scripts.ts";
 export { lndStates } from "./model/check-report.ts";
 export type { Judgement } from "./play/scripts/script-verdict.ts";
 
-/** A node, as a check sees it. */
+/** The node that a probe runs against. */
 interface JudgedNode {
   readonly state: HeldState;
-  /** Whether it is behind its chain although it serves. */
+  /** Whether it serves but has not caught up with the chain. */
   readonly isSyncing?: boolean;
   readonly spaces: 1 | 2;
   readonly env?: ReadonlyMap<string, string> | undefined;
 }
 
 /**
- * A script's result for a node.
+ * Returns a script's result against a node.
  *
- * @deprecated Blocks until the result is there.
+ * @deprecated Blocks the thread. Use `judgeIn` from `@leaderlab/check/shell`.
  */
 export function judgeScript(script: Block | string, node: JudgedNode): Judgement {
   return judge(textOfScript(script), node);
 }
 
 /**
- * The result for a node of a command that runs without a shell.
+ * Returns the result of a command that runs without a shell.
  *
- * @deprecated Blocks until the result is there.
+ * @deprecated Blocks the thread. Use `judgeIn` from `@leaderlab/check/shell`.
  */
 export function judgeCommand(argv: readonly string[], node: JudgedNode): Judgement {
   return judge(argv, node);

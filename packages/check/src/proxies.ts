@@ -1,5 +1,5 @@
-/*
- * Reading the configurations of proxies: their pools of servers, and where each is in the text.
+/**
+ * Parsers for proxy configurations. They find the backend pools and their positions in the text.
  */
 
 import { proxyFormats } from "./formats/proxies/proxy-formats.ts";
@@ -33,5 +33,5 @@ export { isLeaderProxy, leadsToLeaderProxy, lndPools } from "./model/deployment/
 export { isGrpcPort, isTooShort, type ProxiedPool } from "./model/deployment/proxied-pool.ts";
 export { type Replacement, replaceRanges } from "./model/files/replace-ranges.ts";
 
-/** The proxies whose configurations can be read. */
+/** The file kinds of the supported proxies. */
 export const proxyKinds = fileKinds.filter(({ name }) => name in proxyFormats);

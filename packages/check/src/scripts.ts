@@ -1,5 +1,6 @@
-/*
- * Names of earlier releases for reading shell scripts. They block until the shell's parser has answered, and need Node.
+/**
+ * Synchronous functions of earlier releases that parse shell scripts. They block until the parser
+ * has finished, and require Node.
  */
 import { callInThread } from "./call-in-thread.ts";
 import {
@@ -30,12 +31,12 @@ type Read = Block | { readonly message: string; readonly offset: number };
 const texts = new WeakMap<Block, string>();
 
 /**
- * Reads a shell script, or part of a text that is one. Throws a ShellSyntaxError.
+ * Parses a shell script, or a range of a text that holds one. Throws a ShellSyntaxError.
  *
- * @deprecated Blocks until the result is there.
+ * @deprecated Blocks the thread. Use `tryReadScript` from `@leaderlab/check/shell`.
  */
 export function readScript(text: string, [from, to]: Range = [0, text.length]): Block {
-  // What is before the part stays as blanks, so that its places are those of the whole text.
+  // Blank out the text before the range, so that offsets refer to the whole text.
   const part = text.slice(0, from).replace(/[^\n]/g, " ") + text.slice(from, to);
   const read = callInThread("tryReadScript", [part], {
     modules: ["@leaderlab/check/shell"],
@@ -45,27 +46,27 @@ export function readScript(text: string, [from, to]: Range = [0, text.length]): 
   return read;
 }
 
-/** The text of a script that `readScript` has read. */
+/** Returns the source text of a script that `readScript` parsed. */
 export function textOfScript(script: Block | string): string {
   const text = typeof script === "string" ? script : texts.get(script);
   if (text === undefined) throw new Error("this script was not read with readScript");
   return text;
 }
 
-const always = /^(?:true|:|\[ 1 \]|\[ true \]|test 1|\(\( 1 \)\)|\[\[ 1 \]\])$/;
+const alwaysTrue = /^(?:true|:|\[ 1 \]|\[ true \]|test 1|\(\( 1 \)\)|\[\[ 1 \]\])$/;
 
 /**
- * Whether a script ends in a loop that nothing leaves. One that cannot be read is none.
+ * Returns whether a script ends in an infinite loop. Returns false if it cannot be parsed.
  *
- * @deprecated Blocks until the result is there.
+ * @deprecated Blocks the thread.
  */
 export function isEndless(script: Block | string): boolean {
   try {
     const last = (typeof script === "string" ? readScript(script) : script).items.at(-1);
     if (last?.kind !== "loop" || last.isUntil || last.condition.items.length > 1) return false;
-    if (!always.test(wordsOf(last.condition.items[0]).join(" "))) return false;
+    if (!alwaysTrue.test(literalWords(last.condition.items[0]).join(" "))) return false;
     return ![...commandsIn(last.body)].some((command) =>
-      /^(?:break|exit|return|exec)$/.test(wordsOf(command)[0] ?? ""),
+      /^(?:break|exit|return|exec)$/.test(literalWords(command)[0] ?? ""),
     );
   } catch (error) {
     if (error instanceof ShellSyntaxError) return false;
@@ -73,6 +74,6 @@ export function isEndless(script: Block | string): boolean {
   }
 }
 
-function wordsOf(command: ShellCommand | undefined): readonly string[] {
+function literalWords(command: ShellCommand | undefined): readonly string[] {
   return command?.kind === "simple" ? command.words.map((word) => literalOf(word) ?? "") : [];
 }

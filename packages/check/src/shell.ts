@@ -1,5 +1,6 @@
-/*
- * The shell in which checks are played: nothing of this machine exists in it, and a node in memory answers.
+/**
+ * Runs probes in the virtual shell, which has no access to this machine, against in-memory nodes.
+ * Also works in browsers.
  */
 
 import type { HeldState } from "./model/check-report.ts";
@@ -12,15 +13,21 @@ import { IsolatedScript } from "./play/scripts/worker/isolated-script.ts";
 export { lndStates } from "./model/check-report.ts";
 export type { Judgement } from "./play/scripts/script-verdict.ts";
 
-/** How a check is asked. */
+/** Options for `judgeIn`. */
 export interface CheckAtOptions {
-  /** Spaces after a colon in lncli's output; default 2. */
+  /** Number of spaces after a colon in lncli's output. Default: 2. */
   readonly spaces?: 1 | 2;
-  /** The variables of its environment that are known. */
+  /** The environment variables that are known. */
   readonly env?: ReadonlyMap<string, string> | undefined;
 }
 
-/** A check's results at nodes in these states: of a script, or of a command that runs without a shell. */
+/**
+ * Runs a script, or a command without a shell, against a node in each of these states.
+ *
+ * @example
+ * await judgeIn(["LOCKED", "SERVER_ACTIVE"], "lncli state | grep -q SERVER_ACTIVE"); // ["no",
+ * "yes"]
+ */
 export async function judgeIn(
   states: readonly HeldState[],
   check: string | readonly string[],
@@ -37,7 +44,7 @@ export async function judgeIn(
   return states.map((state) => played.judgement(state, spaces));
 }
 
-/** A script's commands with their places, or the reason and the place of its syntax error. */
+/** Parses a script. Returns its syntax tree, or the message and offset of its syntax error. */
 export async function tryReadScript(
   text: string,
 ): Promise<Block | { readonly message: string; readonly offset: number }> {

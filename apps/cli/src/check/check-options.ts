@@ -25,18 +25,18 @@ import { checkContractFlag, checkFiles, kindFlag, roles } from "./file-flags.ts"
 
 /** The options of `leaderlab check`. */
 export interface CheckOptions {
-  /** Paths; `-` for standard input. */
+  /** File paths, or `-` for standard input. */
   readonly files: readonly string[];
   readonly commands: readonly string[];
   readonly urls: readonly string[];
   readonly kind: string | undefined;
   readonly contract: CheckContract;
-  /** Undefined when not given: then nothing runs in a shell of this machine. */
+  /** The real shells to run probes in. Undefined if `--shell` was not given. */
   readonly shells: readonly Shell[] | undefined;
   readonly role: ProbeRole | undefined;
   readonly kubernetes: string | undefined;
   readonly timeoutMs: number | undefined;
-  /** lnd's, as probes name them. */
+  /** The ports that the probes use for lnd. */
   readonly ports: { readonly rest: number; readonly rpc: number };
   readonly seed: number | undefined;
   readonly runningProxy: RunningProxySettings;
@@ -44,7 +44,7 @@ export interface CheckOptions {
   readonly runsAnything: boolean;
   readonly hasNoScenarios: boolean;
   readonly format: ReportFormatName;
-  /** The report's file; undefined: standard output. */
+  /** The file to write the report to. Undefined means standard output. */
   readonly output: string | undefined;
 }
 
@@ -109,7 +109,7 @@ const flags = {
   }),
   "lint-only": toggle("Does not start a proxy, a real shell or a cluster."),
   "run-anything": toggle(
-    "Also runs whole scripts in the given shells, and a proxy whose configuration runs programs.",
+    "Allows running on this machine: probes that call a program the virtual shell lacks, whole scripts with --shell, and proxy configurations that run programs.",
   ),
   "no-scenarios": toggle("Skips the scenarios."),
   seed: flag({
@@ -139,14 +139,14 @@ export const checkLine: CommandLine<typeof flags, CheckOptions> = {
     "[flags] --command 'lncli state | grep -q SERVER_ACTIVE'",
     "[flags] --url https://localhost:8080/v1/state",
   ],
-  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. Commands and scripts run in a virtual shell with no access to this machine; --shell also runs them in a real one.`,
+  about: `Checks that a probe or a proxy finds the leader: runs it against a node in every state, applies the rules (leaderlab explain), and takes it through failovers, an etcd outage and a long wait. FILE is a Kubernetes manifest, a compose file, a proxy's configuration, a script or a Dockerfile; - is standard input. Commands and scripts run in a virtual shell with no access to this machine; --shell and --run-anything also run them in a real one.`,
   flags,
   examples: [
     "deploy/lnd.yaml",
     "--lint-only docker-compose.yml haproxy.cfg",
     "--command 'lncli state | grep -q SERVER_ACTIVE'",
   ],
-  notes: "Exit code 0: the contract holds; 1: it is broken; 2: the check could not run.",
+  notes: "Exit code 0: the contract holds; 1: it is broken; 2: inconclusive, because the check could not run or found nothing to judge.",
   hasWords: true,
   read(values, files) {
     const { command: commands, url: urls, shell, node, grpc } = values;
@@ -199,15 +199,15 @@ function readNode(text: string) {
   if (host === undefined) {
     throw new UsageError(`--node takes HOST:GRPC:REST such as 127.0.0.1:10009:8080, not "${text}"`);
   }
-  return { host, grpcPort: portOf("node", grpcPort), restPort: portOf("node", restPort) };
+  return { host, grpcPort: parsePort("node", grpcPort), restPort: parsePort("node", restPort) };
 }
 
 function readAddress(text: string) {
   const [, host, port] = new RegExp(`^(.+):${portPattern}$`).exec(text) ?? [];
-  if (host !== undefined) return { host, port: portOf("grpc", port) };
+  if (host !== undefined) return { host, port: parsePort("grpc", port) };
   throw new UsageError(`--grpc takes HOST:PORT such as localhost:10009, not "${text}"`);
 }
 
-function portOf(flagName: string, text = ""): number {
+function parsePort(flagName: string, text = ""): number {
   return parseInteger(flagName, text, 1, 65_535);
 }

@@ -1,13 +1,13 @@
 import { choice } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
-/** What the result of a probe can decide. */
+/** The roles that a probe can have. */
 export const roles = ["readiness", "liveness", "startup", "waiter"] as const;
 
 const contractHelp =
   "Which states get traffic: serving (SERVER_ACTIVE), or leader (every state of a node that leads, as in lnd's guide)";
 
-/** `--contract` of the commands that judge or check proxies. */
+/** The `--contract` flag of commands that work on proxies. */
 export const contractFlag = choice({
   placeholder: "NAME",
   help: `${contractHelp}.`,
@@ -15,7 +15,7 @@ export const contractFlag = choice({
   initial: "serving",
 });
 
-/** The same for commands that judge probes. */
+/** The `--contract` flag of commands that work on probes, which also accepts `synced`. */
 export const checkContractFlag = choice({
   placeholder: "NAME",
   help: `${contractHelp}; synced: serving, and also synced to its chain.`,
@@ -23,7 +23,7 @@ export const checkContractFlag = choice({
   initial: "serving",
 });
 
-/** `--kind` of the commands that read files. */
+/** Creates the `--kind` flag of commands that read files. */
 export const kindFlag = (kinds: readonly { readonly name: string }[]) => {
   const names = kinds.map(({ name }) => name);
   return choice({

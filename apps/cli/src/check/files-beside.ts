@@ -3,17 +3,18 @@ import { dirname, isAbsolute, join } from "node:path";
 import { maxSourceBytes } from "@leaderlab/check/lint";
 
 /**
- * Reads other files of the project that a file belongs to, by their paths from it: `.env`, an override, a mounted
- * lnd.conf. What is missing, too large or no file is left out.
+ * Returns a function that reads other files of a project by their path relative to `file`, such as
+ * `.env`, an override or a mounted lnd.conf. It returns undefined for a path that is missing, too
+ * large or not a regular file.
  */
 export function filesBeside(file: string): (path: string) => string | undefined {
   return (path) => {
     if (file === "-" || isAbsolute(path)) return undefined;
-    const place = join(dirname(file), path);
+    const resolved = join(dirname(file), path);
     try {
-      const found = statSync(place, { throwIfNoEntry: false });
-      if (found?.isFile() !== true || found.size > maxSourceBytes) return undefined;
-      return readFileSync(place, "utf8");
+      const stats = statSync(resolved, { throwIfNoEntry: false });
+      if (stats?.isFile() !== true || stats.size > maxSourceBytes) return undefined;
+      return readFileSync(resolved, "utf8");
     } catch {
       return undefined;
     }

@@ -2,23 +2,23 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { goReadError } from "@leaderlab/golang";
 
-/** More files than a repository of manifests has. */
+/** The most files that are read from one folder tree. */
 const maxFiles = 5000;
-/** Other people's packages, and what tools keep for themselves. */
+/** Dependencies and hidden files, except for CI configuration. */
 const skipped = /^(node_modules|vendor|\.(?!github$|gitlab-ci\.ya?ml$).*)$/;
-/** Names of files that may start or check a node; a file without an ending may be a script. */
+/** Names of files that may start or probe a node. A file without an extension may be a script. */
 const readable =
   /\.(ya?ml|json|toml|cfg|conf|sh|bash|dash|ash|service)$|(^|[.-])(docker|container|caddy)file([.-]|$)|^[^.]+$/i;
 
-/** What is in a path: the path itself, or the files of a folder and of those in it that `check` can read. */
+/** The files that one command-line path expands to. */
 export interface FoundFiles {
   readonly files: readonly string[];
   readonly isFolder: boolean;
 }
 
 /**
- * The files to check for a path of the command line. Throws a one-line error for a folder that cannot be read or that
- * has too many files.
+ * Expands a command-line path to the files to check. Throws if a folder cannot be read or has too
+ * many files.
  */
 export function filesIn(path: string): FoundFiles {
   if (path === "-" || statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
@@ -26,11 +26,11 @@ export function filesIn(path: string): FoundFiles {
   }
   const files: string[] = [];
   const visit = (folder: string) => {
-    for (const entry of entriesOf(folder)) {
+    for (const entry of listFolder(folder)) {
       if (skipped.test(entry.name)) continue;
-      const inside = join(folder, entry.name);
-      if (entry.isDirectory()) visit(inside);
-      else if (entry.isFile() && readable.test(entry.name)) files.push(inside);
+      const entryPath = join(folder, entry.name);
+      if (entry.isDirectory()) visit(entryPath);
+      else if (entry.isFile() && readable.test(entry.name)) files.push(entryPath);
       if (files.length > maxFiles) {
         throw new Error(`${path} has more than ${maxFiles} files: pass a subfolder`);
       }
@@ -40,7 +40,7 @@ export function filesIn(path: string): FoundFiles {
   return { files, isFolder: true };
 }
 
-function entriesOf(folder: string) {
+function listFolder(folder: string) {
   try {
     return readdirSync(folder, { withFileTypes: true }).toSorted((a, b) =>
       a.name < b.name ? -1 : 1,

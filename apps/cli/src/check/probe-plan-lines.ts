@@ -1,17 +1,20 @@
 import { logLines } from "@leaderlab/check/check";
 
-/** More lines of one command than this are not shown. */
+/** The most lines that are shown of one command. */
 const maxLines = 20;
 
-/** Lists what `check` is about to run, each command with all of its lines, so that users can stop it. */
-export function probePlanLines(what: readonly string[]): string {
-  const lines = what.flatMap((text) => {
+/**
+ * Formats the commands that `check` is about to run on this machine, so that the user can review
+ * them.
+ */
+export function probePlanLines(commands: readonly string[]): string {
+  const lines = commands.flatMap((text) => {
     const [first = "", ...rest] = logLines(text.trimEnd());
-    const left = rest.length - maxLines;
+    const omitted = rest.length - maxLines;
     return [
       `  ${first}`,
       ...rest.slice(0, maxLines).map((line) => `    ${line}`),
-      ...(left > 0 ? [`    … and ${left} more lines`] : []),
+      ...(omitted > 0 ? [`    … and ${omitted} more lines`] : []),
     ];
   });
   return `About to run on this machine, in a temporary folder (--lint-only runs nothing):\n${lines.join("\n")}\n\n`;

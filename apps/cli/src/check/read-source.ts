@@ -5,8 +5,8 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { readStdin } from "./read-stdin.ts";
 
 /**
- * Reads a file, or standard input for `-`, as text. Rejects with a one-line message when the file is missing, too
- * large, or in an encoding that is not supported; and with the signal's reason when it aborts.
+ * Reads a file, or standard input for `-`, as text. Rejects if the file is missing, too large or in
+ * an unsupported encoding, and with the signal's reason when it aborts.
  */
 export async function readSource(
   file: string,

@@ -1,7 +1,9 @@
 import { maxSourceBytes, tooLarge } from "@leaderlab/check/lint";
 import type { TerminalInput } from "../terminal/terminal-input.ts";
 
-/** All of standard input. Rejects beyond 4 MiB, and with the signal's reason when it aborts. */
+/**
+ * Reads all of standard input. Rejects above 4 MiB, and with the signal's reason when it aborts.
+ */
 export async function readStdin(input: TerminalInput, signal?: AbortSignal): Promise<Buffer> {
   const parts: Buffer[] = [];
   let bytes = 0;

@@ -35,7 +35,10 @@ import { probePlanLines } from "./probe-plan-lines.ts";
 import { createProgress } from "./progress.ts";
 import { describeEmptyInput, readSource } from "./read-source.ts";
 
-/** Checks everything that the command line names. On a signal it first stops what it runs and removes its files. */
+/**
+ * Checks every target on the command line. On a signal, it stops running probes and removes
+ * temporary files before it exits.
+ */
 export async function runChecks(options: CheckOptions, terminal: Terminal): Promise<Ending> {
   prepareProcess();
   terminal.onExit(removeRunFolders);
@@ -58,20 +61,20 @@ async function checkAll(
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<Ending> {
-  const isForPeople = options.format === "table";
-  const runsHere = (options.shells !== undefined || options.runsAnything) && !options.isLintOnly;
-  if (runsHere && options.files.length > 0 && !isForPeople) {
+  const isTable = options.format === "table";
+  const usesRealShell = (options.shells !== undefined || options.runsAnything) && !options.isLintOnly;
+  if (usesRealShell && options.files.length > 0 && !isTable) {
     terminal.err(
       "leaderlab check: commands in a checked file are run on this machine; check only files that you trust, " +
         "or use --lint-only.\n",
     );
   }
   const progress = createProgress(terminal);
-  const settings = settingsOf(options, terminal, {
+  const settings = createSettings(options, terminal, {
     signal,
     onProgress: progress.show,
     onRun: (what) => {
-      if (!isForPeople) return;
+      if (!isTable) return;
       progress.clear();
       terminal.err(probePlanLines(what));
     },
@@ -79,9 +82,9 @@ async function checkAll(
   const texts = new Map<string, string>();
   const reports: CheckReport[] = [];
   try {
-    const { sources: files, failed } = await readAll(options.files, settings, terminal);
+    const { sources: files, unchecked } = await readAll(options.files, settings, terminal);
     for (const { file, text } of files) texts.set(file, text);
-    reports.push(...failed, ...(await checkFiles(files, settings, filesBeside)));
+    reports.push(...unchecked, ...(await checkFiles(files, settings, filesBeside)));
     for (const command of options.commands) {
       texts.set(commandFile, command);
       reports.push(await checkCommand(command, settings));
@@ -90,7 +93,7 @@ async function checkAll(
   } finally {
     progress.clear();
   }
-  // Several commands are all in a file of the same name, so none is shown.
+  // All commands share one file name, so an excerpt could come from the wrong one.
   if (options.commands.length > 1) texts.delete(commandFile);
   const sources = [...texts].map(([file, text]) => ({ file, text }));
   return printReports(withDuplicateIds(reports, sources), options, {
@@ -99,9 +102,9 @@ async function checkAll(
   });
 }
 
-type Doing = Pick<CheckSettings, "onProgress" | "onRun"> & { readonly signal: AbortSignal };
+type Callbacks = Pick<CheckSettings, "onProgress" | "onRun"> & { readonly signal: AbortSignal };
 
-function settingsOf(options: CheckOptions, terminal: Terminal, doing: Doing): CheckSettings {
+function createSettings(options: CheckOptions, terminal: Terminal, callbacks: Callbacks): CheckSettings {
   const {
     contract,
     shells,
@@ -116,7 +119,7 @@ function settingsOf(options: CheckOptions, terminal: Terminal, doing: Doing): Ch
   } = options;
   const { clock, random } = terminal;
   return {
-    ...doing,
+    ...callbacks,
     clock,
     random,
     lncli: lncliInProcess({ clock, random }),
@@ -135,27 +138,27 @@ function settingsOf(options: CheckOptions, terminal: Terminal, doing: Doing): Ch
   };
 }
 
-interface ReadFiles {
+interface ReadResult {
   readonly sources: readonly SourceText[];
-  /** A report for each path that could not be read. */
-  readonly failed: readonly CheckReport[];
+  /** Reports for the paths that could not be read or are empty. */
+  readonly unchecked: readonly CheckReport[];
 }
 
-/** Reads files, and those in folders. */
+/** Reads the given files, and the files in the given folders. */
 async function readAll(
   paths: readonly string[],
   { signal, contract = "serving" }: CheckSettings,
   terminal: Terminal,
-): Promise<ReadFiles> {
+): Promise<ReadResult> {
   const sources = new Map<string, SourceText>();
-  const failed: CheckReport[] = [];
+  const unchecked: CheckReport[] = [];
   const emptyReport = (target: string): CheckReport => {
     const nothing = { probes: [], findings: [], notices: [], tables: [], scenarios: [] };
     return { target, contract, ...nothing, problems: [] };
   };
   const fail = (target: string, error: unknown) => {
     signal?.throwIfAborted();
-    failed.push({ ...emptyReport(target), problems: [(error as Error).message] });
+    unchecked.push({ ...emptyReport(target), problems: [(error as Error).message] });
   };
   for (const path of paths) {
     let found: FoundFiles;
@@ -170,19 +173,19 @@ async function readAll(
         const source = await readSource(file, terminal, signal);
         // An empty file in a folder is harmless. One that was named is usually the output of a command that failed.
         if (!isBlank(source.text)) sources.set(file, source);
-        else if (found.isFolder) failed.push({ ...emptyReport(file), isUnrelated: true });
+        else if (found.isFolder) unchecked.push({ ...emptyReport(file), isUnrelated: true });
         else fail(file, new Error(describeEmptyInput(file)));
       } catch (error) {
-        // A folder may have programs and pictures in it.
+        // A folder may also contain binaries and images.
         if (!(found.isFolder && error instanceof SourceError)) fail(file, error);
       }
     }
     if (found.files.length === 0) fail(path, new Error(`${path} has no file that can be checked`));
   }
-  return { sources: [...sources.values()], failed };
+  return { sources: [...sources.values()], unchecked };
 }
 
-interface Reporting {
+interface PrintContext {
   readonly terminal: Terminal;
   sourceOf(file: string): string | undefined;
 }
@@ -190,7 +193,7 @@ interface Reporting {
 async function printReports(
   reports: readonly CheckReport[],
   { format, output }: CheckOptions,
-  { terminal, sourceOf }: Reporting,
+  { terminal, sourceOf }: PrintContext,
 ): Promise<Ending> {
   const hasColor = terminal.hasColor && output === undefined;
   const text = formatReports(reports, format, { version, hasColor, sourceOf });

@@ -2,8 +2,8 @@ import { checkLine } from "../check/check-options.ts";
 import { defineCommand } from "../command-line/command-line.ts";
 
 /**
- * `leaderlab check`. Exits with 0 when the contract holds, 1 when it is broken, 2 when it could not run. On a signal it
- * first stops what it runs and removes its files.
+ * `leaderlab check`. Exits with 0 if the contract holds, 1 if it is broken, and 2 if the check is
+ * inconclusive.
  */
 export const runCheck = defineCommand(checkLine, async (options, terminal) => {
   const { runChecks } = await import("../check/run-checks.ts");

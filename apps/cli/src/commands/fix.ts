@@ -2,8 +2,8 @@ import { defineCommand } from "../command-line/command-line.ts";
 import { fixLine } from "../fix/fix-options.ts";
 
 /**
- * `leaderlab fix`: the patch on standard output, what is fixed and what is left on standard error. Exits with 0 when
- * nothing is left, 1 when something is, 2 when a file cannot be read or written.
+ * `leaderlab fix`. Prints a patch to standard output and a summary to standard error. Exits with 0
+ * if no findings remain, 1 if some do, and 2 if a file cannot be read, judged or written.
  */
 export const runFix = defineCommand(fixLine, async (options, terminal) => {
   const { fixFiles } = await import("../fix/fix-files.ts");

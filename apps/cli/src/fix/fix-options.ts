@@ -6,9 +6,9 @@ import { UsageError } from "../command-line/usage-error.ts";
 
 /** The options of `leaderlab fix`. */
 export interface FixOptions {
-  /** Paths; `-` for standard input. */
+  /** File paths, or `-` for standard input. */
   readonly files: readonly string[];
-  /** Whether files are changed, besides printing the diff. */
+  /** Whether to modify the files as well as print the diff. */
   readonly writes: boolean;
   readonly settings: LintFileSettings;
 }
@@ -40,7 +40,7 @@ export const fixLine: CommandLine<typeof flags, FixOptions> = {
   flags,
   examples: ["deploy/lnd.yaml | patch -p0", "--write probe.sh"],
   notes:
-    "Exit code 0: nothing is left to fix (or nothing was); 1: something is left; 2: a file cannot be read or written.",
+    "Exit code 0: nothing is left to fix (or nothing was); 1: something is left; 2: a file cannot be read, judged or written.",
   hasWords: true,
   read({ write, contract, kind, shell, role }, files) {
     if (files.length === 0) throw new UsageError("expected a FILE");

@@ -4,12 +4,16 @@ import { redactText } from "../model/secrets/redactor.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
 
-/** The file name in a command's positions. */
+/** The file name used in the positions of findings about a command. */
 export const commandFile = "command";
 
 /**
- * Checks a command as `sh -c` would run it in a probe: against the rules, in every state, over time. It only runs on
- * this machine when `shells` are given. Rejects with the signal's reason when it aborts.
+ * Checks a command as if a probe ran it with `sh -c`: applies the rules, runs it against every node
+ * state and takes it through the scenarios. It runs on this machine only if `shells` or
+ * `runsAnything` is set. Rejects with the signal's reason when it aborts.
+ *
+ * @example
+ * const report = await checkCommand("lncli state | grep -q SERVER_ACTIVE", { clock, random });
  */
 export async function checkCommand(command: string, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkCommand", settings, checkSettingTable);

@@ -8,21 +8,21 @@ import { checkFile } from "./check-file.ts";
 import { type CheckSettings, contractOf } from "./check-settings.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 
-/** Fixes take longer to find than mistakes: further files have none. */
-const maxFixed = 10;
+/** Finding fixes is slower than finding mistakes, so only this many files get them. */
+const maxFilesWithFixes = 10;
 
-const isFixed = ({ findings }: CheckReport) => findings.some(({ edits }) => edits !== undefined);
+const hasFixes = ({ findings }: CheckReport) => findings.some(({ edits }) => edits !== undefined);
 
 /**
- * Checks several files, whose objects of Kubernetes belong to one deployment. Each file has its own report. `filesBeside`
- * gives the `readFile` of each file.
+ * Checks several files and returns one report for each. Their Kubernetes objects are treated as one
+ * deployment. `filesBeside` returns the `readFile` setting for a file.
  */
 export async function checkFiles(
   sources: readonly SourceText[],
   settings: CheckSettings,
   filesBeside?: (file: string) => CheckSettings["readFile"],
 ): Promise<readonly CheckReport[]> {
-  const deployments = sources.flatMap((source) => manifestIn(source, settings) ?? []);
+  const deployments = sources.flatMap((source) => readManifest(source, settings) ?? []);
   const { kubernetes } = settings;
   const together =
     deployments.length < 2
@@ -35,15 +35,18 @@ export async function checkFiles(
   for (const source of sources) {
     settings.signal?.throwIfAborted();
     const readFile = filesBeside?.(source.file);
-    const own = { ...(together && { together }), ...(readFile && { readFile }) };
-    const hasNoFixes = reports.filter(isFixed).length >= maxFixed || settings.hasNoFixes === true;
-    reports.push(await checkFile(source, { ...settings, ...own, hasNoFixes }));
+    const perFile = { ...(together && { together }), ...(readFile && { readFile }) };
+    const hasNoFixes = reports.filter(hasFixes).length >= maxFilesWithFixes || settings.hasNoFixes === true;
+    reports.push(await checkFile(source, { ...settings, ...perFile, hasNoFixes }));
   }
-  return beside(reports);
+  return skipEmptyFiles(reports);
 }
 
-/** A file with nothing to judge is no problem beside files that were judged: a volume, a script with functions. */
-function beside(reports: readonly CheckReport[]): readonly CheckReport[] {
+/**
+ * Downgrades "nothing to judge" to a notice if another file was judged. A project also has volumes
+ * and script libraries.
+ */
+function skipEmptyFiles(reports: readonly CheckReport[]): readonly CheckReport[] {
   const isJudged = ({ isEmpty, isUnrelated }: CheckReport) => !(isEmpty || isUnrelated);
   if (!reports.some(isJudged)) return reports;
   return reports.map((report) => {
@@ -61,8 +64,11 @@ function beside(reports: readonly CheckReport[]): readonly CheckReport[] {
   });
 }
 
-/** The objects of Kubernetes in a file; undefined when it has none. What cannot be read is reported with the file. */
-function manifestIn(source: SourceText, { kind: name }: CheckSettings): Deployment | undefined {
+/**
+ * Reads a file's Kubernetes objects. Returns undefined for other files, and for errors, which the
+ * file's own report shows.
+ */
+function readManifest(source: SourceText, { kind: name }: CheckSettings): Deployment | undefined {
   try {
     const kind = fileKindOf(source, name);
     return kind.name === "kubernetes" ? kind.read(source, {}) : undefined;

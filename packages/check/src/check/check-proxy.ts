@@ -29,11 +29,11 @@ import { supervise } from "../play/proxies/supervise.ts";
 import { ConcurrencyLimit } from "../play/run/concurrency-limit.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 
-/** The proxy in front of a lab's cluster. */
+/** The proxy to put in front of a test cluster. */
 export type ProxyUnderTest =
-  /** A proxy on this machine, started with a copy of the user's configuration. */
+  /** A proxy that is started on this machine with a copy of the user's configuration. */
   | { readonly kind: "config"; readonly engine: ProxyEngineName; readonly source: SourceText }
-  /** The user's own running proxy; the lab's nodes listen at its backends' addresses. */
+  /** A proxy that the user has already started. The nodes listen on its backend addresses. */
   | {
       readonly kind: "running";
       readonly entrances: ProxyEndpoints;
@@ -42,38 +42,42 @@ export type ProxyUnderTest =
   /** `leaderlab proxy`. */
   | { readonly kind: "leader-proxy" };
 
-/** A proxy to check, and its name in reports: the file's name, a URL. */
+/** A proxy to check, with the name that reports use for it, such as a file name or URL. */
 export interface NamedProxy {
   readonly proxy: ProxyUnderTest;
   readonly subject: string;
 }
 
-/** Options of the check. */
+/** Options for `checkProxy` and `checkProxies`. */
 export interface CheckProxiesOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** How many nodes the cluster has, at most 10; default 3. */
+  /** Number of nodes in the cluster, at most 10. Default: 3. */
   readonly nodes?: number | undefined;
-  /** Default: all. */
+  /** The scenarios to run. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
-  /** Ends it: nodes and proxies are stopped, and the promise rejects with the signal's reason. */
+  /**
+   * Aborts the check: nodes and proxies are stopped, and the promise rejects with the signal's
+   * reason.
+   */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How long a supervisor takes to restart a node. */
+/** Delay before the supervisor restarts a node. */
 const restartMs = 2000;
 /**
- * How many scenarios of one proxy run at the same time. All nodes and clients share this process, and each further
- * proxy brings its own clients: a leader that is too busy to answer health checks would be blamed on the proxy.
+ * Number of scenarios that run concurrently for one proxy. All nodes and clients share this
+ * process, and a leader that is too busy to answer health checks would be blamed on the proxy.
  */
-const maxAtOnce = 3;
-/** The time limit of a scenario. */
-const settleMs = 10_000;
+const maxConcurrentScenarios = 3;
+/** How long a proxy gets to find the leader before a scenario starts. */
+const settleTimeoutMs = 10_000;
 
 /**
- * Puts a proxy in front of clusters of simulated lnds on this machine's sockets, lets them fail over in all ways, and
- * judges what clients see. Scenarios run at the same time, each with its own cluster and proxy; with the user's running
- * proxy, one after the other. Nothing of the user's is changed. Rejects with a ProxyProblem when it cannot run.
+ * Puts a proxy in front of clusters of simulated lnd nodes on real sockets, triggers each kind of
+ * failover, and judges what clients see. Scenarios run concurrently, each with its own cluster and
+ * proxy, except against an already running proxy. The user's files are not modified. Rejects with a
+ * ProxyProblem if the check cannot run.
  */
 export async function checkProxy(
   options: CheckProxiesOptions & NamedProxy,
@@ -82,7 +86,10 @@ export async function checkProxy(
   return checkProxies([{ proxy, subject }], options);
 }
 
-/** As `checkProxy`, with several proxies in front of the same clusters at once; verdicts by scenario, then by proxy. */
+/**
+ * Like `checkProxy`, with several proxies in front of the same clusters. Verdicts are ordered by
+ * scenario, then by proxy.
+ */
 export async function checkProxies(
   proxies: readonly NamedProxy[],
   options: CheckProxiesOptions,
@@ -90,14 +97,14 @@ export async function checkProxies(
   if (proxies.length === 0) throw new ProxyProblem("no proxy was given");
   if (options.scenarios !== undefined) validateScenarios(options.scenarios);
   const isRunning = proxies.some(({ proxy }) => proxy.kind === "running");
-  // Only the program that starts a proxy can shorten its times.
+  // The idle scenario shortens the proxy's timeouts, which requires starting it ourselves.
   const all = labScenarioNames.filter((name) => !(isRunning && name === "idle"));
   const { scenarios = all } = options;
   const limit = new ConcurrencyLimit(
-    isRunning ? 1 : Math.ceil(maxAtOnce / Math.max(1, proxies.length)),
+    isRunning ? 1 : Math.ceil(maxConcurrentScenarios / Math.max(1, proxies.length)),
   );
   const settled = await Promise.allSettled(
-    scenarios.map((name) => limit.take(() => runOne(name, proxies, options))),
+    scenarios.map((name) => limit.take(() => runScenario(name, proxies, options))),
   );
   return settled.flatMap((one) => {
     if (one.status === "rejected") throw one.reason as Error;
@@ -105,21 +112,20 @@ export async function checkProxies(
   });
 }
 
-/** Starting nodes takes the most processor time, so labs are started one after the other. */
+/** Starting nodes is the most CPU-intensive step, so clusters start one at a time. */
 let lastStart: Promise<unknown> = Promise.resolve();
 
-function startInTurn(options: ProxyLabOptions): Promise<ProxyLab> {
+function startSequentially(options: ProxyLabOptions): Promise<ProxyLab> {
   const start = lastStart.then(() => startProxyLab(options));
   lastStart = start.catch(() => {});
   return start;
 }
 
-/** Something that runs during a scenario. */
 interface Stoppable {
   stop(): Promise<void>;
 }
 
-async function runOne(
+async function runScenario(
   name: LabScenarioName,
   proxies: readonly NamedProxy[],
   { clock, random, signal, nodes }: CheckProxiesOptions,
@@ -130,10 +136,11 @@ async function runOne(
   const [places] = proxies.flatMap(({ proxy }) => (proxy.kind === "running" ? [proxy.places] : []));
   const started: Stoppable[] = [];
   try {
-    const where = places === undefined ? { nodes } : { places };
-    await using lab = await startInTurn({ clock, random, folder, ...where });
+    const layout = places === undefined ? { nodes } : { places };
+    await using lab = await startSequentially({ clock, random, folder, ...layout });
     try {
-      // First of all: on a busy machine a leader may lose its lease while proxies start.
+      // Start supervising first: on a busy machine, a leader may lose its lease while the proxies
+      // start.
       started.push(supervise(lab.cluster, clock, restartMs));
       const endpoints: ProxyEndpoints[] = [];
       for (const { proxy } of proxies) {
@@ -152,10 +159,13 @@ async function runOne(
   }
 }
 
-/** The address of `leaderlab proxy` for configurations that do not use it: no process listens there. */
+/**
+ * A placeholder address for configurations that do not use `leaderlab proxy`. Nothing listens
+ * there.
+ */
 const absentProxy = { host: "127.0.0.1", grpcPort: 1, restPort: 1, adminPort: 1 };
 
-/** Starts what a proxy under test needs, and returns where its clients connect. */
+/** Starts a proxy and whatever it depends on, and returns the endpoints for its clients. */
 async function startProxy(
   proxy: ProxyUnderTest,
   lab: ProxyLab,
@@ -182,7 +192,7 @@ async function startProxy(
   return running.endpoints;
 }
 
-/** What the clients of each proxy see during a scenario. */
+/** Runs a scenario and records what the clients of each proxy see. */
 async function observe(
   scenario: LabScenario,
   lab: ProxyLab,
@@ -204,25 +214,25 @@ async function observe(
   }
 }
 
-/** How many answers in a row show that a proxy has found the leader. */
+/** Number of consecutive responses from the leader that show that a proxy has found it. */
 const steadyAnswers = 6;
 
 /**
- * A proxy may find out who leads before anything is judged: HAProxy treats every server as up until its first check.
- * One that does not find the leader is judged anyway.
+ * Waits for a proxy to find the leader, because HAProxy treats every server as up until its first
+ * health check. A proxy that never finds it is judged anyway.
  */
 async function settle(endpoints: ProxyEndpoints, clock: Clock): Promise<void> {
   if (endpoints.grpc === undefined && endpoints.rest === undefined) {
     throw new ProxyProblem("the proxy listens for neither gRPC nor REST");
   }
-  const early = new Observation(endpoints, clock);
-  const untilMs = clock.now() + settleMs;
-  early.start();
+  const warmUp = new Observation(endpoints, clock);
+  const untilMs = clock.now() + settleTimeoutMs;
+  warmUp.start();
   const isSettled = () =>
-    early.protocols.every((protocol) => {
-      const last = inOrder(early.answers, protocol).slice(-steadyAnswers);
+    warmUp.protocols.every((protocol) => {
+      const last = inOrder(warmUp.answers, protocol).slice(-steadyAnswers);
       return last.length === steadyAnswers && last.every(({ kind }) => kind === "leader");
     });
   while (!isSettled() && clock.now() < untilMs) await clock.sleep(100);
-  await early.stop();
+  await warmUp.stop();
 }

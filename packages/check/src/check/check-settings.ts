@@ -6,64 +6,76 @@ import type { Shell } from "../model/file-kind.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import type { RunSettings } from "../play/run/run-settings.ts";
 
-/** What the URL of a running proxy does not contain. */
+/** Details of an already running proxy that its URL does not give. */
 export interface RunningProxySettings {
-  /** The addresses of the proxy's backends, all on this machine; default 127.0.0.1 with lnd's ports and those above. */
+  /**
+   * The proxy's backend addresses, which must be local. Default: 127.0.0.1 with ports 10009 to
+   * 10011 and 8080 to 8082.
+   */
   readonly nodes?: readonly NodeAddresses[];
-  /** Its gRPC address, `host:port`; if absent, only REST is checked. */
+  /** The proxy's gRPC address. Without it, only REST is checked. */
   readonly grpc?: { readonly host: string; readonly port: number };
 }
 
-/** Options of a check. */
+/** Options for `checkFile`, `checkFiles`, `checkCommand` and `checkUrl`. */
 export interface CheckSettings extends RunSettings {
-  /** Default: serving. */
+  /** Which nodes should get traffic. Default: `serving`. */
   readonly contract?: CheckContract;
   /**
-   * What `sh` is where the probe runs, for the rules. Each probe also runs in all of them, on this machine. Default:
-   * none but the lab's own shell.
+   * Real shells to run each probe in, on this machine, in addition to the virtual shell. The rules
+   * assume that the first one is the probe's `sh`. Default: none.
    */
   readonly shells?: readonly Shell[];
   /**
-   * The role of a command, URL or script. Default: readiness, or for a script what it looks like. Manifests name the
-   * role themselves.
+   * The role of a command, URL or script. Manifests state the role themselves. Default:
+   * `readiness`, or `waiter` for a script with a polling loop.
    */
   readonly role?: ProbeRole;
-  /** What kind of file it is; default: what it looks like. */
+  /** The file's format, such as `kubernetes`. Default: detected from its name and content. */
   readonly kind?: string;
-  /** The limit of a command, a URL or a waiter; default 1000, like Kubernetes', and 10000 for a waiter. */
+  /**
+   * Timeout of a command, URL or waiter, in milliseconds. Default: 1000 as in Kubernetes, and 10000
+   * for a waiter.
+   */
   readonly timeoutMs?: number;
-  /** Reads another file of the project that a file belongs to, by its path from that file. */
+  /** Reads another file of the same project, by its path relative to the checked file. */
   readFile?(path: string): string | undefined;
-  /** Whether only the results on this machine count, and not those in the lab's own shell. */
+  /** Runs probes in a real shell, and ignores their results in the virtual one. Default: false. */
   readonly isOnMachine?: boolean;
-  /** The clusters of all files that are checked together: see `checkFiles`. */
+  /** The clusters of all files that are checked together. Set by `checkFiles`. */
   readonly together?: JudgedObjects;
-  /** The version of Kubernetes on which manifests are played, such as `1.35`. */
+  /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string;
-  /** Leaves out proxies and scenarios over time, and runs nothing on this machine. */
+  /**
+   * Skips proxies, real shells and the probe scenarios, so that nothing runs on this machine.
+   * Default: false.
+   */
   readonly isLintOnly?: boolean;
-  /** Also runs scripts in the given shells, and proxies whose configurations run programs. */
+  /**
+   * Allows running on this machine: probes that call a program which the virtual shell lacks, whole
+   * scripts in `shells`, and proxy configurations that run programs. Default: false.
+   */
   readonly runsAnything?: boolean;
-  /** Skips the scenarios. */
+  /** Skips the scenarios. Default: false. */
   readonly hasNoScenarios?: boolean;
-  /** Leaves out the edits that fix findings. */
+  /** Omits the edits that fix findings, which saves time. Default: false. */
   readonly hasNoFixes?: boolean;
-  /** The seed for the scenarios over time; default 1. */
+  /** The random seed for the scenarios. Default: 1. */
   readonly seed?: number;
-  /** With a running proxy: the addresses for its backends, and its gRPC address. */
+  /** The backend and gRPC addresses of an already running proxy. */
   readonly runningProxy?: RunningProxySettings;
-  /** Called before anything from a file, a command or a URL is run, with one text for each. */
+  /** Called with a description of each command before it runs on this machine. */
   onRun?(what: readonly string[]): void;
-  /** Reports the current step in a few words. */
+  /** Called with a short description of each step. */
   onProgress?(doing: string): void;
 }
 
-/** The contract that is checked. */
+/** Returns the contract to check, or the default. */
 export function contractOf({ contract = "serving" }: CheckSettings): CheckContract {
   return contract;
 }
 
-/** Throws a TypeError for a value that would otherwise switch parts of a check off without a word. */
+/** Throws a TypeError for a value that would otherwise silently disable parts of a check. */
 export function validateSettings({
   contract = "serving",
   role = "readiness",
@@ -78,7 +90,7 @@ export function validateSettings({
   if (!(timeoutMs > 0)) throw new TypeError(`timeoutMs must be above 0, not ${timeoutMs}`);
 }
 
-/** The settings of `checkFile`, `checkCommand` and `checkUrl`. */
+/** The accepted option names, for rejecting typos. */
 export const checkSettingTable: OptionTable<CheckSettings> = {
   clock: true,
   random: true,

@@ -18,9 +18,12 @@ const fields: { readonly [Role in ProbeRole]: string } = {
 };
 
 /**
- * Checks a URL with a path as an httpGet probe of a node, for example `https://localhost:8080/v1/state`: its host is
- * the placeholder of the node, its port that of the node's port. A URL without a path means a running proxy. Rejects
- * with the signal's reason when it aborts.
+ * Checks a URL with a path, such as `https://localhost:8080/v1/state`, as an httpGet probe of a
+ * node. A URL without a path is checked as an already running proxy. Rejects with the signal's
+ * reason when it aborts.
+ *
+ * @example
+ * const report = await checkUrl("https://localhost:8080/v1/state", { clock, random });
  */
 export async function checkUrl(text: string, settings: CheckSettings): Promise<CheckReport> {
   checkOptions("checkUrl", settings, checkSettingTable);
@@ -44,26 +47,26 @@ export async function checkUrl(text: string, settings: CheckSettings): Promise<C
   const pod = { apiVersion: "v1", kind: "Pod", metadata, spec: { containers: [container] } };
   const source = { file: "url", text: JSON.stringify(pod) };
   const asPod = { ...settings, kind: "kubernetes", hasNoFixes: true };
-  return { ...named(await checkSource(source, asPod, "lnd-file")), target };
+  return { ...withoutManifest(await checkSource(source, asPod, "lnd-file")), target };
 }
 
-/** The report without the places of a manifest, which does not exist. */
-function named(report: CheckReport): CheckReport {
-  const placeless = <Part extends { readonly position?: unknown }>({
+/** Removes the names and positions that refer to the generated manifest. */
+function withoutManifest(report: CheckReport): CheckReport {
+  const withoutPosition = <Part extends { readonly position?: unknown }>({
     position: _position,
     ...part
   }: Part) => part;
   return {
     ...report,
-    probes: report.probes.map((probe) => ({ ...placeless(probe), name })),
-    findings: report.findings.map((finding) => ({ ...placeless(finding), subject: name })),
-    notices: report.notices.map(placeless),
+    probes: report.probes.map((probe) => ({ ...withoutPosition(probe), name })),
+    findings: report.findings.map((finding) => ({ ...withoutPosition(finding), subject: name })),
+    notices: report.notices.map(withoutPosition),
     tables: report.tables.map((table) => ({ ...table, probe: name })),
     scenarios: report.scenarios.map((scenario) => ({ ...scenario, subject: name })),
   };
 }
 
-/** The URL, or what is wrong with it. */
+/** Parses a URL. Returns an error message if it is invalid. */
 function readUrl(text: string): URL | string {
   const example = "https://localhost:8080/v1/state";
   if (!URL.canParse(text)) return `--url takes a URL such as ${example}, not "${text}"`;

@@ -12,15 +12,15 @@ import type { SourceText } from "../model/files/source-text.ts";
 import type { Edit, Finding, Notice, Position } from "../model/finding.ts";
 
 /**
- * Judges the files that a YAML file contains, with positions in that file. Nothing of them is run: what starts them is
- * not known.
+ * Lints the files embedded in a YAML file, such as those in a ConfigMap, and reports positions in
+ * the outer file. They never run on this machine.
  */
 export async function judgeEmbedded(
   source: SourceText,
   settings: LintSettings,
   { containers }: Deployment,
 ): Promise<EmbeddedResult> {
-  // What a probe of the file runs has been judged as that probe.
+  // A script that one of the file's probes runs has already been judged as that probe.
   const known = containers.flatMap(({ probes }) => probes.map((one) => one.script?.text.text));
   const findings: Finding[] = [];
   const notices: Notice[] = [];
@@ -32,7 +32,7 @@ export async function judgeEmbedded(
     const inner = { file: file.name, text: file.text.text, isInLndsFile };
     const linted = await lintEmbedded(inner, settings);
     if (linted === undefined) continue;
-    const found = within(file, inner, file.isSecret ? conceal(linted, file.name) : linted);
+    const found = toOuterFile(file, inner, file.isSecret ? conceal(linted, file.name) : linted);
     findings.push(...found.findings);
     notices.push(...found.notices);
     judged += found.judged;
@@ -90,25 +90,25 @@ function conceal({ findings, notices, judged }: EmbeddedResult, name: string): E
   };
 }
 
-/** What was found in an embedded file, as part of the file around it. */
-function within({ name, text }: EmbeddedFile, inner: SourceText, linted: EmbeddedResult) {
+/** Translates the results for an embedded file to positions in the outer file. */
+function toOuterFile({ name, text }: EmbeddedFile, inner: SourceText, linted: EmbeddedResult) {
   const positions = new SourcePositions(inner);
-  const rangeOf = (position: Position) => positions.offsetsOf(position);
-  const placed = <Part extends { readonly position?: Position }>(part: Part): Part =>
+  const toRange = (position: Position) => positions.offsetsOf(position);
+  const relocate = <Part extends { readonly position?: Position }>(part: Part): Part =>
     part.position === undefined
       ? part
-      : { ...part, position: text.position(rangeOf(part.position)) };
+      : { ...part, position: text.position(toRange(part.position)) };
   const findings = linted.findings
-    // A chart's or a pod's nodes get their ids elsewhere: from flags, or from their own hostnames.
+    // A missing cluster.id is fine here: pods get theirs from flags or from their hostnames.
     .filter(({ rule, severity }) => rule !== "TIME002" || severity === "error")
     .map((finding): Finding => {
-      const { edits, ...rest } = placed(finding);
-      const moved = edits?.map((edit) => text.edit(rangeOf(edit.position), edit.text));
-      const isWhole = moved?.every((edit): edit is Edit => edit !== undefined) === true;
-      return { ...rest, subject: subjectOf(name, rest.subject), ...(isWhole && { edits: moved }) };
+      const { edits, ...rest } = relocate(finding);
+      const moved = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
+      const isComplete = moved?.every((edit): edit is Edit => edit !== undefined) === true;
+      return { ...rest, subject: qualifySubject(name, rest.subject), ...(isComplete && { edits: moved }) };
     });
-  return { findings, notices: linted.notices.map(placed), judged: linted.judged };
+  return { findings, notices: linted.notices.map(relocate), judged: linted.judged };
 }
 
-const subjectOf = (name: string, subject: string) =>
+const qualifySubject = (name: string, subject: string) =>
   subject === name ? name : `${name}, ${subject}`;

@@ -6,20 +6,24 @@ import { maxPlainChars, refuseLarge } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { judgeEmbedded } from "./judge-embedded.ts";
 
-/** What judging a file needs besides the file. */
+/** Options for `judgeFile` and `proposeFixes`. */
 export interface LintFileSettings extends LintSettings {
-  /** A kind's name; undefined: the first that recognises the file. */
+  /** The file's format, such as `kubernetes`. Default: detected from its name and content. */
   readonly kind?: string | undefined;
 }
 
-/** What was found in a file, and its detected kind. */
+/** The lint results for a file, and the format that it was read as. */
 export interface LintedFile extends Linted {
   readonly kind: string;
 }
 
 /**
- * Reads a file and judges what it says, without running anything on this machine. Rejects with a SourceError when its
- * kind is unknown or it cannot be read.
+ * Parses and lints a file without running anything on this machine. Rejects with a SourceError if
+ * its format is unknown or it cannot be parsed. No findings only means a pass if `judged` is above
+ * 0 and `unjudged` is empty.
+ *
+ * @example
+ * const { findings } = await judgeFile({ file: "probe.sh", text }, { contract: "serving" });
  */
 export async function judgeFile(
   source: SourceText,
@@ -35,7 +39,7 @@ export async function judgeFile(
   return { kind: kind.name, ...(await judgeAs(kind, source, settings)) };
 }
 
-/** Judges a file of a known kind, with the files that it contains. */
+/** Lints a file of a known format, including the files embedded in it. */
 async function judgeAs(
   kind: FileKind,
   source: SourceText,

@@ -12,23 +12,23 @@ import { truthTable } from "../play/run/truth-table.ts";
 import { type CheckSettings, contractOf } from "./check-settings.ts";
 import { nothing, type RunPart } from "./run-part.ts";
 
-/** The maximum number of probes that are run for one file. */
+/** The most probes of one file that run on this machine. */
 const maxProbes = 50;
 
-/** Containers with probes, and what is known about them. */
+/** The containers to run, and the results that linting already produced. */
 export interface PlayedContainers {
   readonly containers: readonly ProbedContainer[];
-  /** What the probes answered in the lab. */
+  /** The probes' results in the virtual shell. */
   readonly tables: readonly TruthTable[];
-  /** Those that run with the programs of this machine, too. */
+  /** The containers whose probes also run in a real shell. */
   readonly onMachine: readonly ProbedContainer[];
   /** Names of the probes for which the virtual shell had to guess what a program does. A real run replaces the guess. */
   readonly guessed: readonly string[];
 }
 
 /**
- * Takes each container through every scenario, with the results that its probes have in every state. Rejects with the
- * signal's reason when it aborts.
+ * Runs probes in real shells where requested, then takes each container through the scenarios using
+ * its truth tables. Rejects with the signal's reason when it aborts.
  */
 export async function runContainers(
   { containers, tables: played, onMachine, guessed }: PlayedContainers,
@@ -40,13 +40,13 @@ export async function runContainers(
   const isReplaced = ({ probe }: TruthTable) =>
     guessed.includes(probe) && real.tables.some((table) => table.probe === probe);
   const kept = played.filter((table) => !isReplaced(table));
-  const tables = withSecondOpinion(kept, real.tables);
+  const tables = mergeTables(kept, real.tables);
   // Nothing else shows that the user's own program queries lnd at all.
   const unproven = real.tables
     .filter((table) => guessed.includes(table.probe) && !table.rows.some(breaks))
     .filter(({ rows }) => rows.every(({ verdict }) => verdict === "yes"))
     .map(({ probe }) => `${probe} passes in every state, even without lnd: make it query the node`);
-  const scenarios = settings.hasNoScenarios ? [] : await overTime(containers, tables, settings);
+  const scenarios = settings.hasNoScenarios ? [] : await runScenarios(containers, tables, settings);
   return {
     ...real,
     probes,
@@ -57,8 +57,11 @@ export async function runContainers(
   };
 }
 
-/** The tables with the runs of real shells; a probe on which they disagree has mixed results. */
-function withSecondOpinion(
+/**
+ * Merges the results of the virtual and the real shells. A state in which they disagree gets the
+ * verdict `mixed`.
+ */
+function mergeTables(
   played: readonly TruthTable[],
   real: readonly TruthTable[],
 ): readonly TruthTable[] {
@@ -77,8 +80,8 @@ function withSecondOpinion(
 }
 
 /**
- * Runs every probe against every state with the programs of this machine. A probe that cannot be run here is a problem
- * of the report.
+ * Runs each probe against every state with this machine's programs. A probe that cannot run here
+ * becomes a problem in the report.
  */
 async function runOnMachine(
   containers: readonly ProbedContainer[],
@@ -108,10 +111,10 @@ async function runOnMachine(
         contract: contractOf(settings),
       });
       tables.push(table);
-      const late = timeoutFinding(probe, durationsOf(table));
-      const slowness = late === undefined ? undefined : await slownessOf(settings);
+      const timeout = timeoutFinding(probe, durationsOf(table));
+      const slowness = timeout === undefined ? undefined : await slownessOf(settings);
       if (slowness !== undefined) notices.push({ message: `${probe.name}: ${slowness}` });
-      else if (late !== undefined) findings.push(late);
+      else if (timeout !== undefined) findings.push(timeout);
     } catch (error) {
       if (!(error instanceof ProbeProblem)) throw error;
       problems.push(`${probe.name}: ${error.message}`);
@@ -125,7 +128,7 @@ async function runOnMachine(
   return { ...nothing, tables, findings, notices, problems };
 }
 
-async function overTime(
+async function runScenarios(
   containers: readonly ProbedContainer[],
   tables: readonly TruthTable[],
   settings: CheckSettings,
@@ -146,7 +149,10 @@ async function overTime(
   return verdicts;
 }
 
-/** Without a readiness probe Kubernetes sends traffic to every node that runs. */
+/**
+ * Returns a notice if there is no readiness probe, in which case Kubernetes sends traffic to every
+ * running node.
+ */
 function trafficNotice({ name, probes }: ProbedContainer): readonly Notice[] {
   const isKubernetes = probes.some(({ role }) => role === "liveness" || role === "startup");
   if (!isKubernetes || probes.some(({ role }) => role === "readiness")) return [];

@@ -1,12 +1,12 @@
 import type { CheckReport } from "../model/check-report.ts";
 
-/** What running probes adds to a report. */
+/** The fields of a report that running probes or proxies contributes to. */
 export type RunPart = Pick<
   CheckReport,
   "probes" | "findings" | "notices" | "tables" | "scenarios" | "problems" | "isUnjudged"
 >;
 
-/** The result of a part without findings. */
+/** An empty result. */
 export const nothing: RunPart = {
   probes: [],
   findings: [],

@@ -13,8 +13,8 @@ import type { LintedFile } from "./judge-file.ts";
 import { nothing, type RunPart } from "./run-part.ts";
 
 /**
- * Starts a proxy with a configuration in front of a lab. A proxy that cannot be started here is only linted, with a
- * notice.
+ * Starts a proxy with the given configuration in front of a test cluster. If that proxy cannot be
+ * started here, returns a notice instead.
  */
 export async function runProxyFile(
   source: SourceText,
@@ -32,7 +32,7 @@ export async function runProxyFile(
   if (onlyRead?.pattern.test(source.text) === true) {
     return { ...nothing, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
   }
-  const program = programOf(source, kind);
+  const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {
     const message = `${kind} in front of a cluster: ${program} runs a program, so the file is only read; --run-anything runs it`;
     return { ...nothing, notices: [{ message }] };
@@ -40,13 +40,13 @@ export async function runProxyFile(
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   settings.onProgress?.(`${kind} in front of a cluster that fails over`);
   const proxy = { kind: "config", engine: kind, source } as const;
-  return inFront(proxy, source.file, settings, nodes);
+  return runScenarios(proxy, source.file, settings, nodes);
 }
 
 const isEngine = (kind: string): kind is ProxyEngineName => kind in proxyEngines;
 
-/** The part of a configuration that runs a program, if there is one. */
-function programOf({ text }: SourceText, engine: ProxyEngineName): string | undefined {
+/** Returns the first directive of a configuration that runs a program, if any. */
+function findProgramDirective({ text }: SourceText, engine: ProxyEngineName): string | undefined {
   const { runsPrograms } = proxyEngines[engine];
   const found = text.split("\n").flatMap((line) => runsPrograms?.exec(line)?.[0].trim() ?? []);
   return found[0];
@@ -58,32 +58,33 @@ const notRun = (kind: string): Notice => ({
     "run it yourself and check it with --url",
 });
 
-/** lnd's own ports on one machine, and those above, as in `leaderlab up`. */
-const defaultPlaces: readonly NodeAddresses[] = [0, 1, 2].map((index) => ({
+/** lnd's default ports and the next two, as in `leaderlab up`. */
+const defaultAddresses: readonly NodeAddresses[] = [0, 1, 2].map((index) => ({
   host: "127.0.0.1",
   grpcPort: 10_009 + index,
   restPort: 8080 + index,
 }));
 
-const askLimitMs = 2000;
+const tlsDetectionTimeoutMs = 2000;
 
 /**
- * Checks the user's own running proxy: the lab's nodes listen at its backends' addresses, one scenario after the other.
+ * Checks an already running proxy. The nodes listen on its backend addresses, so scenarios run one
+ * at a time.
  */
 export async function checkRunningProxy(url: URL, settings: CheckSettings): Promise<CheckReport> {
   const { contract = "serving", runningProxy = {} } = settings;
-  const { nodes = defaultPlaces, grpc } = runningProxy;
+  const { nodes = defaultAddresses, grpc } = runningProxy;
   const target = redactText(url.href);
   const isTls = url.protocol === "https:";
   const port = portOfUrl(url);
   const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
-  const asked = grpc && {
+  const grpcEndpoint = grpc && {
     ...grpc,
-    isTls: await speaksTls(grpc, settings.clock, askLimitMs),
+    isTls: await speaksTls(grpc, settings.clock, tlsDetectionTimeoutMs),
   };
-  const endpoints = { rest, ...(asked !== undefined && { grpc: asked }) };
+  const endpoints = { rest, ...(grpcEndpoint !== undefined && { grpc: grpcEndpoint }) };
   settings.onProgress?.(`${target} in front of a cluster that fails over`);
-  const run = await inFront(
+  const run = await runScenarios(
     { kind: "running", entrances: endpoints, places: nodes },
     target,
     settings,
@@ -91,7 +92,7 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   return { target, contract, ...run, evidence: collectEvidence(run, 0, "url") };
 }
 
-async function inFront(
+async function runScenarios(
   proxy: ProxyUnderTest,
   subject: string,
   { clock, random, signal }: CheckSettings,

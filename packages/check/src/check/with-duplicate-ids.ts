@@ -6,10 +6,7 @@ import type { CheckReport } from "../model/check-report.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 
-/**
- * Adds a finding to every lnd.conf whose cluster.id another of the checked files also has. One file alone cannot show
- * that.
- */
+/** Adds a finding to each lnd.conf that has the same `cluster.id` as another checked file. */
 export function withDuplicateIds(
   reports: readonly CheckReport[],
   sources: readonly SourceText[],
@@ -20,18 +17,21 @@ export function withDuplicateIds(
       reports.some(({ target, problems }) => target === source.file && problems.length === 0) &&
       isLndConf(source),
   );
-  const doubled = duplicateIds(confs);
-  if (doubled.length === 0) return reports;
+  const duplicates = duplicateIds(confs);
+  if (duplicates.length === 0) return reports;
   return reports.map((report) => ({
     ...report,
     findings: [
       ...report.findings,
-      ...doubled.filter(({ position }) => position?.file === report.target),
+      ...duplicates.filter(({ position }) => position?.file === report.target),
     ],
   }));
 }
 
-/** Whether a file is read as an lnd.conf; one whose kind was given may match no kind on its own. */
+/**
+ * Returns whether a file is detected as a valid lnd.conf. A file checked with `--kind` may not be
+ * detectable at all.
+ */
 function isLndConf(source: SourceText): boolean {
   try {
     if (fileKindOf(source) !== lndConfKind) return false;

@@ -1,20 +1,25 @@
-/** A requirement for a subject, for any test runner. */
+/** One requirement of a contract, in a form that any test runner can run. */
 export interface ContractCase<Subject> {
-  /** Stable and made of names, so that a test runner can filter by it. */
+  /** A stable identifier that a test runner can filter by, such as `states/LOCKED`. */
   readonly id: string;
-  /** A sentence that is true of a subject that fulfils the contract. */
+  /** The requirement as a sentence, for use as a test title. */
   readonly name: string;
-  /** Resolves when the case passes; rejects with a ContractError that says what was found instead. */
+  /**
+   * Resolves if the case passes. Otherwise rejects with a ContractError that says what happened
+   * instead.
+   */
   run(subject: Subject): Promise<void>;
 }
 
-/** Cases as data: this package imports no test runner; loop over the cases in yours. */
+/**
+ * A list of test cases. This package depends on no test runner, so loop over the cases in yours.
+ */
 export interface Contract<Subject> {
   readonly name: string;
   readonly cases: readonly ContractCase<Subject>[];
 }
 
-/** A case that did not pass. */
+/** Thrown by a case that failed or was inconclusive. */
 export class ContractError extends Error {
   override readonly name = "ContractError";
   /** True if the case could not be decided, rather than having failed. */

@@ -12,41 +12,48 @@ import type { RunLncli } from "../play/run/run-settings.ts";
 import { casesOf, type ReportCase } from "../report/report-case.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 
-/** The probe under test. It is checked once, however many cases use the result. */
+/** The probe under test. It is checked once per object, and all cases share the result. */
 export type ProbeSubject = { readonly command: string } | { readonly url: string };
 
-/** Options of the probe contract. */
+/** Options for `probeContract`. */
 export interface ProbeContractOptions
   extends Pick<CheckSettings, "shells" | "ports" | "timeoutMs" | "signal"> {
-  /** Default: serving. */
+  /** Which nodes should get traffic. Default: `serving`. */
   readonly contract?: CheckContract;
-  /** Default: readiness. */
+  /** What the probe's result is used for. Default: `readiness`. */
   readonly role?: ProbeRole;
-  /** What `lncli` is in a command. */
+  /** The implementation of `lncli`, from `leaderlab/lncli`. Required if the command calls it. */
   readonly lncli?: RunLncli;
 }
 
 /**
- * The contract for a probe, as cases: it breaks no rule, gives the right result in each state the contract covers, and
- * passes each scenario. The subject's command runs on this machine.
+ * Returns the contract for a probe: it breaks no rule, gives the right result in each state, and
+ * passes each scenario.
+ *
+ * **The command runs in this machine's real shell, without a sandbox. Only pass commands that you
+ * trust.**
+ *
+ * @example
+ * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
+ * for (const { name, run } of probeContract({ lncli }).cases) test(name, () => run(probe));
  */
 export function probeContract(options: ProbeContractOptions = {}): Contract<ProbeSubject> {
   checkOptions("probeContract", options, probeContractTable);
   validateSettings(options);
   const { contract = "serving", role = "readiness" } = options;
   const reports = new WeakMap<ProbeSubject, Promise<CheckReport>>();
-  const reportOf = (subject: ProbeSubject) => {
+  const getReport = (subject: ProbeSubject) => {
     const known = reports.get(subject) ?? check(subject, options);
     reports.set(subject, known);
     return known;
   };
-  const caseOf = (id: string, name: string, isPart: (caseId: string) => boolean) => ({
+  const createCase = (id: string, name: string, includes: (caseId: string) => boolean) => ({
     id,
     name,
     run: async (subject: ProbeSubject) => {
-      const report = await reportOf(subject);
-      couldRun(report);
-      holds(casesOf(report).filter((one) => isPart(one.id)));
+      const report = await getReport(subject);
+      assertNoProblems(report);
+      assertPassed(casesOf(report).filter((one) => includes(one.id)));
     },
   });
   const states = heldStates.filter((state) => expectedOf(role, state, contract) !== "either");
@@ -54,15 +61,15 @@ export function probeContract(options: ProbeContractOptions = {}): Contract<Prob
   return {
     name: `the ${role} probe of an lnd, contract "${contract}"`,
     cases: [
-      caseOf("rules", "it breaks no rule", (id) => !/^(states|scenarios)\//.test(id)),
+      createCase("rules", "it breaks no rule", (id) => !/^(states|scenarios)\//.test(id)),
       ...states.map((state) => {
         const name = `${expectedWord(role, expectedOf(role, state, contract))} in ${state}`;
-        const isIt = (id: string) => id.startsWith("states/") && id.endsWith(`/${state}`);
-        return caseOf(`states/${state}`, name, isIt);
+        const matches = (id: string) => id.startsWith("states/") && id.endsWith(`/${state}`);
+        return createCase(`states/${state}`, name, matches);
       }),
       ...scenarios.map(({ name }) => {
-        const isIt = (id: string) => id.startsWith("scenarios/") && id.includes(`/${name}/`);
-        return caseOf(`scenarios/${name}`, `it passes the scenario: ${name}`, isIt);
+        const matches = (id: string) => id.startsWith("scenarios/") && id.includes(`/${name}/`);
+        return createCase(`scenarios/${name}`, `it passes the scenario: ${name}`, matches);
       }),
     ],
   };
@@ -76,19 +83,19 @@ function check(subject: ProbeSubject, options: ProbeContractOptions): Promise<Ch
     : checkUrl(subject.url, settings);
 }
 
-function couldRun({ problems }: CheckReport): void {
+function assertNoProblems({ problems }: CheckReport): void {
   if (problems.length > 0) throw inconclusive(`it could not be run: ${problems.join("; ")}`);
 }
 
-function holds(cases: readonly ReportCase[]): void {
+function assertPassed(cases: readonly ReportCase[]): void {
   if (cases.every(({ outcome }) => outcome === "skipped")) throw inconclusive("it was not checked");
   const failed = cases.filter(({ outcome }) => outcome === "failed");
   if (failed.length === 0) return;
-  const said = failed.map(({ message, detail }) => [message, ...detail].join("\n  "));
-  throw new ContractError(said.join("\n"));
+  const messages = failed.map(({ message, detail }) => [message, ...detail].join("\n  "));
+  throw new ContractError(messages.join("\n"));
 }
 
-/** The options of `probeContract`. */
+/** The accepted option names, for rejecting typos. */
 const probeContractTable: OptionTable<ProbeContractOptions> = {
   contract: true,
   role: true,

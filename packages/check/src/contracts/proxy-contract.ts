@@ -16,21 +16,28 @@ import type { ProxyEndpoints } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import { type Contract, ContractError, inconclusive } from "./contract.ts";
 
-/** The proxy under test: a configuration of HAProxy, nginx or Caddy, or a running proxy. */
+/**
+ * The proxy under test: a configuration for HAProxy, nginx or Caddy, or a proxy that is already
+ * running.
+ */
 export type ProxySubject =
   | { readonly config: SourceText }
   | { readonly entrances: ProxyEndpoints; readonly places: readonly NodeAddresses[] };
 
-/** Options of the proxy contract. */
+/** Options for `proxyContract`. */
 export interface ProxyContractOptions {
-  /** Default: all. */
+  /** The scenarios to include. Must not be empty. Default: all. */
   readonly scenarios?: readonly LabScenarioName[];
   readonly signal?: AbortSignal;
 }
 
 /**
- * The contract for a proxy in front of an lnd cluster, with one case for each scenario. Each case starts its own
- * cluster behind the proxy, on this machine's sockets, and takes seconds.
+ * Returns the contract for a proxy in front of an lnd cluster, with one case per scenario. Each
+ * case starts its own cluster and the real proxy on this machine, and takes several seconds.
+ *
+ * @example
+ * const proxy = { config: { file: "haproxy.cfg", text } };
+ * for (const { name, run } of proxyContract().cases) test(name, () => run(proxy));
  */
 export function proxyContract(options: ProxyContractOptions = {}): Contract<ProxySubject> {
   checkOptions("proxyContract", options, proxyContractTable);
@@ -45,19 +52,19 @@ export function proxyContract(options: ProxyContractOptions = {}): Contract<Prox
         const [verdict] = await checkProxy({
           clock: createRealClock(),
           random: createSystemRandom(),
-          proxy: underTest(subject),
+          proxy: toProxyUnderTest(subject),
           subject: "config" in subject ? subject.config.file : "the proxy",
           scenarios: [name],
           signal,
         });
         if (verdict === undefined) throw inconclusive(`the scenario ${name} was not run`);
-        holds(verdict);
+        assertPassed(verdict);
       },
     })),
   };
 }
 
-function underTest(subject: ProxySubject): ProxyUnderTest {
+function toProxyUnderTest(subject: ProxySubject): ProxyUnderTest {
   if (!("config" in subject)) return { kind: "running", ...subject };
   const { config } = subject;
   const { name } = fileKindOf(config);
@@ -68,19 +75,19 @@ function underTest(subject: ProxySubject): ProxyUnderTest {
   throw inconclusive(`${config.file} is a ${name} file: no proxy can be started with it here`);
 }
 
-function holds({ holds: isKept, demands, measures }: ScenarioVerdict): void {
-  if (isKept) return;
+function assertPassed({ holds: hasPassed, demands, measures }: ScenarioVerdict): void {
+  if (hasPassed) return;
   const broken = demands.filter((demand) => !demand.holds);
-  const over = measures.filter(({ value, limit }) => limit !== undefined && value > limit);
+  const exceeded = measures.filter(({ value, limit }) => limit !== undefined && value > limit);
   throw new ContractError(
     [
-      ...broken.map(({ name, detail }) => `not so: ${name}: ${detail}`),
-      ...over.map(({ name, value, limit, unit }) => `${name}: ${value} ${unit}, at most ${limit}`),
+      ...broken.map(({ name, detail }) => `not met: ${name}: ${detail}`),
+      ...exceeded.map(({ name, value, limit, unit }) => `${name}: ${value} ${unit}, at most ${limit}`),
     ].join("\n"),
   );
 }
 
-/** The options of `proxyContract`. */
+/** The accepted option names, for rejecting typos. */
 const proxyContractTable: OptionTable<ProxyContractOptions> = {
   scenarios: true,
   signal: true,

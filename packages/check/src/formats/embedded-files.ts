@@ -7,9 +7,12 @@ import { decodeBase64Text, isBase64 } from "../model/secrets/base64.ts";
 import { findSecretValues } from "../model/secrets/secret-values.ts";
 import { kindsByName, refusalOf } from "./kind-by-name.ts";
 
-/** A file that another one contains as a text: in a ConfigMap, in the values of a chart, in a compose file's configs. */
+/**
+ * A file that is embedded as a string in a YAML file: in a ConfigMap, a Secret, Helm values or a
+ * compose config.
+ */
 export interface EmbeddedFile {
-  /** Its key: `haproxy.cfg`. */
+  /** Its key, such as `haproxy.cfg`. */
   readonly name: string;
   readonly text: ScriptText;
   /** Whether it is the data of a Secret, which no report may quote. */
@@ -20,7 +23,7 @@ export interface EmbeddedFile {
 export const maxEmbeddedFiles = 100;
 const maxDepth = 10;
 
-/** The texts of several lines in a YAML file that may be files, besides commands. */
+/** Returns the strings in a YAML file that look like embedded files. */
 export function embeddedFiles(source: SourceText): readonly EmbeddedFile[] {
   const positions = new SourcePositions(source);
   const secrets = findSecretValues(source);
@@ -41,9 +44,9 @@ export function embeddedFiles(source: SourceText): readonly EmbeddedFile[] {
   const visit = (node: YamlNode, key: string, depth: number) => {
     if (depth > maxDepth || found.length >= maxEmbeddedFiles) return;
     if (node.kind === "map") {
-      for (const entry of node.entries) visit(entry.value, nameOf(entry.key, key), depth + 1);
+      for (const entry of node.entries) visit(entry.value, getFileName(entry.key, key), depth + 1);
     } else if (node.kind === "list") {
-      // Texts in lists are words of commands, except for patches.
+      // Strings in a list are command arguments, except in kustomize's patches.
       const parts = node.items.filter(({ kind }) => kind !== "scalar" || key.startsWith("patches"));
       for (const part of parts) visit(part, key, depth + 1);
     } else {
@@ -54,12 +57,15 @@ export function embeddedFiles(source: SourceText): readonly EmbeddedFile[] {
   return found;
 }
 
-/** `content` of compose's configs is named by the config. */
-function nameOf(key: string, parent: string): string {
+/** The `content` of a compose config takes the config's name. */
+function getFileName(key: string, parent: string): string {
   return key === "content" ? parent : key;
 }
 
-/** A text with a file's name, or one of several lines that is of no other kind. */
+/**
+ * Returns whether a string may be a file: its key is a known file name, or it has several lines and
+ * is not a command.
+ */
 function mayBeFile({ value, text }: Pick<YamlScalar, "value" | "text">, key: string): boolean {
   if (typeof value !== "string") return false;
   if (kindsByName(key) !== undefined) return true;

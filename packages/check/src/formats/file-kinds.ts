@@ -16,8 +16,8 @@ import { allProxyFormats, proxyKinds } from "./proxies/proxy-formats.ts";
 import { scriptKind, startsShell } from "./scripts/script-kind.ts";
 
 /**
- * The kinds of files that can be checked. Contents are matched in this order, so kinds that match almost anything come
- * after specific ones; `script` is last.
+ * The supported file formats. Content detection tries them in this order, so specific formats come
+ * before permissive ones.
  */
 export const fileKinds: readonly FileKind[] = [
   kubernetesKind,
@@ -33,21 +33,21 @@ export const fileKinds: readonly FileKind[] = [
   scriptKind,
 ];
 
-/** Whether a kind is written in YAML, which may be UTF-16 and contain other files. */
+/** Returns whether a format is YAML, which may be UTF-16 and may embed other files. */
 export const readsYaml = ({ name }: FileKind) =>
   /^(kubernetes|compose|kustomization|helm-values)$/.test(name) ||
   allProxyFormats.some((one) => one.name === name && one.extensions?.includes("yaml") === true);
 const names = fileKinds.map((kind) => kind.name).join(", ");
-const namedKind = (name: string | undefined) => fileKinds.find((kind) => kind.name === name);
+const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.name === name);
 
 /**
- * The named kind, or else the kind found from the file's `#!` line, then its name, then its content. Throws a
- * SourceError when none matches.
+ * Returns the format with this name, or else detects it from the file's shebang, name and content,
+ * in that order. Throws a SourceError if none matches.
  */
 export function fileKindOf(source: SourceText, name?: string): FileKind {
   refuseLarge(source);
   if (name !== undefined) {
-    const named = namedKind(name);
+    const named = findKind(name);
     if (named === undefined)
       throw new SourceError(`unknown kind "${name}"; the kinds are ${names}`);
     return named;
@@ -55,11 +55,11 @@ export function fileKindOf(source: SourceText, name?: string): FileKind {
   if (startsShell(source.text)) return scriptKind;
   const byName = kindsByName(source.file);
   const refusal = refusalOf(source);
-  const isPage = byName === undefined && refusal !== undefined;
-  const asked = fileKinds.filter(
-    (kind) => byName?.among.includes(kind.name) ?? !(isPage && kind === scriptKind),
+  const isDocument = byName === undefined && refusal !== undefined;
+  const candidates = fileKinds.filter(
+    (kind) => byName?.among.includes(kind.name) ?? !(isDocument && kind === scriptKind),
   );
-  const found = asked.find((kind) => kind.recognises(source)) ?? namedKind(byName?.otherwise);
+  const found = candidates.find((kind) => kind.recognises(source)) ?? findKind(byName?.otherwise);
   if (found !== undefined) return found;
   const what = refusal === undefined ? "" : ` (it looks like ${refusal})`;
   throw new SourceError(

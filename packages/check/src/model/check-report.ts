@@ -5,12 +5,12 @@ import type { Finding, Notice } from "./finding.ts";
 export { lndStates, type TrafficContract } from "@leaderlab/lnd-timing";
 
 /**
- * What a check demands of a probe: one of the contracts about lnd's states, or `synced`, by which a node also has to
- * have caught up with its chain.
+ * Which nodes should get traffic: one of the contracts based on lnd's state, or `synced`, which
+ * also requires the node to have caught up with the chain.
  */
 export type CheckContract = TrafficContract | "synced";
 
-/** lnd's states, and what else a probe may meet. */
+/** lnd's own states, followed by the failure modes that a probe can encounter. */
 export const heldStates = [
   ...lndStates,
   "migrating",
@@ -20,38 +20,41 @@ export const heldStates = [
   "tls-changed",
   "garbage",
   "slow",
-  /** SERVER_ACTIVE, but behind its chain: only the contract `synced` says something about it. */
+  /** SERVER_ACTIVE, but behind the chain. Only the `synced` contract has an expectation for it. */
   "syncing",
 ] as const;
 
-/** A state in which the lab holds a node. */
+/** A state in which a simulated node can be held. */
 export type HeldState = (typeof heldStates)[number];
 
 /** One run of a probe against one state. */
 export interface ProbeRun {
-  /** What differs between runs against one state: the shell, lncli's spacing. Empty when nothing does. */
+  /**
+   * What distinguishes this run from others in the same state, such as the shell or lncli's
+   * spacing. May be empty.
+   */
   readonly variant: string;
   readonly outcome: "success" | "failure" | "timeout";
-  /** The command's exit code; null when no command ran or it was killed at its limit. */
+  /** The command's exit code. Null if no command ran or it was killed at its timeout. */
   readonly exitCode: number | null;
   readonly durationMs: number;
-  /** What it wrote, or why it failed; at most 1000 characters. */
+  /** The command's output, or the reason for the failure. At most 1000 characters. */
   readonly output: string;
 }
 
 /** The result of a probe in one state. */
 export interface StateVerdict {
   readonly state: HeldState;
-  /** `mixed`: its runs disagree. */
+  /** Whether the probe passed. `mixed` means that its runs disagree. */
   readonly verdict: "yes" | "no" | "mixed";
-  /** What the contract asks for; `either` is no matter of the contract. */
+  /** What the contract requires. `either` means that it allows both results. */
   readonly expected: "yes" | "no" | "either";
   readonly runs: readonly ProbeRun[];
 }
 
 /**
- * The results of a probe in every state. The probe's role decides what "yes" means: ready, live, started, or done
- * waiting.
+ * The results of a probe in every state. Depending on the probe's role, "yes" means ready, live,
+ * started or done waiting.
  */
 export interface TruthTable {
   readonly probe: string;
@@ -59,7 +62,7 @@ export interface TruthTable {
   readonly rows: readonly StateVerdict[];
 }
 
-/** How a lane is at a time. The tone is what reports colour it by. */
+/** An interval of a lane. Reports colour it by its `tone`. */
 export interface LaneSegment {
   readonly fromMs: number;
   readonly toMs: number;
@@ -75,19 +78,19 @@ export interface Lane {
 
 /** A value measured in a scenario, with its limit. */
 export interface Measure {
-  /** For example `time to first ready on the new leader`. */
+  /** For example `first ready on the new leader`. */
   readonly name: string;
   readonly value: number;
   readonly unit: "ms" | "count";
-  /** The most that the contract allows; undefined for what is only reported. */
+  /** The highest value that the contract allows. Undefined if the value is only informational. */
   readonly limit?: number;
 }
 
-/** For example `failover by kill`. */
+/** The result of one scenario. */
 export interface ScenarioVerdict {
-  /** `failover by kill`. */
+  /** The scenario's name, such as `failover by kill`. */
   readonly scenario: string;
-  /** Which probe or proxy. */
+  /** The probe or proxy under test. */
   readonly subject: string;
   readonly holds: boolean;
   /** The requirements that were checked. */
@@ -100,7 +103,7 @@ export interface ScenarioVerdict {
   readonly lanes: readonly Lane[];
 }
 
-/** Whether a cluster stays usable in one situation. */
+/** Whether a cluster stays available through one kind of disruption. */
 export interface SurvivalAnswer {
   readonly question: "failover" | "rollout" | "drain";
   readonly holds: boolean;
@@ -108,20 +111,20 @@ export interface SurvivalAnswer {
   readonly detail: string;
 }
 
-/** What a cluster on Kubernetes survives: the first thing that its owner wants to know. */
+/** Whether a cluster on Kubernetes survives a failover, a rollout and a drain. */
 export interface Survival {
-  /** Its workloads: `StatefulSet lnd`. */
+  /** The cluster's workloads, such as `StatefulSet lnd`. */
   readonly subject: string;
   readonly answers: readonly SurvivalAnswer[];
 }
 
-/** What a check exercised. A pass is only as strong as this. */
+/** What a check exercised. */
 export interface CheckEvidence {
   /** The kind of file that the target was read as, such as `kubernetes`. */
   readonly kind: string;
   /** Number of probes, proxy backends and node configurations that the rules were applied to. */
   readonly linted: number;
-  /** Number of times that a probe was run against a node state, counting each pair once. */
+  /** Number of pairs of a probe and a node state that were run. */
   readonly states: number;
   /** Number of scenarios that were run. */
   readonly scenarios: number;
@@ -137,9 +140,9 @@ export function collectEvidence(
   return { kind, linted, states, scenarios: scenarios.length };
 }
 
-/** Everything that a check found. Plain values, so JSON can hold all of it. */
+/** Everything that a check found. It holds only plain values, so it can be serialized as JSON. */
 export interface CheckReport {
-  /** What was checked: a path, a command, a URL. */
+  /** The path, command or URL that was checked. */
   readonly target: string;
   readonly contract: CheckContract;
   readonly probes: readonly Probe[];
@@ -147,24 +150,27 @@ export interface CheckReport {
   readonly notices: readonly Notice[];
   readonly tables: readonly TruthTable[];
   readonly scenarios: readonly ScenarioVerdict[];
-  /** For clusters on Kubernetes. */
+  /** Only present for clusters on Kubernetes. */
   readonly survivals?: readonly Survival[];
-  /** What could not be done, and what to do about it; with any of these the check could not run. */
+  /** What could not be done, and what to do about it. Any entry makes the check inconclusive. */
   readonly problems: readonly string[];
   /** What was exercised. Absent when the target could not be read. */
   readonly evidence?: CheckEvidence;
-  /** Whether its problems are parts that were read and could not be judged; then nothing else went wrong. */
+  /** Whether all problems are parts that were parsed but could not be judged. */
   readonly isUnjudged?: boolean;
-  /** Whether it is about lnd, but has no probe, proxy or election that could be judged. */
+  /** Whether the file is blank, or mentions lnd but has no probe, proxy or election to judge. */
   readonly isEmpty?: boolean;
-  /** Whether nothing in it is about lnd: such a file is only counted. */
+  /** Whether the file has nothing to do with lnd. Such a file is only counted. */
   readonly isUnrelated?: boolean;
 }
 
-/** `holds` → exit code 0, `broken` → 1, `could-not-run` → 2. */
+/** Pass (`holds`, exit code 0), fail (`broken`, 1) or inconclusive (`could-not-run`, 2). */
 export type CheckOutcome = "holds" | "broken" | "could-not-run";
 
-/** The outcome of a report. What is broken counts, whether or not everything else could be judged. */
+/**
+ * Returns a report's outcome. A failure takes precedence over parts that could not be judged, and a
+ * file with nothing to judge never passes.
+ */
 export function outcomeOf(report: CheckReport): CheckOutcome {
   const isBroken =
     report.findings.some(({ severity }) => severity === "error") ||
@@ -181,7 +187,7 @@ export function isSkipped(report: CheckReport): boolean {
   return hasNothing && report.problems.length === 0 && outcomeOf(report) !== "broken";
 }
 
-/** Whether a verdict is not what the contract asks for. */
+/** Returns whether a probe's result in a state violates the contract. */
 export function breaks({ verdict, expected }: StateVerdict): boolean {
   return expected !== "either" && verdict !== expected;
 }

@@ -11,74 +11,87 @@ export const shells = ["dash", "bash", "busybox"] as const;
 /** A shell in which an exec probe may run. */
 export type Shell = (typeof shells)[number];
 
-/** What a linter needs to know besides the file. */
+/** Options for linting a file. */
 export interface LintSettings {
   readonly contract: CheckContract;
-  /**
-   * What `/bin/sh` is where the probe runs; undefined when the user did not say, which means whatever the image has.
-   */
+  /** The shell that `/bin/sh` is where the probe runs. Default: whatever the image has. */
   readonly shell?: Shell | undefined;
   /**
-   * The role of a script; undefined: a script with a loop is a waiter, any other a readiness probe. Other files name
-   * the role themselves.
+   * The role of a script. Other formats state the role themselves. Default: `waiter` for a script
+   * with a polling loop, otherwise `readiness`.
    */
   readonly role?: ProbeRole | undefined;
-  /** After how long a script is ended, if it is a probe; default: Kubernetes' second. */
+  /** The timeout of a script that is a probe, in milliseconds. Default: 1000, as in Kubernetes. */
   readonly timeoutMs?: number | undefined;
-  /** The version of Kubernetes, such as `1.35`. Default: the newest that behaves like those that most clusters run. */
+  /** The Kubernetes version to simulate, such as `1.35`. Default: `1.34`. */
   readonly kubernetes?: string | undefined;
-  /** Reads another file of the same project, by its path relative to the checked one; undefined if it does not exist. */
+  /**
+   * Reads another file of the same project, by its path relative to the checked file. Returns
+   * undefined if it does not exist.
+   */
   readonly readFile?: ((path: string) => string | undefined) | undefined;
-  /** The clusters of all files that are checked together. Default: the file stands alone. */
+  /** The clusters of all files that are checked together. Default: the file is checked alone. */
   readonly together?: JudgedObjects | undefined;
 }
 
-/** What was read and found in a file. */
+/** The results of linting a file. */
 export interface Linted {
-  /** The probes to run; empty for a proxy's configuration. */
+  /** The containers and their probes. Empty for a proxy configuration. */
   readonly containers: readonly ProbedContainer[];
   /** The probes that call a program which the virtual shell does not have. Only a real shell can tell what it does. */
   readonly unsimulated?: readonly ProbedContainer[];
   readonly findings: readonly Finding[];
   readonly notices: readonly Notice[];
-  /** Parts that may hold a probe and could not be judged: what was found, and what it would need. */
+  /** Parts that could not be judged, each with the reason. Any entry makes a pass inconclusive. */
   readonly unjudged?: readonly Unjudged[];
-  /** How many parts the rules apply to: probes, proxies' pools, nodes' settings. With none the file says nothing of lnd. */
+  /**
+   * Number of probes, backend pools and node configurations that the rules were applied to. Zero
+   * means that nothing was checked.
+   */
   readonly judged: number;
-  /** What its probes answer in every state, as far as that is known. */
+  /** The truth table of each probe whose results are known. */
   readonly tables?: readonly TruthTable[];
-  /** What happened when its services or clusters were started, updated and drained. */
+  /** The results of starting, updating and draining its services or clusters. */
   readonly scenarios?: readonly ScenarioVerdict[];
-  /** Whether these clusters survive a failover, a new version and a drain. */
+  /** Whether each cluster survives a failover, a rollout and a drain. */
   readonly survivals?: readonly Survival[];
-  /** How many nodes a proxy's configuration names; undefined when another program finds them. */
+  /**
+   * Number of nodes that a proxy configuration lists. Undefined if another program discovers them.
+   */
   readonly nodes?: number | undefined;
 }
 
 /** A part of a file that cannot be judged without more information. */
 export interface Unjudged extends Notice {
-  /** The probe; undefined for a part that may contain probes. A run can still judge it. */
+  /**
+   * The name of the probe, which a run in a real shell may still judge. Undefined for other parts.
+   */
   readonly subject?: string;
 }
 
-/** Other ways to write a whole probe. Each is tried; one that breaks a rule is dropped. */
+/**
+ * Alternative ways to write a whole probe. `fix` tries each one and drops those that break a rule.
+ */
 export interface Rewrite {
-  /** As in findings. */
+  /** The probe's name, as in findings. */
   readonly subject: string;
   readonly candidates: readonly (readonly Edit[])[];
-  /** Whether they are better than the edits of its findings, where these would do. */
+  /** Whether to try the candidates before the edits of the probe's findings. */
   readonly isPreferred: boolean;
   /** Why the probe cannot be rewritten as a whole. */
   readonly obstacle?: string;
 }
 
-/** A kind of file that can be checked: one row of the table, one folder. */
+/** A file format that can be checked. */
 export interface FileKind {
-  /** As `--kind` names it, such as `kubernetes` or `haproxy`. */
+  /** The name that `--kind` takes, such as `kubernetes` or `haproxy`. */
   readonly name: string;
-  /** Whether the file looks like this kind. Kinds are tried in the order of the table; the first match wins. */
+  /**
+   * Returns whether a file looks like this format. Formats are tried in order, and the first match
+   * wins.
+   */
   recognises(source: SourceText): boolean;
-  /** Reads it. Throws a SourceError with a position when that fails. */
+  /** Parses a file. Throws a SourceError with a position if that fails. */
   read(
     source: SourceText,
     settings: Pick<LintSettings, "role" | "timeoutMs" | "readFile">,

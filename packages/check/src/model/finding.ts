@@ -16,23 +16,23 @@ export interface Edit {
   readonly text: string;
 }
 
-/** A rule that a probe or a configuration breaks. */
+/** A rule violation in a probe or configuration. */
 export interface Finding {
   readonly rule: RuleId;
   readonly severity: Severity;
-  /** What is wrong here, as one sentence. */
+  /** What is wrong, as one sentence. */
   readonly message: string;
   /** The part it is about, for example `StatefulSet lnd, container lnd, readinessProbe`. */
   readonly subject: string;
-  /** Where in the file; undefined for what did not come from one. */
+  /** Undefined if the subject did not come from a file. */
   readonly position?: Position;
   /** What to write instead, as one sentence. */
   readonly advice: string;
-  /** Fixes the finding, if that is possible without knowing more. */
+  /** Edits that fix the finding, if the file has enough information for that. */
   readonly edits?: readonly Edit[];
 }
 
-/** Something that was not understood and is therefore not checked: an unknown field, a directive. */
+/** A note about something that was not checked, such as an unknown field or directive. */
 export interface Notice {
   readonly message: string;
   readonly position?: Position;

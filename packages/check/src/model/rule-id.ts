@@ -45,8 +45,8 @@ const ids = [
   "START006",
 ] as const;
 
-/** The stable name of a rule. An id is never reused for another rule. */
+/** The stable ID of a rule. IDs are never reused. */
 export type RuleId = (typeof ids)[number];
 
-/** The ids, in order. */
+/** All rule IDs, in order. */
 export const ruleIds: readonly RuleId[] = ids;

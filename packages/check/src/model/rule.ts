@@ -1,7 +1,7 @@
 /** What a rule is about. */
 export type RuleFamily = "probe" | "proxy" | "time" | "rollout" | "start";
 
-/** How serious it is: an error breaks the contract, a warning may, a note is good to know. */
+/** An error breaks the contract, a warning might, and a note is informational. */
 export type Severity = "error" | "warning" | "note";
 
 /** A known mistake in probes or proxies. */

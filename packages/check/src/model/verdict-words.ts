@@ -16,28 +16,28 @@ const words: {
   waiter: { question: "continues", yes: "continues", no: "waits" },
 };
 
-/** The heading of a column of verdicts. */
+/** Returns the heading of the verdict column for a role. */
 export function questionOf(role: ProbeRole): string {
   return words[role].question;
 }
 
-/** The verdict of a state's runs: `mixed` when they disagree. */
+/** Combines the runs in one state into a verdict, which is `mixed` if they disagree. */
 export function verdictOf(runs: readonly ProbeRun[]): StateVerdict["verdict"] {
   const passed = runs.filter(({ outcome }) => outcome === "success").length;
   return passed === runs.length ? "yes" : passed === 0 ? "no" : "mixed";
 }
 
-/** `ready`, `not ready`, `ready in some runs only`. */
+/** Formats a verdict, such as `ready`, `not ready` or `ready in some runs only`. */
 export function verdictWord(role: ProbeRole, verdict: StateVerdict["verdict"]): string {
   return verdict === "mixed" ? `${words[role].yes} in some runs only` : words[role][verdict];
 }
 
-/** `ready`, `not ready`, `either`. */
+/** Formats an expected result, such as `ready`, `not ready` or `either`. */
 export function expectedWord(role: ProbeRole, expected: StateVerdict["expected"]): string {
   return expected === "either" ? "either" : words[role][expected];
 }
 
-/** The exit codes of a state's runs, each once: `1`, `0 or 1`, `timeout`, `–` without any. */
+/** Formats the distinct exit codes of some runs, such as `1`, `0 or 1` or `timeout`. */
 export function exitWord(runs: readonly ProbeRun[]): string {
   const each = runs.map(({ outcome, exitCode }) =>
     outcome === "timeout" ? "timeout" : exitCode === null ? "–" : String(exitCode),
@@ -45,12 +45,12 @@ export function exitWord(runs: readonly ProbeRun[]): string {
   return [...new Set(each)].join(" or ") || "–";
 }
 
-/** The duration of the slowest run. */
+/** Returns the duration of the slowest run. */
 export function slowestMs(runs: readonly ProbeRun[]): number {
   return Math.max(0, ...runs.map(({ durationMs }) => durationMs));
 }
 
-/** `12 ms`, `1.5 s`, `2 min 3 s`, `1 h 30 min`. */
+/** Formats a duration, such as `12 ms`, `1.5 s`, `2 min 3 s` or `1 h 30 min`. */
 export function spanWord(ms: number): string {
   if (ms >= Number.MAX_SAFE_INTEGER) return "forever";
   if (ms < 999.5) return `${Math.round(ms)} ms`;
@@ -63,12 +63,12 @@ export function spanWord(ms: number): string {
   return small === 0 ? `${large} ${unit}` : `${large} ${unit} ${small} ${part}`;
 }
 
-/** `lnd.yaml:12:9`. */
+/** Formats a position, such as `lnd.yaml:12:9`. */
 export function placeWord({ file, line, column }: Position): string {
   return `${file}:${line}:${column}`;
 }
 
-/** A probe in one line: its command, its URL, or its port. */
+/** Describes a probe in one line, by its command, URL or port. */
 export function actionWord(action: ProbeAction): string {
   switch (action.kind) {
     case "exec":

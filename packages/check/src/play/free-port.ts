@@ -2,21 +2,27 @@ import { createServer } from "node:net";
 import type { Random } from "@leaderlab/clock";
 import { ProxyProblem } from "./proxies/proxy-problem.ts";
 
-/** Below the range for outgoing connections, which could take a port that was free a moment ago. */
+/**
+ * Below the ephemeral range, where an outgoing connection could take a port just after it was found
+ * free.
+ */
 const ports = { first: 10_240, count: 20_000 } as const;
-const maxDraws = 100;
+const maxAttempts = 100;
 const loopback = ["127.0.0.1"] as const;
 
-/** A port that is free on all of these addresses. Rejects with a ProxyProblem when an address is not this machine's. */
+/**
+ * Returns a port that is free on all of these addresses. Rejects with a ProxyProblem if an address
+ * is not local.
+ */
 export async function freePort(
   random: Random,
   hosts: readonly string[] = loopback,
-  not = 0,
+  excluded = 0,
 ): Promise<number> {
-  for (let draw = 0; draw < maxDraws; draw += 1) {
+  for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
     const port = ports.first + (random.nextUint32() % ports.count);
     const free = await Promise.all(hosts.map((host) => isFree(host, port)));
-    if (port !== not && free.every((one) => one)) return port;
+    if (port !== excluded && free.every((one) => one)) return port;
   }
   throw new ProxyProblem(`no port is free on all of ${hosts.join(", ")}`);
 }

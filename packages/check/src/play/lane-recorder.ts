@@ -1,31 +1,31 @@
 import type { Lane, LaneSegment } from "../model/check-report.ts";
 
-/** How a lane looks from a moment on. */
+/** The label and colour of a lane from a point in time on. */
 export interface LaneChange extends Pick<LaneSegment, "label" | "tone"> {
   readonly atMs: number;
 }
 
-/** Records how several things look over time. */
+/** Records the lanes of a swimlane chart. */
 export class LaneRecorder {
   readonly #changes = new Map<string, LaneChange[]>();
 
-  /** Adds a change; those of one lane come in order. */
+  /** Records a change. The changes of one lane must be in chronological order. */
   note(name: string, change: LaneChange): void {
     const changes = this.#changes.get(name) ?? [];
     this.#changes.set(name, changes);
     changes.push(change);
   }
 
-  /** The lanes of a period, with times that count from its start. */
+  /** Returns the lanes for a period, with times relative to its start. */
   lanes(fromMs: number, toMs: number): readonly Lane[] {
     return [...this.#changes].map(([name, changes]) => {
-      return { name, segments: segmentsOf(changes, fromMs, toMs) };
+      return { name, segments: toSegments(changes, fromMs, toMs) };
     });
   }
 }
 
-/** Equal neighbours become one segment. */
-function segmentsOf(
+/** Converts changes to segments, merging adjacent ones that are equal. */
+function toSegments(
   changes: readonly LaneChange[],
   fromMs: number,
   toMs: number,

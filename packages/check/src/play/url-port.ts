@@ -1,4 +1,4 @@
-/** The port of an HTTP or HTTPS URL, which may be the default of its scheme. */
+/** Returns the port of an HTTP or HTTPS URL, or the scheme's default. */
 export function portOfUrl({ port, protocol }: URL): number {
   return Number(port || (protocol === "https:" ? 443 : 80));
 }

@@ -15,14 +15,17 @@ export const exitCodes: { readonly [Outcome in CheckOutcome]: 0 | 1 | 2 } = {
   "could-not-run": 2,
 };
 
-/** The outcome of several reports: `broken` when one of them is; `could-not-run` when there are none. */
+/**
+ * Combines the outcomes of several reports. `broken` takes precedence. Skipped files do not count,
+ * and without any other report the outcome is `could-not-run`.
+ */
 export function overallOutcome(reports: readonly CheckReport[]): CheckOutcome {
   const outcomes = reports.filter((report) => !isSkipped(report)).map(outcomeOf);
   if (outcomes.includes("broken")) return "broken";
   return outcomes.length === 0 || outcomes.includes("could-not-run") ? "could-not-run" : "holds";
 }
 
-/** One line with a report's result and what to do next. */
+/** Returns one line with a report's verdict, and either its evidence or the next step. */
 export function conclusionOf(report: CheckReport): string {
   const outcome = outcomeOf(report);
   const { contract, problems, findings } = report;
@@ -32,16 +35,16 @@ export function conclusionOf(report: CheckReport): string {
     const head = report.isUnjudged === true ? "Not judged" : "Could not run";
     return `${head}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
   }
-  if (outcome === "broken") return `Broken: ${brokenParts(report).join(", ")}. ${nextStep(report)}`;
+  if (outcome === "broken") return `Broken: ${listFailures(report).join(", ")}. ${nextStep(report)}`;
   const warnings = findings.filter(({ severity }) => severity === "warning").length;
   const remark =
     warnings === 0
       ? ""
       : ` ${count(warnings, "warning")} above ${warnings === 1 ? "is" : "are"} worth a look.`;
-  return `The contract "${contract}" holds: ${checkedParts(report)}.${remark}`;
+  return `The contract "${contract}" holds: ${describeEvidence(report)}.${remark}`;
 }
 
-function brokenParts({ findings, tables, scenarios, problems }: CheckReport): readonly string[] {
+function listFailures({ findings, tables, scenarios, problems }: CheckReport): readonly string[] {
   const errors = new Set(
     findings.filter(({ severity }) => severity === "error").map(({ rule }) => rule),
   );
@@ -56,7 +59,10 @@ function brokenParts({ findings, tables, scenarios, problems }: CheckReport): re
   ];
 }
 
-/** A fix if there is one, else the explanation of a rule, else where to look. */
+/**
+ * Suggests the fix if there is one, or else the rule's explanation, or else where to look in the
+ * report.
+ */
 function nextStep({ target, findings, tables, scenarios }: CheckReport): string {
   const errors = findings.filter(({ severity }) => severity === "error");
   const isFixed = errors.some(
@@ -76,7 +82,7 @@ function nextStep({ target, findings, tables, scenarios }: CheckReport): string 
   return `Next: see the scenario ${shortText(scenario, 80)}; --format html draws it`;
 }
 
-function checkedParts({ probes, tables, scenarios, evidence }: CheckReport): string {
+function describeEvidence({ probes, tables, scenarios, evidence }: CheckReport): string {
   const rows = tables.reduce((sum, table) => sum + table.rows.length, 0);
   const parts = [
     ...(probes.length > 0 ? [count(probes.length, "probe")] : []),
@@ -89,12 +95,12 @@ function checkedParts({ probes, tables, scenarios, evidence }: CheckReport): str
   return `no rule is broken in ${count(evidence.linted, unit)}`;
 }
 
-/** `1 state`, `13 states`. */
+/** Formats a number with its noun, such as `1 state` or `13 states`. */
 export function count(number: number, what: string): string {
   return `${number} ${what}${number === 1 ? "" : "s"}`;
 }
 
-/** A word for a shell, quoted where it needs to be. */
+/** Quotes a word for a shell if it needs it. */
 export function shellWord(text: string): string {
   if (/^[\w@%+=:,./-]+$/.test(text)) return text;
   return `'${shortText(text, 200).replaceAll("'", "'\\''")}'`;

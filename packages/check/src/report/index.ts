@@ -30,23 +30,28 @@ const formats = {
   html: asHtml,
 } as const satisfies { readonly [name: string]: ReportFormat };
 
-/** The formats of reports. */
+/** The name of a report format. */
 export type ReportFormatName = keyof typeof formats;
 
-/** The names, as in `--format`. */
+/** The names of all report formats, as `--format` takes them. */
 export const reportFormats = Object.keys(formats) as readonly ReportFormatName[];
 
-/** The formats that say how many files have nothing to do with lnd; the others leave them out. */
-const countsOthers: ReadonlySet<ReportFormatName> = new Set(["table", "json", "sarif"]);
+/** The formats that mention files unrelated to lnd. The others omit them. */
+const listsUnrelated: ReadonlySet<ReportFormatName> = new Set(["table", "json", "sarif"]);
 
-/** Writes reports as text. */
+/**
+ * Formats reports as text. Secrets in source excerpts are masked.
+ *
+ * @example
+ * process.stdout.write(formatReports([report], "junit"));
+ */
 export function formatReports(
   reports: readonly CheckReport[],
   format: ReportFormatName,
   context: Partial<ReportContext> = {},
 ): string {
   const { version = "0", hasColor = false, sourceOf = () => undefined } = context;
-  const listed = countsOthers.has(format)
+  const listed = listsUnrelated.has(format)
     ? reports
     : reports.filter((report) => report.isUnrelated !== true);
   const shown = reports.every(isSkipped) ? [...listed, nothingChecked(reports)] : listed;

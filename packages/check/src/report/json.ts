@@ -3,13 +3,13 @@ import { conclusionOf, exitCodes, overallOutcome } from "./conclusion.ts";
 import { casesOf } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 
-/** Raised when a field is removed or changes its meaning, not when a field is added. */
+/** Incremented when a field is removed or changes its meaning, but not when one is added. */
 export const jsonSchemaVersion = 1;
 
-/** For programs: all of a report, with its outcome, its conclusion and its cases. */
+/** Formats reports as JSON, each with its outcome, conclusion and cases. */
 export const asJson: ReportFormat = (reports, { version }) => {
   const outcome = overallOutcome(reports);
-  const whole = {
+  const document = {
     schemaVersion: jsonSchemaVersion,
     tool: { name: "leaderlab", version },
     outcome,
@@ -25,14 +25,14 @@ export const asJson: ReportFormat = (reports, { version }) => {
         cases: casesOf(report),
       })),
   };
-  return `${JSON.stringify(whole, withoutNonNumbers, 2)}\n`;
+  return `${JSON.stringify(document, replaceNonFinite, 2)}\n`;
 };
 
 function isUnrelated(report: CheckReport): boolean {
   return report.isUnrelated === true;
 }
 
-/** JSON has no infinity: what lasts forever is null. */
-function withoutNonNumbers(_key: string, value: unknown): unknown {
+/** JSON has no Infinity, so an endless duration becomes null. */
+function replaceNonFinite(_key: string, value: unknown): unknown {
   return typeof value === "number" && !Number.isFinite(value) ? null : value;
 }

@@ -3,7 +3,9 @@ import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
 import type { Edit } from "../../model/finding.ts";
 
-/** The text with its edits; everything else stays byte for byte. Of two that overlap, the first one given wins. */
+/**
+ * Applies edits to a text and leaves the rest unchanged. If two edits overlap, the first one wins.
+ */
 export function applyEdits(source: SourceText, edits: readonly Edit[]): string {
   const positions = new SourcePositions(source);
   const kept: Replacement[] = [];

@@ -14,17 +14,17 @@ import { explainNothingJudged } from "../with-evidence.ts";
 import { applyEdits } from "./apply-edits.ts";
 import { createPatch } from "./create-patch.ts";
 
-/** What is left, and why. */
+/** A finding that could not be fixed, and the reason. */
 export interface Unfixed {
   readonly finding: Finding;
   readonly reason: string;
 }
 
-/** A file as it should be. */
+/** The result of `proposeFixes`. */
 export interface FixedFile {
-  /** The fixed text; the same text when there was nothing to fix. */
+  /** The fixed text. Equal to the original if there was nothing to fix. */
   readonly text: string;
-  /** In the form that `patch -p0` reads; empty when nothing changes. */
+  /** A unified diff for `patch -p0`. Empty if nothing changes. */
   readonly diff: string;
   /** The findings that were fixed, each with the edits that fix it. */
   readonly mended: readonly Finding[];
@@ -41,43 +41,47 @@ export interface FixedFile {
   readonly evidence?: CheckEvidence;
 }
 
-/** The maximum number of probes that one run fixes; run it again to fix more. */
+/** The most probes that one run fixes. Run it again to fix more. */
 const maxSubjects = 200;
 
-/** One fix can show that another one is needed, such as a readiness probe that blocks updates. */
+/** One fix can make another necessary, as when a correct readiness probe blocks rolling updates. */
 const maxRounds = 4;
 
 /**
- * Fixes a file, by the edits of its findings or by rewriting a whole probe. Every candidate is judged, and what one fix
- * breaks is fixed with it, or else neither is proposed: a fix never makes the file worse. Throws a SourceError when the
- * file cannot be read.
+ * Fixes a file by applying the edits of its findings or by rewriting whole probes. Every candidate
+ * is checked again, so a fix never makes the file worse. Rejects with a SourceError if the file
+ * cannot be parsed.
+ *
+ * @example
+ * const { diff, unmended } = await proposeFixes({ file: "probe.sh", text }, { contract: "serving"
+ * });
  */
 export async function proposeFixes(
   source: SourceText,
   settings: LintFileSettings,
 ): Promise<FixedFile> {
-  const { lint, problemsOf } = createLinter(source, settings);
+  const { lint, findProblems } = createLinter(source, settings);
   const kind = fileKindOf(source, settings.kind).name;
-  const rewritesIn = (text: string) => proposeRewrites({ ...source, text }, { ...settings, kind });
-  const before = await problemsOf(source.text);
+  const findRewrites = (text: string) => proposeRewrites({ ...source, text }, { ...settings, kind });
+  const before = await findProblems(source.text);
   let best: Attempt = { text: source.text, problems: before };
-  let tried = best;
-  for (let round = 0; round < maxRounds && tried.problems.length > 0; round++) {
-    const current = { ...source, text: tried.text };
-    const rewrites = await rewritesIn(tried.text);
-    const choice = await improve(current, tried.problems, rewrites, problemsOf);
+  let latest = best;
+  for (let round = 0; round < maxRounds && latest.problems.length > 0; round++) {
+    const current = { ...source, text: latest.text };
+    const rewrites = await findRewrites(latest.text);
+    const choice = await improve(current, latest.problems, rewrites, findProblems);
     const text = applyEdits(current, choice.edits());
-    if (text === tried.text) break;
-    const problems = await problemsOf(text).catch((error: unknown) => {
+    if (text === latest.text) break;
+    const problems = await findProblems(text).catch((error: unknown) => {
       if (!(error instanceof SourceError)) throw error;
     });
     if (problems === undefined) break;
-    tried = { text, problems, ...(round === 0 && { choice }) };
-    if (isBetter(tried.problems, best.problems)) best = tried;
+    latest = { text, problems, ...(round === 0 && { choice }) };
+    if (isBetter(latest.problems, best.problems)) best = latest;
   }
   const { text, problems, choice } = best;
-  const whole = choice === undefined ? changesIn(source, text) : [];
-  const rewrites = problems.length === 0 ? [] : await rewritesIn(text);
+  const lineEdits = choice === undefined ? diffToEdits(source, text) : [];
+  const rewrites = problems.length === 0 ? [] : await findRewrites(text);
   const { diff, isRedacted } = createPatch(source, text, { before, after: problems });
   const redactor = new Redactor();
   redactor.learn(source);
@@ -94,10 +98,10 @@ export async function proposeFixes(
     isDiffRedacted: isRedacted,
     mended: before
       .filter((finding) => !problems.some((left) => isSame(left, finding)))
-      .map((finding) => redact({ ...finding, edits: choice?.editsOf(finding.subject) ?? whole })),
+      .map((finding) => redact({ ...finding, edits: choice?.getEdits(finding.subject) ?? lineEdits })),
     unmended: problems.map((finding) => ({
       finding: redact(finding),
-      reason: reasonOf(finding, rewrites),
+      reason: explainUnfixed(finding, rewrites),
     })),
     unexplained: problems.length > 0 ? [] : listFailures(linted),
     unjudged: isEmpty
@@ -125,7 +129,7 @@ function createLinter(source: SourceText, settings: LintFileSettings) {
     cache.set(text, linted);
     return linted;
   };
-  const problemsOf = async (text: string) => {
+  const findProblems = async (text: string) => {
     const [original, edited] = [await lint(source.text), await lint(text)];
     const isOriginal = ({ subject }: Unjudged) =>
       original.unjudged?.some((part) => part.subject === subject) === true;
@@ -135,7 +139,7 @@ function createLinter(source: SourceText, settings: LintFileSettings) {
     }
     return edited.findings.filter(({ severity }) => severity !== "note");
   };
-  return { lint, problemsOf };
+  return { lint, findProblems };
 }
 
 function listFailures({ tables = [], scenarios = [] }: LintedFile): readonly string[] {
@@ -153,12 +157,12 @@ function listFailures({ tables = [], scenarios = [] }: LintedFile): readonly str
 interface Attempt {
   readonly text: string;
   readonly problems: readonly Finding[];
-  /** What was chosen for each part; undefined when later rounds have changed the text again. */
+  /** The candidate chosen for each subject. Undefined if a later round changed the text again. */
   readonly choice?: Choice;
 }
 
-/** What makes a text of a file's, as edits of whole lines. */
-function changesIn(source: SourceText, text: string): readonly Edit[] {
+/** Returns the whole-line edits that turn a file into `text`. */
+function diffToEdits(source: SourceText, text: string): readonly Edit[] {
   const positions = new SourcePositions(source);
   const changes: Replacement[] = [];
   let offset = 0;
@@ -166,97 +170,104 @@ function changesIn(source: SourceText, text: string): readonly Edit[] {
     const from = offset;
     if (!added) offset += value.length;
     if (!(added || removed)) continue;
-    // What replaces lines comes after them.
+    // The diff lists added lines right after the lines that they replace.
     const replaced = added && changes.at(-1)?.to === from ? changes.pop() : undefined;
     changes.push({ from: replaced?.from ?? from, to: offset, text: added ? value : "" });
   }
   return changes.map((one) => ({ position: positions.between(one.from, one.to), text: one.text }));
 }
 
-/** The best candidate for each part that has a problem. */
+/** Picks the best candidate for each subject that has findings. */
 async function improve(
   source: SourceText,
   before: readonly Finding[],
   rewrites: readonly Rewrite[],
-  problemsOf: (text: string) => Promise<readonly Finding[]>,
+  findProblems: (text: string) => Promise<readonly Finding[]>,
 ): Promise<Choice> {
   const subjects = [...new Set(before.map(({ subject }) => subject))].slice(0, maxSubjects);
   const choice = new Choice(before);
   const candidates = subjects.map((subject) => {
     const rewrite = rewrites.find((one) => one.subject === subject);
-    return { subject, ways: candidatesOf(subject, before, rewrite) };
+    return { subject, proposals: listCandidates(subject, before, rewrite) };
   });
-  const most = Math.max(0, ...candidates.map(({ ways }) => ways.length));
-  for (let round = 0; round < most; round++) {
+  const maxCandidates = Math.max(0, ...candidates.map(({ proposals }) => proposals.length));
+  for (let round = 0; round < maxCandidates; round++) {
     await tryRound(
-      candidates.flatMap(({ subject, ways }) => {
-        const edits = ways[round];
+      candidates.flatMap(({ subject, proposals }) => {
+        const edits = proposals[round];
         return edits === undefined || choice.isDone(subject) ? [] : [{ subject, edits }];
       }),
-      (edits) => problemsOf(applyEdits(source, edits)),
+      (edits) => findProblems(applyEdits(source, edits)),
       choice,
     );
   }
   return choice;
 }
 
-/** An error weighs more than all warnings. */
-function weightOf(findings: readonly Finding[]): number {
+/** Scores findings so that one error outweighs any number of warnings. */
+function score(findings: readonly Finding[]): number {
   return findings.reduce((sum, { severity }) => sum + (severity === "error" ? 1000 : 1), 0);
 }
 
-/** Whether there is less to complain about, and no new error. */
+/** Returns whether the score has improved without a new error. */
 function isBetter(after: readonly Finding[], before: readonly Finding[]): boolean {
   const isNew = (finding: Finding) => !before.some((old) => isSame(old, finding));
   return (
-    weightOf(after) < weightOf(before) &&
+    score(after) < score(before) &&
     !after.some((finding) => finding.severity === "error" && isNew(finding))
   );
 }
 
 type Candidate = readonly Edit[];
 
-/** The edits of the finding together, and each other way to write the probe; the preferred one first. */
-function candidatesOf(
+/**
+ * Returns the candidate fixes for a subject, best first: the edits of its findings, and each
+ * rewrite of the probe.
+ */
+function listCandidates(
   subject: string,
   findings: readonly Finding[],
   rewrite: Rewrite | undefined,
 ): readonly Candidate[] {
-  const small = findings
+  const findingEdits = findings
     .filter((one) => one.subject === subject)
     .flatMap(({ edits }) => edits ?? []);
-  const own = small.length === 0 ? [] : [small];
+  const own = findingEdits.length === 0 ? [] : [findingEdits];
   const others = rewrite?.candidates ?? [];
   return rewrite?.isPreferred === true ? [...others, ...own] : [...own, ...others];
 }
 
-interface Way {
+interface Proposal {
   readonly subject: string;
   readonly edits: Candidate;
 }
 
-/** Tries one candidate for each of several probes at once; probes do not influence each other. */
+/**
+ * Tries one candidate for each of several probes in a single pass, since probes do not affect each
+ * other.
+ */
 async function tryRound(
-  ways: readonly Way[],
-  problemsOf: (edits: Candidate) => Promise<readonly Finding[]>,
+  proposals: readonly Proposal[],
+  findProblems: (edits: Candidate) => Promise<readonly Finding[]>,
   choice: Choice,
 ): Promise<void> {
-  if (ways.length === 0) return;
+  if (proposals.length === 0) return;
   try {
-    const after = await problemsOf(ways.flatMap(({ edits }) => edits));
-    for (const way of ways) choice.offer(way, after);
+    const after = await findProblems(proposals.flatMap(({ edits }) => edits));
+    for (const proposal of proposals) choice.offer(proposal, after);
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
-    // One of them produces an unreadable file: it is found by halving.
-    const half = Math.ceil(ways.length / 2);
-    if (ways.length === 1) return;
-    await tryRound(ways.slice(0, half), problemsOf, choice);
-    await tryRound(ways.slice(half), problemsOf, choice);
+    // One of the candidates breaks the file. Bisect to find it.
+    const half = Math.ceil(proposals.length / 2);
+    if (proposals.length === 1) return;
+    await tryRound(proposals.slice(0, half), findProblems, choice);
+    await tryRound(proposals.slice(half), findProblems, choice);
   }
 }
 
 /**
- * For each part the first candidate that leaves no finding, or else the one that leaves the least, if it adds no error.
+ * Tracks the best candidate for each subject: the first that leaves no findings, or else the one
+ * with the lowest score that adds no error.
  */
 class Choice {
   readonly #before: readonly Finding[];
@@ -270,15 +281,15 @@ class Choice {
     return this.#best.get(subject)?.left === 0;
   }
 
-  offer({ subject, edits }: Way, after: readonly Finding[]): void {
+  offer({ subject, edits }: Proposal, after: readonly Finding[]): void {
     const isOwn = (finding: Finding) => finding.subject === subject;
-    const [own, had] = [after.filter(isOwn), this.#before.filter(isOwn)];
-    const left = weightOf(own);
-    const least = this.#best.get(subject)?.left ?? weightOf(had);
-    if (isBetter(own, had) && left < least) this.#best.set(subject, { edits, left });
+    const [own, previous] = [after.filter(isOwn), this.#before.filter(isOwn)];
+    const left = score(own);
+    const bestScore = this.#best.get(subject)?.left ?? score(previous);
+    if (isBetter(own, previous) && left < bestScore) this.#best.set(subject, { edits, left });
   }
 
-  editsOf(subject: string): Candidate | undefined {
+  getEdits(subject: string): Candidate | undefined {
     return this.#best.get(subject)?.edits;
   }
 
@@ -291,7 +302,7 @@ function isSame(a: Finding, b: Finding): boolean {
   return a.rule === b.rule && a.subject === b.subject;
 }
 
-function reasonOf({ subject, edits }: Finding, rewrites: readonly Rewrite[]): string {
+function explainUnfixed({ subject, edits }: Finding, rewrites: readonly Rewrite[]): string {
   const rewrite = rewrites.find((one) => one.subject === subject);
   if (rewrite?.obstacle !== undefined) {
     return `${rewrite.obstacle}, so it is not rewritten; change it yourself`;

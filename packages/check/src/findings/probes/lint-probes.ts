@@ -13,7 +13,7 @@ import { PlayedProbe } from "./played-probe.ts";
 import { tableOf } from "./played-table.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 
-/** Applies the rules to the probes of a file, and keeps what each probe says in `played`. */
+/** Runs a file's probes and applies the rules to them. Stores each probe's results in `played`. */
 export async function lintProbes(
   { containers, notices, unjudged = [], nodes = [] }: Deployment,
   settings: LintSettings,
@@ -49,7 +49,7 @@ export async function lintProbes(
     containers: select(({ isAboutLnd }) => isAboutLnd),
     unsimulated: select(({ callsUnknownProgram }) => callsUnknownProgram),
     findings: [
-      ...onceEach(linted.flatMap(({ findings }) => findings)),
+      ...dedupeNotes(linted.flatMap(({ findings }) => findings)),
       ...nodes.flatMap(judgeSettings),
       ...sameIdFindings(nodes),
     ],
@@ -58,21 +58,24 @@ export async function lintProbes(
     unjudged: [...unjudged, ...linted.flatMap((one) => one.unjudged)],
     tables: gatedTables(
       containers,
-      [...played.values()].flatMap((probe) => (isTabled(probe) ? (tableOf(probe) ?? []) : [])),
+      [...played.values()].flatMap((probe) => (needsTable(probe) ? (tableOf(probe) ?? []) : [])),
     ),
   };
 }
 
-const isTabled = ({ isAboutLnd, read }: PlayedProbe) => isAboutLnd && read.isHook !== true;
+const needsTable = ({ isAboutLnd, read }: PlayedProbe) => isAboutLnd && read.isHook !== true;
 
-/** The settings of the lnd that a probe asks: of its container, or of the only lnd. */
+/**
+ * Returns the options of the lnd that a probe queries: the one in its container, or else the only
+ * one.
+ */
 function settingsFor({ probe }: ReadProbe, nodes: readonly LndSettings[]): LndSettings["entries"] {
   const own = nodes.find(({ subject }) => probe.name.startsWith(`${subject},`));
   return (own ?? (nodes.length === 1 ? nodes[0] : undefined))?.entries ?? [];
 }
 
-/** Notes say something about a habit: the first of each rule is enough. */
-function onceEach(findings: readonly Finding[]): readonly Finding[] {
+/** Keeps only the first note of each rule, since notes are about style. */
+function dedupeNotes(findings: readonly Finding[]): readonly Finding[] {
   const seen = new Set<string>();
   return findings.filter(({ rule, severity }) => {
     if (severity !== "note") return true;
@@ -81,7 +84,8 @@ function onceEach(findings: readonly Finding[]): readonly Finding[] {
 }
 
 /**
- * Liveness probes that never run on a standby, because its startup probe has not passed: that one is judged instead.
+ * Returns the liveness probes that never run on a standby because the startup probe does not pass
+ * there.
  */
 function gatedLiveness(
   { probes }: ReadContainer,
@@ -93,7 +97,7 @@ function gatedLiveness(
   return probes.filter(({ probe }) => probe.role === "liveness");
 }
 
-/** Applies every rule to one probe. One that does not ask lnd is no matter of theirs. */
+/** Applies every rule to one probe, unless it has nothing to do with lnd. */
 export function lintProbe(
   played: PlayedProbe,
 ): Pick<Linted, "findings" | "notices"> & Required<Pick<Linted, "unjudged">> {
@@ -105,7 +109,7 @@ export function lintProbe(
     .flatMap(({ id, check }) =>
       [...check(played)].map((match) => findingOf(id, { ...match, subject: read.probe.name })),
     );
-  // A rule that knows the reason says enough.
+  // PROBE020 only says that a probe never passes. Drop it when another rule says why.
   const reasons = found.filter(({ rule }) => rule !== "PROBE020");
   const findings = reasons.some(({ severity }) => severity === "error") ? reasons : found;
   // An error decides the verdict. A warning must not hide that the result is unknown.
@@ -127,7 +131,8 @@ function isUnknown(played: PlayedProbe): boolean {
   if (read.probe.action.kind !== "exec") return false;
   // A daemon that keeps unlocking the wallet has no result to know.
   if (played.opensWallet && script?.isWatcher && script.unknown.size === 0) return false;
-  // What a script goes on to do once lnd serves is its own business, as long as it waits for that.
+  // A waiter or task only has to be known on a standby. What it does once lnd serves does not
+  // matter.
   if (role === "waiter" || read.isHook === true || played.changesLnd) {
     return played.verdict("WAITING_TO_START") === "unknown";
   }
@@ -144,14 +149,14 @@ function explainUnknown({ read, script }: PlayedProbe): Unjudged {
   if (script?.abortReason !== undefined) {
     reason = `the script was stopped because ${script.abortReason}; check the part that queries lnd with --command`;
   } else if (program !== undefined) {
-    reason = `its result depends on ${pathOf(program, command)}, which is not known here; check --run-anything runs it on this machine`;
+    reason = `its result depends on ${findProgramPath(program, command)}, which is not known here; check --run-anything runs it on this machine`;
   }
   const position = (command && read.script?.text.position(command.range)) ?? read.probe.position;
   return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };
 }
 
-/** A program with its folder, if the script names that. */
-function pathOf(program: string, command: SimpleCommand | undefined): string {
+/** Returns a program's path as the script writes it. */
+function findProgramPath(program: string, command: SimpleCommand | undefined): string {
   const words = (command?.words ?? []).map((word) => literalOf(word) ?? "");
   return words.find((word) => word.endsWith(`/${program}`)) ?? program;
 }

@@ -14,18 +14,18 @@ import { parseLncli } from "../../play/scripts/programs/lncli.ts";
 import type { Judgement } from "../../play/scripts/script-verdict.ts";
 import { asksFor, type CalledCommand, calledBy } from "./called-command.ts";
 
-/** The states in which every probe is played: lnd's six, and no lnd. */
+/** The states that the rules look at: lnd's six, and no lnd at all. */
 export const playedStates = [...lndStates, "nothing-listening"] as const;
 
-/** A probe with its result for each state. The rules work on these. */
+/** A probe together with its result in each state. This is the input of the rules. */
 export class PlayedProbe {
   readonly read: ReadProbe;
   readonly settings: LintSettings;
-  /** The programs that it called in any state; may be empty. */
+  /** The programs that it called in any state. */
   readonly commands: readonly CalledCommand[];
-  /** Its command; undefined for other handlers. */
+  /** The script of an exec probe. Undefined for other probe types. */
   readonly script: PlayedScript | undefined;
-  /** The reason and the position of a syntax error in its script. */
+  /** The syntax error in its script, if any. */
   readonly syntaxError: { readonly message: string; readonly position: Position } | undefined;
   readonly #outcomes: ReadonlyMap<HeldState, NetworkOutcome>;
 
@@ -51,7 +51,10 @@ export class PlayedProbe {
     if (position !== undefined) this.syntaxError = { message, position };
   }
 
-  /** Plays a probe against a node in every state; `lnd` are the settings of the node, as far as they are known. */
+  /**
+   * Runs a probe against a node in every state. `lnd` holds the node's options, as far as they are
+   * known.
+   */
   static async play(
     read: ReadProbe,
     settings: LintSettings,
@@ -73,30 +76,30 @@ export class PlayedProbe {
     return new PlayedProbe(read, settings, script);
   }
 
-  /** The result for a state, with one or two spaces in lncli's output. */
+  /** Returns the result in a state, given the number of spaces after a colon in lncli's output. */
   verdict(state: HeldState, spaces: 1 | 2 = 2): Judgement {
     if (this.script !== undefined) return this.script.judgement(state, spaces, this.limitMs);
     const outcome = this.#outcomes.get(state);
     return outcome === undefined ? "unknown" : outcome.isSuccess ? "yes" : "no";
   }
 
-  /** What a probe of the kubelet itself saw; undefined for a command. */
+  /** Returns what an httpGet, tcpSocket or grpc probe saw. Undefined for an exec probe. */
   seen(state: HeldState): string | undefined {
     return this.#outcomes.get(state)?.detail;
   }
 
-  /** The states in which it passes. */
+  /** Returns the states in which it passes. */
   accepted(): readonly HeldState[] {
     return playedStates.filter((state) => this.verdict(state) === "yes");
   }
 
-  /** After how long it is ended, as failed; undefined when it may wait. */
+  /** Its timeout in milliseconds. Undefined if it may run indefinitely. */
   get limitMs(): number | undefined {
     const { hasNoLimit, probe } = this.read;
     return hasNoLimit || this.role === "waiter" ? undefined : probe.timings.timeoutMs;
   }
 
-  /** Whether it has to do with lnd. A script outside lnd's container that asks another program, or nothing, has not. */
+  /** Whether it is a probe of lnd: it queries lnd, or runs in lnd's container. */
   get isAboutLnd(): boolean {
     const { script } = this;
     if (script === undefined || script.asksLnd) return true;
@@ -123,8 +126,8 @@ export class PlayedProbe {
   }
 
   /**
-   * Whether it is a task rather than a check: a script that nothing runs as a probe, and that changes something
-   * in lnd, or succeeds whatever lnd answers.
+   * Whether it is a one-off task rather than a check: a standalone script that modifies lnd, or
+   * that succeeds whatever lnd answers.
    */
   get isTask(): boolean {
     if (this.read.hasNoLimit !== true || this.role === "waiter") return false;
@@ -139,7 +142,7 @@ export class PlayedProbe {
     return this.commands.some(({ name, args }) => name === "lncli" && !onlyAsks(args));
   }
 
-  /** Whether it opens or creates the wallet: then it rightly passes before lnd serves. */
+  /** Whether it unlocks or creates the wallet, in which case it may pass before lnd serves. */
   get opensWallet(): boolean {
     return this.#called.some(({ name, args }) =>
       name === "lncli"
@@ -148,7 +151,7 @@ export class PlayedProbe {
     );
   }
 
-  /** Whether it stops lnd, to do something without it: then it does not wait for a leader. */
+  /** Whether it stops lnd for maintenance, in which case it is not waiting for a leader. */
   get stopsLnd(): boolean {
     return this.#called.some(({ name, args }) => {
       if (name === "lncli") return parseLncli(args).verb === "stop";
@@ -166,7 +169,7 @@ export class PlayedProbe {
     return this.read.probe.role;
   }
 
-  /** Whether a pass has an effect: traffic is sent to the node, or a script continues. */
+  /** Whether passing has an effect: the node gets traffic, or a script continues. */
   get isRelied(): boolean {
     return (this.role === "readiness" || this.role === "waiter") && !this.isTask;
   }
@@ -179,7 +182,7 @@ export class PlayedProbe {
     return this.read.probe.position;
   }
 
-  /** The position of a command; the probe's position for one that no shell reads. */
+  /** Returns a command's position, or the probe's if it runs without a shell. */
   positionOf(
     command: CalledCommand | undefined,
     range = command?.innerRange,
@@ -189,7 +192,7 @@ export class PlayedProbe {
       : command.text.position(range);
   }
 
-  /** The command that asks for the state, if there is one. */
+  /** Returns the command that queries the state, if any. */
   stateCommand(): CalledCommand | undefined {
     const found = this.commands.filter((command) => asksFor(command, "state"));
     // The last of several waits decides when a script continues.
@@ -197,7 +200,7 @@ export class PlayedProbe {
   }
 }
 
-/** What the kubelet sees when it asks where lnd does not listen. */
+/** The results of a probe that targets an address on which lnd does not listen. */
 const unreached: ReadonlyMap<HeldState, NetworkOutcome> = new Map(
   heldStates.map((state) => [state, { isSuccess: false, detail: "connection refused" }]),
 );

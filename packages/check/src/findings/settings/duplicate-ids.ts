@@ -3,7 +3,7 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import type { Finding } from "../../model/finding.ts";
 import { sameIdFindings } from "./judge-settings.ts";
 
-/** Several files whose nodes would have the same id: a finding in each of them except the first. */
+/** Returns a finding for each lnd.conf that has the same `cluster.id` as an earlier one. */
 export function duplicateIds(sources: readonly SourceText[]): readonly Finding[] {
   const nodes = sources.map((source) => ({ subject: source.file, entries: readConf(source) }));
   return sameIdFindings(nodes, ({ subject }) => subject).map((finding) => {

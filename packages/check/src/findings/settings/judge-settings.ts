@@ -19,13 +19,13 @@ import {
 import type { Edit, Finding } from "../../model/finding.ts";
 import { findingOf } from "../rules/finding-of.ts";
 
-/** Whether the settings of these nodes fit together, and whether each has its own id. */
+/** Checks that the election timings are consistent, and that each node has its own ID. */
 export function judgeSettings(settings: LndSettings): readonly Finding[] {
   if (!isElected(settings.entries)) return [];
   return [...timeFindings(settings), ...idFindings(settings)];
 }
 
-/** A finding about one entry. */
+/** Creates a finding about one option. */
 export const settingFinding = (
   subject: string,
   rule: "TIME001" | "TIME002" | "START006",
@@ -37,35 +37,35 @@ export const settingFinding = (
 function timeFindings(settings: LndSettings): readonly Finding[] {
   const { subject, entries } = settings;
   const given = leaderSettingFlags.flatMap((name) => lastOf(entries, name) ?? []);
-  const unreadable = given.find((entry) => electionOf([entry]) === undefined);
+  const unreadable = given.find((entry) => parseElection([entry]) === undefined);
   if (unreadable !== undefined) {
     const { name, value } = unreadable;
     const message = `lnd refuses to start: it cannot read ${name}=${value}`;
-    // Variables have their values only when the node starts.
+    // A value with a variable is only known when the node starts.
     return /\$|\{\{/.test(value) ? [] : [settingFinding(subject, "TIME001", message, unreadable)];
   }
-  const election = electionOf(given);
+  const election = parseElection(given);
   if (election === undefined) return [];
   const badCheck = explainBadCheck(election);
   if (badCheck === undefined && noticesInTime(election)) return [];
   const checks = given.filter(({ name }) => name.startsWith("healthcheck."));
-  const place =
+  const anchor =
     (election.leaderCheck.attempts <= 0
       ? lastOf(entries, "healthcheck.leader.attempts")
       : lastOf(entries, "cluster.leader-session-ttl")) ??
     checks.at(-1) ??
     lastOf(entries, "cluster.enable-leader-election");
-  if (place === undefined) return [];
+  if (anchor === undefined) return [];
   if (badCheck !== undefined) {
-    const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? place;
+    const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? anchor;
     return [settingFinding(subject, "TIME001", badCheck, culprit)];
   }
-  const edits = editsFor(election, settings, place);
-  return [settingFinding(subject, "TIME001", explainLateNotice(election), place, { edits })];
+  const edits = editsFor(election, settings, anchor);
+  return [settingFinding(subject, "TIME001", explainLateNotice(election), anchor, { edits })];
 }
 
-/** Undefined when lnd cannot read one of the values. */
-function electionOf(entries: readonly ConfEntry[]): ElectionSettings | undefined {
+/** Parses the election settings. Returns undefined if lnd would reject one of the values. */
+function parseElection(entries: readonly ConfEntry[]): ElectionSettings | undefined {
   try {
     const given = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
     const { sessionTtlSeconds, leaderCheck } = readLeaderSettings(undefined, given);
@@ -75,34 +75,40 @@ function electionOf(entries: readonly ConfEntry[]): ElectionSettings | undefined
   }
 }
 
-/** What `leaderlab timing` suggests: any TTL, or one that is no longer when only the checks can be changed. */
+/**
+ * Returns edits that apply what `leaderlab timing` suggests. If the TTL cannot be edited, only the
+ * health check is changed.
+ */
 function editsFor(
   election: ElectionSettings,
   { entries, isFile }: LndSettings,
-  place: ConfEntry,
+  anchor: ConfEntry,
 ): readonly Edit[] {
-  const present = { ...election, probe: defaultProbe, takeover: defaultTakeover };
-  const before = Object.values(electionOptions(present));
-  for (const target of [{}, { maxOutageMs: worstCaseOf(present).outageMs }]) {
-    const after = Object.entries(electionOptions(suggestSettings(present, target).settings));
+  const current = { ...election, probe: defaultProbe, takeover: defaultTakeover };
+  const before = Object.values(electionOptions(current));
+  for (const target of [{}, { maxOutageMs: worstCaseOf(current).outageMs }]) {
+    const after = Object.entries(electionOptions(suggestSettings(current, target).settings));
     const changed = after.filter(([, value], index) => value !== before[index]);
     const edits = changed.flatMap(([name, text]) => {
       const entry = lastOf(entries, name);
       if (entry !== undefined) return [{ position: entry.valuePosition, text }];
-      return isFile === true ? [lineUnder(place, `${name}=${text}`)] : [];
+      return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
     });
     if (edits.length === changed.length) return edits;
   }
   return [];
 }
 
-function lineUnder({ position }: ConfEntry, line: string) {
+function insertLineAfter({ position }: ConfEntry, line: string) {
   const { file, endLine, endColumn } = position;
   const at = { file, line: endLine, column: endColumn, endLine, endColumn };
   return { position: at, text: `\n${line}` };
 }
 
-/** Without a setting the id is the hostname, which containers of one image and cloned machines share. */
+/**
+ * Checks `cluster.id`. It defaults to the hostname, which cloned machines and some containers
+ * share.
+ */
 function idFindings({
   subject,
   entries,
@@ -123,10 +129,13 @@ function idFindings({
   return [settingFinding(subject, "TIME002", message, id)];
 }
 
-/** Nodes that have the id of an earlier one. `nameOf` says how a message begins; default: it. */
+/**
+ * Returns a finding for each node that has the same ID as an earlier one. `describe` names the node
+ * in the message.
+ */
 export function sameIdFindings(
   all: readonly LndSettings[],
-  nameOf: (node: LndSettings) => string = () => "it",
+  describe: (node: LndSettings) => string = () => "it",
 ): readonly Finding[] {
   const seen = new Map<string, string>();
   return all.flatMap((node) => {
@@ -136,7 +145,7 @@ export function sameIdFindings(
     const first = seen.get(id.value);
     seen.set(id.value, first ?? subject);
     if (first === undefined) return [];
-    const message = `${nameOf(node)} has the cluster.id ${id.value} of ${first}: both would believe that they lead`;
+    const message = `${describe(node)} has the cluster.id ${id.value} of ${first}: both would believe that they lead`;
     return [settingFinding(subject, "TIME002", message, id)];
   });
 }

@@ -7,10 +7,13 @@ import { settingFinding } from "./judge-settings.ts";
 const known = new Set(
   lndFlagRows.map(({ name }) => name).filter((name) => !name.startsWith("sim.")),
 );
-/** Options of builds for lnd's own tests. */
+/** Options that exist only in lnd's development builds. */
 const testOptions = /^(?:dev|hodl)\.|^protocol\.(?:anchors|script-enforced-lease)$/;
 
-/** Options with which lnd refuses to start. One without a similar name may belong to another version. */
+/**
+ * Reports options that lnd would reject. One that resembles no known option is only a warning,
+ * since another version may have it.
+ */
 export function unknownOptions({ subject, entries }: LndSettings): readonly Finding[] {
   return entries.flatMap((entry) => {
     const { name, namePosition } = entry;
@@ -20,11 +23,11 @@ export function unknownOptions({ subject, entries }: LndSettings): readonly Find
     if (testOptions.test(name)) {
       return option(`only builds for lnd's own tests have ${name}`, { severity: "warning" });
     }
-    // A template's placeholder stands for another name.
+    // A name with a template placeholder is not known yet.
     if (known.has(name) || /[{<$%]/.test(name)) return [];
-    const meant = [...known].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, known);
-    if (meant === undefined) return option(`lnd 0.21 has no ${name}`, { severity: "warning" });
-    const edits = [{ position: namePosition, text: meant }];
-    return option(`lnd has no ${name} (did you mean ${meant}?)`, { edits });
+    const suggestion = [...known].find((full) => full.endsWith(`.${name}`)) ?? nearest(name, known);
+    if (suggestion === undefined) return option(`lnd 0.21 has no ${name}`, { severity: "warning" });
+    const edits = [{ position: namePosition, text: suggestion }];
+    return option(`lnd has no ${name} (did you mean ${suggestion}?)`, { edits });
   });
 }

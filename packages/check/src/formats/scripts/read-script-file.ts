@@ -7,7 +7,10 @@ import type { SourceText } from "../../model/files/source-text.ts";
 import { scriptOfFile, unixLines } from "../../model/scripts/script-text.ts";
 import { flagsOfScript } from "../../model/scripts/shell-arguments.ts";
 
-/** A script or a command as one probe. Without a given role, a script with a loop is a waiter. */
+/**
+ * Reads a script or command as one probe. Unless a role is given, a script with a polling loop is a
+ * waiter.
+ */
 export function readScriptFile(
   source: SourceText,
   { role, timeoutMs }: Pick<LintSettings, "role" | "timeoutMs">,
@@ -17,9 +20,9 @@ export function readScriptFile(
   const program = /^#!\s*\S*?(?:env\s+)?\b(bash|dash|ash|sh)\b/.exec(text.text)?.[1] ?? "sh";
   const shell = program as ShellProgram;
   const isLoop =
-    begins("while|until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", text.text) ||
-    (begins("for", text.text) &&
-      begins("sleep", text.text) &&
+    hasCommand("while|until|\\S*(?:wait-for|wait-on|dockerize|lndinit)\\S*", text.text) ||
+    (hasCommand("for", text.text) &&
+      hasCommand("sleep", text.text) &&
       /\b(?:break|exit|return)\b/.test(text.text));
   const probe = {
     name: source.file,
@@ -42,8 +45,10 @@ export function readScriptFile(
   return { containers: [{ name: source.file, probes: [read] }], notices };
 }
 
-/** Whether one of these words is where a command begins, and not in a comment or a message. */
-function begins(words: string, script: string): boolean {
+/**
+ * Returns whether one of these words is in command position, rather than in a comment or a message.
+ */
+function hasCommand(words: string, script: string): boolean {
   const before = /(?:^|[;&|({]|\b(?:do|then|else)\s|\s-c["',\s]+)/.source;
   return new RegExp(`${before}\\s*(?:${words})\\s`, "m").test(script);
 }

@@ -1,12 +1,12 @@
 import type { FileKind } from "../../model/file-kind.ts";
 import { readScriptFile } from "./read-script-file.ts";
 
-/** Whether a text's first line names a shell. */
+/** Returns whether a text starts with the shebang of a shell. */
 export function startsShell(text: string): boolean {
   return /^#!.*\b(sh|bash|dash|ash)\b/.test(text);
 }
 
-/** Shell scripts and single commands. */
+/** Reads shell scripts and single commands. */
 export const scriptKind: FileKind = {
   name: "script",
   recognises: ({ file, text }) =>

@@ -3,17 +3,17 @@ import type { ProbeRole, ProbeTimings } from "../deployment/probe.ts";
 import type { DisruptionBudget, Service, Workload } from "../deployment/workload.ts";
 import type { KubernetesVersion } from "./kubernetes-version.ts";
 
-/** What a kubelet knows of a probe. */
+/** The parts of a probe that the kubelet needs to schedule it. */
 export interface TimedProbe {
   readonly role: Exclude<ProbeRole, "waiter">;
   readonly timings: ProbeTimings;
 }
 
-/** One probe, with its results. */
+/** A probe together with its results. */
 export interface PlannedProbe extends TimedProbe {
   /**
-   * The states of lnd in which it passes, or what was measured in each. `any leader`: it asks a proxy that knows all
-   * nodes, and passes while one of them serves.
+   * The lnd states in which it passes, or its truth table. `any leader` means that it queries a
+   * proxy in front of all nodes, and passes while any of them serves.
    */
   readonly passes: readonly HeldState[] | TruthTable | "any leader";
 }
@@ -21,26 +21,26 @@ export interface PlannedProbe extends TimedProbe {
 /** A workload whose pods run lnd. */
 export interface PlannedWorkload
   extends Pick<Workload, "replicas" | "control" | "minReadyMs" | "graceMs"> {
-  /** The probes of each container; the first container is lnd. A pod is ready when all of its containers are. */
+  /** The probes of each container, lnd's first. A pod is ready when all of its containers are. */
   readonly containers: readonly (readonly PlannedProbe[])[];
 }
 
 /** A PodDisruptionBudget. */
 export interface PlannedBudget
   extends Pick<DisruptionBudget, "minAvailable" | "maxUnavailable" | "evictsUnready"> {
-  /** The workloads whose pods it selects, by their index. */
+  /** Indexes of the workloads whose pods it selects. */
   readonly workloads: readonly number[];
 }
 
-/** A Service; a headless one gives pods their DNS names. */
+/** A Service. */
 export interface PlannedService extends Pick<Service, "publishesNotReady"> {
-  /** The workloads whose pods it selects, by their index. */
+  /** Indexes of the workloads whose pods it selects. */
   readonly workloads: readonly number[];
 }
 
 /**
- * A cluster of lnds on Kubernetes, as far as it can be played. It has neither names nor positions, so two manifests
- * that say the same are played once.
+ * The input for simulating an lnd cluster on Kubernetes. It has no names or positions, so
+ * equivalent manifests are simulated only once.
  */
 export interface ClusterPlan {
   readonly version: KubernetesVersion;

@@ -2,7 +2,7 @@ import type { Lane } from "../check-report.ts";
 
 /** What happened to the pods of one workload in a rolling update. */
 export interface PlayedUpdate {
-  /** Pods that kept the old version, and how many of them waited for the election. */
+  /** Number of pods that kept the old version. `standbysLeft` counts the standbys among them. */
   readonly left: number;
   readonly standbysLeft: number;
 }
@@ -10,33 +10,41 @@ export interface PlayedUpdate {
 /** What happened to an evicted pod. */
 export type PlayedDrain = "evicted" | "hangs";
 
-/** The part of a run that belongs to one scenario. */
+/** The results of one scenario. */
 export interface PlayedScenario {
   readonly lanes: readonly Lane[];
-  /** How long clients had no pod that is ready and serves. */
+  /** Total time without a pod that was both ready and serving. */
   readonly outageMs: number;
 }
 
-/** What happened to a cluster on Kubernetes. Workloads are in the order of the plan. */
+/**
+ * The results of simulating a cluster on Kubernetes. Workloads are in the same order as in the
+ * plan.
+ */
 export interface PlayedCluster {
   readonly start: PlayedScenario & {
-    /** How many pods of each workload were created. */
+    /** Number of pods created for each workload. */
     readonly created: readonly number[];
-    /** For each Service: how many of its pods should get no traffic, and to how many of these it leads. */
+    /**
+     * For each Service: the number of its pods that are standbys, and how many of those are among
+     * its endpoints.
+     */
     readonly services: readonly { readonly standbys: number; readonly reached: number }[];
-    /** How many pods are ready. */
+    /** Number of ready pods. */
     readonly ready: number;
   };
   readonly update: PlayedScenario & {
     readonly workloads: readonly PlayedUpdate[];
-    /** Whether all pods of a workload of several were deleted within a second. */
+    /** Whether all pods of a multi-replica workload were deleted within one second. */
     readonly isAtOnce: boolean;
-    /** How many pods are ready after it. */
+    /** Number of ready pods after the update. */
     readonly ready: number;
   };
-  /** Undefined when there was no standby. */
+  /** Undefined if there was no standby. */
   readonly standbyDrain: (PlayedScenario & { readonly outcome: PlayedDrain }) | undefined;
   readonly leaderDrain: (PlayedScenario & { readonly outcome: PlayedDrain }) | undefined;
-  /** After a SIGKILL of the leader; `isOver` when another pod was ready. */
+  /**
+   * The result of killing the leader with SIGKILL. `isOver` is true if another pod became ready.
+   */
   readonly failover: (PlayedScenario & { readonly isOver: boolean }) | undefined;
 }

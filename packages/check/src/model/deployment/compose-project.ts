@@ -2,7 +2,7 @@ import type { Position } from "../finding.ts";
 import type { ElectionUse } from "./election.ts";
 import type { Probe } from "./probe.ts";
 
-/** What compose waits for before it starts a service that depends on another one. */
+/** The condition that compose waits for before it starts a dependent service. */
 export type StartCondition = "started" | "healthy" | "completed";
 
 /** An entry of `depends_on`. */
@@ -12,23 +12,26 @@ export interface ServiceDependency {
   readonly position: Position;
 }
 
-/** A service of a compose file, as far as it decides what starts. */
+/** The parts of a compose service that decide whether and when it starts. */
 export interface ComposeService {
   readonly name: string;
   readonly image: string;
-  /** Whether its lnd elects a leader; undefined for a service without an lnd. */
+  /** Whether its lnd uses leader election. Undefined if the service does not run lnd. */
   readonly election?: ElectionUse;
-  /** Whether it mounts settings that are not in the project's files. */
+  /** Whether it mounts configuration that is not among the project's files. */
   readonly hasOtherSettings: boolean;
-  /** `none`: compose refuses to wait for its health. `image`: its image may have a healthcheck. */
+  /**
+   * `none`: it has no healthcheck, so compose refuses to wait for it to be healthy. `image`: it may
+   * inherit one from its image.
+   */
   readonly healthcheck: Probe | "none" | "image";
   readonly dependsOn: readonly ServiceDependency[];
-  /** `no`, `always`, `unless-stopped`, `on-failure:3`. */
+  /** The restart policy, such as `no`, `always`, `unless-stopped` or `on-failure:3`. */
   readonly restart: string;
   readonly position: Position;
 }
 
-/** The services of one or several compose files. */
+/** The services of one or more compose files. */
 export interface ComposeProject {
   readonly services: readonly ComposeService[];
 }

@@ -6,20 +6,22 @@ import type { ReadContainer } from "./read-probe.ts";
 import type { ServiceUnit } from "./service-unit.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
-/** What a file says of a cluster, and notices about parts that were not understood. */
+/**
+ * The format-independent content of a file, with notices about the parts that were not understood.
+ */
 export interface Deployment {
   readonly containers: readonly ReadContainer[];
-  /** The pools of servers of its proxies. */
+  /** The backend pools of its proxies. */
   readonly pools?: readonly ProxiedPool[];
   readonly notices: readonly Notice[];
-  /** Parts that may have probes and could not be read. */
+  /** Parts that may contain probes but could not be read. */
   readonly unjudged?: readonly Notice[];
-  /** The lnds that it starts, with the settings in their commands. */
+  /** The lnd nodes that it starts, with their options. */
   readonly nodes?: readonly LndSettings[];
-  /** The objects of Kubernetes that belong to lnd's pods. */
+  /** The Kubernetes objects related to lnd's pods. */
   readonly kubernetes?: KubernetesObjects;
   /** The services of a compose file. */
   readonly project?: ComposeProject;
-  /** A service of systemd that runs an lnd. */
+  /** The systemd service that runs lnd. */
   readonly unit?: ServiceUnit;
 }

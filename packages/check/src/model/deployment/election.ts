@@ -1,21 +1,23 @@
 import { type ConfEntry, isElected } from "./lnd-settings.ts";
 import type { KubernetesObjects, Service, Workload } from "./workload.ts";
 
-/** Whether nodes elect a leader; `unknown` when their settings are not in the files. */
+/**
+ * Whether nodes use leader election. `unknown` means that their configuration is not in the files.
+ */
 export type ElectionUse = "yes" | "no" | "unknown";
 
-/** Flags that say where the settings are, and not what they are. */
-const places = /^(configfile|lnddir|C|datadir|logdir|debuglevel)$/;
+/** Flags that reveal nothing about the rest of the configuration. */
+const uninformativeFlags = /^(configfile|lnddir|C|datadir|logdir|debuglevel)$/;
 
-/** Whether an lnd with these settings takes part in an election. */
+/** Returns whether an lnd with these options uses leader election. */
 export function electionUseOf(entries: readonly ConfEntry[]): ElectionUse {
   if (isElected(entries)) return "yes";
-  return entries.some(({ name }) => !places.test(name)) ? "no" : "unknown";
+  return entries.some(({ name }) => !uninformativeFlags.test(name)) ? "no" : "unknown";
 }
 
 /**
- * Whether the nodes of a workload elect a leader, by the flags of their commands and the files that are mounted. A
- * single node that is configured, and not for an election, has none.
+ * Returns whether a workload's nodes use leader election, judging by their flags and mounted files.
+ * A single node whose configuration is visible and does not enable it has none.
  */
 export function electionOf(
   { lnds, mounts, replicas, isConfigured }: Workload,
@@ -27,20 +29,22 @@ export function electionOf(
   return files.length > 0 || (isConfigured && replicas <= 1) ? "no" : "unknown";
 }
 
-/** A Service or a budget: it selects pods of its namespace by their labels. */
-type Selecting = Pick<Service, "selector" | "namespace">;
+/** A Service or PodDisruptionBudget, which selects pods in its namespace by label. */
+type PodSelector = Pick<Service, "selector" | "namespace">;
 
-/** Whether a Service or a budget selects the pods of a workload; without a selector it selects none. */
+/**
+ * Returns whether a Service or budget selects a workload's pods. An empty selector selects none.
+ */
 export function selects(
-  { selector, namespace }: Selecting,
+  { selector, namespace }: PodSelector,
   workload: Pick<Workload, "labels" | "namespace">,
 ): boolean {
-  const isNear = [namespace, undefined].includes(workload.namespace) || namespace === undefined;
+  const isSameNamespace = [namespace, undefined].includes(workload.namespace) || namespace === undefined;
   const has = ([key, value]: readonly [string, string]) => workload.labels.get(key) === value;
-  return isNear && selector.size > 0 && [...selector].every(has);
+  return isSameNamespace && selector.size > 0 && [...selector].every(has);
 }
 
-/** The Services that send clients to every pod of a workload that is ready. */
+/** Returns the Services that send clients to every ready pod of a workload. */
 export function clientServices(
   workload: Workload,
   { services }: KubernetesObjects,
@@ -53,15 +57,15 @@ export function clientServices(
 }
 
 /**
- * Whether something else than readiness picks the leader: a label that only its pod has, or `leaderlab proxy`. Standbys
- * should be ready then.
+ * Returns whether something other than readiness routes traffic to the leader: a label that only
+ * its pod has, or `leaderlab proxy`. Standbys should then be ready.
  */
 export function hasLeaderPicked(workload: Workload, objects: KubernetesObjects): boolean {
   if (clientServices(workload, objects).length > 0) return false;
   const { labels, proxyPorts } = workload;
-  const isPicked = ({ selector, ...service }: Service) => {
+  const selectsByExtraLabel = ({ selector, ...service }: Service) => {
     const known = new Map([...selector].filter(([key]) => labels.has(key)));
     return known.size < selector.size && selects({ ...service, selector: known }, workload);
   };
-  return objects.hasLeaderProxy || proxyPorts.length > 0 || objects.services.some(isPicked);
+  return objects.hasLeaderProxy || proxyPorts.length > 0 || objects.services.some(selectsByExtraLabel);
 }

@@ -4,33 +4,39 @@ import type { ProbeRole } from "./probe.ts";
 
 type Expected = "yes" | "no" | "either";
 
-/** The expectations in one state, for a probe that controls traffic and for one that controls restarts. */
+/**
+ * The expected results in one state, for probes that control traffic and for those that control
+ * restarts.
+ */
 interface StateRow {
   readonly traffic: Expected;
   readonly liveness: Expected;
 }
 
-/** A process that has ended or is stopped may be restarted, or be found by other means. */
+/** A dead or frozen process must get no traffic. Restarting it is optional. */
 const down: StateRow = { traffic: "no", liveness: "either" };
-/** It serves, but a client may not see that: because of the wrong certificate, or its own timeout. */
-const doubtful: StateRow = { traffic: "either", liveness: "either" };
+/**
+ * The node serves, but a client may not see that because of a changed certificate or its own
+ * timeout.
+ */
+const ambiguous: StateRow = { traffic: "either", liveness: "either" };
 
-/** The states besides lnd's own six, in which a node is healthy and the traffic contract decides. */
+/** Expectations for the states other than lnd's own six, for which the traffic contract decides. */
 const rows: { readonly [S in HeldState]?: StateRow } = {
   /** Looks like WAITING_TO_START. */
   migrating: { traffic: "no", liveness: "yes" },
   "nothing-listening": down,
   hanging: down,
   "stopped-leader": down,
-  "tls-changed": doubtful,
+  "tls-changed": ambiguous,
   garbage: down,
-  slow: doubtful,
+  slow: ambiguous,
 };
 
 /**
- * The contract's expectation for a probe in a state. A standby is healthy: it must get no traffic, and a restart moves
- * it to the end of the queue. A startup probe only has to pass once the node serves; whether its
- * budget is long enough for a standby's wait depends on time (PROBE007), not on one result.
+ * Returns the result that the contract expects of a probe in a state. A standby is healthy: it must
+ * get no traffic, but restarting it would move it to the end of the election queue. A startup probe
+ * only has to pass once the node serves. PROBE007 checks whether it allows enough time for that.
  */
 export function expectedOf(
   role: ProbeRole,
@@ -52,7 +58,10 @@ export function expectedOf(
   }
 }
 
-/** The expectation for every state that the contract says something about, in the order of reports. */
+/**
+ * Returns the expected result for every state that the contract covers, in the order that reports
+ * list them.
+ */
 export function expectationsOf(role: ProbeRole, contract: CheckContract) {
   const states = heldStates.filter((state) => state !== "syncing" || contract === "synced");
   return states.map((state) => ({ state, expected: expectedOf(role, state, contract) }));

@@ -1,7 +1,9 @@
 import type { Deployment } from "./deployment.ts";
 import type { KubernetesObjects } from "./workload.ts";
 
-/** Several files that describe one deployment, such as the manifests of a folder. */
+/**
+ * Merges the contents of several files that describe one deployment, such as a folder of manifests.
+ */
 export function joinDeployments(deployments: readonly Deployment[]): Deployment {
   const objects = deployments.flatMap(({ kubernetes }) => kubernetes ?? []);
   const pools = deployments.flatMap((one) => one.pools ?? []);

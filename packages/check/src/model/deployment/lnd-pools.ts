@@ -1,49 +1,50 @@
 import { isGrpcPort, isRestPort, type ProxiedPool, peerPort } from "./proxied-pool.ts";
 
-/** Whether traffic goes to `leaderlab proxy`, which finds the leader itself, according to its name or host. */
+/** Returns whether a name or host refers to `leaderlab proxy`, which finds the leader itself. */
 export function isLeaderProxy(text: string): boolean {
   return /leaderlab|leader[-_]?proxy/i.test(text);
 }
 
-/** Whether what it forwards to finds the leader itself. */
+/** Returns whether a pool forwards to something that finds the leader itself. */
 export function leadsToLeaderProxy(pool: ProxiedPool): boolean {
   const { subject, servers, saysLeaderProxy = false } = pool;
   if (saysLeaderProxy || pool.choosesElsewhere === true || isLeaderProxy(subject)) return true;
   return servers.some(({ name, host }) => isLeaderProxy(`${name} ${host}`));
 }
 
-/** lnd's name, alone or with what it is used for. */
+/** Matches `lnd` as a word, or as the prefix of a name such as `lndgrpc`. */
 const lndName = /(?<![a-z])lnd(?![a-z])|(?<![a-z])lnd(?=grpc|rest|rpc|node|btc)/i;
-/** Other programs: LNDhub, lnd-exporter … */
-const besideLnd = /lnd[-_.]?(ui|web|hub|mon|monitor|exporter|metrics|dashboard|connect)(?![a-z])/gi;
-/** What only lnd has: its packages, its states, and the request for them. */
+/** Matches other programs with lnd in their name, such as LNDhub and lnd-exporter. */
+const companionApps = /lnd[-_.]?(ui|web|hub|mon|monitor|exporter|metrics|dashboard|connect)(?![a-z])/gi;
+/** Matches terms that only lnd uses: its proto package, its states and its state endpoint. */
 const lndTerms = /\blnrpc\b|\bSERVER_ACTIVE\b|\bWAITING_TO_START\b|\/v1\/state\b/;
 
 const isAboutLnd = (text: string) =>
-  lndName.test(text.replace(besideLnd, "")) || lndTerms.test(text);
+  lndName.test(text.replace(companionApps, "")) || lndTerms.test(text);
 
 /**
- * The pools that belong to lnd. A port is no proof, and neither is a path that begins with `/v1/`: others have these too.
- * lnd's ports count on a host that has an lnd, or when nothing else in a file about lnd shows which pools are lnd's.
+ * Returns the pools whose backends are lnd nodes. Neither a port nor a `/v1/` path is proof, since
+ * other programs use them too. lnd's ports count only on a host known to run lnd, or if the file is
+ * about lnd and no pool is identified otherwise.
  */
 export function lndPools<Pool extends ProxiedPool>(pools: readonly Pool[]): readonly Pool[] {
-  // Clients of lnd use its gRPC and REST ports; other nodes are no matter of the election.
+  // Clients use the gRPC and REST ports. Pools for the peer port are out of scope.
   const forClients = pools.filter(({ servers }) => !servers.every(({ port }) => port === peerPort));
-  const sure = forClients.filter(isSurelyLnd);
-  const hosts = new Set(sure.flatMap(({ servers }) => servers.map(({ host }) => host)));
-  // On this machine anything may run beside lnd.
+  const certain = forClients.filter(isCertainlyLnd);
+  const hosts = new Set(certain.flatMap(({ servers }) => servers.map(({ host }) => host)));
+  // Anything can run next to lnd on localhost.
   for (const local of ["127.0.0.1", "localhost", "::1"]) hosts.delete(local);
   return forClients.filter(
     (pool) =>
-      sure.includes(pool) ||
+      certain.includes(pool) ||
       (pool.servers.some(({ port }) => port === 8080 || isGrpcPort(port)) &&
-        (sure.length === 0
+        (certain.length === 0
           ? isAboutLnd(pool.fileText ?? "")
           : pool.servers.some(({ host }) => hosts.has(host)))),
   );
 }
 
-function isSurelyLnd(pool: ProxiedPool): boolean {
+function isCertainlyLnd(pool: ProxiedPool): boolean {
   const { subject, servers, check, ownText = "" } = pool;
   if (pool.choosesElsewhere !== true && leadsToLeaderProxy(pool)) return true;
   const names = [subject, ...servers.map(({ name, host }) => `${name} ${host}`)].join(" ");

@@ -1,10 +1,10 @@
 import type { Position } from "../finding.ts";
 
-/** One `name=value` of an lnd.conf. */
+/** One lnd option, from an lnd.conf or a command line. */
 export interface ConfEntry {
   readonly name: string;
   readonly value: string;
-  /** Whether the value differs from node to node: it comes from a pod's name or address. */
+  /** Whether the value differs from node to node, because it comes from a pod's name or address. */
   readonly isOwn?: boolean;
   /** The whole line, without surrounding white space. */
   readonly position: Position;
@@ -12,25 +12,27 @@ export interface ConfEntry {
   readonly valuePosition: Position;
 }
 
-/** The settings with which one or several lnds are started: from an lnd.conf, or from the flags of a command. */
+/**
+ * The options that one or more lnd nodes start with, from an lnd.conf or from command-line flags.
+ */
 export interface LndSettings {
-  /** `lnd.conf`, `StatefulSet lnd, container lnd`. */
+  /** For example `lnd.conf` or `StatefulSet lnd, container lnd`. */
   readonly subject: string;
   readonly entries: readonly ConfEntry[];
-  /** How many nodes start with them; default 1. */
+  /** Number of nodes that share these options. Default: 1. */
   readonly nodes?: number;
-  /** Whether each node has a hostname of its own, which is what cluster.id is when it is not set. */
+  /** Whether each node has its own hostname, which is the default for `cluster.id`. */
   readonly hasOwnHostname?: boolean;
-  /** Whether a setting can be added on a line of its own. */
+  /** Whether the options come from a file, so that a fix can add a line. */
   readonly isFile?: boolean;
 }
 
-/** The entry that counts of several with one name. */
+/** Returns the last entry with this name, which is the one that takes effect. */
 export function lastOf(entries: readonly ConfEntry[], name: string): ConfEntry | undefined {
   return entries.findLast((entry) => entry.name === name);
 }
 
-/** Whether a node takes part in an election. */
+/** Returns whether the options enable leader election. */
 export function isElected(entries: readonly ConfEntry[]): boolean {
   const value = lastOf(entries, "cluster.enable-leader-election")?.value;
   return value !== undefined && /^(1|t|true|)$/i.test(value);

@@ -2,18 +2,18 @@ import { defaultProbe, type ProbeSettings } from "@leaderlab/lnd-timing";
 import type { Position } from "../finding.ts";
 
 /**
- * What its result decides: traffic (readiness), restarts (liveness), when the other probes start (startup), or when a
- * script continues (waiter).
+ * What a probe's result controls: traffic (readiness), restarts (liveness), when the other probes
+ * start (startup), or when a script continues (waiter).
  */
 export type ProbeRole = "readiness" | "liveness" | "startup" | "waiter";
 
-/** How it queries the node. */
+/** How a probe queries the node. */
 export type ProbeAction =
   | { readonly kind: "exec"; readonly command: readonly string[] }
   | {
       readonly kind: "http";
       readonly scheme: "http" | "https";
-      /** Undefined: the node itself. */
+      /** Default: the node itself. */
       readonly host?: string;
       readonly port: number;
       readonly path: string;
@@ -22,17 +22,17 @@ export type ProbeAction =
   | { readonly kind: "tcp"; readonly port: number }
   | { readonly kind: "grpc"; readonly port: number; readonly service: string };
 
-/** Its schedule, with Kubernetes' fields. */
+/** A probe's schedule, in Kubernetes' terms. */
 export interface ProbeTimings extends ProbeSettings {
   readonly initialDelayMs: number;
-  /** Docker's start period: failures in it do not count. */
+  /** Docker's start period, during which failures do not count. */
   readonly graceMs?: number;
 }
 
-/** Kubernetes' own timings. */
+/** Kubernetes' default timings. */
 export const kubernetesTimings: ProbeTimings = { initialDelayMs: 0, ...defaultProbe };
 
-/** One probe. */
+/** A health check of a node, or a script that waits for one. */
 export interface Probe {
   /** Unique in a report, for example `StatefulSet lnd, container lnd, readinessProbe`. */
   readonly name: string;
@@ -42,14 +42,17 @@ export interface Probe {
   readonly position?: Position;
 }
 
-/** The container that runs an lnd, with its probes. */
+/** A container that runs lnd, with its probes. */
 export interface ProbedContainer {
-  /** `StatefulSet lnd, container lnd`, or `command`. */
+  /** For example `StatefulSet lnd, container lnd`, or `command`. */
   readonly name: string;
   readonly image?: string;
-  /** Its variables, for running its probes; no report contains them. */
+  /** Its environment variables, for running its probes. Reports never include them. */
   readonly env?: ReadonlyMap<string, string>;
-  /** `none`: its node elects no leader. `ready`: something else than readiness picks the leader. */
+  /**
+   * `none`: its node does not use leader election. `ready`: standbys should be ready, because
+   * something else routes traffic to the leader.
+   */
   readonly standbys?: "none" | "ready";
   readonly probes: readonly Probe[];
 }

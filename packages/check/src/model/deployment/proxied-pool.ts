@@ -1,134 +1,155 @@
 import type { Edit, Position } from "../finding.ts";
 import type { RuleId } from "../rule-id.ts";
 
-/** An address to which a proxy sends traffic. */
+/** A backend server of a proxy. */
 export interface PooledServer {
   /** Its name in the configuration, or else its address. */
   readonly name: string;
   readonly host: string;
-  /** Undefined when the configuration has none. */
+  /** Undefined if the configuration gives none. */
   readonly port?: number;
   /** The position of the address. */
   readonly position: Position;
 }
 
 /**
- * How a proxy connects to a server. `tls` accepts the certificate that lnd signs itself: it is not verified, or the
- * file names whom to trust. `public-tls` only accepts those of public authorities.
+ * How a proxy connects to a server. `tls` accepts lnd's self-signed certificate, either by skipping
+ * verification or by trusting it explicitly. `public-tls` only accepts certificates from public
+ * CAs.
  */
 export type Transport = "plain" | "tls" | "public-tls";
 
-/** What a check expects of a body. */
+/** A pattern that a health check looks for in the response body. */
 export interface BodyMatch {
   readonly pattern: string;
   readonly isRegex: boolean;
-  /** Whether a matching body means a failure. */
+  /** Whether a match means failure. */
   readonly isNegated: boolean;
 }
 
-/** How a proxy determines whether a server gets traffic. */
+/** How a proxy decides whether a server gets traffic. */
 export type PoolCheck =
-  /** No health check, or only one based on failed requests. */
+  /** No health check, or only passive detection of failed requests. */
   | { readonly kind: "none" | "passive"; readonly position: Position }
-  /** It opens a connection. */
+  /** A TCP connect check. */
   | { readonly kind: "tcp"; readonly position: Position; readonly port?: number }
-  /** Another program decides, whose answer is not known here; the reason completes "backend lnd …". */
+  /**
+   * An external program decides, so the result is unknown. `reason` completes the sentence "backend
+   * lnd …".
+   */
   | { readonly kind: "unknown"; readonly position: Position; readonly reason: string }
-  /** It queries grpc.health.v1. */
+  /** A grpc.health.v1 check. */
   | { readonly kind: "grpc"; readonly position: Position; readonly port?: number }
   | HttpCheck;
 
-/** A request whose response decides. */
+/** An HTTP health check. */
 export interface HttpCheck {
   readonly kind: "http";
   readonly position: Position;
-  /** Where the configuration sets the request. */
+  /** Where the configuration defines the request. */
   readonly requestPosition: Position;
   readonly method: string;
   readonly path: string;
-  /** Set when the configuration checks another port than that of the traffic. */
+  /** The port to check, if it differs from the traffic port. */
   readonly port?: number;
   /** Default: `tls`. */
   readonly transport?: Transport;
-  /** Which statuses pass; default: 200 to 399. */
+  /** Returns whether a status code passes. Default: 200 to 399. */
   readonly acceptsStatus?: (status: number) => boolean;
   readonly bodies: readonly BodyMatch[];
   /** Whether the request carries a macaroon. */
   readonly hasMacaroon: boolean;
 }
 
-/** A time after which an idle connection is cut. */
+/** An idle timeout of a proxy. */
 export interface IdleLimit {
-  /** Its name in the configuration: `timeout server`. */
+  /** The directive's name, such as `timeout server`. */
   readonly name: string;
   readonly ms: number;
-  /** Undefined for the proxy's default, which is not in the file. */
+  /** Undefined if the proxy's default applies. */
   readonly position?: Position;
-  /** Whether lnd's pings pass the proxy and count as traffic: those of gRPC do in TCP mode. */
+  /** Whether lnd's keepalive pings pass through and reset the timeout, as gRPC's do in TCP mode. */
   readonly passesPings: boolean;
-  /** Sets it to this many milliseconds. */
+  /** Returns an edit that sets the timeout to this many milliseconds. */
   edit?(ms: number): Edit;
 }
 
-/** How long a connection may be without messages: a leader can keep its state for days. */
+/** The shortest acceptable idle timeout. A state stream can be silent for days. */
 const idleFloorMs = 3_600_000;
-/** lnd pings idle gRPC connections every minute. */
+/**
+ * The shortest acceptable idle timeout if pings reset it. lnd pings idle gRPC connections every
+ * minute.
+ */
 const pingFloorMs = 120_000;
 
-/** Whether it cuts streams that a client needs. */
+/** Returns whether an idle timeout would cut streams that clients rely on. */
 export function isTooShort({ ms, passesPings }: IdleLimit): boolean {
   return ms > 0 && ms < (passesPings ? pingFloorMs : idleFloorMs);
 }
 
-/** Whether a port is one of lnd's for gRPC: 10009, and those above for further nodes on one machine. */
+/**
+ * Returns whether a port is in the range used for lnd's gRPC: 10009, and nearby ports for more
+ * nodes on one machine.
+ */
 export function isGrpcPort(port: number | undefined): boolean {
   return port !== undefined && port >= 10_000 && port < 10_100;
 }
 
-/** lnd's port for other nodes, which a standby does not open. */
+/** lnd's peer-to-peer port, which a standby does not open. */
 export const peerPort = 9735;
 
-/** Whether a port is one of lnd's for REST: 8080, and those near it for further nodes on one machine. */
+/**
+ * Returns whether a port is in the range used for lnd's REST API: 8080, and nearby ports for more
+ * nodes on one machine.
+ */
 export function isRestPort(port: number | undefined): boolean {
   return port !== undefined && ((port >= 8000 && port < 8100) || port === 8443);
 }
 
-/** How to fix a configuration, by the broken rule. */
+/** How to fix a rule violation in one proxy's configuration. */
 export interface Fix {
-  /** The advice for this proxy's configuration; undefined: the rule's own advice. */
+  /** Advice specific to this proxy. Default: the rule's advice. */
   readonly advice?: string;
   readonly edits?: readonly Edit[];
 }
 
-/** Several servers from which a proxy chooses, in terms that all proxies share. */
+/** A group of servers that a proxy balances between, independent of the proxy's format. */
 export interface ProxiedPool {
-  /** `backend lnd_grpc`. */
+  /** For example `backend lnd_grpc`. */
   readonly subject: string;
   readonly position: Position;
   readonly servers: readonly PooledServer[];
   readonly check: PoolCheck;
-  /** How requests reach a server; undefined when the proxy passes on its clients' own TLS, or it is unknown. */
+  /**
+   * How requests reach a server. Undefined if the proxy passes TLS through, or if it is unknown.
+   */
   readonly transport?: Transport;
-  /** Where that is set; default: the first server. */
+  /** Where the transport is configured. Default: at the first server. */
   readonly transportPosition?: Position;
-  /** How long a dead server may still get traffic; undefined when nothing checks it, or the time is unknown. */
+  /**
+   * How long a dead server may keep getting traffic. Undefined if there is no health check or its
+   * timing is unknown.
+   */
   readonly detectMs?: number;
-  /** Where that is set. */
+  /** Where the detection time is configured. */
   readonly detectPosition?: Position;
-  /** The calculation of `detectMs`. */
+  /** How `detectMs` was calculated, for messages. */
   readonly detectFormula?: string;
   /** Whether open connections to a server are closed when it is marked down. */
   readonly cutsSessions: boolean;
   readonly idleLimits: readonly IdleLimit[];
-  /** Traffic that reaches a server in spite of its check, and where the file allows that. */
+  /** A way for traffic to reach a server despite its failed health check. */
   readonly leak?: { readonly message: string; readonly position: Position };
-  /** Whether something behind it chooses the node, such as a Service of Kubernetes. */
+  /** Whether something behind the proxy picks the node, such as a Kubernetes Service. */
   readonly choosesElsewhere?: boolean;
-  /** Whether a comment says that it is `leaderlab proxy`, although no name shows it. */
+  /** Whether a comment marks the backend as `leaderlab proxy`. */
   readonly saysLeaderProxy?: boolean;
-  /** Its part of the file, with what leads to it: comments, paths and certificates there may name lnd. */
+  /**
+   * The text of the pool and of the frontends that use it, where a comment, path or certificate may
+   * mention lnd.
+   */
   readonly ownText?: string;
-  /** The whole file. */
+  /** The text of the whole file. */
   readonly fileText?: string;
   readonly fixes: { readonly [Id in RuleId]?: Fix };
 }

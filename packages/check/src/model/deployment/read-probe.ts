@@ -3,41 +3,46 @@ import type { ScriptText } from "../scripts/script-text.ts";
 import { readShellArguments } from "../scripts/shell-arguments.ts";
 import { kubernetesTimings, type Probe } from "./probe.ts";
 
-/** What runs a probe's script. */
+/** The shell that runs a probe's script. */
 export type ShellProgram = "sh" | "bash" | "dash" | "ash" | "busybox";
 
-/** A probe from a file, with what the rules need. */
+/** A probe as parsed from a file, with the context that the rules need. */
 export interface ReadProbe {
   readonly probe: Probe;
-  /** Its image, if known. */
+  /** The container image, if known. */
   readonly image?: string;
-  /** The script, and the shell that runs it; undefined for a command without one, and for other handlers. */
+  /**
+   * The script and the shell that runs it. Undefined for a command without a shell, and for other
+   * probe types.
+   */
   readonly script?: { readonly text: ScriptText; readonly shell: ShellProgram };
-  /** The commands that have changed its image, which may have installed programs. */
+  /** The RUN commands of its Dockerfile, which may have installed programs. */
   readonly installs?: string;
-  /** Whether it runs inside a container, whose runtime ends it. */
+  /** Whether it runs inside a container, where the runtime enforces its timeout. */
   readonly isContainer?: boolean;
-  /** Whether nothing ends it when it takes long: a script that nothing runs as a probe. */
+  /** Whether it has no timeout, as for a standalone script. */
   readonly hasNoLimit?: boolean;
-  /** Whether it is a postStart hook instead of a probe. */
+  /** Whether it is a postStart hook rather than a probe. */
   readonly isHook?: boolean;
-  /** Ports on which lnd listens for its own machine only. */
+  /** Ports on which lnd listens on loopback only. */
   readonly localPorts?: readonly number[];
-  /** Whether it asks the machine instead of the pod. */
+  /** Whether it targets the host machine rather than the pod. */
   readonly asksMachine?: boolean;
-  /** The variables of its container. */
+  /** The container's environment variables. */
   readonly env?: ReadonlyMap<string, string>;
-  /** Flags that lncli needs because lnd has another folder or certificate. */
+  /** Flags that lncli needs because lnd uses a non-default directory or certificate. */
   readonly lncliFlags?: readonly string[];
-  /** Variables of its script that compose replaces by nothing. */
+  /** Variables in its script that compose interpolates as empty strings. */
   readonly lostVariables?: readonly LostVariable[];
-  /** The positions of its fields, by name: timeoutSeconds, failureThreshold, path … */
+  /** The positions of its fields by name, such as `timeoutSeconds` or `path`. */
   readonly fields: ReadonlyMap<string, Position>;
-  /** The position of the probe's handler, and how to write one that runs a script instead. */
+  /**
+   * The position of the probe's handler, and a function that renders an exec handler to replace it.
+   */
   readonly handler?: { readonly position: Position; write(script: string): string };
 }
 
-/** A command that waits for an lnd before something else starts. */
+/** Creates the probe for a command that waits for lnd before something else starts. */
 export function waiterOf(
   name: string,
   { argv, script }: { readonly argv: readonly string[] } & Pick<ReadProbe, "script">,
@@ -59,7 +64,7 @@ export function waiterOf(
   };
 }
 
-/** A variable that is gone before a shell could read it, and how to keep it. */
+/** A variable that is interpolated away before the shell sees it, with the edit that escapes it. */
 export interface LostVariable {
   readonly name: string;
   readonly position: Position;
@@ -71,14 +76,14 @@ export interface ReadContainer {
   readonly name: string;
   readonly image?: string;
   readonly env?: ReadonlyMap<string, string>;
-  /** `none`: its node elects no leader. */
+  /** `none` means that its node does not use leader election. */
   readonly standbys?: "none";
   readonly probes: readonly ReadProbe[];
 }
 
 /**
- * Why the kubelet does not reach lnd with a probe, whatever lnd's state: it asks its machine, or the pod's address, on
- * which lnd does not listen.
+ * Returns why the kubelet cannot reach lnd with a probe in any state: it targets the host machine,
+ * or the pod's address while lnd listens on loopback only.
  */
 export function missedBy({
   probe: { action },
@@ -93,7 +98,10 @@ export function missedBy({
 
 const shellNames: ReadonlySet<string> = new Set(["sh", "bash", "dash", "ash"]);
 
-/** Which argument of a command is a script, and which shell runs it; undefined when no shell is called. */
+/**
+ * Finds the shell that a command invokes with `-c`, and the index of the script argument. Returns
+ * undefined if there is none.
+ */
 export function shellOf(
   argv: readonly string[],
 ): { readonly shell: ShellProgram; readonly index: number } | undefined {
@@ -109,7 +117,7 @@ export function shellOf(
   return { shell: isBusybox ? "busybox" : known, index };
 }
 
-/** Whether a command, a path or a script is about an lnd. */
+/** Returns whether a command, path or script refers to lnd. */
 export function isAboutLnd(text: string): boolean {
   return /\blncli\b|\/v1\/(?:state|getinfo)\b|\blnd\b|\b10009\b/.test(text);
 }

@@ -1,25 +1,31 @@
 import type { Position } from "../finding.ts";
 import type { ElectionUse } from "./election.ts";
 
-/** How systemd or Docker treats a process. Times are in milliseconds; Infinity: no limit. */
+/**
+ * How systemd or Docker supervises a process. Times are in milliseconds, and Infinity means no
+ * limit.
+ */
 export interface Supervision {
-  /** When it takes the process as started: at once, when lnd says so, or when its first process has ended. */
+  /**
+   * When the service counts as started: immediately, when lnd sends its notification, or when the
+   * main process exits.
+   */
   readonly startsWhen: "running" | "notified" | "exited";
   readonly startLimitMs: number;
-  /** lnd never reports to systemd's watchdog. */
+  /** The watchdog timeout. lnd never pings systemd's watchdog. */
   readonly watchdogMs: number;
-  /** As systemd names it: `no`, `always`, `on-failure` … */
+  /** The restart policy in systemd's terms, such as `no`, `always` or `on-failure`. */
   readonly restart: string;
   readonly restartDelayMs: number;
-  /** More starts than this in that time are refused. */
+  /** The start rate limit: at most `starts` within `withinMs`. */
   readonly burst: { readonly starts: number; readonly withinMs: number };
 }
 
-/** A service of systemd that runs an lnd. */
+/** A systemd service that runs lnd. */
 export interface ServiceUnit {
   readonly election: ElectionUse;
   readonly supervision: Supervision;
-  /** Names of the probes that stand for its ExecStartPost commands. */
+  /** Names of the probes that represent its ExecStartPost commands. */
   readonly afterStart: readonly string[];
   /** The positions of its settings, by name. */
   readonly positions: ReadonlyMap<string, Position>;

@@ -3,10 +3,13 @@ import type { ConfEntry, LndSettings } from "./lnd-settings.ts";
 import type { ProbeRole, ProbeTimings } from "./probe.ts";
 import type { ReadProbe } from "./read-probe.ts";
 
-/** A number of pods, or a share of all of them such as `25%`. */
+/** A number of pods, or a percentage such as `25%`. */
 export type PodCount = number | `${number}%`;
 
-/** How a StatefulSet creates and replaces its pods; a DaemonSet does it like a parallel one. */
+/**
+ * How a StatefulSet creates and replaces its pods. A DaemonSet is modelled as a parallel
+ * StatefulSet.
+ */
 export interface StatefulSetControl {
   readonly kind: "StatefulSet" | "DaemonSet";
   /** `podManagementPolicy: Parallel`: no pod waits for another one. */
@@ -24,7 +27,7 @@ export interface DeploymentControl {
   readonly maxUnavailable: PodCount;
 }
 
-/** Pods that nothing updates: a Pod, a ReplicaSet. */
+/** Pods without rolling updates: a bare Pod or a ReplicaSet. */
 export interface PlainControl {
   readonly kind: "plain";
 }
@@ -40,28 +43,28 @@ export type FieldValue =
 /** Fields that a fix writes. */
 export type FieldValues = { readonly [field: string]: FieldValue };
 
-/** An object of Kubernetes in a file. */
+/** A Kubernetes object in a manifest. */
 export interface KubernetesObject {
-  /** `StatefulSet lnd`. */
+  /** Its kind and name, such as `StatefulSet lnd`. */
   readonly name: string;
-  /** Undefined: that of whoever applies the file. */
+  /** Undefined if it is chosen when the manifest is applied. */
   readonly namespace?: string;
   readonly position: Position;
-  /** Sets fields of its `spec`. */
+  /** Returns edits that set these fields of its `spec`. */
   write(fields: FieldValues): readonly Edit[];
 }
 
-/** A probe that asks `leaderlab proxy` in the same pod. */
+/** A probe that queries a `leaderlab proxy` sidecar. */
 export interface ProxiedProbe {
   readonly role: Exclude<ProbeRole, "waiter">;
   readonly timings: ProbeTimings;
-  /** Whether the proxy knows all nodes, and not only that of its pod. */
+  /** Whether the proxy has all nodes as backends, rather than only the one in its pod. */
   readonly knowsAll: boolean;
 }
 
-/** A container of a pod with lnd. */
+/** A container in a pod that runs lnd. */
 export interface PodContainer {
-  /** Those that ask lnd. */
+  /** The probes that query lnd directly. */
   readonly probes: readonly ReadProbe[];
   readonly proxied: readonly ProxiedProbe[];
 }
@@ -73,31 +76,35 @@ export interface Workload extends KubernetesObject {
   readonly minReadyMs: number;
   /** `terminationGracePeriodSeconds`. */
   readonly graceMs: number;
-  /** The labels of its pods, by which Services and budgets find them. */
+  /** The pod labels, which Services and budgets select by. */
   readonly labels: ReadonlyMap<string, string>;
   /** `serviceName`, which gives the pods of a StatefulSet their DNS names. */
   readonly serviceName?: string;
-  /** The container with lnd is the first one. */
+  /** lnd's container comes first. */
   readonly containers: readonly PodContainer[];
-  /** The settings in the commands of its lnds; one a pod, as a rule. */
+  /** The flags of each lnd container. There is usually one. */
   readonly lnds: readonly LndSettings[];
-  /** The name of lnd's container in findings, and an edit that adds a readiness probe to it. */
+  /** lnd's container as findings name it, with an edit that adds a readiness probe. */
   readonly container: { readonly name: string; readonly position: Position; readonly probe?: Edit };
-  /** Whether the file shows how lnd is configured: by flags, or by a volume that has its folder. */
+  /**
+   * Whether the manifest shows how lnd is configured, through flags or a volume for its directory.
+   */
   readonly isConfigured: boolean;
   /** The ConfigMaps and Secrets that are mounted into the pods. */
   readonly mounts: readonly string[];
-  /** Ports, by number and name, of a `leaderlab proxy` in the pods that knows all nodes. */
+  /**
+   * The ports, by number and name, of a `leaderlab proxy` sidecar that has all nodes as backends.
+   */
   readonly proxyPorts: readonly string[];
 }
 
 /** A Service. */
 export interface Service extends KubernetesObject {
   readonly selector: ReadonlyMap<string, string>;
-  /** It gives pods their names; nothing chooses among them. */
+  /** Whether it only provides DNS names, without load balancing. */
   readonly isHeadless: boolean;
   readonly publishesNotReady: boolean;
-  /** The pods' ports that it leads to, by number or name. */
+  /** Its target ports, by number or name. */
   readonly targets: readonly string[];
 }
 
@@ -110,18 +117,18 @@ export interface DisruptionBudget extends KubernetesObject {
   readonly evictsUnready: boolean;
 }
 
-/** The objects of one or several manifests that belong together. */
+/** The objects of one or more manifests that belong together. */
 export interface KubernetesObjects {
   readonly workloads: readonly Workload[];
   readonly services: readonly Service[];
   readonly budgets: readonly DisruptionBudget[];
-  /** lnd's settings in ConfigMaps and Secrets, by the name of the object. */
+  /** The lnd options in ConfigMaps and Secrets, by object name. */
   readonly settings: ReadonlyMap<string, readonly ConfEntry[]>;
-  /** Whether pods without lnd run `leaderlab proxy`. */
+  /** Whether `leaderlab proxy` runs in separate pods. */
   readonly hasLeaderProxy: boolean;
 }
 
-/** How many pods a count stands for. */
+/** Resolves a count or percentage to a number of pods. */
 export function podsOf(count: PodCount, total: number, round: "up" | "down"): number {
   if (typeof count === "number") return count;
   const share = (Number.parseFloat(count) * total) / 100;

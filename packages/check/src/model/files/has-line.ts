@@ -1,15 +1,15 @@
-/** The rest of a longer line does not help to recognise a file. */
-const widest = 1000;
+/** The start of a line is enough to detect a file's format. */
+const maxLineLength = 1000;
 
 /**
- * Whether a line of a text matches, for detecting kinds of files. The pattern gets one line at a time, and only the
- * beginning of a long one, so that no text makes it slow.
+ * Returns whether any line of a text matches a pattern. The pattern sees one line at a time, and
+ * only the start of a long one, so no input can make it slow.
  */
 export function hasLine(text: string, pattern: RegExp): boolean {
   for (let from = 0; from < text.length; ) {
     const found = text.indexOf("\n", from);
     const end = found < 0 ? text.length : found;
-    if (end > from && pattern.test(text.slice(from, Math.min(end, from + widest)).trimEnd())) {
+    if (end > from && pattern.test(text.slice(from, Math.min(end, from + maxLineLength)).trimEnd())) {
       return true;
     }
     from = end + 1;

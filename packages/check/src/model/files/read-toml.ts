@@ -5,10 +5,10 @@ import { SourcePositions } from "./source-positions.ts";
 import type { SourceText } from "./source-text.ts";
 import type { YamlEntry, YamlNode } from "./yaml-node.ts";
 
-/** The deepest nesting of values; real configurations have a few levels. */
+/** The maximum nesting depth. Real configurations have only a few levels. */
 const maxDepth = 50;
 
-/** A table or a list of tables that further lines of the file may add to. */
+/** A table or array of tables that later lines may add to. */
 type OpenNode =
   | { readonly kind: "map"; readonly entries: YamlEntry[]; readonly position: Position }
   | { readonly kind: "list"; readonly items: YamlNode[]; readonly position: Position };
@@ -16,38 +16,42 @@ type OpenNode =
 type Key = AST.TOMLBare | AST.TOMLQuoted;
 
 /**
- * Reads TOML 1.0 with positions, into the same nodes as YAML; dates are texts. Throws a SourceError at the first error.
+ * Parses TOML 1.0 into the same nodes as YAML, with positions. Dates become strings. Throws a
+ * SourceError at the first error.
  */
 export function readToml(source: SourceText): YamlNode {
   const positions = new SourcePositions(source);
-  const positionOf = ({ range }: { readonly range: AST.Range }) => positions.between(...range);
+  const toPosition = ({ range }: { readonly range: AST.Range }) => positions.between(...range);
 
-  /** The parser lists tables as written; here a table contains its own. Numbers are places in lists of tables. */
+  /**
+   * Returns the nested table at a path, since the parser lists tables flat. Numbers are indexes
+   * into arrays of tables.
+   */
   const tableAt = (from: OpenNode, path: readonly (string | number)[], keys: readonly Key[]) => {
     let at = from;
     let names = 0;
     for (const [index, step] of path.entries()) {
       if (typeof step === "string") names += 1;
       const key = keys[names - 1];
-      const position = key === undefined ? from.position : positionOf(key);
-      at = childOf(at, step, typeof path[index + 1] === "number" ? "list" : "map", position);
+      const position = key === undefined ? from.position : toPosition(key);
+      at = getOrCreateChild(at, step, typeof path[index + 1] === "number" ? "list" : "map", position);
     }
     return at;
   };
   const add = (table: OpenNode, { key, value }: AST.TOMLKeyValue, depth: number) => {
     const { keys } = key;
     const last = keys.at(-1);
-    if (keys.length + depth > maxDepth) throw tooDeep(positionOf(key));
-    const parent = tableAt(table, keys.slice(0, -1).map(textOf), keys);
+    if (keys.length + depth > maxDepth) throw tooDeep(toPosition(key));
+    const parent = tableAt(table, keys.slice(0, -1).map(keyText), keys);
     if (last === undefined || parent.kind === "list") return;
-    const node = nodeOf(value, depth);
-    parent.entries.push({ key: textOf(last), keyPosition: positionOf(last), value: node });
+    const node = convert(value, depth);
+    parent.entries.push({ key: keyText(last), keyPosition: toPosition(last), value: node });
   };
-  const nodeOf = (node: AST.TOMLContentNode, depth: number): YamlNode => {
-    const position = positionOf(node);
+  const convert = (node: AST.TOMLContentNode, depth: number): YamlNode => {
+    const position = toPosition(node);
     if (depth > maxDepth) throw tooDeep(position);
     if (node.type === "TOMLArray") {
-      const items = node.elements.map((item) => nodeOf(item, depth + 1));
+      const items = node.elements.map((item) => convert(item, depth + 1));
       return { kind: "list", items, position };
     }
     if (node.type === "TOMLInlineTable") {
@@ -59,17 +63,17 @@ export function readToml(source: SourceText): YamlNode {
     const written = source.text.slice(...range);
     const value = node.value instanceof Date ? written : node.value;
     return node.kind === "string"
-      ? { kind: "scalar", value, text: node.value, style: styleOf(node), position, range }
+      ? { kind: "scalar", value, text: node.value, style: quoteStyle(node), position, range }
       : { kind: "scalar", value, text: written, style: "plain", position, range };
   };
 
   const [top] = parse(source, positions).body;
-  const root: OpenNode = { kind: "map", entries: [], position: positionOf(top) };
+  const root: OpenNode = { kind: "map", entries: [], position: toPosition(top) };
   for (const part of top.body) {
     if (part.type !== "TOMLTable") add(root, part, 0);
     else {
       const { key, resolvedKey, body } = part;
-      if (key.keys.length > maxDepth) throw tooDeep(positionOf(key));
+      if (key.keys.length > maxDepth) throw tooDeep(toPosition(key));
       const table = tableAt(root, resolvedKey, key.keys);
       for (const entry of body) add(table, entry, 0);
     }
@@ -90,8 +94,11 @@ function parse({ text }: SourceText, positions: SourcePositions): AST.TOMLProgra
   }
 }
 
-/** What a step leads to; it is created when it is missing. The parser has refused keys that are already values. */
-function childOf(
+/**
+ * Returns a node's child, creating it if necessary. The parser has already rejected keys that clash
+ * with values.
+ */
+function getOrCreateChild(
   parent: OpenNode,
   step: string | number,
   kind: OpenNode["kind"],
@@ -102,15 +109,15 @@ function childOf(
       ? parent.items[Number(step)]
       : parent.entries.find(({ key }) => key === step)?.value;
   if (found !== undefined) return found as OpenNode;
-  const made: OpenNode =
+  const created: OpenNode =
     kind === "list" ? { kind, items: [], position } : { kind, entries: [], position };
-  if (parent.kind === "list") parent.items.push(made);
-  else parent.entries.push({ key: String(step), keyPosition: position, value: made });
-  return made;
+  if (parent.kind === "list") parent.items.push(created);
+  else parent.entries.push({ key: String(step), keyPosition: position, value: created });
+  return created;
 }
 
-const textOf = (key: Key) => (key.type === "TOMLBare" ? key.name : key.value);
-const styleOf = ({ style }: AST.TOMLStringValue) => (style === "basic" ? "double" : "single");
+const keyText = (key: Key) => (key.type === "TOMLBare" ? key.name : key.value);
+const quoteStyle = ({ style }: AST.TOMLStringValue) => (style === "basic" ? "double" : "single");
 
 function tooDeep(position?: Position): SourceError {
   return new SourceError(`invalid TOML: nested more than ${maxDepth} levels deep`, position);

@@ -1,11 +1,11 @@
-/** A range of a text, as offsets, and its new text. */
+/** A range of offsets in a text, and the text that replaces it. */
 export interface Replacement {
   readonly from: number;
   readonly to: number;
   readonly text: string;
 }
 
-/** The text with every range replaced; of two that overlap, the first one counts. */
+/** Replaces ranges of a text. If two overlap, the one that starts first wins. */
 export function replaceRanges(text: string, replacements: readonly Replacement[]): string {
   let result = "";
   let at = 0;

@@ -1,8 +1,9 @@
 import type { YamlScalar } from "./yaml-node.ts";
 
 /**
- * The offset in the file of each character of a scalar's text, and finally that of its end. Undefined when the text
- * cannot be mapped to the source; then only the whole scalar has a position.
+ * Maps each character of a scalar's value to its offset in the file, followed by the offset of its
+ * end. Returns undefined if the value cannot be mapped, in which case only the whole scalar has a
+ * position.
  */
 export function scalarOffsets(source: string, scalar: YamlScalar): readonly number[] | undefined {
   const { style, text, range } = scalar;
@@ -12,21 +13,23 @@ export function scalarOffsets(source: string, scalar: YamlScalar): readonly numb
   return offsets.length === text.length ? [...offsets, end] : undefined;
 }
 
-/** Blanks, line ends with the indent after them, escapes, and the text between these. */
-const parts = {
+/**
+ * Tokenizers for each style: spaces, line breaks with their indentation, escapes, and other text.
+ */
+const tokenizers = {
   plain: /[ \t]+|(?:\r?\n[ \t]*)+|[^ \t\r\n]+|\r/g,
   single: /[ \t]+|(?:\r?\n[ \t]*)+|''|[^ \t\r\n']+|\r/g,
   double: /[ \t]+|(?:\r?\n[ \t]*)+|\\(?:\r?\n[ \t]*|x..|u.{4}|U.{8}|[\s\S])|[^ \t\r\n\\]+|\r/g,
 } as const;
 
-/** Where each character of a plain or quoted text is written. */
-function flowOffsets(written: string, style: keyof typeof parts): readonly number[] {
-  return [...written.matchAll(parts[style])].flatMap(({ 0: part, index }) => {
+/** Returns the offsets for a plain or quoted scalar. */
+function flowOffsets(written: string, style: keyof typeof tokenizers): readonly number[] {
+  return [...written.matchAll(tokenizers[style])].flatMap(({ 0: part, index }) => {
     const each = () => Array.from({ length: part.length }, (_, at) => index + at);
-    // Blanks at the end of a line are left out.
+    // Trailing spaces are not part of the value.
     if (/^[ \t]/.test(part)) return /[\r\n]/.test(written[index + part.length] ?? "") ? [] : each();
     if (/^\r?\n/.test(part)) {
-      // One line end becomes a blank, several become one fewer.
+      // YAML folds a single line break into a space, and drops the first of several.
       const ends = [...part.matchAll(/\n/g)].map((end) => index + end.index);
       return ends.length === 1 ? ends : ends.slice(1);
     }
@@ -38,13 +41,13 @@ function flowOffsets(written: string, style: keyof typeof parts): readonly numbe
   });
 }
 
-/** The same for a block, whose lines have an indent. A folded one has fewer line ends in its text. */
+/** Returns the offsets for a block scalar, skipping indentation and folded line breaks. */
 function blockOffsets(
   source: string,
   { text, range: [start, end] }: YamlScalar,
 ): readonly number[] | undefined {
   const header = source.indexOf("\n", start) + 1;
-  const indent = indentOf(source.slice(header, end)) - indentOf(text);
+  const indent = measureIndent(source.slice(header, end)) - measureIndent(text);
   const body = text.replace(/\n+$/, "");
   const offsets: number[] = [];
   let at = header;
@@ -53,11 +56,11 @@ function blockOffsets(
   };
   skipIndent();
   for (const char of body.split("")) {
-    while (lineEnd(source, at) > 0 && char !== "\n" && char !== " ") {
-      at += lineEnd(source, at);
+    while (lineBreakLength(source, at) > 0 && char !== "\n" && char !== " ") {
+      at += lineBreakLength(source, at);
       skipIndent();
     }
-    const length = lineEnd(source, at);
+    const length = lineBreakLength(source, at);
     if (length === 0 && source[at] !== char) return undefined;
     offsets.push(at);
     at += length || 1;
@@ -68,9 +71,9 @@ function blockOffsets(
   return [...offsets, ...rest.map((offset) => Math.min(offset, end))];
 }
 
-/** The blanks before the first line that has more than blanks. */
-const indentOf = (text: string) => /^( *)[^ \r\n]/m.exec(text)?.[1]?.length ?? 0;
+/** Returns the indentation of the first non-blank line. */
+const measureIndent = (text: string) => /^( *)[^ \r\n]/m.exec(text)?.[1]?.length ?? 0;
 
-/** The length of the line break at an offset; 0 if there is no line break. */
-const lineEnd = (source: string, at: number) =>
+/** Returns the length of the line break at an offset, or 0 if there is none. */
+const lineBreakLength = (source: string, at: number) =>
   source[at] === "\n" ? 1 : source.startsWith("\r\n", at) ? 2 : 0;

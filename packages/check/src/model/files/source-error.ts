@@ -1,6 +1,6 @@
 import type { Position } from "../finding.ts";
 
-/** A file that cannot be read as its kind; the message says what to do. */
+/** Thrown when a file cannot be parsed. The message says what to do. */
 export class SourceError extends Error {
   override readonly name = "SourceError";
   readonly position: Position | undefined;

@@ -3,17 +3,19 @@ import type { SourceText } from "./source-text.ts";
 
 const mebibyte = 1024 * 1024;
 
-/** The size limit of every file: 4 MiB, since one file may hold the manifests of a whole cluster. */
+/**
+ * The maximum size of any file: 4 MiB, since one file may hold the manifests of a whole cluster.
+ */
 export const maxSourceBytes = 4 * mebibyte;
-/** The size limit of a proxy's configuration, an lnd.conf, a Dockerfile and a script. */
+/** The maximum size of a proxy configuration, lnd.conf, Dockerfile or script. */
 export const maxPlainChars = mebibyte;
 
-/** Throws a SourceError for a file that is too large to be read. */
-export function refuseLarge({ file, text }: SourceText, most = maxSourceBytes): void {
-  if (text.length > most) throw new SourceError(tooLarge(file, most));
+/** Throws a SourceError if a file is too large. */
+export function refuseLarge({ file, text }: SourceText, maxSize = maxSourceBytes): void {
+  if (text.length > maxSize) throw new SourceError(tooLarge(file, maxSize));
 }
 
-/** The message for a file above the limit. */
-export function tooLarge(file: string, most = maxSourceBytes): string {
-  return `${file} is larger than ${most / mebibyte} MiB, the limit for its kind: check the part that is about lnd`;
+/** Returns the error message for a file that is too large. */
+export function tooLarge(file: string, maxSize = maxSourceBytes): string {
+  return `${file} is larger than ${maxSize / mebibyte} MiB, the limit for its kind: check the part that is about lnd`;
 }

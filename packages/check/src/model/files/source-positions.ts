@@ -1,11 +1,14 @@
 import type { Position } from "../finding.ts";
 import type { SourceText } from "./source-text.ts";
 
-/** Lines and columns of a text's offsets. Offsets and columns count UTF-16 units, as editors' protocols do. */
+/**
+ * Converts between offsets and line and column numbers. Both count UTF-16 code units, as in the
+ * Language Server Protocol.
+ */
 export class SourcePositions {
   readonly #file: string;
   readonly #length: number;
-  /** The start of each line. */
+  /** The offset at which each line starts. */
   readonly #starts: readonly number[];
 
   constructor({ file, text }: SourceText) {
@@ -16,10 +19,10 @@ export class SourcePositions {
     this.#starts = starts;
   }
 
-  /** The range between two offsets; an offset outside the text is moved to its end. */
+  /** Returns the position of the range between two offsets, clamped to the text. */
   between(start: number, end: number): Position {
-    const from = this.#place(start);
-    const to = this.#place(Math.max(start, end));
+    const from = this.#locate(start);
+    const to = this.#locate(Math.max(start, end));
     return {
       file: this.#file,
       line: from.line,
@@ -29,13 +32,13 @@ export class SourcePositions {
     };
   }
 
-  /** The offset of a line and a column, both from 1. */
+  /** Returns the offset of a line and column, both counted from 1. */
   offsetOf(line: number, column: number): number {
     const start = this.#starts[Math.max(0, line - 1)] ?? this.#length;
     return Math.min(start + column - 1, this.#length);
   }
 
-  /** The offsets of a position in this text. */
+  /** Returns the start and end offsets of a position. */
   offsetsOf(position: Position): readonly [start: number, end: number] {
     return [
       this.offsetOf(position.line, position.column),
@@ -43,7 +46,7 @@ export class SourcePositions {
     ];
   }
 
-  #place(wanted: number): { line: number; column: number } {
+  #locate(wanted: number): { line: number; column: number } {
     const offset = Math.min(Math.max(0, wanted), this.#length);
     let [low, high] = [0, this.#starts.length - 1];
     while (low < high) {

@@ -1,10 +1,10 @@
-/** A file that is checked. */
+/** A file to check. */
 export interface SourceText {
-  /** As the user named it; appears in positions. */
+  /** The path as the user gave it. It appears in positions. */
   readonly file: string;
   readonly text: string;
-  /** Whether the file was UTF-16, which only YAML readers accept; default false. */
+  /** Whether the file was UTF-16, which only YAML parsers accept. Default: false. */
   readonly isUtf16?: boolean;
-  /** Whether the file around it is about lnd. */
+  /** Whether it is embedded in a file that mentions lnd. */
   readonly isInLndsFile?: boolean;
 }

@@ -20,53 +20,53 @@ import {
   type YamlScalar,
 } from "./yaml-node.ts";
 
-/** The maximum size of a file. */
+/** Limits on the size of a YAML file. */
 export const yamlLimits = {
   chars: 4 * 1024 * 1024,
   documents: 2000,
-  /** The maximum number of nodes, counting those behind an alias each time. */
+  /** Nodes behind an alias count once for each use. */
   nodes: 300_000,
   depth: 100,
 } as const;
 
 const tooMany = `with its aliases the file has more than ${yamlLimits.nodes} values: that is too large to be checked`;
 
-/** A document of a file. */
+/** One document of a YAML file. */
 export interface YamlDocument {
   readonly root: YamlNode;
 }
 
 /**
- * Reads YAML (or JSON) with positions, one result for each document of the file; empty documents are left out. Anchors,
- * aliases and `<<` are resolved. Throws a SourceError at the first error and when a limit is reached.
+ * Parses YAML or JSON with positions, and returns its non-empty documents. Anchors, aliases and
+ * merge keys are resolved. Throws a SourceError at the first error, or when a limit is exceeded.
  */
 export function readYaml(source: SourceText): readonly YamlDocument[] {
-  const known = alreadyRead.get(source);
+  const known = cache.get(source);
   if (known !== undefined) {
     if (known instanceof SourceError) throw known;
     return known;
   }
   try {
     const documents = readDocuments(source);
-    alreadyRead.set(source, documents);
+    cache.set(source, documents);
     return documents;
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const explained = withTemplateHint(error, source);
-    alreadyRead.set(source, explained);
+    cache.set(source, explained);
     throw explained;
   }
 }
 
-/** The braces of a template are what makes it invalid YAML. */
+/** Adds a hint to the error if the file looks like an unrendered template. */
 function withTemplateHint(error: SourceError, { text }: SourceText): SourceError {
   if (!/\{\{/.test(text)) return error;
   const hint = "it has {{ … }}: render a Helm chart first (helm template) and check the output";
   return new SourceError(`${error.message}; ${hint}`, error.position);
 }
 
-/** Several kinds of files look into the YAML before one of them reads it: the result is shared. */
-const alreadyRead = new WeakMap<SourceText, readonly YamlDocument[] | SourceError>();
+/** Parse results by file. Format detection looks at the same YAML several times. */
+const cache = new WeakMap<SourceText, readonly YamlDocument[] | SourceError>();
 
 function readDocuments(source: SourceText): readonly YamlDocument[] {
   const { file, text } = source;
@@ -80,9 +80,9 @@ function readDocuments(source: SourceText): readonly YamlDocument[] {
   if (documents.length > yamlLimits.documents) {
     throw new SourceError(`${file} has more than ${yamlLimits.documents} documents: split it`);
   }
-  const conversion = new Conversion(positions);
+  const converter = new NodeConverter(positions);
   return documents.flatMap((document) => {
-    const root = conversion.rootOf(document);
+    const root = converter.convertDocument(document);
     return root === undefined ? [] : [{ root }];
   });
 }
@@ -91,7 +91,7 @@ type Parsed = Document.Parsed<ParsedNode>;
 
 function parse({ text }: SourceText, positions: SourcePositions): readonly Parsed[] {
   const tokens = [...new Parser().parse(text)];
-  const tooDeep = deepestBeyond(tokens, yamlLimits.depth);
+  const tooDeep = findTooDeep(tokens, yamlLimits.depth);
   if (tooDeep !== undefined) {
     throw new SourceError(
       `nested more than ${yamlLimits.depth} levels deep`,
@@ -109,11 +109,11 @@ function parse({ text }: SourceText, positions: SourcePositions): readonly Parse
 }
 
 /**
- * The first position where tokens are nested deeper than a limit. This is checked before nodes are composed, because
- * the composer recurses for each level, and V8 ends the process when it has to compile a regular expression on a full
- * stack.
+ * Returns the offset of a token that is nested deeper than the limit. This runs before composing,
+ * because the composer recurses, and V8 aborts the process if it has to compile a regular
+ * expression on a full stack.
  */
-function deepestBeyond(tokens: readonly CST.Token[], limit: number): number | undefined {
+function findTooDeep(tokens: readonly CST.Token[], limit: number): number | undefined {
   const open = tokens.map((token) => ({ token, depth: 0 }));
   let count = 0;
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
@@ -134,32 +134,32 @@ function deepestBeyond(tokens: readonly CST.Token[], limit: number): number | un
 }
 
 /** Converts the parser's nodes to ours. */
-class Conversion {
+class NodeConverter {
   readonly #positions: SourcePositions;
   #nodes = 0;
-  /** For the current document: the meaning of its anchors, and how many nodes those have. */
+  /** The anchors of the current document, each with its node and that node's size. */
   #anchors = new Map<string, { readonly node: YamlNode; readonly weight: number }>();
 
   constructor(positions: SourcePositions) {
     this.#positions = positions;
   }
 
-  rootOf({ contents }: Parsed): YamlNode | undefined {
+  convertDocument({ contents }: Parsed): YamlNode | undefined {
     this.#anchors = new Map();
     if (contents === null) return undefined;
     const root = this.#convert(contents);
     return root.kind === "scalar" && root.value === null ? undefined : root;
   }
 
-  #convert(node: ParsedNode | null, otherwise = 0): YamlNode {
-    if (node === null) return this.#nothing(otherwise);
+  #convert(node: ParsedNode | null, fallbackOffset = 0): YamlNode {
+    if (node === null) return this.#nullScalar(fallbackOffset);
     const before = this.#nodes;
     this.#count(1, node);
-    if (isAlias(node)) return this.#meaningOf(node.source, node);
+    if (isAlias(node)) return this.#resolveAlias(node.source, node);
     const [start, end] = node.range;
     const position = this.#positions.between(start, end);
     let converted: YamlNode;
-    if (isMap(node)) converted = { kind: "map", entries: this.#entriesOf(node), position };
+    if (isMap(node)) converted = { kind: "map", entries: this.#convertEntries(node), position };
     else if (isSeq(node)) {
       const items = node.items.map((item) => this.#convert(item as ParsedNode, start));
       converted = { kind: "list", items, position };
@@ -170,7 +170,7 @@ class Conversion {
     return converted;
   }
 
-  #nothing(at: number): YamlScalar {
+  #nullScalar(at: number): YamlScalar {
     const position = this.#positions.between(at, at);
     return { kind: "scalar", value: null, text: "", style: "plain", position, range: [at, at] };
   }
@@ -179,7 +179,7 @@ class Conversion {
     const [start, end] = node.range;
     const position = this.#positions.between(start, end);
     if (!isScalar(node)) throw new SourceError("invalid YAML: expected a value", position);
-    const style = styleOf(node.type);
+    const style = toScalarStyle(node.type);
     const { value, source } = node;
     const known =
       value === null || typeof value === "number" || typeof value === "boolean"
@@ -189,7 +189,7 @@ class Conversion {
     return { kind: "scalar", value: known, text, style, position, range: [start, end] };
   }
 
-  #entriesOf(map: Extract<ParsedNode, { items: unknown }>): readonly YamlEntry[] {
+  #convertEntries(map: Extract<ParsedNode, { items: unknown }>): readonly YamlEntry[] {
     const own: YamlEntry[] = [];
     const merged: YamlEntry[] = [];
     const seen = new Set<string>();
@@ -215,16 +215,16 @@ class Conversion {
     return own;
   }
 
-  #meaningOf(name: string, node: ParsedNode): YamlNode {
-    const meant = this.#anchors.get(name);
-    if (meant === undefined) {
+  #resolveAlias(name: string, node: ParsedNode): YamlNode {
+    const anchor = this.#anchors.get(name);
+    if (anchor === undefined) {
       throw new SourceError(
         `*${name} has no anchor &${name} that ends before it`,
         this.#positions.between(node.range[0], node.range[1]),
       );
     }
-    this.#count(meant.weight, node);
-    return meant.node;
+    this.#count(anchor.weight, node);
+    return anchor.node;
   }
 
   #count(more: number, node: ParsedNode): void {
@@ -244,7 +244,7 @@ function mergedEntries(value: YamlNode): readonly YamlEntry[] {
   throw new SourceError("<< takes a map or a list of maps", value.position);
 }
 
-function styleOf(type: string | undefined): ScalarStyle {
+function toScalarStyle(type: string | undefined): ScalarStyle {
   if (type === "QUOTE_SINGLE") return "single";
   if (type === "QUOTE_DOUBLE") return "double";
   if (type === "BLOCK_LITERAL") return "literal";
@@ -255,7 +255,7 @@ function quoted(text: string): string {
   return JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}…` : text);
 }
 
-/** The documents, or none when the text is not YAML; used to detect the kind of a file. */
+/** Returns the root of each document, or none if the text is not valid YAML. */
 export function yamlRoots(source: SourceText): readonly YamlNode[] {
   try {
     return readYaml(source).map(({ root }) => root);
@@ -265,7 +265,7 @@ export function yamlRoots(source: SourceText): readonly YamlNode[] {
   }
 }
 
-/** Whether a document is a Kubernetes object: it has `apiVersion` and `kind`. */
+/** Returns whether a document is a Kubernetes object, with `apiVersion` and `kind`. */
 export function isKubernetesObject(root: YamlNode): boolean {
   return entryOf(root, "apiVersion") !== undefined && entryOf(root, "kind") !== undefined;
 }

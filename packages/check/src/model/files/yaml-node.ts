@@ -3,15 +3,15 @@ import type { Position } from "../finding.ts";
 /** The style of a scalar. */
 export type ScalarStyle = "plain" | "single" | "double" | "literal" | "folded";
 
-/** A text, a number, true, false or null. */
+/** A string, number, boolean or null. */
 export interface YamlScalar {
   readonly kind: "scalar";
   readonly value: string | number | boolean | null;
-  /** The value as text; for one without quotes, as written. */
+  /** The value as a string. For a plain scalar, this is how it was written. */
   readonly text: string;
   readonly style: ScalarStyle;
   readonly position: Position;
-  /** Its offsets in the file; a block scalar starts at its `|`. */
+  /** Its offsets in the file. A block scalar starts at its `|`. */
   readonly range: readonly [start: number, end: number];
 }
 
@@ -29,17 +29,17 @@ export interface YamlEntry {
   readonly value: YamlNode;
 }
 
-/** A map, with entries in the order of the file, followed by those merged with `<<`. */
+/** A map. Its own entries come first, in file order, followed by those merged with `<<`. */
 export interface YamlMap {
   readonly kind: "map";
   readonly entries: readonly YamlEntry[];
   readonly position: Position;
 }
 
-/** Part of a YAML document. An alias has the value of its anchor, and also its position. */
+/** A node of a YAML document. An alias has the value and the position of its anchor. */
 export type YamlNode = YamlScalar | YamlList | YamlMap;
 
-/** The node at a path of keys and indexes; undefined when the path does not exist. */
+/** Returns the node at a path of keys and indexes, or undefined if there is none. */
 export function nodeAt(
   node: YamlNode | undefined,
   ...path: readonly (string | number)[]
@@ -53,12 +53,12 @@ export function nodeAt(
   return at;
 }
 
-/** The map entry with this key; undefined when it is missing, or the node is not a map. */
+/** Returns the entry with this key, or undefined if it is missing or the node is not a map. */
 export function entryOf(node: YamlNode | undefined, key: string): YamlEntry | undefined {
   return node?.kind === "map" ? node.entries.find((entry) => entry.key === key) : undefined;
 }
 
-/** The text at a path, if there is a scalar that is not null. */
+/** Returns the text of the non-null scalar at a path. */
 export function textAt(
   node: YamlNode | undefined,
   ...path: readonly (string | number)[]
@@ -67,7 +67,7 @@ export function textAt(
   return found?.kind === "scalar" && found.value !== null ? found.text : undefined;
 }
 
-/** The items at a path; empty when there is no list. */
+/** Returns the items of the list at a path, or none if it is not a list. */
 export function itemsAt(
   node: YamlNode | undefined,
   ...path: readonly (string | number)[]
@@ -76,7 +76,7 @@ export function itemsAt(
   return found?.kind === "list" ? found.items : [];
 }
 
-/** The node with other names for the keys of its maps; positions stay. */
+/** Renames the keys of all maps in a node. Positions are kept. */
 export function withKeys(node: YamlNode, rename: (key: string) => string): YamlNode {
   if (node.kind === "scalar") return node;
   if (node.kind === "list") {
@@ -90,7 +90,7 @@ export function withKeys(node: YamlNode, rename: (key: string) => string): YamlN
   return { ...node, entries };
 }
 
-/** The node as plain values, as JSON would have it. */
+/** Converts a node to plain JSON values. */
 export function plainOf(node: YamlNode): unknown {
   if (node.kind === "scalar") return node.value;
   if (node.kind === "list") return node.items.map(plainOf);

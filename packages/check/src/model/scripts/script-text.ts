@@ -5,14 +5,14 @@ import type { YamlScalar } from "../files/yaml-node.ts";
 import type { Edit, Position } from "../finding.ts";
 import type { Range } from "./syntax.ts";
 
-/** A script as a shell gets it, with the positions of its characters in the file. */
+/** A script as the shell receives it, with a mapping from its characters back to the file. */
 export class ScriptText {
   readonly text: string;
   readonly #positions: SourcePositions;
-  /** The file's offset of each character and of the end; undefined: only `whole` is known. */
+  /** The file offset of each character and of the end. Undefined if only `whole` is known. */
   readonly #offsets: readonly number[] | undefined;
   readonly #whole: Range;
-  /** Encodes a text for this place in the file; undefined when that is impossible. */
+  /** Escapes a text for insertion into the file. Returns undefined if that is impossible. */
   readonly #encode: (text: string) => string | undefined;
 
   constructor(
@@ -31,19 +31,22 @@ export class ScriptText {
     this.#encode = written.encode;
   }
 
-  /** The position in the file of part of the script. */
+  /** Returns the position in the file of a range of the script. */
   position(range: Range): Position {
     return this.#positions.between(...this.#fileRange(range));
   }
 
-  /** An edit that replaces part of the script; undefined when the file's format cannot contain the text there. */
+  /**
+   * Returns an edit that replaces a range of the script, or undefined if the file's syntax cannot
+   * hold the text there.
+   */
   edit(range: Range, text: string): Edit | undefined {
     if (this.#offsets === undefined) return undefined;
     const encoded = this.#encode(text);
     return encoded === undefined ? undefined : { position: this.position(range), text: encoded };
   }
 
-  /** A script inside this one, in a word that contains it literally, as in `sh -c '…'`. */
+  /** Returns the script that is nested in this one at `start`, as in `sh -c '…'`. */
   within(text: string, start: number, encode: (text: string) => string | undefined): ScriptText {
     const isVerbatim = this.text.startsWith(text, start);
     const range: Range = [start, start + text.length];
@@ -63,7 +66,7 @@ export class ScriptText {
   }
 }
 
-/** A file that is a script, or has some. */
+/** Treats a whole file as a script. */
 export function scriptOfFile(
   { text }: SourceText,
   positions: SourcePositions,
@@ -73,7 +76,7 @@ export function scriptOfFile(
     text,
     offsets: Array.from({ length: text.length + 1 }, (_, index) => index),
   };
-  const read = substitution === undefined ? whole : substituted(whole, substitution);
+  const read = substitution === undefined ? whole : substitute(whole, substitution);
   return new ScriptText(read.text, positions, {
     offsets: read.offsets,
     whole: [0, text.length],
@@ -81,23 +84,26 @@ export function scriptOfFile(
   });
 }
 
-/** Reads the line ends of Windows as those of Linux, which a shell needs. */
+/** Converts Windows line endings to the Unix ones that a shell needs. */
 export const unixLines = (): Substitution => ({
   pattern: /\r\n/g,
   replace: () => "\n",
   escape: (text) => text.replaceAll("\n", "\r\n"),
 });
 
-/** Replacements in a scalar's text before a shell gets it: `$$` by `$`, `$(NAME)` by its value. */
+/**
+ * A substitution that happens before the shell sees a script, such as `$$` to `$`, or `$(NAME)` to
+ * its value.
+ */
 export interface Substitution {
   readonly pattern: RegExp;
-  /** The text that replaces the match; undefined leaves it unchanged. */
+  /** Returns the replacement for a match, or undefined to keep it. */
   replace(found: RegExpExecArray): string | undefined;
   /** Escapes a text so that it is read back unchanged. */
   escape(text: string): string;
 }
 
-/** A scalar that is a script. */
+/** Treats a YAML scalar as a script. */
 export function scriptOfScalar(
   source: SourceText,
   positions: SourcePositions,
@@ -106,7 +112,7 @@ export function scriptOfScalar(
 ): ScriptText {
   const written = { text: scalar.text, offsets: scalarOffsets(source.text, scalar) };
   const { text, offsets } =
-    substitution === undefined ? written : substituted(written, substitution);
+    substitution === undefined ? written : substitute(written, substitution);
   return new ScriptText(text, positions, {
     offsets,
     whole: scalar.range,
@@ -117,19 +123,19 @@ export function scriptOfScalar(
   });
 }
 
-interface Traced {
+interface MappedText {
   readonly text: string;
   readonly offsets: readonly number[] | undefined;
 }
 
-function substituted({ text, offsets }: Traced, { pattern, replace }: Substitution): Traced {
+function substitute({ text, offsets }: MappedText, { pattern, replace }: Substitution): MappedText {
   let out = "";
-  const places: (number | undefined)[] = [];
+  const mapped: (number | undefined)[] = [];
   let at = 0;
   const copy = (end: number) => {
     for (; at < end; at++) {
       out += text[at] ?? "";
-      places.push(offsets?.[at]);
+      mapped.push(offsets?.[at]);
     }
   };
   for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
@@ -138,17 +144,17 @@ function substituted({ text, offsets }: Traced, { pattern, replace }: Substituti
     copy(found.index);
     for (const char of replaced) {
       out += char;
-      for (let unit = 0; unit < char.length; unit++) places.push(offsets?.[at]);
+      for (let unit = 0; unit < char.length; unit++) mapped.push(offsets?.[at]);
     }
     at = found.index + found[0].length;
   }
   copy(text.length);
-  places.push(offsets?.[text.length]);
-  const isTraced = places.every((place): place is number => place !== undefined);
-  return { text: out, offsets: isTraced ? places : undefined };
+  mapped.push(offsets?.[text.length]);
+  const isMapped = mapped.every((offset): offset is number => offset !== undefined);
+  return { text: out, offsets: isMapped ? mapped : undefined };
 }
 
-/** Encodes a text for a scalar; undefined where the scalar's style cannot contain it. */
+/** Escapes a text for a scalar. Returns undefined if the scalar's style cannot hold it. */
 function encodeIn(source: string, { style, range }: YamlScalar, text: string): string | undefined {
   const hasLines = text.includes("\n");
   if (style === "double") return JSON.stringify(text).slice(1, -1);
@@ -161,7 +167,7 @@ function encodeIn(source: string, { style, range }: YamlScalar, text: string): s
   return text.replaceAll("\n", `\n${indent}`);
 }
 
-/** Whether a plain scalar can contain this, also within brackets. */
+/** Returns whether a text is valid as a plain scalar, even inside a flow collection. */
 function isPlain(text: string): boolean {
   return !/: |:$| #|[[\]{},]|^[!&*?|>@`"'%#-]/.test(text);
 }

@@ -1,6 +1,6 @@
-/** What the flags of a call of sh or bash mean. */
+/** The parsed arguments of `sh` or `bash`. */
 export interface ShellArguments {
-  /** The options that change a script's result, by their names for `set -o`. */
+  /** The options that affect a script's result, by their names for `set -o`. */
   readonly options: readonly string[];
   /** Whether the first operand is a script (`-c`) instead of a file. */
   readonly isInline: boolean;
@@ -8,7 +8,7 @@ export interface ShellArguments {
   readonly index: number;
 }
 
-/** Reads a shell's arguments, of which one is undefined where its text is not known. */
+/** Parses a shell's arguments. An argument is undefined if its text is not known. */
 export function readShellArguments(args: readonly (string | undefined)[]): ShellArguments {
   const options: string[] = [];
   let isInline = false;
@@ -23,7 +23,7 @@ export function readShellArguments(args: readonly (string | undefined)[]): Shell
   return { options, isInline, index };
 }
 
-/** The flags in a script's `#!` line, such as `-e`. */
+/** Returns the flags in a script's shebang line, such as `-e`. */
 export function flagsOfScript(text: string): readonly string[] {
   return /^#!\s*\S*sh[ \t]+(-[a-z]+)[ \t]*(?:\n|$)/.exec(text)?.slice(1) ?? [];
 }

@@ -12,7 +12,7 @@ export type WordPart =
   | {
       readonly kind: "variable";
       readonly name: string;
-      /** The text after the name in `${name…}`; empty for a plain variable. */
+      /** The text after the name in `${name…}`. Empty for a plain variable. */
       readonly operation: string;
       readonly isQuoted: boolean;
       readonly range: Range;
@@ -21,13 +21,13 @@ export type WordPart =
       readonly kind: "command";
       readonly body: Block;
       readonly isQuoted: boolean;
-      /** Of bash's `<(…)` and `>(…)`: the word is the name of a file that the command writes or reads. */
+      /** True for process substitution, `<(…)` and `>(…)`, which expands to a file name. */
       readonly isFile?: boolean;
       readonly range: Range;
     }
   | { readonly kind: "arithmetic"; readonly text: string; readonly range: Range };
 
-/** A word in parts, as written. */
+/** A shell word, split into its parts. */
 export interface Word {
   readonly parts: readonly WordPart[];
   readonly range: Range;
@@ -39,7 +39,7 @@ export interface Assignment {
   readonly value: Word;
 }
 
-/** `2>&1`, `>FILE` or a heredoc: its target is the next word, or the heredoc's text. */
+/** A redirection such as `2>&1` or `>FILE`. For a here-document, the target is its body. */
 export interface Redirect {
   readonly descriptor: number;
   readonly operator: "<" | ">" | ">>" | ">&" | "<&" | "<<" | "<<<" | "&>" | "<>" | ">|";
@@ -52,7 +52,7 @@ export interface Block {
   readonly range: Range;
 }
 
-/** A program or builtin with its words. */
+/** A program or builtin with its arguments. */
 export interface SimpleCommand {
   readonly kind: "simple";
   readonly assignments: readonly Assignment[];
@@ -73,7 +73,10 @@ export interface Pipeline {
 export interface CaseClause {
   readonly patterns: readonly Word[];
   readonly body: Block;
-  /** After its body: `;;` ends, bash's `;&` continues with the next body, `;;&` with the next pattern. */
+  /**
+   * The terminator: `;;` ends the case, `;&` falls through to the next body, and `;;&` tests the
+   * next pattern.
+   */
   readonly end: ";;" | ";&" | ";;&";
 }
 
@@ -132,7 +135,7 @@ export type ShellCommand =
     }
   | { readonly kind: "background"; readonly command: ShellCommand; readonly range: Range };
 
-/** A script with a syntax error, or that is too large; `offset` is where. */
+/** Thrown for a script that has a syntax error at `offset`, or that exceeds the parser's limits. */
 export class ShellSyntaxError extends Error {
   override readonly name = "ShellSyntaxError";
   readonly offset: number;
@@ -143,7 +146,7 @@ export class ShellSyntaxError extends Error {
   }
 }
 
-/** A word's text when it contains no variables or commands; otherwise undefined. */
+/** Returns a word's text, or undefined if it contains an expansion. */
 export function literalOf(word: Word | undefined): string | undefined {
   if (word === undefined) return undefined;
   let text = "";

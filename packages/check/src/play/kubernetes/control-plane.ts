@@ -12,43 +12,46 @@ import { type NewPod, Pod, type PodChanges } from "./pod.ts";
 import { isWanted, type NodeStateChange, RunRecord } from "./run-record.ts";
 import { syncStatefulSet } from "./stateful-set.ts";
 
-/** How soon a controller reacts to a change. */
+/** The delay before a controller reacts to a change. */
 const syncMs = 100;
-/** How often `kubectl drain` tries an eviction again. */
-const evictMs = 5000;
+/** The interval at which `kubectl drain` retries an eviction. */
+const evictionRetryMs = 5000;
 const stepMs = 5000;
 
-/** An lnd that a probe has ended, and its state then. */
+/** A container restart that a probe caused, with lnd's state at that time. */
 export interface ProbeRestart extends Pick<NodeStateChange, "atMs" | "state"> {
   readonly pod: string;
   readonly role: PlannedProbe["role"];
 }
 
-/** How a cluster is played. */
+/** Options for a simulated control plane. */
 export interface ControlPlaneOptions {
-  /** Default 1. The same seed gives the same run. */
+  /** The same seed gives the same run. Default: 1. */
   readonly seed?: number;
-  /** The name of a pod in the record; default: `OWNER/ORDINAL`. */
+  /** Returns the name under which a pod is recorded. Default: `OWNER/ORDINAL`. */
   podName?(owner: number, ordinal: number): string;
 }
 
-/** Kubernetes in the lab's time: controllers create, replace and evict pods, each with a simulated lnd. */
+/**
+ * Simulates Kubernetes on a virtual clock: controllers create, replace and evict pods that each run
+ * a simulated lnd.
+ */
 export class ControlPlane implements AsyncDisposable {
   readonly plan: ClusterPlan;
   readonly record = new RunRecord();
-  /** When which pod was deleted. */
+  /** The workload and time of each pod deletion. */
   readonly deletions: { readonly owner: number; readonly atMs: number }[] = [];
   readonly restarts: ProbeRestart[] = [];
-  /** The simulation in which its lnds run. */
+  /** The in-memory cluster in which the pods' lnd nodes run. */
   readonly cluster: Cluster;
   readonly #random: Random;
   readonly #podName: (owner: number, ordinal: number) => string;
   readonly #replicaSets = new Map<number, ReplicaSets>();
   #pods: readonly Pod[] = [];
-  /** The revision of each workload's template; 0 before it is applied. */
+  /** The revision of each workload's pod template, or 0 before it is first applied. */
   readonly #revisions: number[];
   #isSyncing = false;
-  /** The next try of a drain that a budget refuses. */
+  /** The pending retry of an eviction that a budget refused. */
   #eviction: Timer | undefined;
   #changedMs = 0;
 
@@ -66,12 +69,12 @@ export class ControlPlane implements AsyncDisposable {
       if (!("node" in event)) return;
       const pod = this.#pods.find(({ node }) => node.name === event.node);
       if (event.kind === "killed" || event.kind === "exited") pod?.ended();
-      if (pod !== undefined) this.#note(pod);
+      if (pod !== undefined) this.#recordPod(pod);
     });
   }
 
   static async start(plan: ClusterPlan, options: ControlPlaneOptions = {}): Promise<ControlPlane> {
-    const nodes = plan.workloads.reduce((sum, workload) => sum + nodesFor(workload), 0);
+    const nodes = plan.workloads.reduce((sum, workload) => sum + maxNodesFor(workload), 0);
     return new ControlPlane(plan, await startIdleCluster(nodes, options.seed), options);
   }
 
@@ -84,7 +87,7 @@ export class ControlPlane implements AsyncDisposable {
     return this.#pods.filter(({ isTerminating }) => !isTerminating);
   }
 
-  /** Whether a pod has an older template than its workload. */
+  /** Returns whether a pod has an older template than its workload. */
   isOld({ owner, revision }: Pod): boolean {
     return revision !== this.#revisions[owner];
   }
@@ -94,26 +97,26 @@ export class ControlPlane implements AsyncDisposable {
     return this.pods.find(({ node }) => node.isElected);
   }
 
-  /** Whether the contract wants traffic to go to this pod. */
+  /** Returns whether a pod should get traffic according to the contract. */
   isWanted({ state }: Pod): boolean {
     return isWanted(state, this.plan.contract);
   }
 
   /** Applies a workload for the first time, or with a new template. */
   apply(owner: number): void {
-    this.#revisions[owner] = this.#revisionOf(owner) + 1;
-    this.#change();
+    this.#revisions[owner] = this.#getRevision(owner) + 1;
+    this.#scheduleSync();
   }
 
   advance(ms: number): Promise<void> {
     return this.cluster.time.advance(ms);
   }
 
-  /** Puts every pod in place that the workloads should have, with the newest revision, whatever the controllers do. */
+  /** Resets every workload to its full set of up-to-date pods, bypassing the controllers. */
   repair(): void {
     this.#eviction?.cancel();
     for (const [owner, { replicas, control }] of this.plan.workloads.entries()) {
-      const revision = this.#revisionOf(owner);
+      const revision = this.#getRevision(owner);
       const own = this.pods.filter((pod) => pod.owner === owner);
       for (const pod of own) pod.revision = revision;
       const leaderFirst = own.toSorted(
@@ -133,16 +136,19 @@ export class ControlPlane implements AsyncDisposable {
     }
   }
 
-  /** Moves time until something is so. False when nothing has changed for `patienceMs`, or `limitMs` are over. */
+  /**
+   * Advances the clock until `predicate` returns true. Returns false if nothing changes for
+   * `idleTimeoutMs`, or after `timeoutMs`.
+   */
   async until(
-    isSo: () => boolean,
-    patienceMs: number,
-    limitMs = 10 * patienceMs,
+    predicate: () => boolean,
+    idleTimeoutMs: number,
+    timeoutMs = 10 * idleTimeoutMs,
   ): Promise<boolean> {
-    const beganMs = this.nowMs;
-    while (!isSo()) {
-      const isOver = this.nowMs - beganMs >= limitMs;
-      if (isOver || this.nowMs - Math.max(beganMs, this.#changedMs) >= patienceMs) return false;
+    const startMs = this.nowMs;
+    while (!predicate()) {
+      const hasTimedOut = this.nowMs - startMs >= timeoutMs;
+      if (hasTimedOut || this.nowMs - Math.max(startMs, this.#changedMs) >= idleTimeoutMs) return false;
       await this.advance(stepMs);
     }
     return true;
@@ -152,7 +158,7 @@ export class ControlPlane implements AsyncDisposable {
   evict(pod: Pod): void {
     if (pod.isTerminating) return;
     if (mayEvict(pod, this.plan, this.pods)) pod.delete();
-    else this.#eviction = this.cluster.clock.setTimer(evictMs, () => this.evict(pod));
+    else this.#eviction = this.cluster.clock.setTimer(evictionRetryMs, () => this.evict(pod));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -160,8 +166,8 @@ export class ControlPlane implements AsyncDisposable {
     await this.cluster.stop();
   }
 
-  /** A pod was created, deleted or turned ready: the controllers look again. */
-  #change(delayMs = syncMs): void {
+  /** Schedules a controller sync after a pod was created, deleted or changed readiness. */
+  #scheduleSync(delayMs = syncMs): void {
     this.#changedMs = this.nowMs;
     if (this.#isSyncing) return;
     this.#isSyncing = true;
@@ -173,25 +179,25 @@ export class ControlPlane implements AsyncDisposable {
 
   #sync(): void {
     for (const [owner, workload] of this.plan.workloads.entries()) {
-      if (this.#revisionOf(owner) === 0) continue;
-      const { create, remove } = this.#changesOf(owner, workload);
+      if (this.#getRevision(owner) === 0) continue;
+      const { create, remove } = this.#computeChanges(owner, workload);
       for (const pod of remove) pod.delete();
       for (const one of create) this.#create(owner, one);
     }
   }
 
-  #changesOf(owner: number, workload: PlannedWorkload): PodChanges {
+  #computeChanges(owner: number, workload: PlannedWorkload): PodChanges {
     const pods = this.#pods.filter((pod) => pod.owner === owner);
     const view = {
       pods,
-      revision: this.#revisionOf(owner),
+      revision: this.#getRevision(owner),
       version: this.plan.version,
       nowMs: this.nowMs,
     };
     const { control } = workload;
     switch (control.kind) {
       case "DaemonSet":
-        // It has replaced pods that are not ready first since long before StatefulSets did.
+        // DaemonSets have always replaced unready pods first.
         return syncStatefulSet({
           ...{ ...view, version: "unready first" },
           workload: { ...workload, control },
@@ -199,7 +205,7 @@ export class ControlPlane implements AsyncDisposable {
       case "StatefulSet":
         return syncStatefulSet({ ...view, workload: { ...workload, control } });
       case "Deployment":
-        return this.#setsOf(owner).sync({ ...view, workload: { ...workload, control } });
+        return this.#getReplicaSets(owner).sync({ ...view, workload: { ...workload, control } });
       case "plain": {
         const taken = new Set(pods.map(({ ordinal }) => ordinal));
         const ordinals = Array.from({ length: workload.replicas }, (_value, ordinal) => ordinal);
@@ -212,11 +218,11 @@ export class ControlPlane implements AsyncDisposable {
     }
   }
 
-  #revisionOf(owner: number): number {
+  #getRevision(owner: number): number {
     return this.#revisions[owner] ?? 0;
   }
 
-  #setsOf(owner: number): ReplicaSets {
+  #getReplicaSets(owner: number): ReplicaSets {
     const sets = this.#replicaSets.get(owner) ?? new ReplicaSets([]);
     this.#replicaSets.set(owner, sets);
     return sets;
@@ -234,24 +240,24 @@ export class ControlPlane implements AsyncDisposable {
       ...{ owner, workload, node, clock, random: this.#random },
       name: this.#podName(owner, wanted.ordinal),
       hasLeader: () => this.pods.some(({ state }) => state === "SERVER_ACTIVE"),
-      onChange: (changed) => this.#take(changed),
+      onChange: (changed) => this.#onPodChange(changed),
       onRestart: ({ name, state }, { role }) =>
         this.restarts.push({ atMs: this.nowMs, pod: name, role, state }),
     });
     this.#pods = [...this.#pods, pod];
-    this.#take(pod);
+    this.#onPodChange(pod);
   }
 
-  #take(pod: Pod): void {
+  #onPodChange(pod: Pod): void {
     if (pod.isGone) this.deletions.push({ owner: pod.owner, atMs: this.nowMs });
     if (pod.isGone) this.#pods = this.#pods.filter((one) => one !== pod);
-    this.#note(pod);
-    this.#change();
+    this.#recordPod(pod);
+    this.#scheduleSync();
     const { minReadyMs = 0 } = this.plan.workloads[pod.owner] ?? {};
-    if (minReadyMs > 0) this.cluster.clock.setTimer(minReadyMs + 1, () => this.#change());
+    if (minReadyMs > 0) this.cluster.clock.setTimer(minReadyMs + 1, () => this.#scheduleSync());
   }
 
-  #note(pod: Pod): void {
+  #recordPod(pod: Pod): void {
     const state = pod.isGone ? "down" : pod.state;
     this.record.note(pod.name, {
       atMs: this.nowMs,
@@ -262,8 +268,10 @@ export class ControlPlane implements AsyncDisposable {
   }
 }
 
-/** A Deployment runs old and new pods beside each other; those of a StatefulSet have fixed names. */
-function nodesFor({ replicas, control }: PlannedWorkload): number {
+/**
+ * Returns the most nodes that a workload can need. A Deployment runs old and new pods side by side.
+ */
+function maxNodesFor({ replicas, control }: PlannedWorkload): number {
   return control.kind === "Deployment" && control.update === "RollingUpdate"
     ? 2 * replicas + 1
     : replicas;

@@ -4,31 +4,32 @@ import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChange
 type DeploymentView = ControllerView<DeploymentControl>;
 
 /**
- * A Deployment with a ReplicaSet for each revision: it grows the new one within maxSurge, and shrinks the others as far
- * as enough pods are available. Mirrors: kubernetes deployment/rolling.go, recreate.go.
+ * The Deployment controller, with one ReplicaSet per revision. It scales the new one up within
+ * maxSurge, and the old ones down while enough pods stay available. Mirrors: kubernetes
+ * deployment/rolling.go, recreate.go.
  */
 export class ReplicaSets {
-  /** How many pods the ReplicaSet of each revision should have. */
+  /** The desired size of each revision's ReplicaSet. */
   readonly #sizes: Map<number, number>;
 
   constructor(sizes: readonly (readonly [revision: number, size: number])[]) {
     this.#sizes = new Map(sizes);
   }
 
-  /** What the controllers do now. */
+  /** Runs one reconciliation, and returns the pods to create and remove. */
   sync(view: DeploymentView): PodChanges {
     const { workload, revision, pods } = view;
     const { replicas, control } = workload;
-    const olds = [...this.#sizes.keys()].filter((one) => one !== revision);
+    const oldRevisions = [...this.#sizes.keys()].filter((one) => one !== revision);
     if (control.update === "Recreate") {
-      for (const old of olds) this.#sizes.set(old, 0);
-      const isOver = pods.every((pod) => pod.revision === revision);
-      this.#sizes.set(revision, isOver ? replicas : this.#sizeOf(revision));
-    } else if (!this.#grow(view)) this.#shrink(view, olds);
+      for (const old of oldRevisions) this.#sizes.set(old, 0);
+      const oldPodsAreGone = pods.every((pod) => pod.revision === revision);
+      this.#sizes.set(revision, oldPodsAreGone ? replicas : this.#getSize(revision));
+    } else if (!this.#scaleUp(view)) this.#scaleDown(view, oldRevisions);
     return this.#scale(view);
   }
 
-  #sizeOf(revision: number): number {
+  #getSize(revision: number): number {
     return this.#sizes.get(revision) ?? 0;
   }
 
@@ -36,41 +37,44 @@ export class ReplicaSets {
     return [...this.#sizes.values()].reduce((sum, size) => sum + size, 0);
   }
 
-  #grow({ workload, revision }: DeploymentView): boolean {
+  #scaleUp({ workload, revision }: DeploymentView): boolean {
     const { replicas, control } = workload;
-    const size = this.#sizeOf(revision);
-    const most = replicas + podsOf(control.maxSurge, replicas, "up");
-    const more = Math.min(most - this.#total, replicas - size);
-    if (more > 0) this.#sizes.set(revision, size + more);
-    return more > 0;
+    const size = this.#getSize(revision);
+    const maxPods = replicas + podsOf(control.maxSurge, replicas, "up");
+    const increase = Math.min(maxPods - this.#total, replicas - size);
+    if (increase > 0) this.#sizes.set(revision, size + increase);
+    return increase > 0;
   }
 
-  /** First old pods that are not available, then available ones, as long as enough of these remain. */
-  #shrink({ workload, pods, revision, nowMs }: DeploymentView, olds: readonly number[]): void {
+  /** Scales down unavailable old pods first, then available ones while enough remain. */
+  #scaleDown({ workload, pods, revision, nowMs }: DeploymentView, oldRevisions: readonly number[]): void {
     const { replicas, control, minReadyMs } = workload;
     const unavailable = podsOf(control.maxUnavailable, replicas, "down");
     const hasNeither = unavailable === 0 && podsOf(control.maxSurge, replicas, "up") === 0;
-    const least = replicas - (hasNeither ? 1 : unavailable);
-    const availableOf = (one: number) =>
+    const minAvailable = replicas - (hasNeither ? 1 : unavailable);
+    const countAvailable = (one: number) =>
       pods.filter((pod) => pod.revision === one && isAvailable(pod, minReadyMs, nowMs)).length;
-    const all = [...this.#sizes.keys()].reduce((sum, one) => sum + availableOf(one), 0);
-    const missing = this.#sizeOf(revision) - availableOf(revision);
-    let room = this.#total - least - missing;
+    const all = [...this.#sizes.keys()].reduce((sum, one) => sum + countAvailable(one), 0);
+    const missing = this.#getSize(revision) - countAvailable(revision);
+    let room = this.#total - minAvailable - missing;
     if (room <= 0) return;
-    for (const old of olds) {
-      const less = Math.min(room, Math.max(0, this.#sizeOf(old) - availableOf(old)));
-      this.#sizes.set(old, this.#sizeOf(old) - less);
-      room -= less;
+    for (const old of oldRevisions) {
+      const reduction = Math.min(room, Math.max(0, this.#getSize(old) - countAvailable(old)));
+      this.#sizes.set(old, this.#getSize(old) - reduction);
+      room -= reduction;
     }
-    let spare = all - least;
-    for (const old of olds) {
-      const less = Math.max(0, Math.min(spare, this.#sizeOf(old)));
-      this.#sizes.set(old, this.#sizeOf(old) - less);
-      spare -= less;
+    let spare = all - minAvailable;
+    for (const old of oldRevisions) {
+      const reduction = Math.max(0, Math.min(spare, this.#getSize(old)));
+      this.#sizes.set(old, this.#getSize(old) - reduction);
+      spare -= reduction;
     }
   }
 
-  /** Each ReplicaSet creates or removes pods until it has its size; those that are not ready go first. */
+  /**
+   * Creates or removes pods until each ReplicaSet has its desired size. Unready pods are removed
+   * first.
+   */
   #scale({ pods, nowMs }: DeploymentView): PodChanges {
     const create: NewPod[] = [];
     const remove: Pod[] = [];

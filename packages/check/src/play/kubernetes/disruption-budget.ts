@@ -3,8 +3,8 @@ import { podsOf } from "../../model/deployment/workload.ts";
 import type { Pod } from "./pod.ts";
 
 /**
- * Whether the eviction API deletes a pod now. A pod of two budgets is never evicted. Mirrors: kubernetes
- * registry/core/pod/storage/eviction.go, controller/disruption.
+ * Returns whether the eviction API would delete a pod now. A pod that two budgets select is never
+ * evicted. Mirrors: kubernetes registry/core/pod/storage/eviction.go, controller/disruption.
  */
 export function mayEvict(
   pod: Pod,
@@ -22,13 +22,13 @@ export function mayEvict(
   const healthy = pods.filter(
     ({ owner, readySinceMs }) => budget.workloads.includes(owner) && readySinceMs !== undefined,
   ).length;
-  const least = leastHealthy(budget, expected);
+  const desiredHealthy = getDesiredHealthy(budget, expected);
   const isReady = pod.readySinceMs !== undefined;
-  if (!isReady && (budget.evictsUnready || (healthy >= least && least > 0))) return true;
-  return healthy - least > 0;
+  if (!isReady && (budget.evictsUnready || (healthy >= desiredHealthy && desiredHealthy > 0))) return true;
+  return healthy - desiredHealthy > 0;
 }
 
-function leastHealthy({ minAvailable, maxUnavailable }: PlannedBudget, expected: number): number {
+function getDesiredHealthy({ minAvailable, maxUnavailable }: PlannedBudget, expected: number): number {
   if (maxUnavailable !== undefined) {
     return Math.max(0, expected - podsOf(maxUnavailable, expected, "up"));
   }

@@ -1,7 +1,9 @@
 import type { PlannedService } from "../../model/cluster/cluster-plan.ts";
 import type { Pod } from "./pod.ts";
 
-/** The pods that a Service leads to, and whose names it knows. Mirrors: kubernetes endpointslice controller. */
+/**
+ * Returns the pods that are endpoints of a Service. Mirrors: kubernetes endpointslice controller.
+ */
 export function endpointsOf(
   { workloads, publishesNotReady }: PlannedService,
   pods: readonly Pod[],

@@ -2,44 +2,44 @@ import type { Clock, Random, Timer } from "@leaderlab/clock";
 import { CrashLoop, type ProbeAnswer, ProbeWorker } from "@leaderlab/cluster/memory";
 import type { TimedProbe } from "../../model/cluster/cluster-plan.ts";
 
-/** A container, as its kubelet controls it. */
+/** The operations that the kubelet performs on a container. */
 export interface ContainerControl {
   start(): void;
-  /** Sends SIGTERM. The process reports its end by `ended`. */
+  /** Sends SIGTERM. The caller reports the exit with `Kubelet.ended`. */
   stop(): void;
   /** Sends SIGKILL, after the grace period. */
   kill(): void;
 }
 
-/** What a kubelet needs. */
+/** Options for a `Kubelet`. */
 export interface KubeletParts<Probed extends TimedProbe> {
   readonly clock: Clock;
-  /** Randomness for the moment in their period at which probes run. */
+  /** Picks each probe's offset within its period. */
   readonly random: Random;
   readonly probes: readonly Probed[];
-  /** The result of a probe; a promise resolves when the result is there, and must not reject. */
+  /** Runs a probe. A returned promise must not reject. */
   answer(probe: Probed): ProbeAnswer | Promise<{ readonly isSuccess: boolean }>;
   readonly control: ContainerControl;
-  /** `terminationGracePeriodSeconds`; default 30 s. */
+  /** `terminationGracePeriodSeconds`, in milliseconds. Default: 30000. */
   readonly graceMs?: number;
-  /** The readiness has changed. */
+  /** Called when the container's readiness changes. */
   onChange(): void;
-  /** A probe has caused a restart of the container. */
+  /** Called when a probe causes a restart. */
   onRestart(probe: Probed): void;
 }
 
-/** The time until the end of a container is noticed and a new one runs. */
+/** The minimum time from a container's exit until its replacement runs. */
 const startMs = 1000;
 const defaultGraceMs = 30_000;
 
 /**
- * The kubelet's work for one node's container, which is always restarted: startup probes before the others, readiness
- * for traffic, liveness and startup for restarts, with back-off. It begins with a container that has just started and
- * uses the clock it is given. Readiness ends with the container; a container without a readiness probe is ready once it
- * has started.
+ * Simulates the kubelet for one container with `restartPolicy: Always`. The startup probe gates the
+ * others, readiness controls traffic, and liveness and startup failures restart the container with
+ * backoff. The container counts as just started when this is created. Without a readiness probe, it
+ * is ready once it has started.
  */
 export class Kubelet<Probed extends TimedProbe = TimedProbe> {
-  readonly #parts: KubeletParts<Probed>;
+  readonly #options: KubeletParts<Probed>;
   readonly #workers: readonly ProbeWorker[];
   readonly #crashLoop = new CrashLoop();
   readonly #hasReadiness: boolean;
@@ -52,9 +52,9 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   #grace: Timer | undefined;
   #restart: Timer | undefined;
 
-  constructor(parts: KubeletParts<Probed>) {
-    this.#parts = parts;
-    const { clock, random, probes } = parts;
+  constructor(options: KubeletParts<Probed>) {
+    this.#options = options;
+    const { clock, random, probes } = options;
     this.#hasReadiness = probes.some(({ role }) => role === "readiness");
     this.#hasStartup = probes.some(({ role }) => role === "startup");
     this.#isStarted = !this.#hasStartup;
@@ -65,7 +65,7 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
         clock,
         role: probe.role,
         timings: probe.timings,
-        answer: () => parts.answer(probe),
+        answer: () => options.answer(probe),
         startedMs: () => this.#startedMs,
         hasTurn: () => (probe.role === "startup") !== this.#isStarted,
         turn: (isSuccess) => this.#onResult(probe, isSuccess),
@@ -76,22 +76,22 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
     this.#report();
   }
 
-  /** Whether traffic is sent to it. */
+  /** Whether the container gets traffic. */
   get isReady(): boolean {
     return this.#startedMs !== undefined && this.#isStarted && this.#passesReadiness;
   }
 
-  /** The container's process has ended, for whatever reason; it is started again. */
+  /** Handles the exit of the container's process by scheduling a restart. */
   ended(): void {
     if (this.#startedMs === undefined || this.#isStopped) return;
     this.#grace?.cancel();
     this.#startedMs = undefined;
     this.#isStarted = !this.#hasStartup;
     this.#passesReadiness = !this.#hasReadiness;
-    // The running call was about this container, not about the next one.
+    // Discard probes in flight, which belong to the old container.
     for (const worker of this.#workers) worker.renew();
     this.#report();
-    const { clock, control } = this.#parts;
+    const { clock, control } = this.#options;
     const waitMs = this.#crashLoop.waitAfterEnd(clock.now());
     this.#restart = clock.setTimer(Math.max(startMs, waitMs), () => {
       this.#startedMs = clock.now();
@@ -100,7 +100,7 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
     });
   }
 
-  /** Cancels every timer; the container stays as it is, and is not started again. */
+  /** Cancels all timers. The container is left as it is and never restarted. */
   stop(): void {
     this.#isStopped = true;
     for (const worker of this.#workers) worker.stop();
@@ -111,13 +111,13 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   #onResult(probe: Probed, isSuccess: boolean): void {
     if (probe.role === "readiness") this.#passesReadiness = isSuccess;
     else if (isSuccess) this.#isStarted = true;
-    else this.#end(probe);
+    else this.#terminate(probe);
     this.#report();
   }
 
-  #end(probe: Probed): void {
-    const { clock, control, graceMs = defaultGraceMs } = this.#parts;
-    this.#parts.onRestart(probe);
+  #terminate(probe: Probed): void {
+    const { clock, control, graceMs = defaultGraceMs } = this.#options;
+    this.#options.onRestart(probe);
     this.#grace?.cancel();
     this.#grace = clock.setTimer(graceMs, () => control.kill());
     control.stop();
@@ -126,6 +126,6 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   #report(): void {
     if (this.isReady === this.#wasReady) return;
     this.#wasReady = this.isReady;
-    this.#parts.onChange();
+    this.#options.onChange();
   }
 }

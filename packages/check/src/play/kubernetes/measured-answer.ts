@@ -3,8 +3,8 @@ import type { ProbeAnswer } from "@leaderlab/cluster";
 import type { HeldState, TruthTable } from "../../model/check-report.ts";
 
 /**
- * A probe's result and its duration in a state, as they were measured. Where runs disagreed, one is picked at random. A
- * probe that was not measured there fails.
+ * Returns a probe's result and duration in a state from its truth table. If the runs disagree, one
+ * is picked at random. A state that is not in the table fails.
  */
 export function measuredAnswer(
   { rows }: TruthTable,

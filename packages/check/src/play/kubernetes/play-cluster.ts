@@ -10,14 +10,14 @@ import { ControlPlane } from "./control-plane.ts";
 import { endpointsOf } from "./endpoints.ts";
 import type { Pod } from "./pod.ts";
 
-/** How long a stopped standby stays in the election's queue. */
+/** How long a stopped standby stays in the election queue. */
 const queueMs = (sessionTtlSeconds + 10) * 1000;
 /** How long an election may take. */
 const electionMs = 2 * queueMs;
 
 /**
- * A cluster of lnds through its first start, a rolling update, drains and a failover, one after the other in one
- * simulation. After each of them every missing pod is put in place.
+ * Simulates a cluster's first start, a rolling update, two drains and a failover, in that order.
+ * All pods are restored between the scenarios.
  */
 export async function playCluster(plan: ClusterPlan): Promise<PlayedCluster> {
   await using lab = await ControlPlane.start(plan);
@@ -38,11 +38,11 @@ export async function playCluster(plan: ClusterPlan): Promise<PlayedCluster> {
 
 class ClusterRun {
   readonly #lab: ControlPlane;
-  readonly #patienceMs: number;
+  readonly #idleTimeoutMs: number;
 
   constructor(lab: ControlPlane) {
     this.#lab = lab;
-    this.#patienceMs = electionMs + Math.max(0, ...lab.plan.workloads.map(slowestProbeMs));
+    this.#idleTimeoutMs = electionMs + Math.max(0, ...lab.plan.workloads.map(slowestProbeMs));
   }
 
   async start() {
@@ -50,12 +50,12 @@ class ClusterRun {
     const { workloads } = lab.plan;
     const fromMs = lab.nowMs;
     for (const owner of workloads.keys()) lab.apply(owner);
-    const countOf = (owner: number) => lab.pods.filter((pod) => pod.owner === owner).length;
-    const isComplete = () => workloads.every(({ replicas }, owner) => countOf(owner) >= replicas);
+    const countPods = (owner: number) => lab.pods.filter((pod) => pod.owner === owner).length;
+    const isComplete = () => workloads.every(({ replicas }, owner) => countPods(owner) >= replicas);
     await this.#until(() => isComplete() && this.#hasReadyLeader());
     return {
       ...this.#scenario(fromMs),
-      created: workloads.map((_workload, owner) => countOf(owner)),
+      created: workloads.map((_workload, owner) => countPods(owner)),
       ready: lab.pods.filter(isReady).length,
       services: lab.plan.services.map((service) => {
         const standbys = lab.pods.filter(
@@ -66,7 +66,7 @@ class ClusterRun {
     };
   }
 
-  /** Every workload gets a new template, one after the other, the leader's last. */
+  /** Updates one workload after another, the leader's last. */
   async update() {
     const lab = this.#lab;
     const { workloads } = lab.plan;
@@ -74,20 +74,20 @@ class ClusterRun {
     const results = workloads.map((): PlayedUpdate => ({ left: 0, standbysLeft: 0 }));
     const owners = new Set(lab.pods.toSorted(leaderLast).map(({ owner }) => owner));
     const { leader } = lab;
-    const inTurn = [...owners].toSorted(
+    const ordered = [...owners].toSorted(
       (a, b) => Number(a === leader?.owner) - Number(b === leader?.owner),
     );
-    for (const owner of inTurn) {
+    for (const owner of ordered) {
       const control = workloads[owner]?.control;
       if (control === undefined || control.kind === "plain") continue;
-      if (owner === leader?.owner && inTurn.length > 1) await lab.advance(queueMs);
+      if (owner === leader?.owner && ordered.length > 1) await lab.advance(queueMs);
       lab.apply(owner);
-      if (control.update === "OnDelete") await this.#replaceByHand(owner);
-      const least = "partition" in control ? control.partition : 0;
-      const oldOnes = () =>
-        lab.pods.filter((pod) => pod.owner === owner && pod.ordinal >= least && lab.isOld(pod));
-      await this.#until(() => oldOnes().length === 0 && this.#hasReadyLeader());
-      const left = oldOnes();
+      if (control.update === "OnDelete") await this.#deletePodsManually(owner);
+      const minOrdinal = "partition" in control ? control.partition : 0;
+      const oldPods = () =>
+        lab.pods.filter((pod) => pod.owner === owner && pod.ordinal >= minOrdinal && lab.isOld(pod));
+      await this.#until(() => oldPods().length === 0 && this.#hasReadyLeader());
+      const left = oldPods();
       const standbysLeft = left.filter(({ node }) => !node.isElected).length;
       results[owner] = { left: left.length, standbysLeft };
     }
@@ -104,8 +104,11 @@ class ClusterRun {
     };
   }
 
-  /** `kubectl delete pod` for each standby, and for the leader once the standbys' old places in the queue are gone. */
-  async #replaceByHand(owner: number): Promise<void> {
+  /**
+   * Deletes each standby's pod, and then the leader's once the standbys' old election keys have
+   * expired.
+   */
+  async #deletePodsManually(owner: number): Promise<void> {
     const lab = this.#lab;
     const own = lab.pods.filter((pod) => pod.owner === owner).toSorted(leaderLast);
     for (const next of own) {
@@ -134,7 +137,7 @@ class ClusterRun {
     return { ...this.#scenario(nowMs), isOver };
   }
 
-  /** Every pod is there, one leads, and no stopped one is left in the queue. */
+  /** Waits until all pods are up, one leads, and no stale key is left in the election queue. */
   async settle(): Promise<void> {
     this.#lab.repair();
     await this.#lab.advance(queueMs);
@@ -143,8 +146,8 @@ class ClusterRun {
     );
   }
 
-  #until(isSo: () => boolean): Promise<boolean> {
-    return this.#lab.until(isSo, this.#patienceMs);
+  #until(predicate: () => boolean): Promise<boolean> {
+    return this.#lab.until(predicate, this.#idleTimeoutMs);
   }
 
   #hasReadyLeader(): boolean {
@@ -165,7 +168,7 @@ const isReady = ({ readySinceMs, isTerminating }: Pod) =>
   readySinceMs !== undefined && !isTerminating;
 const leaderLast = (a: Pod, b: Pod) => Number(a.node.isElected) - Number(b.node.isElected);
 
-/** How long a probe may need to notice a change. */
+/** Returns the longest time that a workload's probes may need to notice a change. */
 function slowestProbeMs({
   containers,
   minReadyMs,

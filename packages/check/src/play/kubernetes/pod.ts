@@ -6,19 +6,19 @@ import type { KubernetesVersion } from "../../model/cluster/kubernetes-version.t
 import { Kubelet } from "./kubelet.ts";
 import { measuredAnswer } from "./measured-answer.ts";
 
-/** A pod that a controller wants. */
+/** A pod that a controller wants to create. */
 export interface NewPod {
   readonly ordinal: number;
   readonly revision: number;
 }
 
-/** What a controller wants to change. */
+/** The changes that one reconciliation makes. */
 export interface PodChanges {
   readonly create: readonly NewPod[];
   readonly remove: readonly Pod[];
 }
 
-/** What the controller of a workload knows when it acts. */
+/** The state that a workload's controller reconciles. */
 export interface ControllerView<Control extends PlannedWorkload["control"]> {
   readonly workload: PlannedWorkload & { readonly control: Control };
   readonly pods: readonly Pod[];
@@ -28,7 +28,7 @@ export interface ControllerView<Control extends PlannedWorkload["control"]> {
   readonly nowMs: number;
 }
 
-/** What a pod runs on. */
+/** Options for a `Pod`. */
 export interface PodParts extends NewPod {
   readonly name: string;
   /** The index of its workload. */
@@ -38,15 +38,15 @@ export interface PodParts extends NewPod {
   readonly node: ClusterNode;
   readonly clock: Clock;
   readonly random: Random;
-  /** Whether any node of the cluster serves. */
+  /** Returns whether any node of the cluster is serving. */
   hasLeader(): boolean;
-  /** Its readiness has changed, or it is gone. */
+  /** Called when the pod's readiness changes, or it is gone. */
   onChange(pod: Pod): void;
-  /** A probe has caused a restart of its lnd. */
+  /** Called when a probe causes a restart of its lnd. */
   onRestart(pod: Pod, probe: PlannedProbe): void;
 }
 
-/** A pod with an lnd, from its creation until its process has ended after a deletion. */
+/** A pod that runs lnd, from its creation until its process exits after deletion. */
 export class Pod {
   readonly name: string;
   readonly owner: number;
@@ -54,17 +54,17 @@ export class Pod {
   revision: number;
   readonly node: ClusterNode;
   readonly createdMs: number;
-  /** Since when it is ready; undefined while it is not. */
+  /** When it became ready. Undefined while it is not ready. */
   readySinceMs: number | undefined;
   isTerminating = false;
   isGone = false;
-  readonly #parts: PodParts;
+  readonly #options: PodParts;
   readonly #kubelets: readonly Kubelet<PlannedProbe>[];
   #grace: Timer | undefined;
 
-  constructor(parts: PodParts) {
-    const { name, owner, ordinal, revision, node, clock, workload } = parts;
-    this.#parts = parts;
+  constructor(options: PodParts) {
+    const { name, owner, ordinal, revision, node, clock, workload } = options;
+    this.#options = options;
     this.name = name;
     this.owner = owner;
     this.ordinal = ordinal;
@@ -81,16 +81,16 @@ export class Pod {
     return this.node.state ?? "down";
   }
 
-  /** Takes notice of a change of its containers. */
+  /** Recomputes readiness after a container has changed. */
   update(): void {
     const isReady = !this.isGone && this.#kubelets.every((kubelet) => kubelet.isReady);
     if (isReady !== (this.readySinceMs !== undefined)) {
-      this.readySinceMs = isReady ? this.#parts.clock.now() : undefined;
+      this.readySinceMs = isReady ? this.#options.clock.now() : undefined;
     }
-    this.#parts.onChange(this);
+    this.#options.onChange(this);
   }
 
-  /** The process of its lnd has ended. */
+  /** Handles the exit of its lnd process. */
   ended(): void {
     if (!this.isTerminating) {
       this.#kubelets[0]?.ended();
@@ -101,12 +101,12 @@ export class Pod {
     this.update();
   }
 
-  /** Deletes it, as `kubectl delete pod` does: SIGTERM, and SIGKILL after the grace period. */
+  /** Deletes the pod as `kubectl delete pod` does: SIGTERM, then SIGKILL after the grace period. */
   delete(): void {
     if (this.isTerminating) return;
     this.isTerminating = true;
     this.close();
-    const { clock, workload } = this.#parts;
+    const { clock, workload } = this.#options;
     if (!this.node.isUp) {
       this.ended();
       return;
@@ -116,7 +116,7 @@ export class Pod {
     this.update();
   }
 
-  /** Ends its probes. */
+  /** Stops its probes. */
   close(): void {
     for (const kubelet of this.#kubelets) kubelet.stop();
   }
@@ -126,7 +126,7 @@ export class Pod {
   }
 
   #stop(): void {
-    // A paused process reacts to nothing until it is killed.
+    // A paused process does not react to SIGTERM.
     if (this.node.status === "running" && !this.node.isPaused)
       void this.node.stop().catch(() => {});
   }
@@ -135,9 +135,12 @@ export class Pod {
     if (this.node.isUp) await this.node.kill();
   }
 
-  /** The first container is lnd; the others only add their readiness. */
+  /**
+   * Creates the kubelet for a container. Only the first one runs lnd; the others just contribute
+   * their readiness.
+   */
   #container(probes: readonly PlannedProbe[], index: number): Kubelet<PlannedProbe> {
-    const { clock, random, workload, onRestart } = this.#parts;
+    const { clock, random, workload, onRestart } = this.#options;
     const isLnd = index === 0;
     return new Kubelet({
       clock,
@@ -156,7 +159,7 @@ export class Pod {
   }
 
   #answer({ passes }: PlannedProbe): ProbeAnswer {
-    const { random, hasLeader } = this.#parts;
+    const { random, hasLeader } = this.#options;
     const state = this.state === "down" ? "nothing-listening" : this.state;
     if (passes === "any leader") return { isSuccess: hasLeader(), durationMs: 0 };
     if ("rows" in passes) return measuredAnswer(passes, state, random);
@@ -164,7 +167,7 @@ export class Pod {
   }
 }
 
-/** Whether a controller counts on a pod: it has been ready for long enough and is not being deleted. */
+/** Returns whether a pod has been ready for `minReadyMs` and is not being deleted. */
 export function isAvailable(pod: Pod, minReadyMs: number, nowMs: number): boolean {
   const { readySinceMs, isTerminating } = pod;
   return !isTerminating && readySinceMs !== undefined && nowMs - readySinceMs >= minReadyMs;

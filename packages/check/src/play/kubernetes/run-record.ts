@@ -2,41 +2,41 @@ import type { CheckContract, HeldState, Lane } from "../../model/check-report.ts
 import { expectedOf } from "../../model/deployment/expected-of.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 
-/** The state of one node from a moment on. */
+/** The state of one node from a point in time on. */
 export interface NodeStateChange {
   readonly atMs: number;
-  /** `down`: no process runs. */
+  /** `down` means that no process is running. */
   readonly state: HeldState | "down";
   readonly isReady: boolean;
-  /** Whether the contract wants traffic to go to this node. */
+  /** Whether the node should get traffic according to the contract. */
   readonly isWanted: boolean;
 }
 
-/** How long each number of nodes was ready, or wanted. */
+/** How long a condition held for several nodes, and for none. */
 export interface DurationByCount {
-  /** Total time in which more than one was. */
+  /** Total time during which it held for more than one node. */
   readonly severalMs: number;
-  /** Total time in which none was. */
+  /** Total time during which it held for no node. */
   readonly noneMs: number;
 }
 
-/** Whether the contract wants traffic to go to a node in this state. */
+/** Returns whether a node in this state should get traffic according to the contract. */
 export function isWanted(state: NodeStateChange["state"], contract: CheckContract): boolean {
   return state !== "down" && expectedOf("readiness", state, contract) === "yes";
 }
 
-/** The states of each node over time, as the moments of their changes. */
+/** Records the state changes of each node. */
 export class RunRecord {
   readonly #moments = new Map<string, NodeStateChange[]>();
 
-  /** Records a node's state; has no effect when it is the same as before. */
-  note(node: string, moment: NodeStateChange): void {
+  /** Records a node's state, unless it is unchanged. */
+  note(node: string, change: NodeStateChange): void {
     const moments = this.#moments.get(node) ?? [];
     this.#moments.set(node, moments);
     const last = moments.at(-1);
-    if (last?.state === moment.state && last.isReady === moment.isReady) return;
-    if (last?.atMs === moment.atMs) moments.pop();
-    moments.push(moment);
+    if (last?.state === change.state && last.isReady === change.isReady) return;
+    if (last?.atMs === change.atMs) moments.pop();
+    moments.push(change);
   }
 
   get nodes(): readonly string[] {
@@ -47,13 +47,13 @@ export class RunRecord {
     return this.#moments.get(node) ?? [];
   }
 
-  /** A node's state at a time. */
+  /** Returns a node's state at a point in time. */
   at(node: string, atMs: number): NodeStateChange | undefined {
-    return this.moments(node).findLast((moment) => moment.atMs <= atMs);
+    return this.moments(node).findLast((change) => change.atMs <= atMs);
   }
 
-  /** Within a period: how long several, and none, of the nodes were in a state. */
-  spans(fromMs: number, toMs: number, isSo: (moment: NodeStateChange) => boolean): DurationByCount {
+  /** Measures how long `predicate` held for several nodes, and for none, within a period. */
+  spans(fromMs: number, toMs: number, predicate: (change: NodeStateChange) => boolean): DurationByCount {
     const times = [
       ...new Set([fromMs, ...[...this.#moments.values()].flat().map(({ atMs }) => atMs), toMs]),
     ]
@@ -64,8 +64,8 @@ export class RunRecord {
     for (const [index, ms] of times.entries()) {
       const spanMs = (times[index + 1] ?? ms) - ms;
       const count = this.nodes.filter((node) => {
-        const moment = this.at(node, ms);
-        return moment !== undefined && isSo(moment);
+        const change = this.at(node, ms);
+        return change !== undefined && predicate(change);
       }).length;
       if (count > 1) severalMs += spanMs;
       if (count === 0) noneMs += spanMs;
@@ -73,15 +73,18 @@ export class RunRecord {
     return { severalMs, noneMs };
   }
 
-  /** Two lanes for each node: its state, and whether it was ready. Times count from `fromMs`. */
+  /**
+   * Returns two lanes for each node, for its state and its readiness. Times are relative to
+   * `fromMs`.
+   */
   lanes(fromMs: number, toMs: number): readonly Lane[] {
     const recorder = new LaneRecorder();
     for (const [node, moments] of this.#moments) {
-      for (const moment of moments) {
-        const { atMs, state, isWanted: wanted } = moment;
+      for (const change of moments) {
+        const { atMs, state, isWanted: wanted } = change;
         const tone = state === "down" ? "down" : wanted ? "good" : "waiting";
         recorder.note(node, { atMs, label: state, tone });
-        recorder.note(`${node} gets traffic`, { atMs, ...readiness(moment) });
+        recorder.note(`${node} gets traffic`, { atMs, ...readiness(change) });
       }
     }
     return recorder.lanes(fromMs, toMs);

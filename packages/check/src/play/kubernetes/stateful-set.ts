@@ -4,8 +4,9 @@ import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChange
 type StatefulSetView = ControllerView<StatefulSetControl>;
 
 /**
- * What the controller does now: create the pods that are missing, and replace those of an older revision. With the
- * policy OrderedReady it does nothing behind a pod that is not ready. Mirrors: kubernetes stateful_set_control.go.
+ * Runs one reconciliation of the StatefulSet controller: creates missing pods and replaces outdated
+ * ones. With the OrderedReady policy, it stops at the first pod that is not ready. Mirrors:
+ * kubernetes stateful_set_control.go.
  */
 export function syncStatefulSet(view: StatefulSetView): PodChanges {
   const { workload, pods, revision, nowMs } = view;
@@ -29,12 +30,12 @@ export function syncStatefulSet(view: StatefulSetView): PodChanges {
   if (create.length > 0 || update !== "RollingUpdate") return { create, remove: [] };
   return {
     create,
-    remove: view.version === "one by one" ? nextOne(view) : withinBudget(view, old),
+    remove: view.version === "one by one" ? nextToReplace(view) : withinBudget(view, old),
   };
 }
 
-/** The pod with the highest ordinal of an older revision, once those behind it are available. */
-function nextOne({ workload, pods, revision, nowMs }: StatefulSetView): readonly Pod[] {
+/** Returns the outdated pod with the highest ordinal, once all pods above it are available. */
+function nextToReplace({ workload, pods, revision, nowMs }: StatefulSetView): readonly Pod[] {
   const { control, minReadyMs } = workload;
   for (const pod of pods.toSorted((a, b) => b.ordinal - a.ordinal)) {
     if (pod.ordinal < control.partition) return [];
@@ -44,14 +45,17 @@ function nextOne({ workload, pods, revision, nowMs }: StatefulSetView): readonly
   return [];
 }
 
-/** As many as maxUnavailable allows; from 1.37 on, also every old pod that is unavailable anyway. */
+/**
+ * Returns as many outdated pods as maxUnavailable allows. From 1.37 on, unavailable ones do not
+ * count against it.
+ */
 function withinBudget(view: StatefulSetView, old: readonly Pod[]): readonly Pod[] {
   const { workload, pods, version, nowMs } = view;
   const { control, replicas, minReadyMs } = workload;
   const isUp = (pod: Pod) => isAvailable(pod, minReadyMs, nowMs);
-  const most = Math.max(1, podsOf(control.maxUnavailable, replicas, "up"));
-  const left = Math.max(0, most - pods.filter((pod) => !isUp(pod)).length);
+  const maxUnavailable = Math.max(1, podsOf(control.maxUnavailable, replicas, "up"));
+  const budget = Math.max(0, maxUnavailable - pods.filter((pod) => !isUp(pod)).length);
   const waiting = old.filter((pod) => !pod.isTerminating);
-  if (version === "within a budget" || !control.isParallel) return waiting.slice(0, left);
-  return [...waiting.filter((pod) => !isUp(pod)), ...waiting.filter(isUp).slice(0, left)];
+  if (version === "within a budget" || !control.isParallel) return waiting.slice(0, budget);
+  return [...waiting.filter((pod) => !isUp(pod)), ...waiting.filter(isUp).slice(0, budget)];
 }

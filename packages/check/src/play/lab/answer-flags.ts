@@ -7,14 +7,15 @@ const addresses = /^(rpc|rest|)listen$/;
 const paths = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath)$/;
 
 /**
- * The settings of an lnd that change what probes get from it, as flags for played nodes. None when lnd refuses them:
- * then it is not the probe that is wrong.
+ * Converts the lnd options that affect probes to flags for the simulated nodes. Returns none if lnd
+ * would reject them, since that is not the probe's fault.
  */
 export function answerFlags(entries: readonly ConfEntry[]): readonly string[] {
   const flags = entries.flatMap(({ name, value }) => {
     if (switches.test(name)) return /^(|1|t|true)$/i.test(value) ? [`--${name}`] : [];
     if (paths.test(name)) return value.includes("$") ? [] : [`--${name}=${value}`];
-    // Whether a probe reaches the address is another question; lnd allows --no-rest-tls only for its own machine.
+    // Always use loopback: reachability is checked elsewhere, and lnd allows --no-rest-tls only
+    // there.
     const port = addresses.test(name) ? /(?:^|:)(\d+)$/.exec(value)?.[1] : undefined;
     return port === undefined ? [] : [`--${name}=127.0.0.1:${port}`];
   });

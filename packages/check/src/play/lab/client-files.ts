@@ -2,15 +2,18 @@ import { networks } from "@leaderlab/lncli";
 import { createMemoryFiles, type Files } from "@leaderlab/lnd-sim";
 import type { PlayedMachine } from "./played-machine.ts";
 
-const namesFolder = /^--?(lnddir|datadir|tlscertpath|adminmacaroonpath)\b/;
-const namesNetwork = /^--?bitcoin\.(mainnet|testnet|regtest|simnet|signet)/;
+const directoryFlag = /^--?(lnddir|datadir|tlscertpath|adminmacaroonpath)\b/;
+const networkFlag = /^--?bitcoin\.(mainnet|testnet|regtest|simnet|signet)/;
 
-/** Where the flags name no network, the probe does: lnd's macaroons are then in every network's folder. */
+/**
+ * Copies the macaroons into every network's directory, unless the flags select a network. A probe
+ * may then use any.
+ */
 export function addOtherNetworks(
   { files, config }: Pick<PlayedMachine, "files" | "config">,
   flags: readonly string[],
 ): void {
-  if (flags.some((flag) => namesNetwork.test(flag))) return;
+  if (flags.some((flag) => networkFlag.test(flag))) return;
   const own = `/bitcoin/${config.network}/`;
   for (const [path, content] of [...files]) {
     if (!path.includes(own)) continue;
@@ -18,24 +21,25 @@ export function addOtherNetworks(
   }
 }
 
-const networkOf = (path: string) => /\/chain\/bitcoin\/(\w+)\//.exec(path)?.[1];
+const parseNetwork = (path: string) => /\/chain\/bitcoin\/(\w+)\//.exec(path)?.[1];
 
 /**
- * The files that lncli reads on a node's machine. Where the deployment does not say where lnd keeps them, the paths of
- * the probe do: they mean the certificate, the macaroon of the same name, or else the admin's.
+ * Returns the file system that lncli sees. If the deployment does not say where lnd keeps its
+ * files, any path in a probe resolves to the certificate, to the macaroon of that name, or else to
+ * the admin macaroon.
  */
 export function clientFiles(
   { files, config }: Pick<PlayedMachine, "files" | "config">,
   flags: readonly string[],
   readOther: (path: string) => Uint8Array | undefined = () => undefined,
 ): Files {
-  const knows = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
-  const meant = (path: string): string => {
+  const hasFlag = (pattern: RegExp) => flags.some((flag) => pattern.test(flag));
+  const resolvePath = (path: string): string => {
     const isMacaroon = path.endsWith(".macaroon");
     if (files.has(path)) return path;
-    if (knows(namesFolder) && (knows(namesNetwork) || !isMacaroon)) return path;
-    const network = networkOf(path);
-    if (knows(namesNetwork) && network !== undefined && network !== config.network) return path;
+    if (hasFlag(directoryFlag) && (hasFlag(networkFlag) || !isMacaroon)) return path;
+    const network = parseNetwork(path);
+    if (hasFlag(networkFlag) && network !== undefined && network !== config.network) return path;
     if (!isMacaroon) return config.tls.certPath;
     const named = `${config.networkDir}${path.slice(path.lastIndexOf("/"))}`;
     return files.has(named) ? named : config.macaroons.paths.admin;
@@ -45,7 +49,7 @@ export function clientFiles(
     ...own,
     read(path) {
       const other = readOther(path);
-      return other === undefined ? own.read(meant(path)) : Buffer.from(other);
+      return other === undefined ? own.read(resolvePath(path)) : Buffer.from(other);
     },
   };
 }

@@ -13,10 +13,13 @@ export function startGarbagePort(port: number): Promise<OtherPort> {
   });
 }
 
-/** The page of some other program that listens at lnd's port by mistake. */
+/** The page of an unrelated server that listens on lnd's port by mistake. */
 const page = "<!doctype html><title>Welcome</title><h1>It works!</h1>\n";
 
-/** Speaks TLS with a node's certificate, and answers everything with 200 and a page that has nothing to do with lnd. */
+/**
+ * Starts an HTTPS server with the node's certificate that answers every request with 200 and an
+ * unrelated page.
+ */
 export async function startForeignPage(
   port: number,
   files: { readonly certificatePath: string; readonly keyPath: string },

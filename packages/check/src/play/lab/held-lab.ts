@@ -14,43 +14,53 @@ export interface HeldLabOptions {
   readonly random: Random;
 }
 
-/** How to reach a node. */
+/** Options for `HeldLab.node`. */
 export interface HeldNodeOptions {
-  /** How late `slow` answers; default 1000, Kubernetes' timeout. Irrelevant for other states. */
+  /**
+   * The response delay in the `slow` state, in milliseconds. Default: 1000, Kubernetes' probe
+   * timeout.
+   */
   readonly slowMs?: number;
 }
 
-/** Options of a node at its own ports. */
+/** Options for `HeldLab.hold`. */
 export interface HoldOptions extends HeldNodeOptions {
-  /** Default, and where 0: free ports. */
+  /** The ports to listen on. A port of 0 picks a free one, which is the default. */
   readonly ports?: HeldPorts;
-  /** Whether it can be paused and resumed, as by signals, without a restart; default false. */
+  /**
+   * Whether the node can be paused and resumed without a restart, as with SIGSTOP and SIGCONT.
+   * Default: false.
+   */
   readonly isStoppable?: boolean;
 }
 
-/** Nodes held in every state. */
+/** Runs simulated nodes on real ports, each held in a chosen state. */
 export interface HeldLab extends AsyncDisposable {
-  /** The lab's own node in a state. It is started at the first request, and runs as long as the lab. */
+  /** Returns a shared node in this state. It starts on first use, and runs until the lab stops. */
   node(state: HeldState, options?: HeldNodeOptions): Promise<HeldNode>;
-  /**
-   * Holds another node, until it is released. Rejects with lnd-sim's ListenError, or Node's error, when a port is in
-   * use.
-   */
+  /** Starts a separate node that runs until it is released. Rejects if a port is in use. */
   hold(state: HeldState, options?: HoldOptions): Promise<HeldNodeSlot>;
-  /** Ends every node, cuts every connection and removes all files. */
+  /** Stops every node, closes all connections and removes all files. */
   stop(): Promise<void>;
 }
 
 const defaultSlowMs = 1000;
 
-/** Creates a lab. Nothing is started yet; only this user can read its folder. */
+/**
+ * Creates a lab. Nodes start on demand, in a folder that only the current user can read.
+ *
+ * @example
+ * await using lab = await startHeldLab({ clock, random });
+ * const node = await lab.hold("LOCKED");
+ * await node.moveTo("SERVER_ACTIVE");
+ */
 export async function startHeldLab(options: HeldLabOptions): Promise<HeldLab> {
   checkOptions("startHeldLab", options, heldLabTable);
   return new Lab(options);
 }
 
 class Lab implements HeldLab {
-  readonly #parts: HeldLabOptions;
+  readonly #options: HeldLabOptions;
   readonly #folder = createRunFolder("held");
   readonly #nodes = new Map<string, Promise<HeldNodeSlot>>();
   readonly #held = new Set<Promise<HeldNodeSlot>>();
@@ -58,8 +68,8 @@ class Lab implements HeldLab {
   #folders = 0;
   #isStopped = false;
 
-  constructor(parts: HeldLabOptions) {
-    this.#parts = parts;
+  constructor(options: HeldLabOptions) {
+    this.#options = options;
   }
 
   node(state: HeldState, { slowMs = defaultSlowMs }: HeldNodeOptions = {}): Promise<HeldNode> {
@@ -74,17 +84,17 @@ class Lab implements HeldLab {
   hold(state: HeldState, options: HoldOptions = {}): Promise<HeldNodeSlot> {
     checkOptions("hold", options, holdTable);
     if (this.#isStopped) throw new Error("the lab has stopped");
-    const place = this.#hold(state, options);
-    this.#held.add(place);
-    place.catch(() => this.#held.delete(place));
-    return place;
+    const slot = this.#hold(state, options);
+    this.#held.add(slot);
+    slot.catch(() => this.#held.delete(slot));
+    return slot;
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    const places = await Promise.allSettled(this.#held);
+    const slots = await Promise.allSettled(this.#held);
     await Promise.all(
-      places.map((place) => (place.status === "fulfilled" ? place.value.release() : undefined)),
+      slots.map((slot) => (slot.status === "fulfilled" ? slot.value.release() : undefined)),
     );
     await this.#walletFolder?.catch(() => {});
     rmSync(this.#folder, { recursive: true, force: true });
@@ -100,23 +110,22 @@ class Lab implements HeldLab {
     return takePorts(state, (wanted, at) => {
       this.#folders += 1;
       const lndDir = join(this.#folder, `${this.#folders}-${wanted}`, ".lnd");
-      const parts = { ...this.#parts, lndDir, walletFolder, slowMs, isStoppable };
-      return { lndDir, hold: holdState(wanted, { ...parts, ports: at ?? ports }) };
+      const context = { ...this.#options, lndDir, walletFolder, slowMs, isStoppable };
+      return { lndDir, hold: holdState(wanted, { ...context, ports: at ?? ports }) };
     });
   }
 
-  /** One wallet for all: nodes of a cluster have the same identity. */
+  /** Creates the wallet once. All nodes share it, as the nodes of a cluster do. */
   #wallet(): Promise<string> {
     const path = join(this.#folder, "wallet", ".lnd");
-    this.#walletFolder ??= makeWalletFolder(path, this.#parts).then(() => path);
+    this.#walletFolder ??= makeWalletFolder(path, this.#options).then(() => path);
     return this.#walletFolder;
   }
 }
 
-/** The options of `startHeldLab`. */
+/** The accepted option names, for rejecting typos. */
 const heldLabTable: OptionTable<HeldLabOptions> = { clock: true, random: true };
 
-/** The options of a held node. */
 const holdTable: OptionTable<HoldOptions> = {
   slowMs: true,
   ports: { rest: true, rpc: true },

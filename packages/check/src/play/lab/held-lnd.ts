@@ -15,23 +15,23 @@ export interface HeldLndOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly lndDir: string;
-  /** 0 for a free port. */
+  /** A port of 0 picks a free one. */
   readonly ports: HeldPorts;
-  /** Further flags, besides those that every node has. */
+  /** Extra lnd flags. */
   readonly flags: readonly string[];
   /** The state in which it is held. */
   readonly state: WalletState;
 }
 
-/** A simulated lnd in its state. */
+/** A simulated lnd that is held in a state. */
 export interface HeldLnd {
   readonly ports: HeldPorts;
-  /** Lets the node continue up to this state; resolves when it is reached. A node never goes back. */
+  /** Lets the node continue to a later state, and resolves when it gets there. */
   goOn(state: WalletState): Promise<void>;
   stop(): Promise<void>;
 }
 
-const everyNode = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend"] as const;
+const commonFlags = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend"] as const;
 
 /**
  * Starts a node and waits until it reaches its state. Rejects with a ListenError when a port is in use, and with an
@@ -40,7 +40,7 @@ const everyNode = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend"] as cons
 export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
   const { clock, random, lndDir, ports, flags, state } = options;
   const outcome = parseLndConfig([
-    ...everyNode,
+    ...commonFlags,
     `--lnddir=${lndDir}`,
     `--restlisten=127.0.0.1:${ports.rest}`,
     `--rpclisten=127.0.0.1:${ports.rpc}`,
@@ -65,11 +65,11 @@ export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
       listeners.add(listener);
       listener();
     });
-    return Promise.race([reached, endOf(lnd, wanted)]).finally(() => listeners.clear());
+    return Promise.race([reached, rejectOnExit(lnd, wanted)]).finally(() => listeners.clear());
   };
   await reach(state);
   return {
-    ports: { rest: portOf(lnd.restAddresses), rpc: portOf(lnd.rpcAddresses) },
+    ports: { rest: parsePort(lnd.restAddresses), rpc: parsePort(lnd.rpcAddresses) },
     goOn: (wanted) => {
       const isServing = wanted === "SERVER_ACTIVE";
       lnd.overrides.update({ holdIn: isServing ? null : wanted, syncedToChain: isServing });
@@ -79,9 +79,9 @@ export async function startHeldLnd(options: HeldLndOptions): Promise<HeldLnd> {
   };
 }
 
-async function endOf({ exited }: LndNode, state: WalletState): Promise<never> {
+async function rejectOnExit({ exited }: LndNode, state: WalletState): Promise<never> {
   const { code, message = "" } = await exited;
   throw new Error(`the node ended with exit code ${code} before it was in ${state}: ${message}`);
 }
 
-const portOf = ([address = ""]: readonly string[]) => Number(address.split(":").at(-1));
+const parsePort = ([address = ""]: readonly string[]) => Number(address.split(":").at(-1));

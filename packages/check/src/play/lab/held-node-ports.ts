@@ -3,38 +3,41 @@ import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
 import type { Hold } from "./hold-state.ts";
 import { placesIn } from "./lnd-folder.ts";
 
-/** Starts holding a state in a new folder, at the given ports or at free ones. */
+/** Starts a node in a new folder and holds it in a state, on the given ports or on free ones. */
 type StartHold = (
   state: HeldState,
   ports?: HeldPorts,
 ) => { readonly lndDir: string; readonly hold: Promise<Hold> };
 
-/** Takes ports of this machine, at which one node after another is held. */
+/** Creates a slot: a pair of ports on which one node after another can be held. */
 export async function takePorts(first: HeldState, start: StartHold): Promise<HeldNodeSlot> {
   const started = start(first);
   let { lndDir } = started;
   let hold = await started.hold;
   let state = first;
   let isReleased = false;
-  /** Changes and releases run one after the other. */
+  /** Serializes state changes and the release. */
   let last = Promise.resolve();
-  const next = (work: () => Promise<void>) => {
+  const enqueue = (work: () => Promise<void>) => {
     const done = last.then(work);
     last = done.catch(() => {});
     return done;
   };
-  /** If another program takes the ports in the meantime, nothing of ours listens there any more. */
+  /**
+   * Restarts the node on the same ports. If another program takes them in between, the slot is left
+   * with nothing listening.
+   */
   const restart = async (wanted: HeldState) => {
     const { ports } = hold;
     await hold.release();
     hold = { ports, release: async () => {} };
     state = "nothing-listening";
-    const another = start(wanted, ports);
-    hold = await another.hold;
-    lndDir = another.lndDir;
+    const replacement = start(wanted, ports);
+    hold = await replacement.hold;
+    lndDir = replacement.lndDir;
   };
   const moveTo = (wanted: HeldState) =>
-    next(async () => {
+    enqueue(async () => {
       if (isReleased) throw new Error("the node has been released");
       if (wanted === state) return;
       if (!((await hold.goOn?.(wanted)) ?? false)) await restart(wanted);
@@ -62,7 +65,7 @@ export async function takePorts(first: HeldState, start: StartHold): Promise<Hel
     moveTo,
     turn: moveTo,
     release: () =>
-      next(async () => {
+      enqueue(async () => {
         if (!isReleased) await hold.release();
         isReleased = true;
       }),

@@ -2,16 +2,16 @@ import type { WalletState } from "@leaderlab/lnd-sim";
 import { lndStates } from "@leaderlab/lnd-timing";
 import type { HeldState } from "../../model/check-report.ts";
 
-/** How lnd is started so that it stays in a state. */
+/** How to start lnd so that it stays in a state. */
 export interface HeldStart {
   /** The state that it reaches. */
   readonly reaches: WalletState;
   readonly flags: readonly string[];
-  /** Whether it already has a wallet; default: yes. */
+  /** Whether it already has a wallet. Default: true. */
   readonly hasWallet?: false;
 }
 
-/** lnd's flag for opening its wallet itself. */
+/** The flag that makes lnd unlock its wallet by itself. */
 export const opensItself = "--noseedbackup";
 /** lnd serves once it has caught up with the chain. */
 const serving = {
@@ -23,7 +23,10 @@ const heldIn = (state: WalletState): HeldStart => ({
   flags: [opensItself, `--sim.hold-in=${state}`],
 });
 
-/** The start for each state. In those where lnd does not answer itself, it serves behind what does. */
+/**
+ * How to start lnd for each state. Where something else answers in lnd's place, a serving node runs
+ * behind it.
+ */
 export const heldStarts: { readonly [S in HeldState]: HeldStart } = {
   ...(Object.fromEntries(lndStates.map((state) => [state, heldIn(state)])) as {
     readonly [S in WalletState]: HeldStart;
@@ -35,7 +38,7 @@ export const heldStarts: { readonly [S in HeldState]: HeldStart } = {
   migrating: { reaches: "WAITING_TO_START", flags: ["--sim.migration-time=240h"] },
   syncing: { reaches: "SERVER_ACTIVE", flags: [opensItself] },
   "tls-changed": serving,
-  /** As late as Kubernetes' timeout of a probe. */
+  /** The delay equals Kubernetes' default probe timeout. */
   slow: { ...serving, flags: [...serving.flags, "--sim.rpc-delay=*:1000ms"] },
   "stopped-leader": serving,
   "nothing-listening": serving,

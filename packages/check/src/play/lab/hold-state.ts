@@ -16,85 +16,88 @@ import { heldStarts, opensItself } from "./held-starts.ts";
 import { copyCertificate, makeLndFolder, placesIn } from "./lnd-folder.ts";
 import { type OtherPort, startSilentPort } from "./silent-port.ts";
 
-/** What is needed to hold a state. */
+/** Options for `holdState`. */
 export interface HoldParts {
   readonly clock: Clock;
   readonly random: Random;
-  /** Created for this node. */
+  /** The directory to create for this node. */
   readonly lndDir: string;
-  /** Has a wallet and a certificate to begin with. */
+  /** A template directory with a wallet and a certificate. */
   readonly walletFolder: string;
-  /** 0 for a free port. */
+  /** A port of 0 picks a free one. */
   readonly ports: HeldPorts;
-  /** How late `slow` answers. */
+  /** The response delay in the `slow` state. */
   readonly slowMs: number;
-  /** Whether a serving node must support being stopped and resumed. */
+  /** Whether the node must support being paused and resumed. */
   readonly isStoppable: boolean;
 }
 
-/** A state that is being held. */
+/** A node that is being held in a state. */
 export interface Hold {
   readonly ports: HeldPorts;
   readonly guises?: HeldNode["guises"];
-  /** Changes to another state without a restart, where lnd could. False: it cannot, and nothing has changed. */
+  /**
+   * Moves to another state without a restart. Resolves with false, and changes nothing, if a real
+   * lnd could not do that.
+   */
   goOn?(state: HeldState): Promise<boolean>;
   release(): Promise<void>;
 }
 
-type BringAbout = (parts: HoldParts) => Promise<Hold>;
+type Setup = (options: HoldParts) => Promise<Hold>;
 
-/** The states that a node with a wallet goes through on its own, in order. */
-const walk = lndStates.filter((state) => state !== "NON_EXISTING");
+/** The states that a node with a wallet goes through by itself, in order. */
+const startupSequence = lndStates.filter((state) => state !== "NON_EXISTING");
 
-/** How to bring about what is not a state of lnd. */
-const holds: { readonly [S in Exclude<HeldState, WalletState>]: BringAbout } = {
+/** How to set up each state that is not one of lnd's own. */
+const setups: { readonly [S in Exclude<HeldState, WalletState>]: Setup } = {
   migrating: held("migrating"),
-  "nothing-listening": async (parts) => {
-    makeLndFolder(parts.lndDir, parts.walletFolder);
-    const rest = parts.ports.rest || (await freePort(parts.random));
-    const rpc = parts.ports.rpc || (await freePort(parts.random));
+  "nothing-listening": async (options) => {
+    makeLndFolder(options.lndDir, options.walletFolder);
+    const rest = options.ports.rest || (await freePort(options.random));
+    const rpc = options.ports.rpc || (await freePort(options.random));
     return { ports: { rest, rpc }, release: async () => {} };
   },
-  hanging: other(startSilentPort),
-  "stopped-leader": async (parts) => {
-    const hold = await holdStoppable({ ...parts, isStoppable: true });
+  hanging: withoutLnd(startSilentPort),
+  "stopped-leader": async (options) => {
+    const hold = await holdStoppable({ ...options, isStoppable: true });
     await hold.goOn?.("stopped-leader");
     return hold;
   },
-  "tls-changed": async (parts) => {
-    const hold = await held("tls-changed")(parts);
-    await changeCertificate(parts);
+  "tls-changed": async (options) => {
+    const hold = await held("tls-changed")(options);
+    await changeCertificate(options);
     return hold;
   },
   garbage: holdGarbage,
   syncing: held("syncing"),
-  slow: (parts) => held("slow", [`--sim.rpc-delay=*:${parts.slowMs}ms`])(parts),
+  slow: (options) => held("slow", [`--sim.rpc-delay=*:${options.slowMs}ms`])(options),
 };
 
-/** Puts a node into a state and holds it there. Rejects with a ListenError, or Node's error, when a port is taken. */
-export function holdState(state: HeldState, parts: HoldParts): Promise<Hold> {
-  const bringAbout = Object.hasOwn(holds, state)
-    ? holds[state as keyof typeof holds]
+/** Puts a node into a state and holds it there. Rejects if a port is in use. */
+export function holdState(state: HeldState, options: HoldParts): Promise<Hold> {
+  const setup = Object.hasOwn(setups, state)
+    ? setups[state as keyof typeof setups]
     : heldStarts[state].flags.includes(opensItself)
-      ? onItsWay(state)
+      ? heldDuringStartup(state)
       : held(state);
-  return bringAbout(parts);
+  return setup(options);
 }
 
-/** A node that answers by itself. */
-function held(state: HeldState, more: readonly string[] = []): BringAbout {
+/** Starts an lnd that stays in the state. */
+function held(state: HeldState, extraFlags: readonly string[] = []): Setup {
   const { reaches, flags, hasWallet = true } = heldStarts[state];
-  return async (parts) => {
-    makeLndFolder(parts.lndDir, hasWallet ? parts.walletFolder : undefined);
-    if (!hasWallet) copyCertificate(parts.walletFolder, parts.lndDir);
-    return holdLnd(parts, reaches, [...flags, ...more]);
+  return async (options) => {
+    makeLndFolder(options.lndDir, hasWallet ? options.walletFolder : undefined);
+    if (!hasWallet) copyCertificate(options.walletFolder, options.lndDir);
+    return holdLnd(options, reaches, [...flags, ...extraFlags]);
   };
 }
 
-/** A node that unlocks its wallet itself and can be allowed to continue. */
-function onItsWay(state: HeldState): BringAbout {
+/** Starts an lnd that unlocks its own wallet, and can later continue to further states. */
+function heldDuringStartup(state: HeldState): Setup {
   const start = held(state);
-  return (parts) => (parts.isStoppable ? holdStoppable(parts, start) : start(parts));
+  return (options) => (options.isStoppable ? holdStoppable(options, start) : start(options));
 }
 
 async function holdLnd(
@@ -107,7 +110,7 @@ async function holdLnd(
   return {
     ports: lnd.ports,
     goOn: async (wanted) => {
-      const isAhead = placeOf(at) >= 0 && placeOf(wanted) > placeOf(at);
+      const isAhead = stepIndex(at) >= 0 && stepIndex(wanted) > stepIndex(at);
       if (!isAhead) return false;
       at = wanted as WalletState;
       await lnd.goOn(at);
@@ -117,10 +120,10 @@ async function holdLnd(
   };
 }
 
-const placeOf = (state: string | undefined) => (walk as readonly unknown[]).indexOf(state);
+const stepIndex = (state: string | undefined) => (startupSequence as readonly unknown[]).indexOf(state);
 
-/** Does the same at both ports; when the second is in use, the first is freed again. */
-async function atBoth(
+/** Starts a listener on both ports. If the second is in use, the first is released again. */
+async function listenOnBothPorts(
   ports: HeldPorts,
   start: (port: number, which: keyof HeldPorts) => Promise<OtherPort>,
 ): Promise<Hold> {
@@ -137,35 +140,35 @@ async function atBoth(
   }
 }
 
-function other(start: (port: number) => Promise<OtherPort>): BringAbout {
-  return (parts) => {
-    makeLndFolder(parts.lndDir, parts.walletFolder);
-    return atBoth(parts.ports, start);
+function withoutLnd(start: (port: number) => Promise<OtherPort>): Setup {
+  return (options) => {
+    makeLndFolder(options.lndDir, options.walletFolder);
+    return listenOnBothPorts(options.ports, start);
   };
 }
 
 /**
- * A node whose process can be stopped and resumed, as with SIGSTOP. While it is stopped, the system accepts new
- * connections for it and keeps the existing ones, but nothing is read or written.
+ * Starts a node that can be paused and resumed, as with SIGSTOP. While it is paused, the kernel
+ * accepts new connections and keeps existing ones, but nothing is read or written.
  */
 async function holdStoppable(
-  parts: HoldParts,
-  start: BringAbout = onItsWay("SERVER_ACTIVE"),
+  options: HoldParts,
+  start: Setup = heldDuringStartup("SERVER_ACTIVE"),
 ): Promise<Hold> {
-  const hold = await start({ ...parts, isStoppable: false, ports: { rest: 0, rpc: 0 } });
+  const hold = await start({ ...options, isStoppable: false, ports: { rest: 0, rpc: 0 } });
   const relays: Relay[] = [];
-  const front = (to: number, port: number) =>
-    relayTo(to, port, parts).then((relay) => {
+  const startRelayOn = (to: number, port: number) =>
+    relayTo(to, port, options).then((relay) => {
       relays.push(relay);
       return { port: relay.address.port, stop: () => relay.stop() };
     });
   try {
-    const { ports, release } = await atBoth(parts.ports, (port, which) =>
-      front(hold.ports[which], port),
+    const { ports, release } = await listenOnBothPorts(options.ports, (port, which) =>
+      startRelayOn(hold.ports[which], port),
     );
     return {
       ports,
-      goOn: stopAndGo(hold, relays),
+      goOn: createTransitions(hold, relays),
       release: async () => {
         await release();
         await hold.release();
@@ -182,8 +185,8 @@ function relayTo(to: number, port: number, { clock, random }: HoldParts): Promis
   return startRelay({ clock, random, listen: { host, port }, to: () => ({ host, port: to }) });
 }
 
-/** The possible changes of a node behind relays: between serving and stopped, and otherwise the normal ones. */
-function stopAndGo(hold: Hold, relays: readonly Relay[]): NonNullable<Hold["goOn"]> {
+/** Returns the transition function for a node behind relays, which adds pausing and resuming. */
+function createTransitions(hold: Hold, relays: readonly Relay[]): NonNullable<Hold["goOn"]> {
   let undos: readonly Undo[] = [];
   return async (state) => {
     const isStopped = undos.length > 0;
@@ -201,7 +204,7 @@ function stopAndGo(hold: Hold, relays: readonly Relay[]): NonNullable<Hold["goOn
   };
 }
 
-/** The node continues with the certificate that it has loaded, while the file now has another one. */
+/** Replaces the certificate on disk while the node keeps serving the old one. */
 async function changeCertificate({ clock, random, lndDir }: HoldParts): Promise<void> {
   const nowMs = clock.unixNow();
   const { cert, key } = await createCertificate({
@@ -223,12 +226,12 @@ async function changeCertificate({ clock, random, lndDir }: HoldParts): Promise<
   writeFileSync(join(lndDir, "tls.key"), key, { mode: 0o600 });
 }
 
-async function holdGarbage(parts: HoldParts): Promise<Hold> {
-  const { lndDir } = parts;
-  const bytes = await other(startGarbagePort)(parts);
+async function holdGarbage(options: HoldParts): Promise<Hold> {
+  const { lndDir } = options;
+  const bytes = await withoutLnd(startGarbagePort)(options);
   const { certificatePath } = placesIn(lndDir);
   const files = { certificatePath, keyPath: join(lndDir, "tls.key") };
-  const pages = await atBoth({ rest: 0, rpc: 0 }, (port) => startForeignPage(port, files));
+  const pages = await listenOnBothPorts({ rest: 0, rpc: 0 }, (port) => startForeignPage(port, files));
   return {
     ports: bytes.ports,
     guises: [

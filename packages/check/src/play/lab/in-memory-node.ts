@@ -14,7 +14,7 @@ import type {
   ProgramEnd,
 } from "./played-node.ts";
 
-/** What clients find at an open port where lnd does not answer. */
+/** What clients find on lnd's ports in the states where lnd does not answer. */
 const brokenPorts: { readonly [S in HeldState]?: "closed" | "silent" | "garbage" } = {
   "nothing-listening": "closed",
   hanging: "silent",
@@ -22,18 +22,18 @@ const brokenPorts: { readonly [S in HeldState]?: "closed" | "silent" | "garbage"
   garbage: "garbage",
 };
 
-/** The steps in which time passes for a node while a client waits, and for how long it does. */
+/** While a client waits, the node's clock advances in these steps, up to `maxWaitMs`. */
 const stepMs = 200;
-const patienceMs = 30_000;
+const maxWaitMs = 30_000;
 
-/** The port for other nodes, 9735 by default; undefined: none. */
-function peerPortOf(flags: readonly string[]): number | undefined {
+/** Returns the peer-to-peer port, 9735 by default, or undefined with `--nolisten`. */
+function getPeerPort(flags: readonly string[]): number | undefined {
   if (flags.includes("--nolisten")) return undefined;
   const [given] = flags.flatMap((flag) => /^--listen=.*:(\d+)$/.exec(flag)?.[1] ?? []);
   return Number(given ?? 9735);
 }
 
-/** What a node in memory is made of. */
+/** Options for an `InMemoryNode`. */
 export interface InMemoryNodeParts {
   readonly machine: PlayedMachine;
   readonly files: Map<string, Uint8Array>;
@@ -41,29 +41,29 @@ export interface InMemoryNodeParts {
   readonly flags: readonly string[];
 }
 
-/** A node whose clients are in this process. */
+/** A node that clients in this process call directly, without sockets. */
 export class InMemoryNode implements PlayedNode {
   readonly state: HeldState;
-  readonly #parts: InMemoryNodeParts;
+  readonly #options: InMemoryNodeParts;
 
-  constructor(state: HeldState, parts: InMemoryNodeParts) {
+  constructor(state: HeldState, options: InMemoryNodeParts) {
     this.state = state;
-    this.#parts = parts;
+    this.#options = options;
   }
 
   get ports(): HeldPorts {
-    const { rest, rpc } = this.#parts.machine.config;
-    const portOf = ([place]: readonly object[]) =>
-      place !== undefined && "port" in place ? Number(place.port) : 0;
-    return { rest: portOf(rest.listeners), rpc: portOf(rpc.listeners) };
+    const { rest, rpc } = this.#options.machine.config;
+    const firstPort = ([listener]: readonly object[]) =>
+      listener !== undefined && "port" in listener ? Number(listener.port) : 0;
+    return { rest: firstPort(rest.listeners), rpc: firstPort(rpc.listeners) };
   }
 
   get files(): ReadonlyMap<string, Uint8Array> {
-    return this.#parts.files;
+    return this.#options.files;
   }
 
   async rest(request: HttpRequest): Promise<HttpReply> {
-    const { clock, config, handleRest } = this.#parts.machine;
+    const { clock, config, handleRest } = this.#options.machine;
     const found = this.#portAt(request.port ?? this.ports.rest);
     if (found === "closed") return "refused";
     if (found !== "rest") return found === "silent" ? found : "garbage";
@@ -84,7 +84,7 @@ export class InMemoryNode implements PlayedNode {
   }
 
   lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramEnd> {
-    const { machine, files, flags } = this.#parts;
+    const { machine, files, flags } = this.#options;
     const { clock, config, router, certificate } = machine;
     return runPlayedLncli(argv, options, {
       clock,
@@ -100,22 +100,22 @@ export class InMemoryNode implements PlayedNode {
   }
 
   #portAt(port: number): PortInMemory {
-    const { config, isListening, lndState } = this.#parts.machine;
-    const isOneOf = (places: readonly object[]) =>
-      places.some((place) => "port" in place && place.port === port);
-    const isRpc = isOneOf(config.rpc.listeners);
+    const { config, isListening, lndState } = this.#options.machine;
+    const includesPort = (addresses: readonly object[]) =>
+      addresses.some((listener) => "port" in listener && listener.port === port);
+    const isRpc = includesPort(config.rpc.listeners);
     const isPeer =
-      port === peerPortOf(this.#parts.flags) && stateTable[lndState].allows === "everything";
-    if (!isListening || !(isRpc || isPeer || isOneOf(config.rest.listeners))) return "closed";
+      port === getPeerPort(this.#options.flags) && stateTable[lndState].allows === "everything";
+    if (!isListening || !(isRpc || isPeer || includesPort(config.rest.listeners))) return "closed";
     return brokenPorts[this.state] ?? (isRpc ? "grpc" : isPeer ? "garbage" : "rest");
   }
 
   /**
-   * Lets time pass for the node until the work is done, and then until its client has gone on; resolves with how long
-   * the work took, which is infinite when it never ends.
+   * Advances the node's clock until the work is done and its client has continued. Resolves with
+   * the virtual time that the work took, or Infinity if it never finishes.
    */
   async #finish(work: Promise<unknown>): Promise<number> {
-    const { clock } = this.#parts.machine;
+    const { clock } = this.#options.machine;
     const startMs = clock.now();
     let tookMs = Number.POSITIVE_INFINITY;
     const done = () => {
@@ -124,7 +124,7 @@ export class InMemoryNode implements PlayedNode {
     work.then(done, done);
     await clock.advance(0);
     do await clock.advance(stepMs);
-    while (tookMs > patienceMs && clock.now() - startMs < patienceMs);
+    while (tookMs > maxWaitMs && clock.now() - startMs < maxWaitMs);
     return tookMs;
   }
 }

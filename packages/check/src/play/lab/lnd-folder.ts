@@ -1,12 +1,12 @@
 import { chmodSync, cpSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 
-/** Where lnd keeps a network's macaroons. */
+/** The directory in which lnd keeps each network's macaroons. */
 const networks = "data/chain/bitcoin";
 const ownNetwork = "regtest";
 const otherNetworks = ["mainnet", "testnet", "testnet4", "signet", "simnet"] as const;
 
-/** The paths in a node's folder that its clients need. */
+/** Returns the paths in a node's directory that its clients need. */
 export function placesIn(lndDir: string) {
   return {
     lndDir,
@@ -16,8 +16,9 @@ export function placesIn(lndDir: string) {
 }
 
 /**
- * Creates a node's folder that only this user can read. With a template folder it has the same certificate, wallet and
- * macaroons; the macaroons are stored under every network's name, since a probe names its author's.
+ * Creates a node's directory, readable only by the current user. A template directory supplies the
+ * certificate, wallet and macaroons. The macaroons appear under every network's name, since a probe
+ * may use any of them.
  */
 export function makeLndFolder(lndDir: string, from?: string): void {
   mkdirSync(lndDir, { recursive: true, mode: 0o700 });

@@ -11,23 +11,26 @@ import { createFakeEnvironment, type Files } from "@leaderlab/lnd-sim";
 import { homeDir, type PlayedMachine } from "./played-machine.ts";
 import type { LncliCallOptions, ProgramEnd } from "./played-node.ts";
 
-/** What a run of lncli needs besides its command line. */
-export interface PlayedLncliParts {
+/** The environment of an in-memory lncli call. */
+export interface PlayedLncliDeps {
   readonly clock: PlayedMachine["clock"];
   readonly files: Files;
   readonly node: Omit<NodeInMemory, "during">;
-  /** Lets time pass until the work is done, and resolves with how long that took: infinitely long if it never is. */
+  /**
+   * Advances the clock until the work is done. Resolves with the time that took, or Infinity if it
+   * never finishes.
+   */
   finish(work: Promise<unknown>): Promise<number>;
 }
 
-/** The exit code of a program that has to be ended. */
-const endedBySignal = 128 + 15;
+/** The exit code of a process that was killed by SIGTERM. */
+const sigtermExitCode = 128 + 15;
 
-/** Runs lncli on a node's machine, without a process. */
+/** Runs lncli in memory against a node. */
 export async function runPlayedLncli(
   argv: readonly string[],
   { env, stdin, spaces }: LncliCallOptions,
-  { clock, files, node, finish }: PlayedLncliParts,
+  { clock, files, node, finish }: PlayedLncliDeps,
 ): Promise<ProgramEnd> {
   let tookMs = 0;
   const written = { stdout: "", stderr: "" };
@@ -62,10 +65,10 @@ export async function runPlayedLncli(
   });
   const exitCode = await Promise.race([running, stalled]);
   const stdout = spaces === 1 ? withOneSpace(written.stdout) : written.stdout;
-  return { stdout, stderr: written.stderr, exitCode: exitCode ?? endedBySignal, tookMs };
+  return { stdout, stderr: written.stderr, exitCode: exitCode ?? sigtermExitCode, tookMs };
 }
 
-/** A pipe with this content. */
+/** Returns a standard input that behaves like a pipe with this content. */
 function pipedInput(text: string): LncliTerminal["input"] {
   const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
   return {

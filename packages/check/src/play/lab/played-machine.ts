@@ -20,13 +20,13 @@ import {
 import type { GatewayHandler, Router } from "@leaderlab/rpc";
 import type { HeldStart } from "./held-starts.ts";
 
-/** What a machine has before its lnd starts. */
+/** The files and database that a machine has before lnd starts. */
 export interface MachineContent {
   readonly files: ReadonlyMap<string, Uint8Array>;
   readonly database: ReadonlyMap<string, Buffer>;
 }
 
-/** A node in this process's memory, with everything that its clients need. */
+/** An in-memory machine that runs lnd, with everything that its clients need. */
 export interface PlayedMachine extends MachineContent {
   readonly config: LndConfig;
   readonly files: Map<string, Uint8Array>;
@@ -35,7 +35,7 @@ export interface PlayedMachine extends MachineContent {
   readonly handleRest: GatewayHandler;
   /** The certificate that lnd has loaded. */
   readonly certificate: Uint8Array;
-  /** Whether lnd is still in the state in which it is held: a client may have unlocked or stopped it. */
+  /** Whether lnd is still in its intended state. A client may have unlocked or stopped it. */
   readonly isHeld: boolean;
   readonly lndState: WalletState;
   /** Whether its ports are open. */
@@ -43,9 +43,12 @@ export interface PlayedMachine extends MachineContent {
   stop(): Promise<void>;
 }
 
-/** What a machine is started with. */
+/** Options for `startPlayedMachine`. */
 export interface PlayedMachineOptions {
-  /** The deployment's configuration; the start decides in which state the node stays. */
+  /**
+   * The deployment's configuration. The `HeldStart` overrides the parts that decide the node's
+   * state.
+   */
   readonly config: LndConfig;
   readonly seed: number;
   readonly content: MachineContent;
@@ -53,10 +56,13 @@ export interface PlayedMachineOptions {
 
 /** lnd's image runs as root. */
 export const homeDir = "/root";
-/** The name in its certificate. */
+/** The hostname in the node's certificate. */
 export const hostName = "lnd-0";
-/** A start takes less than a second; longer means that the node will never reach its state. */
-const startLimitMs = 10_000;
+/**
+ * A start takes less than a second of virtual time. After this long, the node will never reach its
+ * state.
+ */
+const startTimeoutMs = 10_000;
 
 /** Starts lnd, and resolves when it has reached its state. */
 export async function startPlayedMachine(
@@ -86,12 +92,12 @@ export async function startPlayedMachine(
       return { rpcAddresses: [], restAddresses: [], stop };
     },
     connectEtcd: () => {
-      throw new Error("a played node takes part in no election");
+      throw new Error("an in-memory node does not use leader election");
     },
     openLocalStore: async () => store,
   };
   const lnd = await startHostedNode(config, { clock, random, log: silentLog, machine });
-  await clock.runUntil(() => lnd.state === reaches, startLimitMs);
+  await clock.runUntil(() => lnd.state === reaches, startTimeoutMs);
   const router = served as unknown as Router;
   return {
     ...{ config, clock, files, database: store.entries, certificate, router },
@@ -109,13 +115,13 @@ export async function startPlayedMachine(
   };
 }
 
-/** A certificate or key of a machine without TLS: its clients compare the bytes, and nothing reads them. */
+/** Creates a fake PEM file. In memory there is no TLS, and clients only compare the bytes. */
 export function pemFile(type: "CERTIFICATE" | "EC PRIVATE KEY", random: Random): Uint8Array {
   const text = Buffer.from(random.nextBytes(384)).toString("base64").replace(/.{64}/g, "$&\n");
   return Buffer.from(`-----BEGIN ${type}-----\n${text}-----END ${type}-----\n`);
 }
 
-/** What lnd's flags mean on a machine in memory. Throws an Error for flags that lnd refuses. */
+/** Parses lnd's flags for an in-memory machine. Throws for flags that lnd would reject. */
 export function readConfig(flags: readonly string[]): LndConfig {
   const environment = { ...createFakeEnvironment({ homeDir, hostName }), fileExists: () => true };
   const outcome = loadLndConfig(flags, environment);

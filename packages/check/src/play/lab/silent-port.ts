@@ -11,16 +11,16 @@ export interface OtherPort {
 const maxConnections = 1000;
 
 /**
- * Listens on a port of 127.0.0.1 (0: a free one) and passes each connection, still unread, to `take`. Rejects with
- * Node's error (EADDRINUSE …) when it cannot listen.
+ * Listens on a port of 127.0.0.1, or on a free one for 0, and passes each connection to
+ * `onConnection` unread. Rejects with Node's error, such as EADDRINUSE, if it cannot listen.
  */
-export function listenAt(port: number, take: (socket: Socket) => void): Promise<OtherPort> {
+export function listenAt(port: number, onConnection: (socket: Socket) => void): Promise<OtherPort> {
   const sockets = new Set<Socket>();
   const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (socket) => {
     sockets.add(socket);
     socket.on("close", () => sockets.delete(socket));
     socket.on("error", () => socket.destroy());
-    take(socket);
+    onConnection(socket);
   });
   server.maxConnections = maxConnections;
   const stop = () =>

@@ -13,21 +13,26 @@ import {
 } from "./played-machine.ts";
 import type { PlayedNode, PlayedNodes, PlayedNodesOptions } from "./played-node.ts";
 
-/** Creates the nodes; nothing is started yet. They have one wallet, like the nodes of a cluster. */
+/**
+ * Creates a pool of in-memory nodes, which start on first use. They share one wallet, as the nodes
+ * of a cluster do.
+ */
 export function startPlayedNodes(options: PlayedNodesOptions = {}): PlayedNodes {
   return new Nodes(options);
 }
 
-/** For how many deployments nodes are kept. */
-const maxDeployments = 8;
+/** The most pools that are cached. */
+const maxPools = 8;
 const byFlags = new Map<string, PlayedNodes>();
 
-/** The nodes of this process for a deployment's flags: every probe asks the same ones. */
+/**
+ * Returns the process-wide pool for a set of lnd flags, so that all probes share the same nodes.
+ */
 export function playedNodesFor(flags: readonly string[] = []): PlayedNodes {
   const key = JSON.stringify(flags);
   const nodes = byFlags.get(key) ?? startPlayedNodes({ flags });
   const [oldest] = byFlags.keys();
-  if (byFlags.size >= maxDeployments && !byFlags.has(key)) byFlags.delete(oldest ?? key);
+  if (byFlags.size >= maxPools && !byFlags.has(key)) byFlags.delete(oldest ?? key);
   byFlags.set(key, nodes);
   return nodes;
 }
@@ -36,7 +41,7 @@ class Nodes implements PlayedNodes {
   readonly #seed: number;
   readonly #flags: readonly string[];
   #config: LndConfig | undefined;
-  /** By its start, which states without an lnd of their own share. */
+  /** Keyed by how lnd is started, since several states share one serving node. */
   readonly #machines = new Map<HeldStart, Promise<PlayedMachine>>();
 
   constructor({ seed = 1, flags = [] }: PlayedNodesOptions) {
@@ -60,7 +65,9 @@ class Nodes implements PlayedNodes {
     return this.stop();
   }
 
-  /** A machine that a client has unlocked or stopped is replaced: the next probe finds the state that it asks for. */
+  /**
+   * Returns the machine for a state. One that a client has unlocked or stopped is replaced first.
+   */
   async #machine(start: HeldStart): Promise<PlayedMachine> {
     const known = this.#machines.get(start);
     if (known !== undefined && (await known).isHeld) return known;
@@ -78,21 +85,24 @@ class Nodes implements PlayedNodes {
     return machine;
   }
 
-  /** The first node with a wallet creates it; the others get a copy. */
+  /**
+   * Returns a machine's initial content. The first node with a wallet creates it, and the others
+   * get a copy.
+   */
   async #content(start: HeldStart): Promise<MachineContent> {
-    if (start === creator) return { files: new Map(), database: new Map() };
-    const { files, database, config } = await this.#machine(creator);
+    if (start === walletCreator) return { files: new Map(), database: new Map() };
+    const { files, database, config } = await this.#machine(walletCreator);
     if (start.hasWallet !== false) return { files, database };
     const { certPath, keyPath } = config.tls;
-    const isOfTls = ([path]: readonly [string, unknown]) => path === certPath || path === keyPath;
-    return { files: new Map([...files].filter(isOfTls)), database: new Map() };
+    const isTlsFile = ([path]: readonly [string, unknown]) => path === certPath || path === keyPath;
+    return { files: new Map([...files].filter(isTlsFile)), database: new Map() };
   }
 }
 
-/** The files after a renewal that lnd has not noticed. */
+/** Returns the files after a certificate renewal that lnd has not picked up. */
 function withOtherCertificate({ files, config }: PlayedMachine): Map<string, Uint8Array> {
   const renewed = pemFile("CERTIFICATE", createSeededRandom(0));
   return new Map(files).set(config.tls.certPath, renewed);
 }
 
-const creator = heldStarts.UNLOCKED;
+const walletCreator = heldStarts.UNLOCKED;

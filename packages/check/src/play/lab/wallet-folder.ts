@@ -3,16 +3,16 @@ import { startHeldLnd } from "./held-lnd.ts";
 import { makeLndFolder } from "./lnd-folder.ts";
 
 /**
- * Creates a template folder: a node runs in it until its wallet, certificate and macaroons exist. The password is that
- * of lnd's `--noseedbackup`: `hello`.
+ * Creates a template directory by running a node until its wallet, certificate and macaroons exist.
+ * The wallet password is `hello`, as with lnd's `--noseedbackup`.
  */
 export async function makeWalletFolder(
   lndDir: string,
-  parts: { readonly clock: Clock; readonly random: Random },
+  deps: { readonly clock: Clock; readonly random: Random },
 ): Promise<void> {
   makeLndFolder(lndDir);
   const lnd = await startHeldLnd({
-    ...parts,
+    ...deps,
     lndDir,
     ports: { rest: 0, rpc: 0 },
     flags: ["--noseedbackup", "--sim.hold-in=UNLOCKED"],

@@ -13,27 +13,27 @@ export interface FinishedRun {
   readonly lab: ControlPlane;
   /** The leader before the first event. */
   readonly firstLeader: string;
-  /** Whether it was ready then. */
+  /** Whether that leader was ready before the first event. */
   readonly wasReady: boolean;
-  /** When the first event happened, and when observation ended. */
+  /** The time of the first event. `toMs` is the end of the observation. */
   readonly fromMs: number;
   readonly toMs: number;
 }
 
 type Demand = ScenarioVerdict["demands"][number];
 
-/** How much time before the first event the lanes show. */
+/** How much time the lanes show before the first event. */
 const beforeMs = 30_000;
 
 /**
- * Judges a run. Each limit is lnd's own share, measured in the same run, plus what the fastest probe with the same
- * timings would need: a serving node is ready after `success threshold × period + timeout`, one that no longer serves
- * is unready after `failure threshold × period + timeout`, and every change of the wanted node may cost that once.
- * Traffic is judged only for a container with a readiness probe.
+ * Judges a run. Each limit is the time that lnd itself accounts for in this run, plus what an ideal
+ * probe with the same timings would need: `success threshold × period + timeout` to become ready
+ * and `failure threshold × period + timeout` to become unready, once per leader change. Traffic is
+ * judged only if the container has a readiness probe.
  */
 export function judgeRun(run: FinishedRun): ScenarioVerdict {
   const { scenario, container, lab, fromMs, toMs } = run;
-  const readiness = probeOf(container, "readiness");
+  const readiness = findProbe(container, "readiness");
   const traffic = readiness === undefined ? undefined : judgeTraffic(run, readiness);
   const needless = lab.restarts.filter(isNeedless);
   const measures: readonly Measure[] = [
@@ -59,16 +59,16 @@ function judgeTraffic(run: FinishedRun, readiness: Probe) {
   const { scenario, container, firstLeader, wasReady, fromMs, toMs } = run;
   const { record } = run.lab;
   const { periodMs, timeoutMs, failureThreshold, successThreshold } = readiness.timings;
-  const startup = probeOf(container, "startup")?.timings;
-  const inMs =
+  const startup = findProbe(container, "startup")?.timings;
+  const becomeReadyMs =
     periodMs * successThreshold +
     timeoutMs +
     readiness.timings.initialDelayMs +
     (startup === undefined ? 0 : startup.periodMs + startup.timeoutMs + startup.initialDelayMs);
-  const outMs = periodMs * failureThreshold + timeoutMs;
-  const transitions = transitionsOf(record, fromMs, toMs);
-  const own = record.spans(fromMs, toMs, ({ isWanted }) => isWanted);
-  const seen = record.spans(fromMs, toMs, ({ isReady }) => isReady);
+  const becomeUnreadyMs = periodMs * failureThreshold + timeoutMs;
+  const transitions = countTransitions(record, fromMs, toMs);
+  const ideal = record.spans(fromMs, toMs, ({ isWanted }) => isWanted);
+  const actual = record.spans(fromMs, toMs, ({ isReady }) => isReady);
   const next = nextReady(run);
   const measures: Measure[] = [
     ...(scenario.hasFailover && next?.isReady === true
@@ -77,24 +77,24 @@ function judgeTraffic(run: FinishedRun, readiness: Probe) {
             name: "first ready on the new leader",
             value: next.ms,
             unit: "ms" as const,
-            limit: inMs,
+            limit: becomeReadyMs,
           },
         ]
       : []),
     {
       name: "more than one ready",
-      value: seen.severalMs,
+      value: actual.severalMs,
       unit: "ms",
-      limit: own.severalMs + transitions.out * outMs,
+      limit: ideal.severalMs + transitions.out * becomeUnreadyMs,
     },
     {
       name: "none ready",
-      value: seen.noneMs,
+      value: actual.noneMs,
       unit: "ms",
-      limit: own.noneMs + transitions.in * inMs,
+      limit: ideal.noneMs + transitions.in * becomeReadyMs,
     },
-    { name: "lnd's own: two to send to", value: own.severalMs, unit: "ms" },
-    { name: "lnd's own: none to send to", value: own.noneMs, unit: "ms" },
+    { name: "lnd's own: two to send to", value: ideal.severalMs, unit: "ms" },
+    { name: "lnd's own: none to send to", value: ideal.noneMs, unit: "ms" },
   ];
   const demands: Demand[] = [
     {
@@ -107,20 +107,20 @@ function judgeTraffic(run: FinishedRun, readiness: Probe) {
   return { measures, demands };
 }
 
-/** The next node that should get traffic, and how long it took to become ready; no time where `isReady` is false. */
+/** Finds the next node that should get traffic, and how long it took to become ready. */
 function nextReady({ lab: { record }, firstLeader, fromMs, toMs }: FinishedRun) {
   const candidates = record.nodes
-    .flatMap((node) => record.moments(node).map((moment) => ({ node, moment })))
-    .filter(({ moment }) => moment.isWanted && moment.atMs > fromMs)
-    .toSorted((a, b) => a.moment.atMs - b.moment.atMs);
+    .flatMap((node) => record.moments(node).map((change) => ({ node, change })))
+    .filter(({ change }) => change.isWanted && change.atMs > fromMs)
+    .toSorted((a, b) => a.change.atMs - b.change.atMs);
   const first = candidates.find(({ node }) => node !== firstLeader) ?? candidates[0];
   if (first === undefined) return undefined;
-  const { node, moment } = first;
-  const wasReady = record.at(node, moment.atMs)?.isReady === true;
+  const { node, change } = first;
+  const wasReady = record.at(node, change.atMs)?.isReady === true;
   const readyMs = wasReady
-    ? moment.atMs
-    : record.moments(node).find(({ atMs, isReady }) => isReady && atMs > moment.atMs)?.atMs;
-  return { node, isReady: readyMs !== undefined, ms: (readyMs ?? toMs) - moment.atMs };
+    ? change.atMs
+    : record.moments(node).find(({ atMs, isReady }) => isReady && atMs > change.atMs)?.atMs;
+  return { node, isReady: readyMs !== undefined, ms: (readyMs ?? toMs) - change.atMs };
 }
 
 function nextDemand(next: ReturnType<typeof nextReady>): Demand {
@@ -130,40 +130,43 @@ function nextDemand(next: ReturnType<typeof nextReady>): Demand {
   return { name, holds: isReady, detail: isReady ? node : `${node} led but was never ready` };
 }
 
-/** How often a node began to be wanted, and how often one stopped being wanted while its process kept running. */
-function transitionsOf(record: RunRecord, fromMs: number, toMs: number) {
+/**
+ * Counts how often a node started to qualify for traffic (`in`), and how often one stopped while
+ * still running (`out`).
+ */
+function countTransitions(record: RunRecord, fromMs: number, toMs: number) {
   const transitions = { in: 0, out: 0 };
   for (const node of record.nodes) {
     let before: NodeStateChange | undefined;
-    for (const moment of record.moments(node)) {
-      if (moment.atMs >= fromMs && moment.atMs <= toMs && before?.isWanted !== moment.isWanted) {
-        if (moment.isWanted) transitions.in += 1;
-        else if (before !== undefined && moment.state !== "down") transitions.out += 1;
+    for (const change of record.moments(node)) {
+      if (change.atMs >= fromMs && change.atMs <= toMs && before?.isWanted !== change.isWanted) {
+        if (change.isWanted) transitions.in += 1;
+        else if (before !== undefined && change.state !== "down") transitions.out += 1;
       }
-      before = moment;
+      before = change;
     }
   }
   return transitions;
 }
 
-/** A node that is healthy by the contract must not be restarted by a liveness probe. */
+/** Returns whether a restart hit a node that the contract considers healthy. */
 function isNeedless({ state }: ProbeRestart): boolean {
   return state !== "down" && expectedOf("liveness", state, "serving") === "yes";
 }
 
 function restartDemand(needless: readonly ProbeRestart[], fromMs: number): Demand {
   const [first] = needless;
-  if (first === undefined) throw new Error("a demand about no restart");
+  if (first === undefined) throw new Error("expected at least one restart");
   const afterMs = first.atMs - fromMs;
   const when =
     afterMs < 0 ? "before anything happened" : `${spanWord(afterMs)} after the scenario began`;
   return {
-    name: `no ${first.role} probe restarts a node that is well`,
+    name: `no ${first.role} probe restarts a healthy node`,
     holds: false,
     detail: `${first.pod} was restarted in ${first.state}, ${when}; ${needless.length} in all`,
   };
 }
 
-function probeOf({ probes }: ProbedContainer, role: ProbeRole): Probe | undefined {
+function findProbe({ probes }: ProbedContainer, role: ProbeRole): Probe | undefined {
   return probes.find((probe) => probe.role === role);
 }

@@ -6,27 +6,31 @@ import { ControlPlane } from "../kubernetes/control-plane.ts";
 import { judgeRun } from "./judge-run.ts";
 import { timeScenarios } from "./time-scenarios.ts";
 
-/** Options for probes over time. */
+/** Options for `probeOverTime`. */
 export interface OverTimeOptions {
   readonly contract: CheckContract;
-  /** The results of each of the container's probes in each state. */
+  /** The truth table of each of the container's probes. */
   readonly tables: readonly TruthTable[];
-  /** Default 1. The same seed gives the same verdicts. */
+  /** The same seed gives the same verdicts. Default: 1. */
   readonly seed?: number | undefined;
-  /** Names of scenarios; default all. */
+  /** Names of the scenarios to run. Default: all. */
   readonly scenarios?: readonly string[];
-  /** Checked between two scenarios: then it rejects with the signal's reason. */
+  /** Checked between scenarios. When it aborts, the promise rejects with its reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /** Enough time for nodes to start, for probes to find them, and for an early crash loop to show. */
 const settleMs = 300_000;
-/** Events happen at any moment between two keep-alives, two checks of the leader and two probes. */
-const momentMs = 60_000;
+/**
+ * The maximum random delay before the first event, so that it falls at any phase of the
+ * keep-alives, leader checks and probes.
+ */
+const maxJitterMs = 60_000;
 
 /**
- * A container's probes through every scenario, in a simulated cluster with lnd's own timings, under a kubelet: virtual
- * time, some ten milliseconds each. Empty for a container without a probe of Kubernetes.
+ * Runs a container's probes through each scenario, under a simulated kubelet and with lnd's default
+ * timings. Time is virtual, so a scenario takes tens of milliseconds. Returns no verdicts for a
+ * container that has only waiters.
  */
 export async function probeOverTime(
   container: ProbedContainer,
@@ -34,7 +38,7 @@ export async function probeOverTime(
 ): Promise<readonly ScenarioVerdict[]> {
   if (container.probes.every(({ role }) => role === "waiter")) return [];
   const { seed = 1, scenarios, signal } = options;
-  const plan = planOf(container, options);
+  const plan = createPlan(container, options);
   const verdicts: ScenarioVerdict[] = [];
   for (const scenario of timeScenarios) {
     if (scenarios !== undefined && !scenarios.includes(scenario.name)) continue;
@@ -42,11 +46,11 @@ export async function probeOverTime(
     const podName = (_owner: number, ordinal: number) => `lnd-${ordinal + 1}`;
     await using lab = await ControlPlane.start(plan, { seed, podName });
     lab.apply(0);
-    await lab.advance(settleMs + createSeededRandom(seed).nextFloat() * momentMs);
+    await lab.advance(settleMs + createSeededRandom(seed).nextFloat() * maxJitterMs);
     const { leader } = lab;
     const fromMs = lab.nowMs;
     const wasReady = leader?.readySinceMs !== undefined;
-    // With a probe that keeps every node from leading, there is no leader for the events.
+    // A probe that keeps restarting every node leaves no leader to run the scenario on.
     if (leader !== undefined) await scenario.run(lab, leader.node);
     const firstLeader = leader?.name ?? "no node";
     const run = { scenario, container, lab, firstLeader, wasReady, fromMs, toMs: lab.nowMs };
@@ -55,8 +59,8 @@ export async function probeOverTime(
   return verdicts;
 }
 
-/** Three pods with this container, which nothing replaces. */
-function planOf({ probes }: ProbedContainer, { contract, tables }: OverTimeOptions): ClusterPlan {
+/** Returns a plan with three bare pods that run this container. */
+function createPlan({ probes }: ProbedContainer, { contract, tables }: OverTimeOptions): ClusterPlan {
   const planned = probes.flatMap(({ name, role, timings }) => {
     if (role === "waiter") return [];
     return [{ role, timings, passes: tables.find(({ probe }) => probe === name) ?? [] }];

@@ -1,22 +1,27 @@
 import type { ClusterNode } from "@leaderlab/cluster";
 import type { ControlPlane } from "../kubernetes/control-plane.ts";
 
-/** Events in a cluster whose nodes are probed. */
+/** A sequence of events to run a container's probes through. */
 export interface TimeScenario {
-  /** As reports and `--scenario` name it. */
+  /** The name used in reports. */
   readonly name: string;
   /** A description of the events. */
   readonly about: string;
   /** Whether another node must lead at the end. */
   readonly hasFailover: boolean;
-  /** Runs the scenario, starting with a settled cluster, and moves time to the end of the observation. */
+  /**
+   * Runs the scenario on a settled cluster, and advances the clock to the end of the observation.
+   */
   run(lab: ControlPlane, leader: ClusterNode): Promise<void>;
 }
 
 const second = 1000;
 const minute = 60 * second;
 
-/** Every scenario, with lnd's own timings: a session of 90 s, a check of the leader each minute. */
+/**
+ * All probe scenarios. They assume lnd's defaults: a session TTL of 90 s, and a leader check every
+ * minute.
+ */
 export const timeScenarios: readonly TimeScenario[] = [
   {
     name: "graceful stop",

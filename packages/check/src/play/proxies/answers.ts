@@ -7,29 +7,29 @@ import { createRpcClient } from "@leaderlab/rpc/client";
 import type { ProxyEndpoint } from "./proxy-endpoints.ts";
 import { trustlessContext } from "./trustless-context.ts";
 
-/** The protocols by which lnd is reached. */
+/** The protocols that lnd serves. */
 export type Protocol = "grpc" | "rest";
 
-/** The result of one request through a proxy, on the lab's clock. */
+/** The result of one request through a proxy. */
 export interface Answer {
   readonly protocol: Protocol;
   readonly fromMs: number;
   readonly toMs: number;
-  /** The node that answered, by its alias; undefined when none did. */
+  /** The alias of the node that responded, if any. */
   readonly node: string | undefined;
   /**
-   * `leader`: from a serving node; `follower`: from one that waits for election; `error`: from no node, or from one
-   * that reports why.
+   * `leader`: a serving node responded. `follower`: a standby did. `error`: any other failure.
+   * `hang`: the request timed out.
    */
   readonly kind: "leader" | "follower" | "error" | "hang";
   readonly detail: string;
 }
 
-/** A request that takes longer is given up and counts as hanging. */
+/** The timeout after which a request counts as hanging. */
 export const requestLimitMs = 20_000;
 
-/** The message of a node that has not been elected. */
-const followersWords = /waiting to start/i;
+/** The error message of a standby. */
+const standbyMessage = /waiting to start/i;
 
 /** Calls GetInfo once, over a new connection. Never rejects. */
 export async function ask(
@@ -38,25 +38,25 @@ export async function ask(
   clock: Clock,
 ): Promise<Answer> {
   const fromMs = clock.now();
-  const late = new AbortController();
-  const timer = clock.setTimer(requestLimitMs, () => late.abort());
-  const asked = protocol === "grpc" ? askGrpc : askRest;
-  const found = await asked(endpoint, late.signal).catch((error: Error) => ({
-    kind: late.signal.aborted ? ("hang" as const) : kindOf(error.message),
+  const timeout = new AbortController();
+  const timer = clock.setTimer(requestLimitMs, () => timeout.abort());
+  const send = protocol === "grpc" ? requestGrpc : requestRest;
+  const result = await send(endpoint, timeout.signal).catch((error: Error) => ({
+    kind: timeout.signal.aborted ? ("hang" as const) : classifyError(error.message),
     detail: error.message,
     node: undefined,
   }));
   timer.cancel();
-  return { protocol, fromMs, toMs: clock.now(), ...found };
+  return { protocol, fromMs, toMs: clock.now(), ...result };
 }
 
-function kindOf(message: string): "follower" | "error" {
-  return followersWords.test(message) ? "follower" : "error";
+function classifyError(message: string): "follower" | "error" {
+  return standbyMessage.test(message) ? "follower" : "error";
 }
 
-type Found = Pick<Answer, "kind" | "node" | "detail">;
+type Result = Pick<Answer, "kind" | "node" | "detail">;
 
-async function askGrpc(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Found> {
+async function requestGrpc(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Result> {
   const client = grpcClient(endpoint);
   try {
     const { alias } = await client.unary(lnd.lightning.methods.GetInfo, {}, { signal });
@@ -64,7 +64,7 @@ async function askGrpc(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Fo
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     return {
-      kind: signal.aborted ? "hang" : kindOf(error.message),
+      kind: signal.aborted ? "hang" : classifyError(error.message),
       node: undefined,
       detail: error.message,
     };
@@ -73,19 +73,19 @@ async function askGrpc(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Fo
   }
 }
 
-/** A client for a proxy's gRPC port; it does not verify the certificate. */
+/** Creates a client for a proxy's gRPC port. It does not verify the certificate. */
 export function grpcClient({ host, port, isTls }: ProxyEndpoint) {
   return createRpcClient(`${host}:${port}`, isTls ? { insecureSkipVerify: true } : undefined);
 }
 
-async function askRest(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Found> {
+async function requestRest(endpoint: ProxyEndpoint, signal: AbortSignal): Promise<Result> {
   const { status, body } = await get(endpoint, "/v1/getinfo", signal);
   if (status === 200) {
     const { alias } = JSON.parse(body) as { alias?: string };
     return { kind: "leader", node: alias, detail: "" };
   }
   const detail = `${status} ${body.trim().slice(0, 200)}`;
-  return { kind: kindOf(body), node: undefined, detail };
+  return { kind: classifyError(body), node: undefined, detail };
 }
 
 const maxBodyBytes = 1024 * 1024;
@@ -93,14 +93,14 @@ const maxBodyBytes = 1024 * 1024;
 async function get(endpoint: ProxyEndpoint, path: string, signal: AbortSignal) {
   const response = await openRest(endpoint, path, signal);
   let body = "";
-  for await (const piece of response) {
-    body += String(piece);
+  for await (const chunk of response) {
+    body += String(chunk);
     if (body.length > maxBodyBytes) throw new Error("the response is longer than 1 MiB");
   }
   return { status: response.statusCode ?? 0, body };
 }
 
-/** Starts a GET over a new connection; resolves with the head of the response. */
+/** Sends a GET over a new connection, and resolves when the response headers arrive. */
 export function openRest(
   { host, port, isTls, prefix = "" }: ProxyEndpoint,
   path: string,
@@ -118,20 +118,20 @@ export function openRest(
       headers,
       ...(isTls && { rejectUnauthorized: false, secureContext: trustlessContext() }),
     };
-    const sent = request(target);
-    sent.once("response", resolve);
-    sent.once("upgrade", (response, socket, head) => {
+    const outgoing = request(target);
+    outgoing.once("response", resolve);
+    outgoing.once("upgrade", (response, socket, head) => {
       response.socket.unref();
       // A refused upgrade is never read, so nothing else would handle a reset.
       socket.on("error", () => {});
-      // Frames that came together with the response.
+      // Put back frames that arrived with the response.
       if (head.length > 0) socket.unshift(head);
-      // The frames of a WebSocket are read as plain bytes: only their arrival and their end matter.
+      // WebSocket frames are read as raw bytes, since only their arrival and the close matter.
       resolve(
         Object.assign(socket, { statusCode: response.statusCode }) as unknown as IncomingMessage,
       );
     });
-    sent.on("error", reject);
-    sent.end();
+    outgoing.on("error", reject);
+    outgoing.end();
   });
 }

@@ -18,13 +18,13 @@ import {
 type Demand = ScenarioVerdict["demands"][number];
 type Stream = Observation["streams"][number];
 
-/** A cluster, and what the clients of one proxy in front of it saw. */
-interface JudgedStage {
+/** A cluster, and what the clients of one proxy in front of it observed. */
+interface ObservedCluster {
   readonly lab: ProxyLab;
   readonly seen: Observation;
 }
 
-interface Judged extends JudgedStage {
+interface JudgeContext extends ObservedCluster {
   readonly scenario: LabScenario;
   readonly terms: readonly LeaderTerm[];
   readonly timeOf: (event: TimelineEvent) => number;
@@ -33,56 +33,56 @@ interface Judged extends JudgedStage {
 /** Judges what clients saw in a scenario. */
 export function judgeScenario(
   scenario: LabScenario,
-  stage: JudgedStage,
+  observed: ObservedCluster,
   subject: string,
 ): ScenarioVerdict {
-  const { lab, seen } = stage;
+  const { lab, seen } = observed;
   const timeOf = eventClock(lab.clock);
   const all = leaderTermsOf(lab.cluster, timeOf);
-  // Nothing before the first request counts.
+  // Ignore leaders from before the first request.
   const first = all.findLastIndex(({ fromMs }) => fromMs <= seen.beganMs);
   const terms = all.slice(Math.max(0, first));
-  const judged: Judged = { ...stage, scenario, terms, timeOf };
+  const context: JudgeContext = { ...observed, scenario, terms, timeOf };
   const demands = [
     ...(scenario.idleScale === undefined ? [followerDemand(seen)] : []),
-    ...(scenario.isSteady === true ? steadyDemands(judged) : failoverDemands(judged)),
+    ...(scenario.isSteady === true ? steadyDemands(context) : failoverDemands(context)),
   ];
   return {
     scenario: scenario.title,
     subject,
     holds: demands.every(({ holds }) => holds),
     demands,
-    measures: measuresOf(judged),
+    measures: collectMeasures(context),
     lanes: lanesOf(lab.cluster, seen, { timeOf, terms }),
   };
 }
 
-/** A demand that holds when nothing is against it. */
-function demand(name: string, offences: readonly string[], otherwise: string): Demand {
-  const holds = offences.length === 0;
-  return { name, holds, detail: holds ? otherwise : offences.join(", ") };
+/** Creates a requirement that holds if there are no violations. */
+function demand(name: string, violations: readonly string[], otherwise: string): Demand {
+  const holds = violations.length === 0;
+  return { name, holds, detail: holds ? otherwise : violations.join(", ") };
 }
 
-/** The number of answers that should not have been, and the first of them. */
-function offending(wrong: readonly Answer[], all: readonly Answer[]): readonly string[] {
+/** Describes unexpected responses by their number and the first example. */
+function describeViolations(wrong: readonly Answer[], all: readonly Answer[]): readonly string[] {
   const [first] = wrong;
   if (first === undefined) return [];
-  const from = `${nameOf(first.protocol)} ${first.node ?? ""} ${first.detail}`.trim();
+  const from = `${protocolName(first.protocol)} ${first.node ?? ""} ${first.detail}`.trim();
   return [`${wrong.length} of ${all.length} requests, first: ${from}`];
 }
 
-const nameOf = (protocol: Answer["protocol"]) => (protocol === "grpc" ? "gRPC" : "REST");
+const protocolName = (protocol: Answer["protocol"]) => (protocol === "grpc" ? "gRPC" : "REST");
 
 function followerDemand({ answers }: Observation): Demand {
   const followers = answers.filter(({ kind }) => kind === "follower");
   return demand(
     "no follower responds to a request",
-    offending(followers, answers),
+    describeViolations(followers, answers),
     `${answers.length} requests`,
   );
 }
 
-function steadyDemands({ seen, scenario }: Judged): readonly Demand[] {
+function steadyDemands({ seen, scenario }: JudgeContext): readonly Demand[] {
   const { streams } = seen;
   const passed = streams.filter((stream) => !isRefusedWebSocket(stream));
   const silent = passed.filter(({ name, pieces }) => pieces === 0 && /state/i.test(name));
@@ -92,10 +92,10 @@ function steadyDemands({ seen, scenario }: Judged): readonly Demand[] {
     ...(scenario.idleScale === undefined ? [answerDemand(seen)] : []),
     demand(
       "streams deliver their first message at once",
-      silent.map((stream) => `nothing arrived on ${withEnding(stream)}`),
+      silent.map((stream) => `nothing arrived on ${describeStream(stream)}`),
       all,
     ),
-    demand("idle streams stay open", broken.map(withEnding), all),
+    demand("idle streams stay open", broken.map(describeStream), all),
   ];
 }
 
@@ -104,39 +104,41 @@ function answerDemand({ answers, protocols }: Observation): Demand {
   const unanswered = protocols.filter(
     (protocol) => !answers.some((one) => one.protocol === protocol && one.kind === "leader"),
   );
-  const offences = offending(failed, answers);
+  const violations = describeViolations(failed, answers);
   return demand(
     "the leader responds to every request",
-    offences.length > 0 ? offences : unanswered.map((one) => `no request over ${nameOf(one)}`),
+    violations.length > 0 ? violations : unanswered.map((one) => `no request over ${protocolName(one)}`),
     `${answers.length} requests`,
   );
 }
 
-/** Not every proxy passes WebSockets, and not every client needs them. */
+/**
+ * A refused WebSocket is tolerated: not every proxy supports them, and not every client needs them.
+ */
 function isRefusedWebSocket({ name, ending }: Stream): boolean {
   return name.startsWith("WebSocket") && /refused with status/.test(ending);
 }
 
-function withEnding({ name, ending }: Stream): string {
+function describeStream({ name, ending }: Stream): string {
   return ending === "" ? name : `${name} (${ending.slice(0, 120)})`;
 }
 
-function failoverDemands(judged: Judged): readonly Demand[] {
-  const { seen, scenario, terms } = judged;
+function failoverDemands(context: JudgeContext): readonly Demand[] {
+  const { seen, scenario, terms } = context;
   const [first, next] = terms;
   if (first === undefined || next === undefined) {
     return [demand("the lab's cluster fails over", ["no other node served within 30 s"], "")];
   }
-  const waitMs = longestOf(unansweredIn(seen));
+  const waitMs = longestDuration(failedRequests(seen));
   const counts = seen.protocols.map((protocol) => switchesOf(inOrder(seen.answers, protocol)));
-  const most = mostSwitches(seen);
-  const changes = `the responding node changed ${counts.join(" and ")} times, at most ${most} allowed`;
-  const errors = `${unansweredIn(seen).length} errors, the longest after ${Math.round(waitMs)} ms`;
+  const allowed = maxSwitches(seen);
+  const changes = `the responding node changed ${counts.join(" and ")} times, at most ${allowed} allowed`;
+  const errors = `${failedRequests(seen).length} errors, the longest after ${Math.round(waitMs)} ms`;
   return [
-    demand("clients reach the new leader", lateIn(judged), `${next.node} leads`),
+    demand("clients reach the new leader", findLateProtocols(context), `${next.node} leads`),
     demand(
       "requests are not spread over two leaders",
-      counts.some((count) => count > most) ? [changes] : [],
+      counts.some((count) => count > allowed) ? [changes] : [],
       changes,
     ),
     demand(
@@ -144,12 +146,12 @@ function failoverDemands(judged: Judged): readonly Demand[] {
       waitMs > proxyLimits.errorMs ? [errors] : [],
       errors,
     ),
-    ...(scenario.cutsStreams ? [cutDemand(judged, first, next)] : []),
+    ...(scenario.cutsStreams ? [cutDemand(context, first, next)] : []),
   ];
 }
 
-/** When clients of each protocol first got an answer from another node than the first leader. */
-function reachedMs({ seen, terms }: Pick<Judged, "seen" | "terms">) {
+/** Returns, for each protocol, when a node other than the first leader first responded. */
+function reachedMs({ seen, terms }: Pick<JudgeContext, "seen" | "terms">) {
   const old = terms[0]?.node;
   return seen.protocols.map((protocol) => ({
     protocol,
@@ -158,17 +160,20 @@ function reachedMs({ seen, terms }: Pick<Judged, "seen" | "terms">) {
   }));
 }
 
-/** A replaced leader that still serves may still respond; at the latest, it gets no traffic once it is gone. */
-function lateIn(judged: Judged): readonly string[] {
-  return reachedMs(judged).flatMap(({ protocol, atMs }) => {
+/** Lists the protocols on which clients reached the new leader too late, or never. */
+function findLateProtocols(context: JudgeContext): readonly string[] {
+  return reachedMs(context).flatMap(({ protocol, atMs }) => {
     if (atMs === undefined) return [`${protocol} never`];
-    const afterMs = atMs - mayBeReachedMs(judged);
+    const afterMs = atMs - earliestDetectionMs(context);
     return afterMs > proxyLimits.reachMs ? [`${protocol} after ${Math.round(afterMs)} ms`] : [];
   });
 }
 
-/** When a proxy that only checks nodes can first know that the first leader has been replaced. */
-function mayBeReachedMs({ terms, lab, scenario, timeOf }: Judged): number {
+/**
+ * Returns the earliest time at which health checks alone could reveal that the first leader was
+ * replaced.
+ */
+function earliestDetectionMs({ terms, lab, scenario, timeOf }: JudgeContext): number {
   const next = terms[1]?.fromMs ?? 0;
   if (scenario.cutsStreams) return next;
   const old = terms[0]?.node;
@@ -178,27 +183,32 @@ function mayBeReachedMs({ terms, lab, scenario, timeOf }: Judged): number {
   return end === undefined ? next : Math.max(next, timeOf(end));
 }
 
-/** For each election a switch to the next leader and back once: a proxy that only checks nodes may find the old one again. */
-function mostSwitches({ answers }: Observation): number {
+/**
+ * Allows two switches per election, because a proxy that relies on health checks may briefly return
+ * to the old leader.
+ */
+function maxSwitches({ answers }: Observation): number {
   const nodes = new Set(answers.flatMap(({ node }) => node ?? []));
   return Math.max(1, nodes.size - 1) * 2;
 }
 
-const unansweredIn = ({ answers }: Observation) =>
+const failedRequests = ({ answers }: Observation) =>
   answers.filter(({ kind }) => kind === "error" || kind === "hang");
 
-function longestOf(answers: readonly Answer[]): number {
+function longestDuration(answers: readonly Answer[]): number {
   return answers.reduce((longest, { fromMs, toMs }) => Math.max(longest, toMs - fromMs), 0);
 }
 
-/** Streams to the first leader must end soon, and before it resumes when it was stopped. */
-function cutDemand(judged: Judged, first: LeaderTerm, next: LeaderTerm): Demand {
-  const { seen, lab, timeOf } = judged;
+/**
+ * Requires streams to the first leader to close promptly, and before it resumes if it was paused.
+ */
+function cutDemand(context: JudgeContext, first: LeaderTerm, next: LeaderTerm): Demand {
+  const { seen, lab, timeOf } = context;
   const resumed = lab.cluster.timeline.events.find(
     (event) => event.kind === "resumed" && event.node === first.node,
   );
   const kept = seen.streams.filter(({ protocol, endedMs }) => {
-    const reached = reachedMs(judged).find((one) => one.protocol === protocol)?.atMs;
+    const reached = reachedMs(context).find((one) => one.protocol === protocol)?.atMs;
     const limitMs = (reached ?? next.fromMs) + proxyLimits.cutMs;
     const latest = resumed === undefined ? limitMs : Math.min(limitMs, timeOf(resumed));
     return endedMs === undefined || endedMs > latest;
@@ -210,10 +220,10 @@ function cutDemand(judged: Judged, first: LeaderTerm, next: LeaderTerm): Demand 
   );
 }
 
-function measuresOf(judged: Judged): readonly Measure[] {
-  const { seen, terms, scenario } = judged;
+function collectMeasures(context: JudgeContext): readonly Measure[] {
+  const { seen, terms, scenario } = context;
   const { answers } = seen;
-  const unanswered = unansweredIn(seen);
+  const unanswered = failedRequests(seen);
   const stale = staleAnswers(answers, terms);
   const times = stale.map(({ fromMs }) => fromMs);
   const staleMs = times.length === 0 ? 0 : Math.max(...times) - Math.min(...times);
@@ -222,18 +232,18 @@ function measuresOf(judged: Judged): readonly Measure[] {
   const time = (name: string, value: number) => {
     return { name, value: Math.round(value), unit: "ms" } as const;
   };
-  const reached = scenario.isSteady === true ? [] : reachedMs(judged);
+  const reached = scenario.isSteady === true ? [] : reachedMs(context);
   return [
     count("requests", answers.length),
     { ...count("responses from a follower", followers), limit: 0 },
     count("errors", unanswered.length),
-    { ...time("longest wait for an error", longestOf(unanswered)), limit: proxyLimits.errorMs },
+    { ...time("longest wait for an error", longestDuration(unanswered)), limit: proxyLimits.errorMs },
     count("responses from a replaced leader", stale.length),
     time("time with responses from a replaced leader", staleMs),
     ...reached.flatMap(({ protocol, atMs }) => {
       if (atMs === undefined) return [];
-      const waited = Math.max(0, atMs - mayBeReachedMs(judged));
-      const name = `time to the new leader over ${nameOf(protocol)}`;
+      const waited = Math.max(0, atMs - earliestDetectionMs(context));
+      const name = `time to the new leader over ${protocolName(protocol)}`;
       return [{ ...time(name, waited), limit: proxyLimits.reachMs }];
     }),
   ];

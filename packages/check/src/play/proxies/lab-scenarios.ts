@@ -5,8 +5,8 @@ import { proxyLimits } from "./proxy-limits.ts";
 import { ProxyProblem } from "./proxy-problem.ts";
 import { within } from "./within.ts";
 
-/** What a scenario works with: a cluster, and the observations of each proxy's clients. */
-export interface ScenarioStage {
+/** The input of a scenario: a cluster, and the observations of each proxy's clients. */
+export interface ScenarioContext {
   readonly lab: ProxyLab;
   readonly seen: readonly Observation[];
 }
@@ -18,15 +18,18 @@ export interface LabScenario {
   readonly cutsStreams: boolean;
   /** Whether the scenario has no failure at all. */
   readonly isSteady?: boolean;
-  /** Set when clients send no requests, so that streams stay idle: a proxy's idle times are divided by this. */
+  /**
+   * The divisor for the proxy's idle timeouts. If it is set, clients send no requests, so that
+   * streams stay idle.
+   */
   readonly idleScale?: number;
-  run(stage: ScenarioStage): Promise<void>;
+  run(context: ScenarioContext): Promise<void>;
 }
 
-/** How long a scenario waits for an event that must come; longer than it takes on a busy machine. */
-const patienceMs = 30_000;
-/** How long an overlap, or a time without a leader, is observed. */
-const lookMs = 2500;
+/** How long a scenario waits for an expected event. Generous, to allow for a busy machine. */
+const eventTimeoutMs = 30_000;
+/** How long a period with two leaders, or none, is observed. */
+const observeMs = 2500;
 
 /** The scenarios, by name. */
 export const labScenarios = {
@@ -40,7 +43,7 @@ export const labScenarios = {
     title: "streams that are silent for an hour",
     cutsStreams: false,
     isSteady: true,
-    // Idle limits are divided by 600: one of an hour becomes 6 s.
+    // An idle timeout of one hour becomes 6 s.
     idleScale: 600,
     run: ({ lab }) => lab.clock.sleep(5500),
   },
@@ -48,50 +51,50 @@ export const labScenarios = {
     title: "failover by a graceful stop",
     cutsStreams: true,
     async run({ lab, seen }) {
-      const first = await leaderOf(lab);
+      const first = await waitForLeader(lab);
       await first.stop();
-      await reachNext(lab, seen, first.name);
-      await untilStarted(lab, first.name);
-      await lab.clock.sleep(lookMs);
+      await waitForClientsToFailOver(lab, seen, first.name);
+      await waitForRestart(lab, first.name);
+      await lab.clock.sleep(observeMs);
     },
   },
   kill: {
     title: "failover by kill -9",
     cutsStreams: true,
     async run({ lab, seen }) {
-      const first = await leaderOf(lab);
+      const first = await waitForLeader(lab);
       await first.kill();
-      await untilStarted(lab, first.name);
-      await reachNext(lab, seen, first.name);
-      await lab.clock.sleep(lookMs);
+      await waitForRestart(lab, first.name);
+      await waitForClientsToFailOver(lab, seen, first.name);
+      await lab.clock.sleep(observeMs);
     },
   },
   freeze: {
     title: "SIGSTOP of the leader, then SIGCONT",
     cutsStreams: true,
     async run({ lab, seen }) {
-      const first = await leaderOf(lab);
+      const first = await waitForLeader(lab);
       await first.pause();
-      await reachNext(lab, seen, first.name);
-      await untilCut(lab, seen);
-      await lab.clock.sleep(lookMs);
+      await waitForClientsToFailOver(lab, seen, first.name);
+      await waitForStreamsToClose(lab, seen);
+      await lab.clock.sleep(observeMs);
       await first.resume();
-      await untilStarted(lab, first.name);
-      await lab.clock.sleep(lookMs / 2);
+      await waitForRestart(lab, first.name);
+      await lab.clock.sleep(observeMs / 2);
     },
   },
   partition: {
     title: "leader cut off from etcd: two leaders",
     cutsStreams: false,
     async run({ lab, seen }) {
-      const first = await leaderOf(lab);
+      const first = await waitForLeader(lab);
       const cut = await lab.cluster.inject({ kind: "blackhole", link: `${first.name}:etcd` });
-      await awaitNext(lab, first.name);
-      await lab.clock.sleep(lookMs);
+      await waitForNextLeader(lab, first.name);
+      await lab.clock.sleep(observeMs);
       await cut.undo();
-      await untilStarted(lab, first.name);
-      await reachNext(lab, seen, first.name);
-      await lab.clock.sleep(lookMs / 2);
+      await waitForRestart(lab, first.name);
+      await waitForClientsToFailOver(lab, seen, first.name);
+      await lab.clock.sleep(observeMs / 2);
     },
   },
   etcdOutage: {
@@ -99,29 +102,29 @@ export const labScenarios = {
     cutsStreams: true,
     async run({ lab, seen }) {
       const { cluster, clock } = lab;
-      const first = await leaderOf(lab);
+      const first = await waitForLeader(lab);
       await cluster.etcd.stop();
       await first.kill();
-      // Less than the TTL, so that waiting nodes keep their places in the queue.
+      // Shorter than the TTL, so that standbys keep their positions in the election queue.
       await clock.sleep(1500);
       await cluster.etcd.start();
-      await reachNext(lab, seen, first.name);
-      await clock.sleep(lookMs / 2);
+      await waitForClientsToFailOver(lab, seen, first.name);
+      await clock.sleep(observeMs / 2);
     },
   },
   rolling: {
     title: "rolling restart",
     cutsStreams: true,
     async run({ lab, seen }) {
-      const first = await leaderOf(lab);
-      // Like a StatefulSet: the last one first, and the next once that one runs again.
+      const first = await waitForLeader(lab);
+      // Like a StatefulSet: highest ordinal first, and the next once that one is running again.
       for (const node of lab.cluster.nodes.toReversed()) {
         const afterSeq = lastSeq(lab.cluster);
         await node.stop();
-        await untilStarted(lab, node.name, afterSeq);
+        await waitForRestart(lab, node.name, afterSeq);
       }
-      await reachNext(lab, seen, first.name);
-      await lab.clock.sleep(lookMs / 2);
+      await waitForClientsToFailOver(lab, seen, first.name);
+      await lab.clock.sleep(observeMs / 2);
     },
   },
 } as const satisfies { readonly [name: string]: LabScenario };
@@ -129,7 +132,7 @@ export const labScenarios = {
 /** The name of a scenario. */
 export type LabScenarioName = keyof typeof labScenarios;
 
-/** All of them. */
+/** The names of all proxy scenarios. */
 export const labScenarioNames = Object.keys(labScenarios) as readonly LabScenarioName[];
 
 /** Throws for an unknown scenario, and for an empty list, which would pass without testing anything. */
@@ -140,13 +143,16 @@ export function validateScenarios(names: readonly string[]): void {
   throw new ProxyProblem(`${problem}; choose from ${labScenarioNames.join(", ")}`);
 }
 
-/** The node that serves; waits for one, should the leader have changed just now. Rejects with a ProxyProblem. */
-async function leaderOf({ cluster, clock }: ProxyLab) {
-  const untilMs = clock.now() + patienceMs;
+/**
+ * Returns the serving node, waiting for one if a failover is in progress. Rejects with a
+ * ProxyProblem on timeout.
+ */
+async function waitForLeader({ cluster, clock }: ProxyLab) {
+  const deadlineMs = clock.now() + eventTimeoutMs;
   for (;;) {
     const found = cluster.nodes.find(({ state }) => state === "SERVER_ACTIVE");
     if (found !== undefined) return found;
-    if (clock.now() > untilMs) throw new ProxyProblem("no node of the lab serves");
+    if (clock.now() > deadlineMs) throw new ProxyProblem("no node of the lab serves");
     await clock.sleep(50);
   }
 }
@@ -155,44 +161,44 @@ function lastSeq({ timeline }: Cluster): number {
   return timeline.events.at(-1)?.seq ?? 0;
 }
 
-/** Whether a node other than this one has reached SERVER_ACTIVE. */
+/** Returns a predicate for the event in which another node reaches SERVER_ACTIVE. */
 function servesInsteadOf(name: string) {
   return (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE" && event.node !== name;
 }
 
 /**
- * Waits until another node serves. If none does within the limit, the scenario continues and its requirements report
- * it.
+ * Waits until another node serves. On timeout the scenario continues, and its requirements report
+ * the failure.
  */
-async function awaitNext(lab: ProxyLab, name: string): Promise<void> {
-  await within(lab.clock, patienceMs, (signal) =>
+async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
+  await within(lab.clock, eventTimeoutMs, (signal) =>
     awaitEvent(lab.cluster.timeline, servesInsteadOf(name), { signal }),
   );
 }
 
 /** Waits until another node serves and clients have reached it. */
-async function reachNext(lab: ProxyLab, seen: readonly Observation[], name: string): Promise<void> {
-  await awaitNext(lab, name);
+async function waitForClientsToFailOver(lab: ProxyLab, seen: readonly Observation[], name: string): Promise<void> {
+  await waitForNextLeader(lab, name);
   const isOther = ({ node }: { node: string | undefined }) => node !== undefined && node !== name;
   await Promise.all(
     seen.map((one) => one.until(isOther, { sinceMs: one.beganMs, limitMs: 10_000 })),
   );
 }
 
-/** Waits until every stream has ended, for at most as long as a proxy may need to notice. */
-async function untilCut({ clock }: ProxyLab, seen: readonly Observation[]): Promise<void> {
-  const untilMs = clock.now() + proxyLimits.cutMs;
+/** Waits until every stream has closed, for at most the time that the contract allows. */
+async function waitForStreamsToClose({ clock }: ProxyLab, seen: readonly Observation[]): Promise<void> {
+  const deadlineMs = clock.now() + proxyLimits.cutMs;
   const isOpen = () =>
     seen.some(({ streams }) => streams.some(({ endedMs }) => endedMs === undefined));
-  while (isOpen() && clock.now() < untilMs) await clock.sleep(100);
+  while (isOpen() && clock.now() < deadlineMs) await clock.sleep(100);
 }
 
-/** Waits until the supervisor has started a node again. */
-async function untilStarted(lab: ProxyLab, name: string, afterSeq?: number): Promise<void> {
+/** Waits until the supervisor has restarted a node. */
+async function waitForRestart(lab: ProxyLab, name: string, afterSeq?: number): Promise<void> {
   const ends = ({ kind }: TimelineEvent) => kind === "exited" || kind === "killed";
   const { timeline } = lab.cluster;
-  await within(lab.clock, patienceMs, async (signal) => {
+  await within(lab.clock, eventTimeoutMs, async (signal) => {
     const gone = await awaitEvent(
       timeline,
       (event) => ends(event) && "node" in event && event.node === name,

@@ -5,40 +5,43 @@ import type { Answer } from "./answers.ts";
 import type { Observation } from "./observation.ts";
 import { inOrder, type LeaderTerm, newestLeaderAt } from "./scenario-facts.ts";
 
-interface LaneFacts {
+interface LaneContext {
   readonly timeOf: (event: TimelineEvent) => number;
   readonly terms: readonly LeaderTerm[];
 }
 
-type Looks = Omit<LaneChange, "atMs">;
+type Appearance = Omit<LaneChange, "atMs">;
 
-/** The state of each node, and which one answered through the proxy, from the first request to the last. */
+/**
+ * Returns a lane for each node's state, and one per protocol for the node that responded through
+ * the proxy.
+ */
 export function lanesOf(
   { nodes, timeline }: Cluster,
   { answers, protocols, beganMs }: Observation,
-  { timeOf, terms }: LaneFacts,
+  { timeOf, terms }: LaneContext,
 ): readonly Lane[] {
   const endMs = answers.reduce((latest, { toMs }) => Math.max(latest, toMs), beganMs);
   const recorder = new LaneRecorder();
   for (const { name } of nodes) {
-    let before: Looks = { label: "down", tone: "down" };
+    let before: Appearance = { label: "down", tone: "down" };
     for (const event of timeline.events) {
-      const looks = "node" in event && event.node === name && looksOfEvent(event, before);
-      if (!looks) continue;
-      if (event.kind !== "paused") before = looks;
-      recorder.note(name, { atMs: timeOf(event), ...looks });
+      const appearance = "node" in event && event.node === name && eventAppearance(event, before);
+      if (!appearance) continue;
+      if (event.kind !== "paused") before = appearance;
+      recorder.note(name, { atMs: timeOf(event), ...appearance });
     }
   }
   for (const protocol of protocols) {
     const name = `proxy, ${protocol === "grpc" ? "gRPC" : "REST"}`;
     for (const answer of inOrder(answers, protocol)) {
-      recorder.note(name, { atMs: answer.fromMs, ...looksOfAnswer(answer, terms) });
+      recorder.note(name, { atMs: answer.fromMs, ...answerAppearance(answer, terms) });
     }
   }
   return recorder.lanes(beganMs, endMs);
 }
 
-function looksOfEvent(event: TimelineEvent, before: Looks): Looks | undefined {
+function eventAppearance(event: TimelineEvent, before: Appearance): Appearance | undefined {
   switch (event.kind) {
     case "nodeStarted":
     case "campaigning":
@@ -57,7 +60,7 @@ function looksOfEvent(event: TimelineEvent, before: Looks): Looks | undefined {
   }
 }
 
-function looksOfAnswer({ kind, node, fromMs }: Answer, terms: readonly LeaderTerm[]): Looks {
+function answerAppearance({ kind, node, fromMs }: Answer, terms: readonly LeaderTerm[]): Appearance {
   if (kind === "follower") return { label: "a follower", tone: "bad" };
   if (node === undefined) return { label: kind, tone: kind === "hang" ? "bad" : "down" };
   const newest = newestLeaderAt(terms, fromMs);

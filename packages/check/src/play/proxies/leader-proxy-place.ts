@@ -2,22 +2,22 @@ import { startLeaderProxy } from "@leaderlab/leader-proxy";
 import type { RewriteTargets } from "./proxy-engine.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 
-/** A `leaderlab proxy` in front of a lab's nodes, at free ports of 127.0.0.1. */
+/** A `leaderlab proxy` in front of the test cluster, listening on free ports of 127.0.0.1. */
 export interface LeaderProxyProcess {
-  readonly place: RewriteTargets["leaderProxy"];
+  readonly addresses: RewriteTargets["leaderProxy"];
   stop(): Promise<void>;
 }
 
-/** Starts a leader-proxy for the lab's nodes; it only checks the nodes and does not use etcd. */
+/** Starts `leaderlab proxy` for the test cluster. It relies on health checks only, not on etcd. */
 export async function startLeaderProxyProcess(lab: ProxyLab): Promise<LeaderProxyProcess> {
   const host = "127.0.0.1";
   const free = { host, port: 0 };
   const proxy = await startLeaderProxy({
     clock: lab.clock,
-    backends: lab.places.map((place, index) => ({
+    backends: lab.places.map((addresses, index) => ({
       name: `lnd-${index + 1}`,
-      grpcAddress: `${place.host}:${place.grpcPort}`,
-      restAddress: `${place.host}:${place.restPort}`,
+      grpcAddress: `${addresses.host}:${addresses.grpcPort}`,
+      restAddress: `${addresses.host}:${addresses.restPort}`,
     })),
     grpc: free,
     rest: free,
@@ -26,14 +26,14 @@ export async function startLeaderProxyProcess(lab: ProxyLab): Promise<LeaderProx
       throw error;
     },
   });
-  const portOf = (address: string | undefined) =>
+  const parsePort = (address: string | undefined) =>
     Number(address?.slice(address.lastIndexOf(":") + 1));
   return {
-    place: {
+    addresses: {
       host,
-      grpcPort: portOf(proxy.grpcAddress),
-      restPort: portOf(proxy.restAddress),
-      adminPort: portOf(proxy.adminAddress),
+      grpcPort: parsePort(proxy.grpcAddress),
+      restPort: parsePort(proxy.restAddress),
+      adminPort: parsePort(proxy.adminAddress),
     },
     stop: () => proxy.stop(),
   };

@@ -3,12 +3,15 @@ import { type Answer, ask, type Protocol } from "./answers.ts";
 import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { type OpenStream, openStreams } from "./streams.ts";
 
-/** The interval between two requests of a protocol. */
+/** The interval between requests on each protocol. */
 const periodMs = 400;
-/** The maximum number of pending requests for each protocol: hanging ones do not keep others from being sent. */
-const maxUnderWay = 64;
+/**
+ * The most requests in flight per protocol. Requests overlap, so that a hanging one does not block
+ * the next.
+ */
+const maxInFlight = 64;
 
-/** Everything that clients of a proxy have seen so far. */
+/** Sends requests through a proxy, and records what its clients see. */
 export class Observation {
   readonly endpoints: ProxyEndpoints;
   readonly clock: Clock;
@@ -24,14 +27,14 @@ export class Observation {
     this.beganMs = clock.now();
   }
 
-  /** The protocols that the proxy has a port for. */
+  /** The protocols that the proxy listens for. */
   get protocols(): readonly Protocol[] {
     return (["grpc", "rest"] as const).filter((one) => this.endpoints[one] !== undefined);
   }
 
   /** Starts sending requests, each over a new connection. */
   start(): void {
-    for (const protocol of this.protocols) this.#running.push(this.#askOn(protocol));
+    for (const protocol of this.protocols) this.#running.push(this.#sendRequests(protocol));
   }
 
   /** Opens streams to the node that currently responds. */
@@ -39,38 +42,41 @@ export class Observation {
     this.streams.push(...openStreams(this.endpoints, this.clock));
   }
 
-  async #askOn(protocol: Protocol): Promise<void> {
+  async #sendRequests(protocol: Protocol): Promise<void> {
     const endpoint = this.endpoints[protocol];
     if (endpoint === undefined) return;
     const { clock } = this;
     const { signal } = this.#stopping;
-    const underWay = new Set<Promise<void>>();
+    const inFlight = new Set<Promise<void>>();
     while (!signal.aborted) {
-      if (underWay.size < maxUnderWay) {
+      if (inFlight.size < maxInFlight) {
         const one = ask(protocol, endpoint, clock).then((answer) => {
           this.answers.push(answer);
         });
-        underWay.add(one);
-        void one.then(() => underWay.delete(one));
+        inFlight.add(one);
+        void one.then(() => inFlight.delete(one));
       }
       await clock.sleep(periodMs, signal).catch(() => {});
     }
-    await Promise.all(underWay);
+    await Promise.all(inFlight);
   }
 
-  /** Waits until every protocol has a matching answer to a request sent after `sinceMs`; gives up after the limit. */
+  /**
+   * Waits until each protocol has a matching response to a request sent after `sinceMs`. Returns
+   * false on timeout.
+   */
   async until(
-    isIt: (answer: Answer) => boolean,
+    predicate: (answer: Answer) => boolean,
     { sinceMs, limitMs }: { readonly sinceMs: number; readonly limitMs: number },
   ): Promise<boolean> {
     const { clock } = this;
-    const untilMs = clock.now() + limitMs;
+    const deadlineMs = clock.now() + limitMs;
     const has = (protocol: Protocol) =>
       this.answers.some(
-        (answer) => answer.protocol === protocol && answer.fromMs >= sinceMs && isIt(answer),
+        (answer) => answer.protocol === protocol && answer.fromMs >= sinceMs && predicate(answer),
       );
     while (!this.protocols.every(has)) {
-      if (clock.now() >= untilMs) return false;
+      if (clock.now() >= deadlineMs) return false;
       await clock.sleep(50);
     }
     return true;

@@ -2,7 +2,7 @@ import { runInNewContext } from "node:vm";
 import type { HttpCheck, Transport } from "../../model/deployment/proxied-pool.ts";
 import type { HttpReply, PlayedNode } from "../lab/played-node.ts";
 
-/** What a proxy's health check sends to lnd. */
+/** The request that a proxy's health check sends to lnd. */
 export interface CheckRequest {
   readonly transport: Transport;
   /** Whether it goes to lnd's gRPC port instead of its REST port. */
@@ -12,10 +12,10 @@ export interface CheckRequest {
   readonly hasMacaroon: boolean;
 }
 
-/** lnd's reply; `untrusted` when the proxy does not accept its certificate. */
+/** lnd's reply, or `untrusted` if the proxy does not accept its certificate. */
 export type CheckReply = HttpReply | "untrusted";
 
-/** Sends a health check to a node in memory. */
+/** Sends a health check to an in-memory node. */
 export async function sendCheck(request: CheckRequest, node: PlayedNode): Promise<CheckReply> {
   const { transport, isToGrpc, method, path, hasMacaroon } = request;
   if (transport === "public-tls") return "untrusted";
@@ -24,31 +24,34 @@ export async function sendCheck(request: CheckRequest, node: PlayedNode): Promis
     port: isToGrpc ? node.ports.rpc : node.ports.rest,
     method,
     path,
-    headers: hasMacaroon ? [["Grpc-Metadata-Macaroon", macaroonOf(node)]] : [],
+    headers: hasMacaroon ? [["Grpc-Metadata-Macaroon", adminMacaroonHex(node)]] : [],
     body: "",
   });
 }
 
-/** Those in configurations are of other nodes; this one has the same rights. */
-function macaroonOf({ files }: PlayedNode): string {
+/** Returns the node's admin macaroon, which stands in for the one in the user's configuration. */
+function adminMacaroonHex({ files }: PlayedNode): string {
   const [, macaroon = new Uint8Array()] =
     [...files].find(([path]) => path.endsWith("/admin.macaroon")) ?? [];
   return Buffer.from(macaroon).toString("hex");
 }
 
-/** Whether lnd does what is asked. */
+/** Returns whether lnd answered without an error. */
 export function isAnswered(reply: CheckReply): boolean {
   return typeof reply !== "string" && reply.status < 400;
 }
 
-/** `400 (Client sent an HTTP request to an HTTPS server.)` */
+/** Summarizes a reply, such as `400 (Client sent an HTTP request to an HTTPS server.)`. */
 export function summaryOf(reply: CheckReply): string {
   if (typeof reply === "string") return reply;
   const text = reply.body.trim();
   return text === "" || text.startsWith("{") ? `${reply.status}` : `${reply.status} (${text})`;
 }
 
-/** Whether a check passes with this reply. Throws a SyntaxError for a regular expression that is not JavaScript's. */
+/**
+ * Returns whether a health check passes with this reply. Throws a SyntaxError for a regular
+ * expression that JavaScript does not support, or that takes too long.
+ */
 export function passesWith(
   { acceptsStatus = (status) => status >= 200 && status < 400, bodies }: HttpCheck,
   reply: CheckReply,

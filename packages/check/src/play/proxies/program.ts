@@ -2,27 +2,29 @@ import { type ChildProcess, spawn } from "node:child_process";
 import type { Clock } from "@leaderlab/clock";
 import { ProxyProblem } from "./proxy-problem.ts";
 
-/** A program on this machine that is used as a proxy under test. */
+/** A proxy executable on this machine. */
 export interface Program {
   readonly name: string;
-  /** Debian's package. */
+  /** The Debian package that provides it. */
   readonly debianPackage: string;
 }
 
-/** How a program is started. */
+/** Options for starting a program. */
 export interface ProgramOptions {
   readonly args: readonly string[];
   readonly folder: string;
   readonly env?: { readonly [name: string]: string };
 }
 
-/** Where Debian keeps servers that are not on every user's PATH. */
+/**
+ * Adds the sbin directories, where Debian installs servers and which are not on every user's PATH.
+ */
 const path = () => `${process.env["PATH"] ?? ""}:/usr/local/sbin:/usr/sbin:/sbin`;
 const maxOutput = 20_000;
 /** A configuration check can hang, for example on a DNS lookup or on including a pipe. */
 const validateTimeoutMs = 60_000;
 
-/** A running program, and its output. */
+/** A running program, with the tail of its output. */
 export class RunningProgram {
   readonly #child: ChildProcess;
   readonly #exited: Promise<number | null>;
@@ -34,8 +36,8 @@ export class RunningProgram {
     this.#child = spawn(name, args, { cwd: folder, env: own, stdio: ["ignore", "pipe", "pipe"] });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.on("error", () => {});
-      stream?.on("data", (piece: Buffer) => {
-        this.#output = `${this.#output}${piece.toString()}`.slice(-maxOutput);
+      stream?.on("data", (chunk: Buffer) => {
+        this.#output = `${this.#output}${chunk.toString()}`.slice(-maxOutput);
       });
     }
     this.#exited = new Promise((resolve, reject) => {
@@ -63,12 +65,12 @@ export class RunningProgram {
     return this.#hasExited;
   }
 
-  /** Its exit code; rejects with a ProxyProblem when it is not installed. */
+  /** Resolves with its exit code. Rejects with a ProxyProblem if it cannot be started. */
   get exited(): Promise<number | null> {
     return this.#exited;
   }
 
-  /** Ends it by SIGTERM, and by SIGKILL when that has no effect within three seconds. */
+  /** Sends SIGTERM, and SIGKILL three seconds later if it is still running. */
   async stop(clock: Clock): Promise<void> {
     if (this.#hasExited) return;
     this.#child.kill("SIGTERM");
@@ -83,7 +85,7 @@ export class RunningProgram {
   }
 }
 
-/** Runs a program's own check of a configuration. Throws a ProxyProblem with its output when it fails. */
+/** Runs a proxy's own configuration check. Throws a ProxyProblem with its output if that fails. */
 export async function validate(
   program: Program,
   options: ProgramOptions,

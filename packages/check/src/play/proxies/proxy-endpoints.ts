@@ -3,22 +3,22 @@ import { connect as connectTls } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { trustlessContext } from "./trustless-context.ts";
 
-/** Where clients reach lnd through a proxy. */
+/** An address at which clients reach lnd through a proxy. */
 export interface ProxyEndpoint {
   readonly host: string;
   readonly port: number;
   readonly isTls: boolean;
-  /** The path before lnd's own, without a trailing slash; REST only. */
+  /** A prefix for lnd's REST paths, without a trailing slash. */
   readonly prefix?: string;
 }
 
-/** The ports of a proxy under test; one may be missing. */
+/** The endpoints of a proxy under test. At least one must be present. */
 export interface ProxyEndpoints {
   readonly grpc?: ProxyEndpoint;
   readonly rest?: ProxyEndpoint;
 }
 
-/** Whether something is listening there. */
+/** Resolves with whether a TCP connection to this address succeeds. */
 export function listens(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connectTcp({ host, port });
@@ -31,8 +31,8 @@ export function listens(host: string, port: number): Promise<boolean> {
 }
 
 /**
- * Whether the port speaks TLS. A proxy in TCP mode does not respond while no server is up, so this retries until a
- * response comes or the limit has passed; then it assumes TLS, as lnd's own ports use.
+ * Detects whether a port speaks TLS. A proxy in TCP mode does not respond while no backend is up,
+ * so this retries until the timeout, and then assumes TLS as on lnd's own ports.
  */
 export async function speaksTls(
   { host, port }: { host: string; port: number },
@@ -65,7 +65,7 @@ function tryTls(host: string, port: number, clock: Clock): Promise<boolean | und
     };
     socket.once("secureConnect", () => end(true));
     socket.on("error", (error: NodeJS.ErrnoException) => {
-      // A plain HTTP server answers a TLS hello with something that is not TLS.
+      // A plain HTTP server answers a ClientHello with something that is not TLS.
       const isPlain = /WRONG_VERSION_NUMBER|PACKET_LENGTH|wrong version|packet length/i.test(
         `${error.code} ${error.message}`,
       );

@@ -8,74 +8,83 @@ import type { NodeAddresses } from "./proxy-lab.ts";
 /** A proxy that can be started with a copy of a user's configuration. */
 export interface ProxyEngine {
   readonly program: Program;
-  /** The name of its configuration in the temporary folder. */
+  /** The name of its configuration file in the temporary folder. */
   readonly fileName: string;
-  /** Lines by which its configuration runs programs or scripts. */
+  /** Matches directives that run programs or scripts. */
   readonly runsPrograms?: RegExp;
-  /** What a text has that can be read, but not run; the reason completes "nginx.conf …". */
+  /**
+   * Matches configurations that can be linted but not run. `reason` completes the sentence
+   * "nginx.conf …".
+   */
   readonly onlyRead?: { readonly pattern: RegExp; readonly reason: string };
-  /** What the configuration needs to work in the lab. Throws a SourceError. */
+  /**
+   * Returns the parts of a configuration that must be adapted to the test cluster. Throws a
+   * SourceError.
+   */
   forLab(source: SourceText, targets: RewriteTargets): ConfigForLab;
   validateArgs(path: string, folder: string): readonly string[];
   runArgs(path: string, folder: string): readonly string[];
   env?(folder: string): { readonly [name: string]: string };
 }
 
-/** Where a configuration names what is different in the lab. */
+/** The parts of a configuration that must be adapted to the test cluster. */
 export interface ConfigForLab {
   readonly pools: readonly LabPool[];
   readonly fronts: readonly LabFront[];
-  /** Changes that do not depend on the nodes: without privileges, other files and other machines. */
+  /**
+   * Changes that do not depend on the nodes, such as removing directives that need root, other
+   * files or other hosts.
+   */
   readonly changes: readonly Replacement[];
-  /** Why no client may reach lnd through it. */
+  /** The explanation to show if no frontend leads to lnd. */
   readonly hint: string;
-  /** Completes the changed text. */
+  /** Post-processes the rewritten text. */
   finish?(text: string): string;
 }
 
-/** A pool, and the addresses in the text that lead to its servers. */
+/** A pool, with the server addresses in the text. */
 export interface LabPool extends ProxiedPool {
   readonly traffic: Protocol;
   readonly addresses: readonly {
     readonly host: string;
-    /** Puts another server there: `127.0.0.1:10009`, and the node or `leaderlab proxy` that it belongs to. */
-    replace(address: string, place: LabPlace | undefined): readonly Replacement[];
+    /** Returns the replacements that point this server at `address`, which belongs to `target`. */
+    replace(address: string, target: LabPlace | undefined): readonly Replacement[];
   }[];
 }
 
-/** A node, or `leaderlab proxy`, which also has an admin port. */
+/** The addresses of a node, or of `leaderlab proxy`, which also has an admin port. */
 export type LabPlace = NodeAddresses & { readonly adminPort?: number };
 
-/** A place where the proxy listens. */
+/** A listener of the proxy. */
 export interface LabFront {
   /** The pools that its clients may reach. */
   readonly pools: readonly LabPool[];
-  /** The path before lnd's own paths, if there is one. */
+  /** A prefix for lnd's REST paths, if any. */
   readonly restPrefix?: string | undefined;
   listen(port: number): readonly Replacement[];
 }
 
-/** The addresses that replace those of a configuration, in a copy of it. */
+/** The addresses and files to put into the copy of a configuration. */
 export interface RewriteTargets {
   readonly nodes: readonly NodeAddresses[];
   /** `leaderlab proxy`, for configurations that go through it. */
   readonly leaderProxy: NodeAddresses & { readonly adminPort: number };
-  /** PEM files: the proxy's own certificate, its key, both in one; and the nodes' certificates. */
+  /** Paths of the proxy's PEM files: its certificate, its key, and both in one file. */
   readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
   readonly nodeCertificates: string;
-  /** The factor that shortens idle limits, if they are too short for the contract. */
+  /** The divisor for idle timeouts that are too short for the contract. */
   readonly idleScale: number;
   /** A folder that the proxy may write to. */
   readonly folder: string;
-  /** A free port of 127.0.0.1. */
+  /** Returns a free port on 127.0.0.1. */
   freePort(): Promise<number>;
 }
 
-/** A configuration that listens only on this machine, and uses the lab's nodes. */
+/** A configuration that listens on loopback only, and forwards to the test cluster. */
 export interface RewrittenConfig {
   readonly text: string;
-  /** Ports of 127.0.0.1 that forward to lnd. */
+  /** The ports on 127.0.0.1 that forward to lnd. */
   readonly ports: { readonly grpc?: number; readonly rest?: number };
-  /** The path before lnd's own paths, if the configuration has one. */
+  /** A prefix for lnd's REST paths, if any. */
   readonly restPrefix?: string;
 }

@@ -7,40 +7,43 @@ import { freePort } from "../free-port.ts";
 import { ProxyProblem } from "./proxy-problem.ts";
 import { within } from "./within.ts";
 
-/** The address of a node of the lab. */
+/** The host and ports of one node. */
 export interface NodeAddresses {
   readonly host: string;
   readonly grpcPort: number;
   readonly restPort: number;
 }
 
-/** A cluster on sockets for a proxy to be placed in front of. `lnd-1` leads and serves. */
+/** A cluster on real sockets to put a proxy in front of. `lnd-1` is the first leader. */
 export interface ProxyLab extends AsyncDisposable {
   readonly cluster: Cluster;
   readonly clock: Clock;
   readonly random: Random;
   readonly places: readonly NodeAddresses[];
-  /** For the files of the proxy under test; removed at the end. */
+  /** A temporary folder for the files of the proxy under test. */
   readonly folder: string;
-  /** A certificate for the proxy itself; paths of PEM files. */
+  /** Paths of the PEM files for the proxy's own certificate. */
   readonly certificate: { readonly cert: string; readonly key: string; readonly both: string };
   /** The nodes' certificates in one PEM file. */
   readonly nodeCertificates: string;
 }
 
-/** Options of a lab. */
+/** Options for `startProxyLab`. */
 export interface ProxyLabOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** An empty folder that this lab may fill and remove. */
+  /** An empty folder, which is removed at the end. */
   readonly folder: string;
-  /** How many nodes there are when they have no given addresses; default 3. */
+  /** Number of nodes, unless `places` is given. Default: 3. */
   readonly nodes?: number | undefined;
-  /** The addresses for the nodes; default: addresses of 127.0.0.0/8, each with the same two free ports. */
+  /**
+   * The nodes' addresses. Default: distinct addresses in 127.0.0.0/8, all with the same two free
+   * ports.
+   */
   readonly places?: readonly NodeAddresses[];
 }
 
-/** The timings of a lab's nodes, short so that failovers are quick. */
+/** The nodes' election timings. Kept short so that failovers are quick. */
 export const labTimes = {
   ttlSeconds: 5,
   leaderCheckMs: 2000,
@@ -48,19 +51,19 @@ export const labTimes = {
 } as const;
 
 /** Longer than any start takes on a busy machine. */
-const startLimitMs = 60_000;
+const startTimeoutMs = 60_000;
 
 /** Starts the nodes and waits until the first one serves. Rejects with a ProxyProblem when it cannot. */
 export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab> {
   const { clock, random, folder } = options;
-  const places = options.places ?? (await freePlaces(random, options.nodes ?? 3));
+  const places = options.places ?? (await pickAddresses(random, options.nodes ?? 3));
   const cluster = await startCluster({
     clock,
     random,
     folder: join(folder, "nodes"),
     nodes: places.length,
     sessionTtlSeconds: labTimes.ttlSeconds,
-    hosts: (index) => ({ listen: listenAt(places, index) }),
+    hosts: (index) => ({ listen: getListenAddress(places, index) }),
     lndFlags: (index) => [
       "--no-macaroons",
       `--alias=lnd-${index + 1}`,
@@ -74,7 +77,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
   const serves = (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE";
   try {
-    const isServing = await within(clock, startLimitMs, (signal) =>
+    const isServing = await within(clock, startTimeoutMs, (signal) =>
       awaitEvent(cluster.timeline, serves, { signal }),
     );
     const [first] = cluster.nodes;
@@ -88,7 +91,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
       random,
       places,
       folder,
-      certificate: certificateOf(first, folder),
+      certificate: copyCertificate(first, folder),
       nodeCertificates: writeText(join(folder, "nodes.pem"), certificates.join("")),
       [Symbol.asyncDispose]: async () => {
         await cluster.stop();
@@ -101,17 +104,20 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
   }
 }
 
-function listenAt(places: readonly NodeAddresses[], index: number) {
-  const place = places[index];
-  if (place === undefined) throw new Error(`the lab has no place for node ${index}`);
-  return { host: place.host, rpcPort: place.grpcPort, restPort: place.restPort };
+function getListenAddress(places: readonly NodeAddresses[], index: number) {
+  const addresses = places[index];
+  if (addresses === undefined) throw new Error(`the lab has no address for node ${index}`);
+  return { host: addresses.host, rpcPort: addresses.grpcPort, restPort: addresses.restPort };
 }
 
-/** More nodes show nothing new, and take longer. */
+/** More nodes would take longer without showing anything new. */
 const maxNodes = 10;
 
-/** Several addresses with the same ports, like several machines: checks often name one port for all. */
-async function freePlaces(random: Random, count: number): Promise<readonly NodeAddresses[]> {
+/**
+ * Picks distinct loopback addresses with the same ports, as on separate machines. Health checks
+ * often use one port for all servers.
+ */
+async function pickAddresses(random: Random, count: number): Promise<readonly NodeAddresses[]> {
   const net = `127.${64 + (random.nextUint32() % 64)}.${1 + (random.nextUint32() % 254)}`;
   const hosts = Array.from(
     { length: Math.min(count, maxNodes) },
@@ -122,8 +128,8 @@ async function freePlaces(random: Random, count: number): Promise<readonly NodeA
   return hosts.map((host) => ({ host, grpcPort, restPort }));
 }
 
-/** The proxy uses a node's own certificate: clients do not verify it. */
-function certificateOf({ tlsCertPath: cert }: { readonly tlsCertPath: string }, folder: string) {
+/** Reuses a node's certificate for the proxy. Clients do not verify it. */
+function copyCertificate({ tlsCertPath: cert }: { readonly tlsCertPath: string }, folder: string) {
   const key = join(dirname(cert), "tls.key");
   const both = `${readFileSync(cert, "utf8")}${readFileSync(key, "utf8")}`;
   return { cert, key, both: writeText(join(folder, "proxy.pem"), both) };

@@ -1,9 +1,9 @@
-/** What the contract of a proxy allows, in milliseconds. */
+/** The time limits of the proxy contract, in milliseconds. */
 export const proxyLimits = {
-  /** From a new leader's SERVER_ACTIVE to its first answer. */
+  /** From a new leader reaching SERVER_ACTIVE until its first response through the proxy. */
   reachMs: 8000,
-  /** The time within which a request that no node can answer gets an error. */
+  /** Until a request that no node can answer gets an error. */
   errorMs: 15_000,
-  /** The time within which connections through a replaced leader end, after the first answer of the new one. */
+  /** From the new leader's first response until connections to the old one are closed. */
   cutMs: 15_000,
 } as const;

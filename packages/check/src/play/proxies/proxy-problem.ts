@@ -1,4 +1,4 @@
-/** A proxy that cannot be tested; the message says what to do about it. */
+/** Thrown when a proxy cannot be tested. The message says what to do. */
 export class ProxyProblem extends Error {
   override readonly name = "ProxyProblem";
 }

@@ -7,35 +7,38 @@ import type { ProxyEngine, RewriteTargets, RewrittenConfig } from "./proxy-engin
 import type { NodeAddresses } from "./proxy-lab.ts";
 import { ProxyProblem } from "./proxy-problem.ts";
 
-/** Nothing listens there: for backends that are not lnd's. */
-const nowhere = "127.0.0.1:1";
+/** A closed port, for backends that are not lnd. */
+const closedPort = "127.0.0.1:1";
 
-/** A copy of a configuration for the lab. Rejects with a ProxyProblem when it has no route to lnd. */
+/**
+ * Rewrites a configuration to use the test cluster. Rejects with a ProxyProblem if it has no route
+ * to lnd.
+ */
 export async function rewriteForLab(
   engine: ProxyEngine,
   source: SourceText,
   targets: RewriteTargets,
 ): Promise<RewrittenConfig> {
   const { pools, fronts, changes, hint, finish } = engine.forLab(source, targets);
-  const ours = lndPools(pools);
-  if (ours.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
+  const poolsOfLnd = lndPools(pools);
+  if (poolsOfLnd.some(({ check }) => check.kind === "tcp" && check.port === peerPort)) {
     const reason = `its checks use lnd's port for other nodes (${peerPort}), which the lab's nodes do not open`;
     throw new ProxyProblem(`${source.file} cannot be run here: ${reason}; use --lint-only`);
   }
-  const nodeOf = nodeMapping(
-    ours.map(({ addresses }) => addresses),
+  const toNode = nodeMapping(
+    poolsOfLnd.map(({ addresses }) => addresses),
     targets.nodes,
   );
-  const replacements = [...changes, ...shortened(ours, source, targets)];
+  const replacements = [...changes, ...scaleIdleTimeouts(poolsOfLnd, source, targets)];
   for (const pool of pools) {
     for (const [index, { host, replace }] of pool.addresses.entries()) {
-      if (!ours.includes(pool)) {
-        replacements.push(...replace(nowhere, undefined));
+      if (!poolsOfLnd.includes(pool)) {
+        replacements.push(...replace(closedPort, undefined));
         continue;
       }
-      const place = leadsToLeaderProxy(pool) ? targets.leaderProxy : nodeOf(host, index);
-      const port = pool.traffic === "grpc" ? place.grpcPort : place.restPort;
-      replacements.push(...replace(`${place.host}:${port}`, place));
+      const target = leadsToLeaderProxy(pool) ? targets.leaderProxy : toNode(host, index);
+      const port = pool.traffic === "grpc" ? target.grpcPort : target.restPort;
+      replacements.push(...replace(`${target.host}:${port}`, target));
     }
   }
   const ports: { grpc?: number; rest?: number } = {};
@@ -43,7 +46,7 @@ export async function rewriteForLab(
   for (const front of fronts) {
     const port = await targets.freePort();
     replacements.push(...front.listen(port));
-    for (const { traffic } of front.pools.filter((pool) => ours.includes(pool))) {
+    for (const { traffic } of front.pools.filter((pool) => poolsOfLnd.includes(pool))) {
       ports[traffic] ??= port;
       if (traffic === "rest") restPrefix ??= front.restPrefix;
     }
@@ -59,8 +62,11 @@ export async function rewriteForLab(
   };
 }
 
-/** Shortens the idle limits that are too short for the contract, so that their effect shows soon. */
-function shortened(
+/**
+ * Scales down idle timeouts that are too short for the contract, so that they take effect within
+ * seconds.
+ */
+function scaleIdleTimeouts(
   pools: readonly ProxiedPool[],
   source: SourceText,
   { idleScale }: RewriteTargets,
@@ -78,8 +84,8 @@ function shortened(
 }
 
 /**
- * Which lab node replaces which host of a configuration: by host where hosts differ, otherwise by position in the pool.
- * With more servers than nodes, nodes are used again from the first.
+ * Maps a configuration's servers to test nodes: by host if the hosts differ, otherwise by position
+ * in the pool. Nodes are reused if there are more servers than nodes.
  */
 function nodeMapping(
   pools: readonly (readonly { readonly host: string }[])[],

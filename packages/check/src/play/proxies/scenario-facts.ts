@@ -2,20 +2,20 @@ import type { Clock } from "@leaderlab/clock";
 import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
 import type { Answer, Protocol } from "./answers.ts";
 
-/** When a node led, on the clock of the answers. */
+/** The start of a node's term as leader, on the same clock as the responses. */
 export interface LeaderTerm {
   readonly node: string;
-  /** From SERVER_ACTIVE on. */
+  /** When it reached SERVER_ACTIVE. */
   readonly fromMs: number;
 }
 
-/** Converts the timeline's events to the clock of the answers. */
+/** Returns a function that converts an event's time to the clock of the responses. */
 export function eventClock(clock: Clock): (event: TimelineEvent) => number {
   const offsetMs = clock.now() - clock.unixNow();
   return ({ unixMs }) => unixMs + offsetMs;
 }
 
-/** Who served since when, in the order of their elections. */
+/** Returns the leader terms in chronological order. */
 export function leaderTermsOf(
   { timeline }: Cluster,
   timeOf: (event: TimelineEvent) => number,
@@ -27,19 +27,22 @@ export function leaderTermsOf(
   );
 }
 
-/** The newest leader at a time. */
+/** Returns the most recently elected leader at a point in time. */
 export function newestLeaderAt(terms: readonly LeaderTerm[], atMs: number): LeaderTerm | undefined {
   return terms.findLast(({ fromMs }) => fromMs <= atMs);
 }
 
-/** The answers of one protocol in the order of their requests. */
+/** Returns one protocol's responses, in the order in which their requests were sent. */
 export function inOrder(answers: readonly Answer[], protocol: Protocol): readonly Answer[] {
   return answers
     .filter((answer) => answer.protocol === protocol)
     .toSorted((one, other) => one.fromMs - other.fromMs);
 }
 
-/** Answers from an old leader to requests sent when a newer one already served. */
+/**
+ * Returns the responses from an old leader to requests that were sent when a newer one was already
+ * serving.
+ */
 export function staleAnswers(
   answers: readonly Answer[],
   terms: readonly LeaderTerm[],
@@ -52,7 +55,7 @@ export function staleAnswers(
   });
 }
 
-/** How often the answering node differed from that of the request before. */
+/** Counts how often the responding node changed from one request to the next. */
 export function switchesOf(answers: readonly Answer[]): number {
   const nodes = answers.flatMap(({ node }) => (node === undefined ? [] : [node]));
   return nodes.filter((node, index) => index > 0 && node !== nodes[index - 1]).length;

@@ -16,12 +16,15 @@ export interface StartedProxy {
 }
 
 /** Longer than any proxy needs to open its ports on a busy machine. */
-const listenLimitMs = 20_000;
-/** How long a proxy may have no healthy server while its port is tested for TLS. */
-const firstServerMs = 10_000;
+const listenTimeoutMs = 20_000;
+/** How long to retry TLS detection while the proxy has no healthy backend. */
+const tlsDetectionTimeoutMs = 10_000;
 const loopback = "127.0.0.1";
 
-/** Starts a proxy with a copy of the user's configuration for a lab. Rejects with a ProxyProblem. */
+/**
+ * Starts a proxy with a copy of the user's configuration, rewritten for the test cluster. Rejects
+ * with a ProxyProblem.
+ */
 export async function startEngine(
   engine: ProxyEngine,
   source: SourceText,
@@ -50,7 +53,7 @@ export async function startEngine(
   });
   try {
     return {
-      endpoints: await endpointsOf(rewritten, running, lab),
+      endpoints: await waitForEndpoints(rewritten, running, lab),
       stop: () => running.stop(lab.clock),
     };
   } catch (error) {
@@ -59,20 +62,20 @@ export async function startEngine(
   }
 }
 
-async function endpointsOf(
+async function waitForEndpoints(
   { ports, restPrefix }: RewrittenConfig,
   running: RunningProgram,
   { clock }: ProxyLab,
 ): Promise<ProxyEndpoints> {
   const open = async (port: number) => {
-    const untilMs = clock.now() + listenLimitMs;
+    const deadlineMs = clock.now() + listenTimeoutMs;
     while (!(await listens(loopback, port))) {
-      if (running.hasExited || clock.now() > untilMs) {
+      if (running.hasExited || clock.now() > deadlineMs) {
         throw new ProxyProblem(`the proxy does not listen: ${running.output.trim().slice(-2000)}`);
       }
       await clock.sleep(50);
     }
-    const isTls = await speaksTls({ host: loopback, port }, clock, firstServerMs);
+    const isTls = await speaksTls({ host: loopback, port }, clock, tlsDetectionTimeoutMs);
     return { host: loopback, port, isTls };
   };
   const [grpc, rest] = await Promise.all([

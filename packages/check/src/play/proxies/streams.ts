@@ -3,16 +3,16 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { grpcClient, openRest, type Protocol } from "./answers.ts";
 import type { ProxyEndpoint, ProxyEndpoints } from "./proxy-endpoints.ts";
 
-/** A long-lived call, and how it ended. */
+/** A streaming call that is being monitored. */
 export interface OpenStream {
-  /** `SubscribeState over gRPC`. */
+  /** For example `SubscribeState over gRPC`. */
   readonly name: string;
   readonly protocol: Protocol;
-  /** The number of received messages, or parts of them. */
+  /** Number of messages or chunks received. */
   readonly pieces: number;
   /** Undefined while it is open. */
   readonly endedMs: number | undefined;
-  /** How it ended. */
+  /** The reason why it ended. */
   readonly ending: string;
   close(): void;
 }
@@ -24,26 +24,26 @@ export function openStreams({ grpc, rest }: ProxyEndpoints, clock: Clock): reado
   const streams: OpenStream[] = [];
   if (grpc !== undefined) {
     streams.push(
-      follow("SubscribeState over gRPC", "grpc", clock, (signal) =>
-        grpcPieces(grpc, (client) => client.serverStream(SubscribeState, {}, { signal })),
+      monitor("SubscribeState over gRPC", "grpc", clock, (signal) =>
+        grpcMessages(grpc, (client) => client.serverStream(SubscribeState, {}, { signal })),
       ),
-      follow("SubscribeInvoices over gRPC", "grpc", clock, (signal) =>
-        grpcPieces(grpc, (client) => client.serverStream(SubscribeInvoices, {}, { signal })),
+      monitor("SubscribeInvoices over gRPC", "grpc", clock, (signal) =>
+        grpcMessages(grpc, (client) => client.serverStream(SubscribeInvoices, {}, { signal })),
       ),
     );
   }
   if (rest !== undefined) {
     streams.push(
-      follow("GET /v1/state/subscribe", "rest", clock, (signal) => restPieces(rest, false, signal)),
-      follow("WebSocket /v1/state/subscribe", "rest", clock, (signal) =>
-        restPieces(rest, true, signal),
+      monitor("GET /v1/state/subscribe", "rest", clock, (signal) => restChunks(rest, false, signal)),
+      monitor("WebSocket /v1/state/subscribe", "rest", clock, (signal) =>
+        restChunks(rest, true, signal),
       ),
     );
   }
   return streams;
 }
 
-function follow(
+function monitor(
   name: string,
   protocol: Protocol,
   clock: Clock,
@@ -59,7 +59,7 @@ function follow(
     close: () => closing.abort(),
   };
   const run = async () => {
-    for await (const _piece of open(closing.signal)) stream.pieces += 1;
+    for await (const _chunk of open(closing.signal)) stream.pieces += 1;
   };
   void run()
     .then(
@@ -74,7 +74,7 @@ function follow(
   return stream;
 }
 
-async function* grpcPieces(
+async function* grpcMessages(
   endpoint: ProxyEndpoint,
   open: (client: ReturnType<typeof grpcClient>) => AsyncIterable<unknown>,
 ): AsyncIterable<unknown> {
@@ -86,7 +86,7 @@ async function* grpcPieces(
   }
 }
 
-async function* restPieces(endpoint: ProxyEndpoint, isWebSocket: boolean, signal: AbortSignal) {
+async function* restChunks(endpoint: ProxyEndpoint, isWebSocket: boolean, signal: AbortSignal) {
   const path = "/v1/state/subscribe";
   const headers = {
     Connection: "Upgrade",

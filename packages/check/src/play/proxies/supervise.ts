@@ -1,13 +1,13 @@
 import type { Clock } from "@leaderlab/clock";
 import type { Cluster } from "@leaderlab/cluster";
 
-/** Restarts nodes whose process has ended, like a supervisor. */
+/** Restarts nodes whose process has exited. */
 export interface Supervisor {
   /** Stops restarting, and waits for pending starts. */
   stop(): Promise<void>;
 }
 
-/** Restarts every node this long after its process has ended, for whatever reason. */
+/** Restarts every node `restartMs` after its process exits, for whatever reason. */
 export function supervise(cluster: Cluster, clock: Clock, restartMs: number): Supervisor {
   const stopping = new AbortController();
   const starts = new Set<Promise<void>>();
@@ -16,16 +16,16 @@ export function supervise(cluster: Cluster, clock: Clock, restartMs: number): Su
     const node = cluster.node(name);
     if (node.status !== "running" && node.status !== "stopping") await node.start();
   };
-  const end = cluster.timeline.onEvent((event) => {
+  const unsubscribe = cluster.timeline.onEvent((event) => {
     if (event.kind !== "exited" && event.kind !== "killed") return;
-    // A start that fails shows in the scenario: the node is missing.
+    // A failed start shows up in the scenario as a missing node.
     const start = restart(event.node).catch(() => {});
     starts.add(start);
     void start.then(() => starts.delete(start));
   });
   return {
     async stop() {
-      end();
+      unsubscribe();
       stopping.abort(new Error("the supervisor stops"));
       await Promise.all(starts);
     },

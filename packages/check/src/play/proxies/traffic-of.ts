@@ -1,15 +1,15 @@
 import { isGrpcPort, isRestPort } from "../../model/deployment/proxied-pool.ts";
 import type { Protocol } from "./answers.ts";
 
-/** Clues about which of lnd's two protocols something carries. */
+/** Hints about whether a pool carries gRPC or REST. */
 export interface TrafficHints {
   readonly ports: readonly (number | undefined)[];
   readonly names: readonly string[];
-  /** The protocol when no clue decides. */
+  /** The protocol to assume if the hints do not decide. */
   readonly otherwise: Protocol;
 }
 
-/** gRPC or REST, by lnd's ports, by names, or the given default. */
+/** Guesses the protocol from lnd's ports, and then from names. */
 export function trafficOf({ ports, names, otherwise }: TrafficHints): Protocol {
   const known = ports.find((port) => isGrpcPort(port) || isRestPort(port));
   if (known !== undefined) return isGrpcPort(known) ? "grpc" : "rest";

@@ -1,11 +1,12 @@
 import { createSecureContext, type SecureContext } from "node:tls";
 
-let trustless: SecureContext | undefined;
+let context: SecureContext | undefined;
 
 /**
- * For TLS without verification. Without it Node loads the system's certificate authorities again for each connection.
+ * Returns a shared TLS context without CAs, for connections that skip verification. Node would
+ * otherwise reload the system's CAs for each connection.
  */
 export function trustlessContext(): SecureContext {
-  trustless ??= createSecureContext({ ca: [] });
-  return trustless;
+  context ??= createSecureContext({ ca: [] });
+  return context;
 }

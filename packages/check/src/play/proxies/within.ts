@@ -1,18 +1,18 @@
 import type { Clock } from "@leaderlab/clock";
 
-/** Waits for something, at most this long; resolves with whether it came in time. */
+/** Runs `wait` with a timeout, and resolves with whether it finished in time. */
 export async function within(
   clock: Clock,
-  limitMs: number,
+  timeoutMs: number,
   wait: (signal: AbortSignal) => Promise<unknown>,
 ): Promise<boolean> {
-  const late = new AbortController();
-  const timer = clock.setTimer(limitMs, () => late.abort(new Error("too late")));
+  const timeout = new AbortController();
+  const timer = clock.setTimer(timeoutMs, () => timeout.abort(new Error("timed out")));
   try {
-    await wait(late.signal);
+    await wait(timeout.signal);
     return true;
   } catch (error) {
-    if (late.signal.aborted) return false;
+    if (timeout.signal.aborted) return false;
     throw error;
   } finally {
     timer.cancel();

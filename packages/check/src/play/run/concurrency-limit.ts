@@ -1,23 +1,23 @@
-/** Runs a limited number of tasks at the same time; the others wait in order. */
+/** Limits how many tasks run at once. The others wait in FIFO order. */
 export class ConcurrencyLimit {
-  readonly #width: number;
+  readonly #limit: number;
   readonly #waiting: (() => void)[] = [];
-  #taken = 0;
+  #active = 0;
 
-  constructor(width: number) {
-    this.#width = width;
+  constructor(limit: number) {
+    this.#limit = limit;
   }
 
-  /** Runs the task when there is room for it, and settles as it does. */
+  /** Runs a task once a slot is free, and returns its result. */
   async take<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#taken >= this.#width)
+    if (this.#active >= this.#limit)
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
-    else this.#taken += 1;
+    else this.#active += 1;
     try {
       return await work();
     } finally {
       const next = this.#waiting.shift();
-      if (next === undefined) this.#taken -= 1;
+      if (next === undefined) this.#active -= 1;
       else next();
     }
   }

@@ -3,27 +3,28 @@ import { runCommand } from "../scripts/real-shell/run-command.ts";
 import type { RunSettings } from "./run-settings.ts";
 
 /**
- * A shell that does nothing ends within a few milliseconds; on a machine that is this slow, nothing is said of times.
+ * An empty shell command normally takes a few milliseconds. Above this, the machine is too slow to
+ * judge timeouts.
  */
 const slowMs = 60;
-const tries = 5;
+const samples = 5;
 const limitMs = 5000;
 
 /**
- * Why durations that were measured on this machine say nothing about a probe; undefined when they do. It starts a shell
- * a few times, and takes the median.
+ * Times a few empty shell commands. Returns a message if the machine is too slow for measured
+ * durations to mean anything, and otherwise undefined.
  */
 export async function slownessOf({
   clock,
 }: Pick<RunSettings, "clock">): Promise<string | undefined> {
-  const took: number[] = [];
-  for (let count = 0; count < tries; count++) {
+  const durations: number[] = [];
+  for (let count = 0; count < samples; count++) {
     const argv = ["sh", "-c", ":"] as const;
     const env = { PATH: machinePath };
     const { durationMs } = await runCommand({ clock, argv, cwd: "/", env, limitMs });
-    took.push(durationMs);
+    durations.push(durationMs);
   }
-  const median = took.toSorted((a, b) => a - b)[Math.floor(tries / 2)] ?? 0;
+  const median = durations.toSorted((a, b) => a - b)[Math.floor(samples / 2)] ?? 0;
   if (median < slowMs) return undefined;
   return `this machine is slow or busy (a shell that does nothing takes ${Math.round(median)} ms), so timeouts are not judged`;
 }

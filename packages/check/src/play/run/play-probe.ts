@@ -3,24 +3,24 @@ import type { ProbeAction } from "../../model/deployment/probe.ts";
 import type { PlayedNode, PlayedNodes } from "../lab/played-node.ts";
 import { portOfUrl } from "../url-port.ts";
 
-/** A probe that the kubelet makes itself. */
+/** A probe that the kubelet performs itself: httpGet, tcpSocket or grpc. */
 export type NetworkAction = Exclude<ProbeAction, { kind: "exec" }>;
 
-/** The result of a probe without a command; `detail` says what it saw, or why it failed. */
+/** The result of a network probe. `detail` says what it saw, or why it failed. */
 export interface NetworkOutcome {
   readonly isSuccess: boolean;
   readonly detail: string;
 }
 
-/** Makes a probe against a node in every state. */
+/** Runs a network probe against a node in every state. */
 export async function playNetwork(
   given: NetworkAction,
   nodes: PlayedNodes,
 ): Promise<ReadonlyMap<HeldState, NetworkOutcome>> {
   const serving = await nodes.node("SERVER_ACTIVE");
-  // Another port is one that settings have given it which are not known here.
-  const own = given.kind === "http" ? serving.ports.rest : serving.ports.rpc;
-  const action = { ...given, port: serving.connects(given.port) ? given.port : own };
+  // Assume that an unknown port was assigned to lnd by configuration that we cannot see.
+  const defaultPort = given.kind === "http" ? serving.ports.rest : serving.ports.rpc;
+  const action = { ...given, port: serving.connects(given.port) ? given.port : defaultPort };
   const outcomes = new Map<HeldState, NetworkOutcome>();
   for (const state of heldStates) {
     outcomes.set(state, await playAction(action, await nodes.node(state)));
@@ -28,7 +28,7 @@ export async function playNetwork(
   return outcomes;
 }
 
-/** Makes a probe in the way the kubelet does, against a node in memory. */
+/** Runs a network probe against an in-memory node, as the kubelet does. */
 export async function playAction(
   action: NetworkAction,
   node: Pick<PlayedNode, "connects" | "rest">,
@@ -36,19 +36,19 @@ export async function playAction(
   const { kind, port } = action;
   if (!node.connects(port)) return failed("connection refused");
   if (kind === "tcp") return { isSuccess: true, detail: "connected" };
-  // The kubelet speaks plain text here, and lnd's port has TLS.
+  // The kubelet's gRPC probes use plaintext, and lnd's port requires TLS.
   if (kind === "grpc") return failed("the port has TLS, and the kubelet's grpc probes do not");
   return playGet(action, node);
 }
 
 /** The kubelet's limit. */
 const maxRedirects = 10;
-const ownHeaders = { "user-agent": "kube-probe/1.36", accept: "*/*", connection: "close" };
-const missing = { refused: "connection refused", silent: "no response", garbage: "not HTTP" };
+const defaultHeaders = { "user-agent": "kube-probe/1.36", accept: "*/*", connection: "close" };
+const failureMessages = { refused: "connection refused", silent: "no response", garbage: "not HTTP" };
 
 /**
- * A GET in the way the kubelet makes it: 200 to 399 is success, and a redirect is followed on the same host and counts
- * as success to another host. Mirrors: Kubernetes pkg/probe/http.
+ * Sends a GET as the kubelet does: 200 to 399 is success, a redirect to the same host is followed,
+ * and one to another host counts as success. Mirrors: Kubernetes pkg/probe/http.
  */
 async function playGet(
   { scheme, port, path, headers }: Extract<ProbeAction, { kind: "http" }>,
@@ -66,12 +66,12 @@ async function playGet(
       port: portOfUrl(url),
       method: "GET",
       path: `${url.pathname}${url.search}`,
-      headers: Object.entries({ ...ownHeaders, ...given }),
+      headers: Object.entries({ ...defaultHeaders, ...given }),
       body: "",
     });
-    if (typeof reply === "string") return failed(missing[reply]);
-    // The kubelet reads the body, and its timeout is over before a stream ends.
-    if (reply.tookMs === Number.POSITIVE_INFINITY) return failed(missing.silent);
+    if (typeof reply === "string") return failed(failureMessages[reply]);
+    // The kubelet reads the whole body, so it times out on a stream.
+    if (reply.tookMs === Number.POSITIVE_INFINITY) return failed(failureMessages.silent);
     const { status } = reply;
     const location = reply.headers.find(([name]) => name.toLowerCase() === "location")?.[1];
     if (location === undefined || ![301, 302, 303, 307, 308].includes(status)) {

@@ -5,7 +5,7 @@ import type { HeldPorts } from "../lab/held-node.ts";
 
 /** A probe's call of lncli. */
 export interface LncliCall {
-  /** The arguments after `lncli`, with the addresses and files of the queried node inserted. */
+  /** The arguments after `lncli`, rewritten to use the queried node's address and files. */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   out(text: string): void;
@@ -14,42 +14,48 @@ export interface LncliCall {
   readonly signal: AbortSignal;
 }
 
-/** lncli as a function; resolves with its exit code. `apps/cli` has one. */
+/** lncli as a function that resolves with its exit code. `leaderlab/lncli` exports one. */
 export type RunLncli = (call: LncliCall) => Promise<number>;
 
-/** How probes are run. */
+/** Options for running probes on this machine. */
 export interface RunSettings {
   readonly clock: Clock;
   readonly random: Random;
-  /** What `lncli` in a probe is. Without it, a probe that calls lncli cannot be run. */
+  /** The implementation of `lncli`. Without it, a probe that calls lncli cannot run. */
   readonly lncli?: RunLncli;
-  /** What `sh` is; a probe is run in each. Default: dash. */
+  /** The shells that stand in for `sh`. A probe runs once in each. Default: dash. */
   readonly shells?: readonly Shell[];
-  /** The variables of the probe's container. */
+  /** The environment variables of the probe's container. */
   readonly env?: ReadonlyMap<string, string>;
-  /** The ports in the probe's configuration; default 8080 and 10009. Requests to them go to the held node. */
+  /**
+   * The lnd ports that the probe uses, which are redirected to the held node. Default: 8080 and
+   * 10009.
+   */
   readonly ports?: HeldPorts;
   /**
-   * How long a waiter may run before it counts as still waiting; default 10000. One that sleeps between its checks is
-   * stopped after a few of them.
+   * How long a waiter may run before it counts as still waiting, in milliseconds. One that sleeps
+   * between checks is stopped after a few rounds. Default: 10000.
    */
   readonly waiterLimitMs?: number;
   /**
-   * A factor for the limits of other probes, for a machine that is much busier than lnd's would be; default 1. A probe
-   * that is slower than its own limit then passes unnoticed.
+   * A multiplier for probe timeouts, for machines that are much busier than production. A probe
+   * that exceeds its real timeout then goes unnoticed. Default: 1.
    */
   readonly patience?: number;
-  /** How many runs may happen at the same time; default 4. */
+  /** The most runs at a time. Default: 4. */
   readonly concurrency?: number;
   readonly signal?: AbortSignal;
 }
 
-/** Settings of a whole truth table. */
+/** Options for `truthTable`. */
 export interface TruthTableOptions extends RunSettings {
   readonly contract: CheckContract;
 }
 
-/** A probe that cannot be run here, and what to do about it: a program is missing, or a port is unknown. */
+/**
+ * Thrown when a probe cannot run on this machine, for example because a program is missing. The
+ * message says what to do.
+ */
 export class ProbeProblem extends Error {
   override readonly name = "ProbeProblem";
 }

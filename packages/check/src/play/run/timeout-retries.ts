@@ -1,26 +1,29 @@
 import type { ProbeRun } from "../../model/check-report.ts";
 
-/** A run that a repeated one may replace. */
+/** A run whose result a retry may replace. */
 export interface RetriableRun {
   run: ProbeRun;
 }
 
-/** How often a run that was late is made again. */
+/** How often a run that timed out is retried. */
 const retries = 2;
-/** After this many runs were late again when repeated, the others count without being repeated. */
+/**
+ * After this many consecutive timeouts are confirmed, the remaining ones are accepted without a
+ * retry.
+ */
 const maxConfirmed = 3;
 
-/** Runs that were late while others were running; they are repeated one by one. */
+/** Collects runs that timed out while others were running, and retries them one at a time. */
 export class TimeoutRetries {
-  readonly #late: (() => Promise<boolean>)[] = [];
+  readonly #timedOut: (() => Promise<boolean>)[] = [];
 
-  /** Accepts a run; a late one is repeated once the machine is quiet. */
-  toRetriable(run: ProbeRun, again: () => Promise<ProbeRun>): RetriableRun {
+  /** Registers a run. If it timed out, `settle` retries it. */
+  toRetriable(run: ProbeRun, rerun: () => Promise<ProbeRun>): RetriableRun {
     const retriable = { run };
     if (run.outcome === "timeout") {
-      this.#late.push(async () => {
+      this.#timedOut.push(async () => {
         for (let retry = 0; retry < retries && retriable.run.outcome === "timeout"; retry++) {
-          retriable.run = await again();
+          retriable.run = await rerun();
         }
         return retriable.run.outcome === "timeout";
       });
@@ -28,12 +31,12 @@ export class TimeoutRetries {
     return retriable;
   }
 
-  /** Repeats late runs, as long as that changes anything. */
+  /** Retries the runs that timed out, until retrying stops making a difference. */
   async settle(): Promise<void> {
     let confirmed = 0;
-    for (const isStillLate of this.#late) {
+    for (const timesOutAgain of this.#timedOut) {
       if (confirmed === maxConfirmed) return;
-      confirmed = (await isStillLate()) ? confirmed + 1 : 0;
+      confirmed = (await timesOutAgain()) ? confirmed + 1 : 0;
     }
   }
 }

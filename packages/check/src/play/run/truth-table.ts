@@ -17,13 +17,16 @@ import { playNetwork } from "./play-probe.ts";
 import { ProbeProblem, type RunSettings, type TruthTableOptions } from "./run-settings.ts";
 import { TimeoutRetries } from "./timeout-retries.ts";
 
-/** States in which a probe mostly waits: such runs use no processor time, so they need not queue with the others. */
+/**
+ * States in which a probe mostly waits. These runs use no CPU, so they have their own concurrency
+ * limit.
+ */
 const waitingStates: ReadonlySet<HeldState> = new Set(["hanging", "stopped-leader", "slow"]);
-const waitingAtOnce = 12;
-const runsAtOnce = 4;
-/** Each of them listens to the signal. */
+const maxWaitingRuns = 12;
+const defaultConcurrency = 4;
+/** The listener limit for the signal, since every run subscribes to it. */
 const maxRuns = 1000;
-/** Where lncli prints nothing, its builds do not differ. */
+/** States in which lncli prints no JSON, so its spacing does not matter. */
 const statesWithoutResponse: ReadonlySet<HeldState> = new Set([
   "nothing-listening",
   "hanging",
@@ -32,21 +35,22 @@ const statesWithoutResponse: ReadonlySet<HeldState> = new Set([
   "garbage",
 ]);
 
-/** How long a waiter may wait by default. */
+/** The default timeout of a waiter. */
 const defaultWaiterLimitMs = 10_000;
 
-/** A run's limit: the kubelet's timeout, or the time that a waiter is given. */
+/** Returns the timeout of a run: the probe's own, or the time that a waiter is given. */
 export function limitOf({ role, timings }: Probe, settings: RunSettings): number {
   if (role === "waiter") return settings.waiterLimitMs ?? defaultWaiterLimitMs;
   return timings.timeoutMs * (settings.patience ?? 1);
 }
 
 /**
- * Runs a probe against every state, states side by side; one without a command is played in memory. Rejects with a
- * ProbeProblem when it cannot be run here, and with the signal's reason when it aborts.
+ * Runs a probe against every state concurrently: an exec probe in real shells on this machine, any
+ * other in memory. Rejects with a ProbeProblem if it cannot run here, and with the signal's reason
+ * when it aborts.
  *
- * A run is late at the probe's own limit. Since a machine that is busy with this very table would make any probe late,
- * such a run counts only when it is late again while no other is under way.
+ * The load of these runs could make any probe time out, so a timeout counts only if it happens
+ * again when the run is repeated alone.
  */
 export async function truthTable(
   probe: Probe,
@@ -63,14 +67,14 @@ export async function truthTable(
   const limitMs = limitOf(probe, options);
   await using sandbox = await ExecSandbox.open(options);
   if (options.signal !== undefined) setMaxListeners(maxRuns, options.signal);
-  const work = new ConcurrencyLimit(options.concurrency ?? runsAtOnce);
-  const waiting = new ConcurrencyLimit(waitingAtOnce);
+  const work = new ConcurrencyLimit(options.concurrency ?? defaultConcurrency);
+  const waiting = new ConcurrencyLimit(maxWaitingRuns);
   const slowMs = probe.timings.timeoutMs;
   const retries = new TimeoutRetries();
   const rows = expectationsOf(probe.role, options.contract).map(async ({ state, expected }) => {
     const node = await lab.node(state, { slowMs });
     const limit = waitingStates.has(state) ? waiting : work;
-    const runs = planOf(node, variants).map(({ name, ports, variant }) => {
+    const runs = planRuns(node, variants).map(({ name, ports, variant }) => {
       const once = async (): Promise<ProbeRun> => ({
         variant: name,
         ...(await runExec(
@@ -81,16 +85,16 @@ export async function truthTable(
         )),
       });
       return limit.take(async () =>
-        isDoubtful(probe, state, expected)
+        shouldRetryTimeout(probe, state, expected)
           ? retries.toRetriable(await once(), once)
           : { run: await once() },
       );
     });
-    return { state, expected, runs: await allOf(runs) };
+    return { state, expected, runs: await allSettledOrThrow(runs) };
   });
-  const settled = await allOf(rows);
+  const settled = await allSettledOrThrow(rows);
   await retries.settle();
-  refuseMissing(settled.flatMap(({ runs }) => runs.map(({ run }) => run)));
+  assertProgramsFound(settled.flatMap(({ runs }) => runs.map(({ run }) => run)));
   return {
     probe: probe.name,
     role: probe.role,
@@ -101,7 +105,7 @@ export async function truthTable(
   };
 }
 
-/** The table of a probe that the kubelet makes itself. */
+/** Builds the truth table of a network probe. */
 function playedTable(
   { name, role }: Probe,
   outcomes: Awaited<ReturnType<typeof playNetwork>>,
@@ -118,22 +122,25 @@ function playedTable(
 }
 
 /** A shell's exit code when it does not find the program. */
-const noSuchProgram = 127;
+const commandNotFound = 127;
 
-/** A table in which every run lacked a program has no result for the probe. */
-function refuseMissing(runs: readonly ProbeRun[]): void {
+/**
+ * Throws if every run failed because a program is missing, since the table then says nothing about
+ * the probe.
+ */
+function assertProgramsFound(runs: readonly ProbeRun[]): void {
   const [first] = runs;
-  if (first === undefined || runs.some(({ exitCode }) => exitCode !== noSuchProgram)) return;
+  if (first === undefined || runs.some(({ exitCode }) => exitCode !== commandNotFound)) return;
   throw new ProbeProblem(
     `the probe exits with 127 in every state, because a program is missing here: ${first.output}`,
   );
 }
 
 /**
- * Whether a run may have been late only because others ran at the same time. A waiter may be late for good reasons,
- * unless it should have continued.
+ * Returns whether a timeout could be caused by concurrent runs alone. A waiter is supposed to time
+ * out unless it should have continued.
  */
-function isDoubtful(
+function shouldRetryTimeout(
   { role }: Probe,
   state: HeldState,
   expected: StateVerdict["expected"],
@@ -142,7 +149,7 @@ function isDoubtful(
 }
 
 /** Waits for all promises to settle before it rejects, so that no work continues after the error is reported. */
-async function allOf<T>(promises: readonly Promise<T>[]): Promise<readonly T[]> {
+async function allSettledOrThrow<T>(promises: readonly Promise<T>[]): Promise<readonly T[]> {
   const settled = await Promise.allSettled(promises);
   return settled.map((one) => {
     if (one.status === "rejected") throw one.reason;
@@ -150,13 +157,16 @@ async function allOf<T>(promises: readonly Promise<T>[]): Promise<readonly T[]> 
   });
 }
 
-/** Every variant at the node, and the first one also with its other builds of lncli. */
-function planOf(node: Awaited<ReturnType<HeldLab["node"]>>, variants: readonly ExecVariant[]) {
+/**
+ * Lists the runs for a node: each command variant, and the first one also against each variant of
+ * the node's state.
+ */
+function planRuns(node: Awaited<ReturnType<HeldLab["node"]>>, variants: readonly ExecVariant[]) {
   const [first, ...others] = variants;
   if (first === undefined) return [];
   const guises = node.guises.length === 0 ? [{ name: "", ports: node.ports }] : node.guises;
-  const named = (variant: ExecVariant, guise: string) =>
-    [describeVariant(variant), guise].filter((part) => part !== "").join(", ");
+  const named = (variant: ExecVariant, stateVariant: string) =>
+    [describeVariant(variant), stateVariant].filter((part) => part !== "").join(", ");
   return [
     ...guises.map(({ name, ports }) => ({ name: named(first, name), ports, variant: first })),
     ...others

@@ -6,27 +6,27 @@ import type {
   WordNode,
 } from "./just-bash.ts";
 
-/** The variable in which a played script finds the seconds since its start. */
+/** The variable that replaces `$SECONDS`, and holds the virtual time since the script started. */
 export const secondsVariable = "LAB_SECONDS";
 
-/** Programs of ours that take the place of what a shell does itself. */
+/** Internal programs that replace features of the shell. */
 export const innerPrograms = {
   /** Opens a TCP connection to `/dev/tcp/HOST/PORT`. */
   connect: "connect-to-port",
-  /** Runs a background job, by its number. */
+  /** Runs a background job, given its index. */
   job: "background-job",
-  /** Takes the place of `wait`: jobs run in the lab's time. */
+  /** Replaces `wait`, since jobs run in virtual time. */
   wait: "wait-for-jobs",
-  /** Takes the place of `.` and `source`: the other file is not known. */
+  /** Replaces `.` and `source`, since the sourced file is not available. */
   source: "source-file",
-  /** Prints its arguments, without most of the middle of a long list. */
+  /** Prints its arguments, omitting the middle of a long list. */
   shorten: "shortened-list",
 } as const;
 
-/** Nodes in which a value may be replaced. */
+/** Returns the replacement for a syntax node. */
 type Replace = (node: { readonly type: string }) => unknown;
 
-/** Replaces nodes of a syntax tree in place, the inner ones first. */
+/** Replaces the nodes of a syntax tree in place, bottom-up. */
 function replaceIn(value: unknown, replace: Replace): unknown {
   if (typeof value !== "object" || value === null) return value;
   const fields = value as { [key: string]: unknown };
@@ -35,8 +35,9 @@ function replaceIn(value: unknown, replace: Replace): unknown {
 }
 
 /**
- * Changes a parsed script where the virtual shell differs from a real one: `exec` ends it, `/dev/tcp` connects, jobs run
- * apart, `$SECONDS` is the lab's time, and a long list of tries is shorter. Adds its background jobs to the others.
+ * Rewrites a parsed script where the virtual shell differs from a real one: `exec` ends the script,
+ * `/dev/tcp` connects, background jobs run separately, and `$SECONDS` follows virtual time. Long
+ * retry lists are shortened. The script's background jobs are appended to `jobs`.
  */
 export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
   replaceIn(script, (node) => {
@@ -49,18 +50,18 @@ export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
         const statement = node as StatementNode;
         if (!statement.background) return statement;
         jobs.push({ ...statement, background: false });
-        return statementOf(command(innerPrograms.job, literal(String(jobs.length - 1))));
+        return createStatement(command(innerPrograms.job, literal(String(jobs.length - 1))));
       }
       default:
-        return withLabTime(node);
+        return withVirtualTime(node);
     }
   });
 }
 
-/** Makes a script begin with these options set, like a shell that has them as flags. */
+/** Prepends `set -o` for each option, as if the shell had been started with those flags. */
 export function setOptions(script: ScriptNode, options: readonly string[]): void {
   const settings = options.map((name) => command("set", literal("-o"), literal(name)));
-  script.statements.unshift(...settings.map((one) => statementOf(one)));
+  script.statements.unshift(...settings.map((one) => createStatement(one)));
 }
 
 function adaptCommand(node: SimpleCommandNode): CommandNode {
@@ -68,17 +69,18 @@ function adaptCommand(node: SimpleCommandNode): CommandNode {
   if (port !== undefined) {
     const connection = command(innerPrograms.connect, port.target as WordNode);
     port.target = literal("/dev/null");
-    return groupOf([connection, adaptCommand(node)]);
+    return createGroup([connection, adaptCommand(node)]);
   }
   const name = textOf(node.name);
   const [first, ...rest] = node.args;
   if (name === undefined) return node.name === null ? node : withSplitName(node, node.name);
   if (name === "wait") node.name = literal(innerPrograms.wait);
   else if (name === "." || name === "source") node.name = literal(innerPrograms.source);
-  // Wherever a program is, it is the same one.
+  // A program is identified by its name alone, whatever its directory.
   else if (/^[\w./-]*\/[\w.-]+$/.test(name)) node.name = literal(programName(name));
   if (name === "exec" && first === undefined) {
-    // Where the script's own output goes changes nothing, but the shell would also send there what pipes get.
+    // Drop redirections of the script's own output. They do not affect the result, and the shell
+    // would wrongly apply them to pipes too.
     node.redirections = node.redirections.filter(
       ({ operator, fd }) => operator.startsWith("<") || (fd ?? 1) > 2,
     );
@@ -86,22 +88,28 @@ function adaptCommand(node: SimpleCommandNode): CommandNode {
   if (name !== "exec" || first === undefined || textOf(first)?.startsWith("-")) return node;
   node.name = first;
   node.args = rest;
-  return groupOf([adaptCommand(node)], [command("exit")]);
+  return createGroup([adaptCommand(node)], [command("exit")]);
 }
 
-/** `$LNCLI state`: the variable may be several words. The shell's own `exec` splits them, and does not end the script. */
+/**
+ * Handles a command name that may expand to several words, as in `$LNCLI state`. The virtual
+ * shell's `exec` splits them without ending the script.
+ */
 function withSplitName(node: SimpleCommandNode, name: WordNode): CommandNode {
   const { redirections } = node;
   node.args = [name, ...node.args];
   node.name = literal("exec");
   node.redirections = [];
-  return redirections.length === 0 ? node : { ...groupOf([node]), redirections };
+  return redirections.length === 0 ? node : { ...createGroup([node]), redirections };
 }
 
 const isPort = (target: { readonly type: string }) =>
-  target.type === "Word" && /^\/dev\/(tcp|udp)\//.test(startOf(target as WordNode));
+  target.type === "Word" && /^\/dev\/(tcp|udp)\//.test(leadingText(target as WordNode));
 
-/** `{1..300}` and `$(seq 300)`: what the tries in the middle do is known from the first ones. */
+/**
+ * Shortens lists such as `{1..300}` and `$(seq 300)`. The iterations in the middle behave like the
+ * first ones.
+ */
 function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode {
   const { words } = node;
   const isCounted = words?.some(({ parts: [part] }) =>
@@ -110,14 +118,14 @@ function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode
       : part?.type === "BraceExpansion",
   );
   if (words === null || !isCounted) return node;
-  const list = statementOf(command(innerPrograms.shorten, ...words));
+  const list = createStatement(command(innerPrograms.shorten, ...words));
   const body: ScriptNode = { type: "Script", statements: [list] };
   const part = { type: "CommandSubstitution", body, legacy: false } as const;
   return { ...node, words: [{ type: "Word", parts: [part] }] };
 }
 
-/** Gives `$SECONDS` another name, under which the lab keeps it. */
-function withLabTime(node: object): unknown {
+/** Renames `$SECONDS` to the variable that holds virtual time. */
+function withVirtualTime(node: object): unknown {
   const fields = node as { [key: string]: unknown };
   for (const key of ["parameter", "name"]) {
     if (fields[key] === "SECONDS") fields[key] = secondsVariable;
@@ -129,13 +137,13 @@ function withLabTime(node: object): unknown {
   return node;
 }
 
-/** Lists of commands that depend on each other, as one command. */
-function groupOf(...lists: readonly (readonly CommandNode[])[]) {
-  const body = lists.map((commands) => statementOf(...commands));
+/** Builds a command group. The commands of each list are joined by `&&`. */
+function createGroup(...lists: readonly (readonly CommandNode[])[]) {
+  const body = lists.map((commands) => createStatement(...commands));
   return { type: "Group" as const, body, redirections: [] };
 }
 
-function statementOf(...commands: readonly CommandNode[]): StatementNode {
+function createStatement(...commands: readonly CommandNode[]): StatementNode {
   const pipelines = commands.map((one) => {
     return { type: "Pipeline" as const, commands: [one], negated: false };
   });
@@ -152,17 +160,17 @@ function literal(value: string): WordNode {
   return { type: "Word", parts: [{ type: "Literal", value }] };
 }
 
-/** The text at the start of a word; empty when it starts with something else. */
-function startOf({ parts: [part] }: WordNode): string {
-  if (part?.type === "DoubleQuoted") return startOf({ type: "Word", parts: part.parts });
+/** Returns the literal text at the start of a word, or an empty string. */
+function leadingText({ parts: [part] }: WordNode): string {
+  if (part?.type === "DoubleQuoted") return leadingText({ type: "Word", parts: part.parts });
   return part?.type === "Literal" || part?.type === "SingleQuoted" ? part.value : "";
 }
 
-/** A program's name without its folder. */
+/** Returns a program's name without its directory. */
 export const programName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
 
-/** A word's text, when it is a literal one. */
+/** Returns a word's text if it is a literal. */
 export function textOf(word: WordNode | null): string | undefined {
   if (word === null) return undefined;
-  return word.parts.length === 1 ? startOf(word) || undefined : undefined;
+  return word.parts.length === 1 ? leadingText(word) || undefined : undefined;
 }

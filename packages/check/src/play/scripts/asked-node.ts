@@ -8,49 +8,49 @@ import type {
   ProgramEnd,
 } from "../lab/played-node.ts";
 
-/** What a script may ask a node, and how. */
-type Question =
+/** A call that a script makes to a node. */
+type NodeRequest =
   | { readonly of: "lncli"; readonly argv: readonly string[]; readonly options: LncliCallOptions }
-  | { readonly of: "rest"; readonly request: HttpRequest }
+  | { readonly of: "rest"; readonly http: HttpRequest }
   | { readonly of: "port"; readonly port: number };
 
-type Answer = ProgramEnd | HttpReply | boolean;
+type NodeResponse = ProgramEnd | HttpReply | boolean;
 
-/** A question that a script asked, with the answer that it got. */
+/** A call together with its response. */
 export interface Exchange {
-  readonly question: Question;
-  readonly answer: Answer;
+  readonly request: NodeRequest;
+  readonly response: NodeResponse;
 }
 
-const maxAnswers = 2000;
-const known = new WeakMap<PlayedNodes, Map<string, Answer>>();
+const maxCachedResponses = 2000;
+const caches = new WeakMap<PlayedNodes, Map<string, NodeResponse>>();
 
 /**
- * A node that notes what it is asked. A held node always gives the same answer, so each is only asked for once, until
- * a call changes the node.
+ * Wraps a node, and records the calls made to it. A held node always responds the same way, so
+ * responses are cached until a call modifies the node.
  */
 export class AskedNode implements PlayedNode {
   readonly #exchanges = new Map<string, Exchange>();
-  /** Whether a script has opened its wallet, stopped it, or the like. */
+  /** Whether a script has modified the node, for example by unlocking or stopping it. */
   isChanged = false;
   readonly #node: PlayedNode;
-  readonly #answers: Map<string, Answer>;
+  readonly #responses: Map<string, NodeResponse>;
   readonly #spaces: 1 | 2;
 
-  private constructor(node: PlayedNode, answers: Map<string, Answer>, spaces: 1 | 2) {
+  private constructor(node: PlayedNode, responses: Map<string, NodeResponse>, spaces: 1 | 2) {
     this.#node = node;
-    this.#answers = answers;
+    this.#responses = responses;
     this.#spaces = spaces;
   }
 
   static async in(state: HeldState, nodes: PlayedNodes, spaces: 1 | 2): Promise<AskedNode> {
-    const answers = known.get(nodes) ?? new Map<string, Answer>();
-    known.set(nodes, answers);
-    if (answers.size > maxAnswers) answers.clear();
-    return new AskedNode(await nodes.node(state), answers, spaces);
+    const responses = caches.get(nodes) ?? new Map<string, NodeResponse>();
+    caches.set(nodes, responses);
+    if (responses.size > maxCachedResponses) responses.clear();
+    return new AskedNode(await nodes.node(state), responses, spaces);
   }
 
-  /** Everything that it was asked, each question once. */
+  /** The distinct calls made so far. */
   get exchanges(): readonly Exchange[] {
     return [...this.#exchanges.values()];
   }
@@ -68,55 +68,55 @@ export class AskedNode implements PlayedNode {
   }
 
   connects(port: number): boolean {
-    const answer = this.#node.connects(port);
-    this.#exchanges.set(`port ${port}`, { question: { of: "port", port }, answer });
-    return answer;
+    const response = this.#node.connects(port);
+    this.#exchanges.set(`port ${port}`, { request: { of: "port", port }, response });
+    return response;
   }
 
   async rest(request: HttpRequest): Promise<HttpReply> {
-    return (await this.#ask({ of: "rest", request })) as HttpReply;
+    return (await this.#send({ of: "rest", http: request })) as HttpReply;
   }
 
   async lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramEnd> {
-    return (await this.#ask({ of: "lncli", argv, options })) as ProgramEnd;
+    return (await this.#send({ of: "lncli", argv, options })) as ProgramEnd;
   }
 
-  /** Whether this node gives the same answers as another one did. */
+  /** Returns whether this node gives the same responses as in these recorded exchanges. */
   async answersLike(exchanges: readonly Exchange[]): Promise<boolean> {
-    for (const { question, answer } of exchanges) {
-      const own = question.of === "port" ? this.connects(question.port) : await this.#ask(question);
-      if (JSON.stringify(own) !== JSON.stringify(answer)) return false;
+    for (const { request, response } of exchanges) {
+      const own = request.of === "port" ? this.connects(request.port) : await this.#send(request);
+      if (JSON.stringify(own) !== JSON.stringify(response)) return false;
     }
     return true;
   }
 
-  async #ask(question: Exclude<Question, { of: "port" }>): Promise<Answer> {
-    if (changes(question)) this.isChanged = true;
-    const key = JSON.stringify([this.state, this.#spaces, question, envOf(question)]);
-    const before = this.isChanged ? undefined : this.#answers.get(key);
-    const answer = before ?? (await this.#answer(question));
-    if (!this.isChanged) this.#answers.set(key, answer);
-    this.#exchanges.set(key, { question, answer });
-    return answer;
+  async #send(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
+    if (mayModify(request)) this.isChanged = true;
+    const key = JSON.stringify([this.state, this.#spaces, request, lncliVariables(request)]);
+    const before = this.isChanged ? undefined : this.#responses.get(key);
+    const response = before ?? (await this.#forward(request));
+    if (!this.isChanged) this.#responses.set(key, response);
+    this.#exchanges.set(key, { request, response });
+    return response;
   }
 
-  #answer(question: Exclude<Question, { of: "port" }>): Promise<Answer> {
-    return question.of === "rest"
-      ? this.#node.rest(question.request)
-      : this.#node.lncli(question.argv, { ...question.options, spaces: this.#spaces });
+  #forward(request: Exclude<NodeRequest, { of: "port" }>): Promise<NodeResponse> {
+    return request.of === "rest"
+      ? this.#node.rest(request.http)
+      : this.#node.lncli(request.argv, { ...request.options, spaces: this.#spaces });
   }
 }
 
-const envOf = (question: Question) =>
-  question.of === "lncli" ? [...question.options.env].filter(([name]) => /^LNCLI_/.test(name)) : [];
+const lncliVariables = (request: NodeRequest) =>
+  request.of === "lncli" ? [...request.options.env].filter(([name]) => /^LNCLI_/.test(name)) : [];
 
-/** Whether a question may change the node: everything that does not only ask. */
-function changes(question: Question): boolean {
-  if (question.of === "rest") return question.request.method !== "GET";
-  return question.of === "lncli" && !onlyAsks(question.argv);
+/** Returns whether a call may modify the node. */
+function mayModify(request: NodeRequest): boolean {
+  if (request.of === "rest") return request.http.method !== "GET";
+  return request.of === "lncli" && !onlyAsks(request.argv);
 }
 
-/** Whether a call of lncli changes nothing. */
+/** Returns whether an lncli command is read-only. */
 export function onlyAsks(argv: readonly (string | undefined)[]): boolean {
   return argv.some((word = "") => /^(?:state|version|help|get\w+|list\w+|\w+balance)$/.test(word));
 }

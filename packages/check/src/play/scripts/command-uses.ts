@@ -1,23 +1,26 @@
 import type { CommandNode, PipelineNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
 import type { CommandUse } from "./machine.ts";
 
-/** What a script does with the results of its commands. */
+/**
+ * Works out, for each command of a script, whether its exit code is tested and whether its output
+ * is read.
+ */
 export function usesOf(
   statements: readonly StatementNode[],
 ): ReadonlyMap<SimpleCommandNode, CommandUse> {
   const uses = new Map<SimpleCommandNode, CommandUse>();
-  new UseWalk(uses).list(statements, { isTested: true, isRead: false });
+  new UseAnalyzer(uses).list(statements, { isTested: true, isRead: false });
   return uses;
 }
 
-class UseWalk {
+class UseAnalyzer {
   readonly #uses: Map<SimpleCommandNode, CommandUse>;
 
   constructor(uses: Map<SimpleCommandNode, CommandUse>) {
     this.#uses = uses;
   }
 
-  /** The exit code of a list is that of its last command. */
+  /** Visits a list of statements, whose exit code is that of the last one. */
   list(statements: readonly StatementNode[], use: CommandUse): void {
     for (const [index, { pipelines }] of statements.entries()) {
       const isTested = pipelines.length > 1 || (use.isTested && index === statements.length - 1);
@@ -67,7 +70,7 @@ class UseWalk {
     this.#substitutions(node, use);
   }
 
-  /** Commands in words: `$(…)`, `<(…)`. */
+  /** Visits the commands nested in words: `$(…)` and `<(…)`. */
   #substitutions(value: unknown, use: CommandUse): void {
     if (typeof value !== "object" || value === null) return;
     const { type } = value as { readonly type?: string };

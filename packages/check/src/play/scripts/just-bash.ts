@@ -26,7 +26,7 @@ export type RedirectionNode = SimpleCommandNode["redirections"][number];
 /** A part of a word in the shell's syntax tree. */
 export type WordPartNode = WordNode["parts"][number];
 
-/** Why a script cannot be parsed. `line` counts from 1. */
+/** A syntax error. `line` and `column` count from 1. */
 export interface ParseProblem {
   readonly message: string;
   readonly line: number;
@@ -37,19 +37,22 @@ type Library = typeof import("just-bash/browser");
 
 let library: Promise<Library> | undefined;
 
-/** The bundle for browsers needs nothing of Node and has no program that reaches this machine. */
+/**
+ * Loads the browser bundle, which does not depend on Node and has no program that can reach this
+ * machine.
+ */
 function load(): Promise<Library> {
   library ??= import("just-bash/browser");
   return library;
 }
 
-/** The names of the programs that the shell brings along, besides its builtins. */
+/** Returns the names of the programs that the shell provides, apart from its builtins. */
 export async function ownPrograms(): Promise<readonly CommandName[]> {
   const { getCommandNames } = await load();
   return getCommandNames() as CommandName[];
 }
 
-/** How much a script may do; beyond it, the shell ends with `limitExitCode`. */
+/** Limits for one run. When a script exceeds one, the shell exits with `limitExitCode`. */
 const executionLimits = {
   maxCommandCount: 60_000,
   maxLoopIterations: 12_000,
@@ -57,25 +60,25 @@ const executionLimits = {
   maxOutputSize: 4_000_000,
   maxStringLength: 2_000_000,
   maxFileSystemBytes: 16_000_000,
-  // Time inside is the lab's; the limits above end a script that computes without end.
+  // Time is virtual here. `ShellWorker` limits CPU time instead.
   maxExecutionTimeMs: Number.POSITIVE_INFINITY,
 } as const;
 
 /** The exit code of a script that exceeded a limit. */
 export const limitExitCode = 126;
 
-/** Changes a script between parsing and running it. */
+/** Transforms a script after it is parsed and before it runs. */
 export type PrepareScript = (script: ScriptNode) => ScriptNode;
 
-/** Options of a shell. */
+/** Options for `createShell`. */
 export interface ShellOptions extends Pick<BashOptions, "env" | "files"> {
-  /** Which of its own programs it has. */
+  /** The built-in programs to enable. */
   readonly commands: readonly CommandName[];
   readonly programs: readonly Command[];
   readonly prepare: PrepareScript;
 }
 
-/** Creates a shell with its own files and programs. Nothing in it reaches this machine. */
+/** Creates a shell with its own file system and programs. Nothing in it can reach this machine. */
 export async function createShell({
   commands,
   programs,
@@ -98,7 +101,7 @@ export async function createShell({
   return shell;
 }
 
-/** Parses a script as the shell does, or says why that is impossible. */
+/** Parses a script without running it. Returns the syntax error if there is one. */
 export async function parseScript(text: string): Promise<ScriptNode | ParseProblem> {
   let script: ScriptNode = { type: "Script", statements: [] };
   if (text.trim() === "") return script;
@@ -111,12 +114,12 @@ export async function parseScript(text: string): Promise<ScriptNode | ParseProbl
     },
   });
   const { exitCode, stderr } = await shell.exec(text, { rawScript: true });
-  return exitCode === 0 ? script : problemOf(stderr);
+  return exitCode === 0 ? script : parseErrorOutput(stderr);
 }
 
-function problemOf(said: string): ParseProblem {
-  const [, place = "", message = "it cannot be parsed"] =
-    /^bash: (?:syntax error: )?(?:Parse error at |line )?([\d:]*):? ?(.*)/.exec(said) ?? [];
-  const [line = 1, column = 1] = place.split(":").map(Number);
+function parseErrorOutput(stderr: string): ParseProblem {
+  const [, position = "", message = "it cannot be parsed"] =
+    /^bash: (?:syntax error: )?(?:Parse error at |line )?([\d:]*):? ?(.*)/.exec(stderr) ?? [];
+  const [line = 1, column = 1] = position.split(":").map(Number);
   return { message, line: line || 1, column: column || 1 };
 }

@@ -1,23 +1,29 @@
-/** A part of a script that is ended as a whole: the script itself, what `timeout` limits, a background job. */
+/**
+ * A part of a script that is terminated as a whole: the script itself, a command under `timeout`,
+ * or a background job.
+ */
 interface Scope {
   readonly endsAtMs: number;
   isEnded: boolean;
 }
 
-/** Thrown where a command would begin after its scope has ended. */
+/** Thrown when a command would start after its scope has timed out. */
 export class ScopeEnded extends Error {}
 
-/** The time inside a script that is played. It passes at once. */
+/** The virtual clock of a running script. Time passes instantly. */
 export class LabTime {
   #nowMs = 0;
   #scopes: readonly Scope[] = [];
 
-  /** Since the script's start. */
+  /** Milliseconds since the script started. */
   get nowMs(): number {
     return this.#nowMs;
   }
 
-  /** Lets time pass, at most until a scope's end. Infinity: until then, or else forever, which ends the outermost. */
+  /**
+   * Advances the clock, but not past the earliest deadline of a scope, which then times out.
+   * Infinity always reaches a deadline, or ends the outermost scope.
+   */
   pass(ms: number): void {
     if (this.isOver) return;
     const untilMs = this.#nowMs + ms;
@@ -29,12 +35,14 @@ export class LabTime {
     this.#nowMs = Math.min(untilMs, next?.endsAtMs ?? untilMs);
   }
 
-  /** Whether what runs has to end. */
+  /** Whether a scope has timed out, so that the running command must stop. */
   get isOver(): boolean {
     return this.#scopes.some(({ isEnded }) => isEnded);
   }
 
-  /** Runs something for at most this long. Returns whether it was ended, and otherwise its result. */
+  /**
+   * Runs a function with a timeout in virtual time. Returns its result, or "ended" if it timed out.
+   */
   async within<T>(limitMs: number, run: () => Promise<T>): Promise<T | "ended"> {
     const scope: Scope = { endsAtMs: this.#nowMs + limitMs, isEnded: false };
     this.#scopes = [...this.#scopes, scope];

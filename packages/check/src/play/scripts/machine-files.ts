@@ -1,12 +1,12 @@
 import type { ScriptTarget } from "./machine.ts";
 
-/** One of lnd's files with its folder, wherever an image keeps it. */
-const ownFiles = /((?:\/[\w.-]+)+)\/(?:tls\.cert|data\/chain\/|[\w-]+\.macaroon)/g;
-/** Files that a script reads without having written them: most often passwords. */
-const inputFiles = /(?:<\s*|\bcat\s+)((?:\/[\w.-]+)+)/g;
+/** Matches the path of one of lnd's files, and captures its directory. */
+const lndFilePattern = /((?:\/[\w.-]+)+)\/(?:tls\.cert|data\/chain\/|[\w-]+\.macaroon)/g;
+/** Matches files that a script reads as input, which are usually passwords. */
+const inputFilePattern = /(?:<\s*|\bcat\s+)((?:\/[\w.-]+)+)/g;
 const secret = "hello\n";
 const home = "/root/.lnd";
-/** Folders that images have lnd's files in, with what a script or its variables then contain. */
+/** lnd directories of common images, each with the text that shows that a script may use it. */
 const usualFolders = new Map([
   ["/home/lnd/.lnd", "/home/lnd"],
   ["/data/.lnd", "/data"],
@@ -15,18 +15,18 @@ const usualFolders = new Map([
 ]);
 
 /**
- * The files on a script's machine: those of lnd in its folder, and in each folder that `text`, the script with its
- * variables, names, since an image may have them anywhere.
+ * Returns the files for a script's virtual machine. lnd's files appear in its default directory and
+ * in every directory that `text` mentions, since an image may keep them anywhere.
  */
 export function machineFiles(
   { files }: ScriptTarget,
   text: string,
 ): { [path: string]: Uint8Array | string } {
-  const named = [...text.matchAll(ownFiles)].map(([, folder = ""]) => folder);
-  const usual = [...usualFolders].filter(([, sign]) => text.includes(sign));
+  const named = [...text.matchAll(lndFilePattern)].map(([, folder = ""]) => folder);
+  const usual = [...usualFolders].filter(([, marker]) => text.includes(marker));
   const folders = new Set([home, ...usual.map(([folder]) => folder), ...named]);
   const found: { [path: string]: Uint8Array | string } = {};
-  for (const [, path = ""] of text.matchAll(inputFiles)) found[path] = secret;
+  for (const [, path = ""] of text.matchAll(inputFilePattern)) found[path] = secret;
   for (const [path, content] of files) {
     found[path] = content;
     const [, inFolder = "", name = ""] = /\/\.lnd\/(.*?([^/]+))$/.exec(path) ?? [];

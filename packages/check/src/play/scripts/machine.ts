@@ -9,9 +9,9 @@ export interface ScriptTarget extends Omit<PlayedNode, "connects"> {
 
 /** What a script does with a command's result. */
 export interface CommandUse {
-  /** Its exit code decides something, or is that of the script. */
+  /** Whether its exit code is tested, or becomes the script's. */
   readonly isTested: boolean;
-  /** Another command, a variable or an argument gets its output. */
+  /** Whether its output goes to another command, a variable or an argument. */
   readonly isRead: boolean;
 }
 
@@ -19,50 +19,54 @@ export interface CommandUse {
 export interface ProgramRun {
   readonly name: string;
   readonly args: readonly string[];
-  /** Since the script's start, in the lab's time. */
+  /** The virtual time since the script started. */
   readonly atMs: number;
   readonly exitCode: number;
-  /** Where the script calls it; undefined when that is in another text than the script's own. */
+  /** The command that made the call. Undefined if it is in a nested script. */
   readonly command: SimpleCommand | undefined;
 }
 
-/** What a script's machine is. */
+/** Options for a `Machine`. */
 export interface MachineOptions {
   readonly node: ScriptTarget;
-  /** Spaces after a colon in lncli's output. */
+  /** Number of spaces after a colon in lncli's output. */
   readonly spaces: 1 | 2;
-  /** Whether programs that are not known succeed. */
+  /** Whether unknown programs succeed. */
   readonly unknownSucceeds: boolean;
-  /** Whether the script's own text speaks of lnd, so that a bare port is lnd's. */
+  /** Whether the script mentions lnd, so that a bare port is taken to be lnd's. */
   readonly isAboutLnd: boolean;
 }
 
-/** The machine on which a script is played: its lnd, its time, and what is not known about it. */
+/**
+ * The state of one script run: its node, its clock, and the unknown programs that it has called.
+ */
 export class Machine {
   readonly node: ScriptTarget;
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
-  /** Another one while a background job runs. */
+  /** The clock. It is swapped while a background job runs. */
   time = new LabTime();
-  /** When the last background job ends, in the script's own time; infinite for one that waits. */
+  /** When the last background job finishes, on the script's clock. Infinity if one never does. */
   jobsEndMs = 0;
-  /** Whether anything has asked lnd. */
+  /** Whether the script has queried lnd. */
   asksLnd = false;
-  /** Whether anything has used what lncli printed. */
+  /** Whether the script has used lncli's output. */
   readsLncli = false;
-  /** Programs and servers whose result is not known and matters, with where they are called. */
+  /**
+   * Unknown programs and servers whose exit code was tested, each with the command that called it.
+   */
   readonly unknown = new Map<string, SimpleCommand | undefined>();
-  /** The same for those whose output the script has used. */
+  /** Unknown programs and servers whose output was used. */
   readonly unknownOutputs = new Map<string, SimpleCommand | undefined>();
-  /** What stands for outputs that are not known. */
+  /** The placeholders that were returned as the output of unknown programs. */
   readonly guessed = new Set<string>();
-  /** The command of the script's text that runs. */
+  /** The command that is currently running. */
   command: SimpleCommand | undefined;
-  /** What the script does with its result. */
+  /** What the script does with that command's result. */
   use: CommandUse = { isTested: true, isRead: false };
-  /** By how much sleeps are longer, for a script that waits for a time. */
+  /** A multiplier for the next sleep, to account for skipped loop iterations. */
   pace = 1;
-  /** Whether the program that ran last has read the time. */
+  /** Whether the last program read the clock. */
   hasReadClock = false;
   readonly #unknownSucceeds: boolean;
 
@@ -73,7 +77,7 @@ export class Machine {
     this.#unknownSucceeds = options.unknownSucceeds;
   }
 
-  /** The end of a program that is not known. */
+  /** Records a call of an unknown program, and makes up its result. */
   guess({ name, stdin }: { readonly name: string; readonly stdin: string }): ProgramEnd {
     const { isTested, isRead } = this.use;
     if (isTested) this.unknown.set(name, this.command);

@@ -1,4 +1,7 @@
-/** The shell reads the line of a command when it begins to run it: then this calls a function. */
+/**
+ * Calls `begin` whenever the shell starts this command. The shell has no hook for that, but it
+ * reads the node's `line` at that moment.
+ */
 export function observeLine(node: object, begin: () => void): void {
   const { line } = node as { readonly line?: number };
   if (line === undefined) return;

@@ -1,7 +1,7 @@
 import { textOf } from "./adapt-script.ts";
 import type { ScriptNode, SimpleCommandNode, WordNode } from "./just-bash.ts";
 
-/** Likely values of variables that a script expects from outside, by their names. */
+/** Plausible values for variables that a script expects from its environment, by name. */
 const likelyValues: readonly (readonly [name: RegExp, value: string])[] = [
   [/REST.*PORT/, "8080"],
   [/PORT/, "10009"],
@@ -11,41 +11,44 @@ const likelyValues: readonly (readonly [name: RegExp, value: string])[] = [
   [/TIMEOUT|RETR|TRIES|ATTEMPT|MAX|INTERVAL|DELAY|SLEEP|WAIT|LIMIT/, "30"],
 ];
 
-/** Builtins whose arguments are names of variables that they set. */
-const setting =
+/** Builtins whose arguments name variables that they set. */
+const assigningBuiltins =
   /^(read|local|declare|typeset|readonly|export|getopts|mapfile|readarray|printf|unset)$/;
 
-/** Programs whose result may be another one with another value. */
-const comparing = /^(?:\[|test|grep|egrep|fgrep|jq|awk|sed|case)$/;
+/** Programs whose result may depend on the exact value of an argument. */
+const comparingPrograms = /^(?:\[|test|grep|egrep|fgrep|jq|awk|sed|case)$/;
 
-/** Variables that a script expects from outside. */
+/** The variables that a script expects from its environment. */
 export interface OuterVariables {
   readonly values: ReadonlyMap<string, string>;
-  /** Whether the script compares something with one of them. */
+  /** Whether the script compares anything with one of them. */
   readonly isCompared: boolean;
 }
 
-/** Variables that a script reads and never sets, with likely values. Those with a default of the script have none. */
+/**
+ * Finds the variables that a script reads but never sets, and guesses their values. Variables with
+ * a default in the script are skipped.
+ */
 export function outerVariables(
   script: ScriptNode,
   known: ReadonlyMap<string, string>,
 ): OuterVariables {
   const read = new Set<string>();
-  const other = new Set(known.keys());
+  const defined = new Set(known.keys());
   visit(script, (node) => {
     const { type, name, parameter, variable, operation } = node as {
       readonly [field: string]: unknown;
     };
-    if (type === "Assignment") other.add(String(name));
-    if (type === "For") other.add(String(variable));
+    if (type === "Assignment") defined.add(String(name));
+    if (type === "For") defined.add(String(variable));
     if (type === "SimpleCommand") {
-      for (const set of namesSetBy(node as SimpleCommandNode)) other.add(set);
+      for (const set of namesSetBy(node as SimpleCommandNode)) defined.add(set);
     }
     if (type !== "ParameterExpansion") return;
     const { type: kind = "ErrorIfUnset" } = (operation ?? {}) as { readonly type?: string };
-    (kind === "ErrorIfUnset" ? read : other).add(String(parameter));
+    (kind === "ErrorIfUnset" ? read : defined).add(String(parameter));
   });
-  const outer = [...read].filter((name) => /^[A-Za-z]\w*$/.test(name) && !other.has(name));
+  const outer = [...read].filter((name) => /^[A-Za-z]\w*$/.test(name) && !defined.has(name));
   const values = new Map(outer.map((name) => [name, likelyValue(name)]));
   return { values, isCompared: outer.length > 0 && compares(script, values) };
 }
@@ -58,7 +61,7 @@ function compares(script: ScriptNode, values: ReadonlyMap<string, string>): bool
       readonly name?: WordNode | null;
     };
     const isTest = type === "ConditionalCommand" || type === "Case";
-    if (!isTest && !(type === "SimpleCommand" && comparing.test(commandName(name)))) return;
+    if (!isTest && !(type === "SimpleCommand" && comparingPrograms.test(commandName(name)))) return;
     visit(node, (part) => {
       const { parameter } = part as { readonly parameter?: string };
       if (parameter !== undefined && values.get(parameter) === parameter) isCompared = true;
@@ -67,7 +70,7 @@ function compares(script: ScriptNode, values: ReadonlyMap<string, string>): bool
   return isCompared;
 }
 
-/** The parser reads `[` as the start of a pattern. */
+/** Returns a command's name. The parser reads `[` as the start of a glob. */
 function commandName(name: WordNode | null): string {
   const [part] = name?.parts ?? [];
   return part?.type === "Glob" ? part.pattern : (textOf(name) ?? "");
@@ -79,7 +82,7 @@ function likelyValue(name: string): string {
 }
 
 function namesSetBy({ name, args }: SimpleCommandNode): readonly string[] {
-  if (!setting.test(textOf(name) ?? "")) return [];
+  if (!assigningBuiltins.test(textOf(name) ?? "")) return [];
   return args.flatMap((arg) => {
     const [part] = arg.parts;
     const [, set] = /^([A-Za-z_]\w*)/.exec(part?.type === "Literal" ? part.value : "") ?? [];
@@ -88,8 +91,8 @@ function namesSetBy({ name, args }: SimpleCommandNode): readonly string[] {
 }
 
 /** Calls a function for each node of a syntax tree. */
-export function visit(value: unknown, seen: (node: object) => void): void {
+export function visit(value: unknown, callback: (node: object) => void): void {
   if (typeof value !== "object" || value === null) return;
-  if ("type" in value) seen(value);
-  for (const part of Object.values(value)) visit(part, seen);
+  if ("type" in value) callback(value);
+  for (const part of Object.values(value)) visit(part, callback);
 }

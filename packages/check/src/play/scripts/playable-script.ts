@@ -12,7 +12,10 @@ import { locateScript } from "./syntax/read-script.ts";
 /** Variables that every container has. */
 const usualVariables = { HOME: "/root", HOSTNAME: "localhost", POD_IP: "127.0.0.1", USER: "root" };
 
-/** A script that can be played any number of times. */
+/**
+ * A parsed script that can run any number of times in the calling thread. Other code uses it
+ * through `IsolatedScript`.
+ */
 export class PlayableScript implements PreparedScript {
   readonly text: string;
   readonly block: Block;
@@ -24,7 +27,7 @@ export class PlayableScript implements PreparedScript {
   readonly jobs: readonly StatementNode[];
   readonly script: ScriptNode;
   #last: Promise<unknown> = Promise.resolve();
-  /** Called when a command begins. */
+  /** Called when a command starts. */
   #listener: ((started: StartedCommand | undefined) => void) | undefined;
 
   private constructor(
@@ -57,7 +60,10 @@ export class PlayableScript implements PreparedScript {
     );
   }
 
-  /** Reads a script, with the known variables and the options of its shell. Rejects with a ShellSyntaxError. */
+  /**
+   * Parses a script, given the known environment variables and shell options. Rejects with a
+   * ShellSyntaxError.
+   */
   static async read(
     text: string,
     env: ReadonlyMap<string, string> = new Map(),
@@ -66,7 +72,7 @@ export class PlayableScript implements PreparedScript {
     return new PlayableScript(text, await locateScript(text), env, options);
   }
 
-  /** Plays it at a node, after all runs that were asked for before. */
+  /** Runs the script against a node. Runs are queued, since they share the syntax tree. */
   play(options: PlayOptions): Promise<ScriptRun> {
     const run = this.#last.then(() => this.#play(options));
     this.#last = run.catch(() => {});

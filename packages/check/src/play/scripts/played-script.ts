@@ -20,19 +20,19 @@ import { commandsIn } from "./syntax/commands-in.ts";
 import { IsolatedScript } from "./worker/isolated-script.ts";
 import { ScriptAbortedError } from "./worker/shell-worker.ts";
 
-/** How a command is played. */
+/** Options for `PlayedScript.read`. */
 export interface PlayedScriptOptions {
   readonly nodes: PlayedNodes;
-  /** The script, when a shell runs one; default: the command itself. */
+  /** The script, if the command runs one in a shell. Default: the command itself. */
   readonly text?: string | undefined;
   /** Whether it waits for lnd, and then continues. */
   readonly isWaiter: boolean;
-  /** The variables of its environment that are known. */
+  /** The environment variables that are known. */
   readonly env?: ReadonlyMap<string, string> | undefined;
 }
 
 interface ReadOptions extends PlayedScriptOptions {
-  /** Those that the shell's flags set. */
+  /** The options that the shell's flags set. */
   readonly shellOptions: readonly string[];
 }
 
@@ -41,26 +41,29 @@ interface Played {
   readonly judgement: Judgement;
 }
 
-/** Programs and patterns for which spaces count. */
-const readsSpaces = /[":]\s*[ .\\[*]|\b(?:awk|cut|sed|tr|read|case|test|wc|sort|\w+sum)\b|\[ |\[\[/;
-const noText = { items: [], range: [0, 0] } as const;
-const maxInner = 50;
-const maxKept = 500;
-const kept = new WeakMap<PlayedNodes, Map<string, Promise<PlayedScript>>>();
+/** Matches programs and patterns whose result can depend on spacing. */
+const spacingSensitive = /[":]\s*[ .\\[*]|\b(?:awk|cut|sed|tr|read|case|test|wc|sort|\w+sum)\b|\[ |\[\[/;
+const emptyBlock = { items: [], range: [0, 0] } as const;
+const maxNestedScripts = 50;
+const maxCachedScripts = 500;
+const cache = new WeakMap<PlayedNodes, Map<string, Promise<PlayedScript>>>();
 
-/** A command with what happened at nodes in different states. */
+/** A command together with its results against nodes in different states. */
 export class PlayedScript {
   readonly text: string;
   readonly syntaxError: ShellSyntaxError | undefined;
-  /** The scripts of `sh -c` in it, by their texts. */
+  /** The syntax trees of its nested `sh -c` scripts, by their text. */
   readonly inner: ReadonlyMap<string, Block>;
   #script: IsolatedScript | undefined;
   readonly #options: ReadOptions;
   readonly #played = new Map<string, Promise<Played>>();
-  /** What is known after all states have been played. */
+  /** The final result of each run, by state and spacing. */
   readonly #results = new Map<string, Played>();
-  /** What was asked in each run, and what came of it: a node that answers the same has the same result. */
-  readonly #asked: { readonly exchanges: readonly Exchange[]; readonly played: Played }[] = [];
+  /**
+   * The calls and the result of each run. A node that responds the same way needs no run of its
+   * own.
+   */
+  readonly #recorded: { readonly exchanges: readonly Exchange[]; readonly played: Played }[] = [];
   #isWatcher = false;
   #abortReason: string | undefined;
 
@@ -77,15 +80,17 @@ export class PlayedScript {
     else this.#script = script;
   }
 
-  /** Reads a command. The same one in several probes is played once. */
+  /**
+   * Parses a command. Results are cached, so a command that several probes share runs only once.
+   */
   static read(command: readonly string[], options: PlayedScriptOptions): Promise<PlayedScript> {
     const { nodes, text = command.map(quoted).join(" "), isWaiter, env = new Map() } = options;
-    const known = kept.get(nodes) ?? new Map<string, Promise<PlayedScript>>();
-    const shellOptions = options.text === undefined ? [] : shellOptionsOf(command);
+    const known = cache.get(nodes) ?? new Map<string, Promise<PlayedScript>>();
+    const shellOptions = options.text === undefined ? [] : getShellOptions(command);
     const key = JSON.stringify([text, isWaiter, [...env], shellOptions]);
     const found = known.get(key) ?? PlayedScript.#parse(text, { ...options, shellOptions });
-    if (known.size >= maxKept) known.clear();
-    kept.set(nodes, known.set(key, found));
+    if (known.size >= maxCachedScripts) known.clear();
+    cache.set(nodes, known.set(key, found));
     return found;
   }
 
@@ -94,22 +99,22 @@ export class PlayedScript {
     const script = await read(text)
       .then((whole) => {
         const end = whole.block.items.at(-1);
-        return end !== undefined && isIdle(end) ? read(without(end.range, text)) : whole;
+        return end !== undefined && isKeepAliveLoop(end) ? read(blankOut(end.range, text)) : whole;
       })
       .catch((error: unknown) => {
         if (error instanceof ShellSyntaxError) return error;
         throw error;
       });
     const inner = new Map<string, Block>();
-    if (!(script instanceof ShellSyntaxError)) await readInner(script.block, inner);
+    if (!(script instanceof ShellSyntaxError)) await parseNested(script.block, inner);
     return new PlayedScript(text, script, inner, options);
   }
 
   get block(): Block {
-    return this.#script?.block ?? noText;
+    return this.#script?.block ?? emptyBlock;
   }
 
-  /** Plays it at nodes in these states, where that has not been done. */
+  /** Runs the script against each of these states that it has not run against yet. */
   async playIn(states: readonly HeldState[]): Promise<void> {
     try {
       await this.#playIn(states);
@@ -129,20 +134,22 @@ export class PlayedScript {
     if (this.#script === undefined || this.#abortReason !== undefined) return;
     for (const state of states) {
       const { run } = await this.at(state);
-      // Only where something looks at more than words can the spaces that lncli prints change the result.
-      if (run.readsLncli && readsSpaces.test(this.text)) await this.at(state, 1);
+      // lncli's spacing only matters if the script looks at more than whole words.
+      if (run.readsLncli && spacingSensitive.test(this.text)) await this.at(state, 1);
     }
-    const wait = this.#otherWait();
+    const wait = this.#findUnrelatedWaitLoop();
     if (wait === undefined) return this.#markUncertain();
-    const rest = without(wait, this.#script.text);
+    const rest = blankOut(wait, this.#script.text);
     this.#script = await parseWith(rest, this.#options);
     for (const known of [this.#played, this.#results]) known.clear();
-    this.#asked.length = 0;
+    this.#recorded.length = 0;
     return this.#playIn(states);
   }
 
-  /** A loop that waits for another program, which would never let the script come to its lnd. */
-  #otherWait(): Range | undefined {
+  /**
+   * Finds a loop that waits for another program, and so keeps the script from ever reaching lnd.
+   */
+  #findUnrelatedWaitLoop(): Range | undefined {
     const { runs } = this;
     if (!isAboutLightning(this.text)) return undefined;
     if (runs.some(({ outcome, asksLnd }) => outcome !== "waiting" || asksLnd)) return undefined;
@@ -152,7 +159,7 @@ export class PlayedScript {
     return [...commandsIn(this.block)].findLast(around)?.range;
   }
 
-  /** What happens at a node in a state. */
+  /** Returns the result in a state, running the script if necessary. */
   async at(state: HeldState, spaces: 1 | 2 = 2): Promise<Played> {
     const key = `${state} ${spaces}`;
     const playing = this.#played.get(key) ?? this.#play(state, spaces);
@@ -162,14 +169,16 @@ export class PlayedScript {
     return played;
   }
 
-  /** The result for a state; a run that takes longer than the limit has failed. */
+  /** Returns whether the script passes in a state. A run that reaches the timeout fails. */
   judgement(state: HeldState, spaces: 1 | 2 = 2, limitMs?: number): Judgement {
     const found = this.#results.get(`${state} ${spaces}`) ?? this.#results.get(`${state} 2`);
     if (found === undefined) return "unknown";
     return limitMs !== undefined && found.run.durationMs >= limitMs ? "no" : found.judgement;
   }
 
-  /** The run at a node in a state; undefined where it was not played, or would be the same with other spaces. */
+  /**
+   * Returns the run in a state. Undefined if there was none, as when spacing makes no difference.
+   */
   runIn(state: HeldState, spaces: 1 | 2 = 2): ScriptRun | undefined {
     return this.#results.get(`${state} ${spaces}`)?.run;
   }
@@ -178,17 +187,17 @@ export class PlayedScript {
     return [...this.#results.values()].map(({ run }) => run);
   }
 
-  /** Whether it asked lnd anything in any state. */
+  /** Whether it queried lnd in any state. */
   get asksLnd(): boolean {
     return this.runs.some((run) => run.asksLnd);
   }
 
-  /** Whether it never ends, and acts on what lnd answers. */
+  /** Whether it is a daemon: it never exits, and acts on what lnd answers. */
   get isWatcher(): boolean {
     return this.#isWatcher;
   }
 
-  /** Programs whose result is not known and decides, with where they are called. */
+  /** The unknown programs that its result depends on, each with the command that calls it. */
   get unknown(): ReadonlyMap<string, SimpleCommand | undefined> {
     const runs = [...this.#results.values()].filter(({ judgement }) => judgement === "unknown");
     return new Map([
@@ -202,14 +211,14 @@ export class PlayedScript {
     if (script === undefined) throw new Error("a script with a syntax error cannot be played");
     const { nodes, isWaiter } = this.#options;
     const similar = await AskedNode.in(state, nodes, spaces);
-    for (const before of this.#asked) {
+    for (const before of this.#recorded) {
       if (await similar.answersLike(before.exchanges)) return before.played;
     }
     const node = await AskedNode.in(state, nodes, spaces);
     const run = await script.play({ node, spaces });
     const passes = hasPassed(script.block, run, isWaiter);
     const played: Played = { run, judgement: passes ? "yes" : "no" };
-    if (!node.isChanged) this.#asked.push({ exchanges: node.exchanges, played });
+    if (!node.isChanged) this.#recorded.push({ exchanges: node.exchanges, played });
     if (run.unknown.size === 0 || isLastUnknown(run, isWaiter)) return played;
     const other = await script.play({
       node: await AskedNode.in(state, nodes, spaces),
@@ -217,25 +226,25 @@ export class PlayedScript {
       unknownSucceeds: false,
     });
     if (hasPassed(script.block, other, isWaiter) === passes) return played;
-    if (isWaiter && isAboutOthers(run, other)) return played;
-    const open: Played = { run, judgement: "unknown" };
+    if (isWaiter && waitsForOtherService(run, other)) return played;
+    const undecided: Played = { run, judgement: "unknown" };
     if (!node.isChanged)
-      this.#asked[this.#asked.length - 1] = { exchanges: node.exchanges, played: open };
-    return open;
+      this.#recorded[this.#recorded.length - 1] = { exchanges: node.exchanges, played: undecided };
+    return undecided;
   }
 
   /**
-   * Where a script has used the output of something unknown, its result only counts if it changes with lnd's state:
-   * otherwise that output may be what decides.
+   * Marks results as unknown if they use the output of an unknown program and do not vary with
+   * lnd's state, since that output may be what decides them.
    */
   #markUncertain(): void {
-    const doubtful = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
-    // A result that is unknown on a node that does not serve shows no such change.
-    const known = doubtful.filter(
+    const guessed = [...this.#results].filter(([, { run }]) => run.usesUnknownOutput);
+    // An unknown result on a node that is not serving is no evidence of variation.
+    const known = guessed.filter(
       ([key, { judgement }]) => judgement !== "unknown" || key.startsWith("SERVER_ACTIVE"),
     );
     if (new Set(known.map(([, { judgement }]) => judgement)).size === 1) {
-      for (const [key, played] of doubtful) {
+      for (const [key, played] of guessed) {
         this.#results.set(key, { ...played, judgement: "unknown" });
       }
     }
@@ -253,18 +262,20 @@ function parseWith(text: string, { env, shellOptions }: ReadOptions): Promise<Is
   return IsolatedScript.parse(text, { env: env ?? new Map(), options: shellOptions });
 }
 
-/** The options that a command gives to the shell that runs its script: `sh -ec`. */
-function shellOptionsOf(command: readonly string[]): readonly string[] {
+/** Returns the options that a command passes to its shell, as in `sh -ec`. */
+function getShellOptions(command: readonly string[]): readonly string[] {
   const words = command.slice(0, shellOf(command)?.index ?? 0);
   return readShellArguments(words.slice(words.findIndex((word) => word.startsWith("-")))).options;
 }
 
-/** A script in which nothing happens in a place; other offsets stay. */
-const without = ([start, end]: Range, text: string) =>
+/**
+ * Replaces a range of a script with a no-op of the same length, which keeps other offsets valid.
+ */
+const blankOut = ([start, end]: Range, text: string) =>
   `${text.slice(0, start)}${":".padEnd(end - start)}${text.slice(end)}`;
 
-/** Whether a loop only keeps a container running: what a script is for has been done then. */
-function isIdle(command: ShellCommand): boolean {
+/** Returns whether a loop only keeps a container alive after the script has done its work. */
+function isKeepAliveLoop(command: ShellCommand): boolean {
   if (command.kind !== "loop") return false;
   return [...commandsIn(command.condition, command.body)].every((one) => {
     if (one.kind !== "simple" || one.redirects.length > 0) return false;
@@ -273,22 +284,28 @@ function isIdle(command: ShellCommand): boolean {
   });
 }
 
-/** Programs that query servers, besides lnd's clients. */
-const asksServer =
+/** Programs other than lnd's clients that query a server. */
+const serverClients =
   /^(?:telnet|wait-.*|dockerize|pg_isready|redis-cli|mysqladmin|(?:bitcoin|lightning|elements)-cli)$/;
 
-/** Whether a script that fails with unknown programs only misses something else than lnd, which will be there soon. */
-function isAboutOthers(run: ScriptRun, failing: ScriptRun): boolean {
+/**
+ * Returns whether a waiter that fails with unknown programs is only waiting for another service,
+ * which can be assumed to come up.
+ */
+function waitsForOtherService(run: ScriptRun, failing: ScriptRun): boolean {
   if (run.asksLnd && !failing.asksLnd) return true;
   return (
     failing.outcome === "waiting" &&
     [...failing.unknown.keys()].every(
-      (name) => lndClients.get(name)?.hangs || asksServer.test(name),
+      (name) => lndClients.get(name)?.hangs || serverClients.test(name),
     )
   );
 }
 
-/** Whether the only unknown program is what a waiter starts in the end: it has continued then, however that ends. */
+/**
+ * Returns whether the only unknown program is the one that a waiter starts last. The waiter has
+ * continued by then, whatever that program does.
+ */
 function isLastUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boolean {
   const [command, ...others] = unknown.values();
   return (
@@ -296,18 +313,18 @@ function isLastUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boo
   );
 }
 
-/** Reads the scripts that a script calls a shell with. */
-async function readInner(block: Block, found: Map<string, Block>): Promise<void> {
+/** Parses the nested `sh -c` scripts of a block. */
+async function parseNested(block: Block, found: Map<string, Block>): Promise<void> {
   for (const command of commandsIn(block)) {
     if (command.kind !== "simple") continue;
     const words = command.words.map(literalOf);
     const shell = words.findIndex((word) => /^(?:.*\/)?(?:ba|da|a)?sh$/.test(word ?? ""));
     const script = shell < 0 ? undefined : inlineScript(words.slice(shell + 1))?.script;
-    if (script === undefined || found.has(script) || found.size >= maxInner) continue;
+    if (script === undefined || found.has(script) || found.size >= maxNestedScripts) continue;
     try {
       const { block: inner } = await IsolatedScript.parse(script);
       found.set(script, inner);
-      await readInner(inner, found);
+      await parseNested(inner, found);
     } catch (error) {
       if (!(error instanceof ShellSyntaxError)) throw error;
     }

@@ -5,9 +5,9 @@ import type { CommandUse, ScriptTarget } from "./machine.ts";
 /** Options for one run of a script. */
 export interface PlayOptions {
   readonly node: ScriptTarget;
-  /** Spaces after a colon in lncli's output; default 2. */
+  /** Number of spaces after a colon in lncli's output. Default: 2. */
   readonly spaces?: 1 | 2;
-  /** Whether programs that are not known succeed; default true. */
+  /** Whether unknown programs succeed. Default: true. */
   readonly unknownSucceeds?: boolean;
 }
 
@@ -21,9 +21,9 @@ export interface StartedCommand {
 export interface PreparedScript {
   readonly text: string;
   readonly env: ReadonlyMap<string, string>;
-  /** Whether it compares something with a variable that it expects from outside. */
+  /** Whether it compares anything with a variable that it expects from its environment. */
   readonly comparesUnknown: boolean;
-  /** The functions of its top level, which its background jobs know too. */
+  /** Its top-level functions, which background jobs can call too. */
   readonly functions: readonly StatementNode[];
   readonly jobs: readonly StatementNode[];
   readonly script: ScriptNode;

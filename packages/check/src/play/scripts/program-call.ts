@@ -2,7 +2,7 @@ import type { CommandContext } from "./just-bash.ts";
 import type { Machine } from "./machine.ts";
 import { endedWith, type ProgramCall } from "./programs/program.ts";
 
-/** A call as programs get it. */
+/** Converts the shell's command context to the `ProgramCall` that our programs take. */
 export function callOf(
   name: string,
   args: readonly string[],
@@ -18,8 +18,8 @@ export function callOf(
     env: new Map(Object.entries(exported)),
     machine,
     readFile: async (path: string) => {
-      const place = fs.resolvePath(cwd, path);
-      return (await fs.exists(place)) ? String(await fs.readFileBytes?.(place)) : undefined;
+      const resolved = fs.resolvePath(cwd, path);
+      return (await fs.exists(resolved)) ? String(await fs.readFileBytes?.(resolved)) : undefined;
     },
     writeFile: (path: string, text: string) => fs.writeFile(fs.resolvePath(cwd, path), text),
     run: async ([program = "", ...rest]: readonly string[], limitMs?: number) => {

@@ -2,20 +2,22 @@ import { type ReadProbe, shellOf } from "../../model/deployment/read-probe.ts";
 import type { ScriptText } from "../../model/scripts/script-text.ts";
 import type { Range } from "../../model/scripts/syntax.ts";
 
-/** A command line that a program splits as a shell would, without being one: of systemd, of keepalived. */
+/** A command line that systemd or keepalived splits into words itself, without a shell. */
 export interface ReadCommand extends Pick<ReadProbe, "script"> {
   readonly argv: readonly string[];
 }
 
 interface SplitWord {
   readonly text: string;
-  /** Where the text begins, behind a quote; undefined when it is written in parts. */
+  /**
+   * The offset of the text after any opening quote. Undefined if the word is made of several parts.
+   */
   readonly start: number | undefined;
 }
 
 /**
- * Reads the words of a command line; undefined when a quote is not closed. The script of a `sh -c` keeps its place in the
- * file.
+ * Splits a command line into words. Returns undefined if a quote is not closed. The script of `sh
+ * -c` keeps its position in the file.
  */
 export function readCommand(text: ScriptText, [from, to]: Range): ReadCommand | undefined {
   const words = splitWords(text.text.slice(from, to), from);
@@ -30,7 +32,7 @@ export function readCommand(text: ScriptText, [from, to]: Range): ReadCommand | 
   return { argv, script: { text: inner, shell: shell.shell } };
 }
 
-const parts = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\]|\\[\s\S])+)/y;
+const wordPart = /'([^']*)'|"((?:[^"\\]|\\.)*)"|((?:[^\s'"\\]|\\[\s\S])+)/y;
 
 function splitWords(line: string, offset: number): readonly SplitWord[] | undefined {
   const words: SplitWord[] = [];
@@ -41,8 +43,8 @@ function splitWords(line: string, offset: number): readonly SplitWord[] | undefi
       at++;
       continue;
     }
-    parts.lastIndex = at;
-    const found = parts.exec(line);
+    wordPart.lastIndex = at;
+    const found = wordPart.exec(line);
     if (found === null) return undefined;
     const [whole, single, double, plain = ""] = found;
     const text = single ?? (double ?? plain).replace(/\\\n/g, "").replace(/\\([\s\S])/g, "$1");

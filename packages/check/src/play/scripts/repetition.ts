@@ -1,50 +1,63 @@
-/** After this many equal rounds a script that sleeps between them waits for a change. */
+/** A loop that sleeps is considered endless after this many identical iterations. */
 const sleepingRounds = 3;
-/** The same for one that does not sleep; it may call a program some times in a row. */
+/**
+ * The same for a loop that does not sleep. It is higher, because a script may call a program
+ * several times in a row.
+ */
 const busyRounds = 12;
-/** After this many rounds in which numbers grow evenly, or only time passes, what follows is clear until a limit. */
+/**
+ * After this many iterations in which counters grow steadily, the loop is extrapolated to its next
+ * limit.
+ */
 const countingRounds = 5;
-/** Without a limit in sight each leap is ten times as far as the last one; after these the script waits forever. */
-const maxLeaps = 4;
-/** A script that has slept this often in one place, and is still not understood, waits forever too. */
+/**
+ * Without a limit ahead, each skip is ten times as long as the last. After this many, the loop is
+ * considered endless.
+ */
+const maxSkips = 4;
+/** A loop that has slept this often without a recognisable pattern is considered endless too. */
 const maxSleeps = 1000;
 
 /** The variables of a shell. */
 type Variables = ReadonlyMap<string, string>;
 
-/** What is known of a place that a script comes to again and again. */
-interface Place {
+/** What is known about a command that a script reaches repeatedly. */
+interface CallSite {
   readonly variables: Variables;
-  /** How numbers have changed since the last time, by their names. */
+  /** How each numeric variable changed since the last visit. */
   readonly steps: ReadonlyMap<string, number>;
-  /** How often in a row they have changed like that. */
+  /** Number of consecutive visits with the same `steps`. */
   readonly count: number;
-  readonly leaps: number;
+  readonly skips: number;
   readonly visits: number;
-  /** How often the script was here with the same variables. */
+  /** Number of visits with each set of variable values. */
   readonly seen: Map<string, number>;
 }
 
-/** What a script that repeats itself will do. */
+/**
+ * A prediction of what a loop will do: nothing is known yet (`open`), it never ends, or it can be
+ * fast-forwarded.
+ */
 export type Forecast =
   | "open"
   /** Nothing will ever change. */
   | "endless"
-  /** That many rounds from now will be like the last one, in which numbers have grown and time has passed. */
+  /** The next `rounds` iterations will each change the counters by `steps`, and can be skipped. */
   | { readonly rounds: number; readonly steps: ReadonlyMap<string, number> };
 
 /**
- * Finds out that a script repeats itself: when it comes to the same command again, its variables are what they were, or
- * only count. As a held node never changes, what it does next is known.
+ * Detects loops by comparing a script's variables each time it reaches the same command. A held
+ * node never changes, so if the variables are equal or only count up, the next iterations are
+ * predictable.
  */
 export class Repetition {
-  readonly #places = new Map<unknown, Place>();
-  /** Numbers at which a counting script may do something else. */
+  readonly #sites = new Map<unknown, CallSite>();
+  /** The numbers in the script, at which a counting loop may behave differently. */
   readonly #limits: readonly number[];
-  /** The variables of `for NAME in …`, each with whether its list is counted, and so has lost its middle. */
+  /** The variables of `for NAME in …` loops, each with whether its list was shortened. */
   readonly #lists: readonly (readonly [name: string, isCounted: boolean])[];
-  /** Whether the script has looked at the clock since it last slept. */
-  #knowsTime = false;
+  /** Whether the script has read the clock since it last slept. */
+  #hasReadClock = false;
 
   constructor(text: string) {
     this.#limits = [0, ...(text.match(/\b\d{1,6}\b/g) ?? []).map(Number)];
@@ -55,10 +68,10 @@ export class Repetition {
   }
 
   readClock(): void {
-    this.#knowsTime = true;
+    this.#hasReadClock = true;
   }
 
-  /** What happens after a call at this place. */
+  /** Records a visit to the command identified by `key`, and predicts what follows. */
   forecast(key: unknown, variables: Variables, isSleep: boolean): Forecast {
     const before = this.#places.get(key);
     const steps = stepsBetween(before?.variables ?? variables, variables);
@@ -66,16 +79,16 @@ export class Repetition {
     const { leaps = 0, visits = 0, seen = new Map<string, number>() } = before ?? {};
     const place = { variables, steps, count, leaps, visits: visits + 1, seen };
     this.#places.set(key, place);
-    const readsClock = this.#knowsTime;
-    if (isSleep) this.#knowsTime = false;
-    // A script may also go in a circle: through the frames of an animation, or several nodes.
+    const readsClock = this.#hasReadClock;
+    if (isSleep) this.#hasReadClock = false;
+    // Variables may also cycle, for example through the frames of a spinner or a list of nodes.
     const state = JSON.stringify([...variables]);
     const times = (seen.get(state) ?? 0) + 1;
     seen.set(state, times);
     if (!readsClock && times >= (isSleep ? sleepingRounds : busyRounds)) return "endless";
     if (!isSleep) return "open";
     if (visits > maxSleeps) return "endless";
-    // A `for` loop sets its variable itself, so it cannot leap.
+    // A `for` loop sets its own variable, so it cannot be fast-forwarded.
     const moved = this.#lists.filter(
       ([name]) => variables.get(name) !== before?.variables.get(name),
     );
@@ -83,17 +96,20 @@ export class Repetition {
       const [name] = moved.find(([, isCounted]) => isCounted) ?? [];
       return name === undefined || before === undefined
         ? "open"
-        : roundsLeftOut(name, before, steps);
+        : omittedRounds(name, before, steps);
     }
     if (count < countingRounds) return "open";
     const rounds = this.#roundsLeft(steps, variables);
     if (rounds !== undefined) return rounds > 0 ? { rounds, steps } : "open";
-    if (leaps >= maxLeaps) return "endless";
-    this.#places.set(key, { ...place, count: 0, leaps: leaps + 1 });
-    return { rounds: 10 ** (leaps + 1), steps };
+    if (skips >= maxSkips) return "endless";
+    this.#sites.set(key, { ...site, count: 0, skips: skips + 1 });
+    return { rounds: 10 ** (skips + 1), steps };
   }
 
-  /** How many rounds certainly pass before a number reaches a limit; undefined when there is none ahead. */
+  /**
+   * Returns how many iterations can safely be skipped before a counter reaches a limit, or
+   * undefined if none is ahead.
+   */
   #roundsLeft(steps: ReadonlyMap<string, number>, variables: Variables): number | undefined {
     const limits = [...this.#limits, ...[...variables.values()].map(Number)];
     const ahead = [...steps].flatMap(([name, step]) =>
@@ -105,15 +121,21 @@ export class Repetition {
   }
 }
 
-/** The rounds that a shortened list has left out, if its variable has just jumped over them. */
-function roundsLeftOut(name: string, before: Place, now: ReadonlyMap<string, number>): Forecast {
+/**
+ * Accounts for the iterations omitted from a shortened list, if the loop variable has just jumped
+ * over them.
+ */
+function omittedRounds(name: string, before: CallSite, now: ReadonlyMap<string, number>): Forecast {
   const rounds = Number(now.get(name)) / Number(before.steps.get(name)) - 1;
   if (before.count < countingRounds || !(rounds > 0)) return "open";
   const steps = [...now].filter(([other, step]) => before.steps.get(other) === step);
   return { rounds, steps: new Map(steps) };
 }
 
-/** How numbers have changed; other texts, such as dates, decide nothing in most scripts. */
+/**
+ * Returns how each numeric variable changed. Other values, such as dates, rarely affect control
+ * flow.
+ */
 function stepsBetween(before: Variables, now: Variables): ReadonlyMap<string, number> {
   return new Map(
     [...now].flatMap(([name, value]) => {

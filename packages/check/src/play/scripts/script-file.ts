@@ -4,10 +4,16 @@ import { type ScriptText, scriptOfFile, unixLines } from "../../model/scripts/sc
 import { flagsOfScript } from "../../model/scripts/shell-arguments.ts";
 import type { ReadCommand } from "./read-command.ts";
 
-/** The script in a file, by the path that a command has for it; undefined when that file is not known. */
+/**
+ * Looks up the script at a path that a command uses. Returns undefined if the file is not
+ * available.
+ */
 export type FindScript = (path: string) => ScriptText | undefined;
 
-/** A command with the script that it runs from a file, if that is known: `/check.sh`, `sh /check.sh`. */
+/**
+ * Inlines the script file that a command runs, as in `/check.sh` or `sh /check.sh`, if it is
+ * available.
+ */
 export function withScriptFile<Command extends ReadCommand>(
   command: Command,
   find: FindScript,
@@ -19,7 +25,7 @@ export function withScriptFile<Command extends ReadCommand>(
   if (text === undefined) return command;
   const isBash = /^#!.*\bbash\b/.test(text.text) || /\bbash$/.test(words[0] ?? "");
   const shell = isBash ? "bash" : "sh";
-  // A shell that is given the file does not read its #! line.
+  // A shell that is given the file as an argument ignores its shebang.
   const flags = called === words ? flagsOfScript(text.text) : [];
   return {
     ...command,
@@ -28,13 +34,16 @@ export function withScriptFile<Command extends ReadCommand>(
   };
 }
 
-/** Finds scripts by their names next to the file that names them, wherever they are installed. */
+/**
+ * Returns a lookup that finds scripts by their base name next to `source`, wherever they are
+ * installed.
+ */
 export const scriptsNamed =
   (source: SourceText, readFile: (path: string) => string | undefined): FindScript =>
   (path) =>
     scriptBeside(source, path.slice(path.lastIndexOf("/") + 1), readFile);
 
-/** A script that is a file of the project; `path` counts from the file that names it. */
+/** Reads a script of the project. `path` is relative to the file that refers to it. */
 export function scriptBeside(
   { file }: Pick<SourceText, "file">,
   path: string,

@@ -2,24 +2,26 @@ import type { SimpleCommand } from "../../model/scripts/syntax.ts";
 import type { ProgramEnd } from "../lab/played-node.ts";
 import type { ProgramRun } from "./machine.ts";
 
-/** What happened when a script was played. */
+/** The result of one run of a script. */
 export interface ScriptRun extends ProgramEnd {
-  /** `waiting`: it would run for as long as the node stays as it is. */
+  /** `waiting` means that it would keep running for as long as the node stays in its state. */
   readonly outcome: "ended" | "waiting";
-  /** In the lab's time; infinite for one that waits. */
+  /** The virtual time that it ran. Infinity if it is waiting. */
   readonly durationMs: number;
-  /** The programs that it called, in their order. */
+  /** The programs that it called, in order. */
   readonly programs: readonly ProgramRun[];
-  /** The commands of its text that ran, in the order in which each began last. */
+  /** The commands that ran, ordered by their most recent start. */
   readonly commands: ReadonlySet<SimpleCommand>;
-  /** Whether it asked lnd anything. */
+  /** Whether it queried lnd. */
   readonly asksLnd: boolean;
-  /** Programs and servers whose result is not known and decides something, with where it calls them. */
+  /**
+   * Unknown programs and servers whose exit code it tested, each with the command that called it.
+   */
   readonly unknown: ReadonlyMap<string, SimpleCommand | undefined>;
-  /** The same for those whose output it used. */
+  /** Unknown programs and servers whose output it used. */
   readonly unknownOutputs: ReadonlyMap<string, SimpleCommand | undefined>;
-  /** Whether it did something with lncli's output. */
+  /** Whether it used lncli's output. */
   readonly readsLncli: boolean;
-  /** Whether it used the output of something unknown. */
+  /** Whether it used any output or variable whose value was guessed. */
   readonly usesUnknownOutput: boolean;
 }

@@ -25,10 +25,12 @@ import { programs } from "./programs/program-table.ts";
 import { Repetition } from "./repetition.ts";
 import type { ScriptRun } from "./script-run.ts";
 
-/** Stands for the script itself, and for its jobs, when the shell is asked to run them. */
-const ownScript = "own-script";
-/** Programs that a script may call without their names in it. */
-const alwaysThere: ReadonlySet<string> = new Set([
+/**
+ * A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs.
+ */
+const scriptPlaceholder = "own-script";
+/** Programs that a script may end up calling without naming them. */
+const implicitPrograms: ReadonlySet<string> = new Set([
   "sh",
   "seq",
   "jq",
@@ -36,7 +38,7 @@ const alwaysThere: ReadonlySet<string> = new Set([
 ]);
 const limitReached = /limit exceeded|maximum .* exceeded|too many/i;
 
-/** One run of a script in a shell of its own. */
+/** One run of a script in a fresh shell. */
 export class ShellSession {
   readonly #script: PreparedScript;
   readonly #machine: Machine;
@@ -60,10 +62,10 @@ export class ShellSession {
     const session = new ShellSession(script, options);
     const own = await ownPrograms();
     session.#known = new Set([...own, ...programs.keys(), innerPrograms.job]);
-    // A shell with few programs is ready sooner.
+    // A shell with fewer programs starts faster.
     const text = [script.text, ...script.env.values()].join(" ");
     const words = new Set(text.match(/[\w.+-]+/g));
-    const isNamed = (name: string) => words.has(name) || alwaysThere.has(name);
+    const isNamed = (name: string) => words.has(name) || implicitPrograms.has(name);
     session.#shell = await createShell({
       env: {
         ...Object.fromEntries(script.env),
@@ -82,7 +84,7 @@ export class ShellSession {
     return session;
   }
 
-  /** Marks a command that begins to run, with its place if it is in the script's text. Throws when it must not. */
+  /** Records that a command is starting. Throws if its scope has timed out. */
   begin(started?: StartedCommand): void {
     if (this.#machine.time.isOver) throw new ScopeEnded();
     if (started === undefined) return;
@@ -93,7 +95,7 @@ export class ShellSession {
   async run(): Promise<ScriptRun> {
     const { time } = this.#machine;
     const ended = await time.within(Number.POSITIVE_INFINITY, async () =>
-      this.#shell?.exec(ownScript, { rawScript: true }),
+      this.#shell?.exec(scriptPlaceholder, { rawScript: true }),
     );
     const { exitCode, stdout, stderr } = ended === "ended" || !ended ? endedWith(124) : ended;
     const isStopped =
@@ -115,10 +117,13 @@ export class ShellSession {
     };
   }
 
-  /** The shell parses each text that it runs; what stands for the script is replaced by it. */
+  /**
+   * Transforms each text that the shell parses. The placeholder becomes the prepared script, and
+   * nested scripts are adapted.
+   */
   #prepare(parsed: ScriptNode): ScriptNode {
     const [first] = parsed.statements[0]?.pipelines[0]?.commands ?? [];
-    if (first?.type === "SimpleCommand" && textOf(first.name) === ownScript) {
+    if (first?.type === "SimpleCommand" && textOf(first.name) === scriptPlaceholder) {
       const job = this.#jobs[Number(textOf(first.args[0] ?? null))];
       const own = this.#script.script;
       this.#register(own);
@@ -132,7 +137,10 @@ export class ShellSession {
     return parsed;
   }
 
-  /** Makes unknown programs callable. A name that a variable holds may be any word of the script. */
+  /**
+   * Registers the unknown programs that a script calls. If a command name comes from a variable, it
+   * could be any word of the script.
+   */
   #register(script: ScriptNode): void {
     const names = new Set<string>();
     const others = new Set<string>();
@@ -164,14 +172,14 @@ export class ShellSession {
     const machine = this.#machine;
     const { time } = machine;
     const atMs = time.nowMs;
-    const site = siteOf(name, [...this.#started.values()]);
+    const site = findCallSite(name, [...this.#started.values()]);
     machine.command = site?.command;
-    // What the script of a `sh -c` does with it is not known.
+    // Assume that the output of a nested `sh -c` script is read.
     const isInner = site?.command.words.some((word) => /\s/.test(literalOf(word) ?? "")) === true;
     machine.use = { isTested: true, isRead: false, ...site?.use, ...(isInner && { isRead: true }) };
-    if (name !== "date") this.#foresee(site?.command ?? name, name === "sleep", context);
+    if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
     const ended = time.isOver ? endedWith(1) : await program(callOf(name, args, context, machine));
-    this.#passSeconds(context, time.nowMs - atMs);
+    this.#advanceSeconds(context, time.nowMs - atMs);
     if (machine.hasReadClock) this.#repetition.readClock();
     machine.hasReadClock = false;
     const { exitCode } = ended;
@@ -179,10 +187,10 @@ export class ShellSession {
     return ended;
   }
 
-  /** Skips rounds of a loop that will be like the last ones. */
-  #foresee(place: unknown, isSleep: boolean, { env }: CommandContext): void {
+  /** Skips loop iterations that would repeat the previous ones. */
+  #fastForward(site: unknown, isSleep: boolean, { env }: CommandContext): void {
     const machine = this.#machine;
-    const forecast = this.#repetition.forecast(place, variablesOf(env), isSleep);
+    const forecast = this.#repetition.forecast(site, snapshotVariables(env), isSleep);
     machine.pace = 1;
     if (forecast === "endless") machine.time.pass(Number.POSITIVE_INFINITY);
     else if (forecast !== "open") {
@@ -193,14 +201,14 @@ export class ShellSession {
     }
   }
 
-  /** A background job has its own time: what it waits for keeps nothing else waiting. */
+  /** Runs a background job on its own clock, so that its waiting does not block the script. */
   async #runJob(args: readonly string[], { env, cwd, exec }: CommandContext): Promise<ProgramEnd> {
     const machine = this.#machine;
     const { time } = machine;
     machine.time = new LabTime();
-    const options = { cwd, env: Object.fromEntries(variablesOf(env)) };
+    const options = { cwd, env: Object.fromEntries(snapshotVariables(env)) };
     const ended = await machine.time.within(Number.POSITIVE_INFINITY, async () =>
-      exec?.(`${ownScript} ${args[0]}`, options),
+      exec?.(`${scriptPlaceholder} ${args[0]}`, options),
     );
     const tookMs = ended === "ended" ? Number.POSITIVE_INFINITY : machine.time.nowMs;
     machine.jobsEndMs = Math.max(machine.jobsEndMs, time.nowMs + tookMs);
@@ -208,8 +216,8 @@ export class ShellSession {
     return ended === "ended" || !ended ? endedWith(0) : { ...ended, exitCode: 0 };
   }
 
-  /** Keeps the script's `$SECONDS`. */
-  #passSeconds({ env }: CommandContext, ms: number): void {
+  /** Advances the script's `$SECONDS`. */
+  #advanceSeconds({ env }: CommandContext, ms: number): void {
     const seconds = env.get(secondsVariable);
     if (seconds !== undefined) env.set(secondsVariable, String(Number(seconds) + ms / 1000));
   }
@@ -218,8 +226,10 @@ export class ShellSession {
 const isCommand = (node: object): node is SimpleCommandNode =>
   "type" in node && node.type === "SimpleCommand";
 
-/** Which of the commands that have begun calls a program: by its name, by a variable, or through another command. */
-function siteOf(name: string, started: readonly StartedCommand[]): StartedCommand | undefined {
+/**
+ * Finds the started command that calls a program: by name, through a variable or through a wrapper.
+ */
+function findCallSite(name: string, started: readonly StartedCommand[]): StartedCommand | undefined {
   const word = new RegExp(`(?:^|[\\s/])${name.replace(/\W/g, "\\$&")}(?:\\s|$)`);
   const calls = ({ command: { words } }: StartedCommand) => {
     const [part] = words[0]?.parts ?? [];
@@ -229,7 +239,7 @@ function siteOf(name: string, started: readonly StartedCommand[]): StartedComman
   return started.findLast(calls) ?? started.at(-1);
 }
 
-function variablesOf(env: CommandContext["env"]): ReadonlyMap<string, string> {
+function snapshotVariables(env: CommandContext["env"]): ReadonlyMap<string, string> {
   const variables = new Map<string, string>();
   env.forEach((value, name) => {
     if (name !== "?") variables.set(name, value);

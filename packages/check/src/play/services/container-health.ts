@@ -1,9 +1,9 @@
 import type { ProbeTimings } from "../../model/deployment/probe.ts";
 
-/** How Docker sees a container that has a healthcheck. */
+/** The health status that Docker reports for a container. */
 export type HealthStatus = "starting" | "healthy" | "unhealthy";
 
-/** Docker's monitor of one container. The first check comes one interval after the start. */
+/** Docker's health monitor for one container. The first check runs one interval after the start. */
 export class ContainerHealth {
   status: HealthStatus = "starting";
   nextMs: number;
@@ -17,15 +17,18 @@ export class ContainerHealth {
     this.nextMs = startedMs + timings.periodMs;
   }
 
-  /** Takes the result of the check that is due. Failures in the start period do not count until one has passed. */
-  take(isPass: boolean): void {
+  /**
+   * Records the result of the next check. Failures during the start period do not count until a
+   * check has passed.
+   */
+  record(isPass: boolean): void {
     const { periodMs, graceMs = 0, failureThreshold } = this.#timings;
-    const isEarly = this.status === "starting" && this.nextMs - this.#startedMs < graceMs;
+    const isInStartPeriod = this.status === "starting" && this.nextMs - this.#startedMs < graceMs;
     this.nextMs += periodMs;
     if (isPass) {
       this.#failures = 0;
       this.status = "healthy";
-    } else if (!isEarly) {
+    } else if (!isInStartPeriod) {
       this.#failures += 1;
       if (this.#failures >= failureThreshold) this.status = "unhealthy";
     }

@@ -6,22 +6,25 @@ import { LaneRecorder } from "../lane-recorder.ts";
 import { startIdleCluster } from "../start-idle-cluster.ts";
 import { ContainerHealth } from "./container-health.ts";
 
-/** A service that compose starts. Only plain values, so that equal projects are played once. */
+/**
+ * A service that compose starts. It holds only plain values, so equal projects are simulated only
+ * once.
+ */
 export interface PlannedService {
   readonly name: string;
   /** Whether it runs a node of the cluster. */
   readonly isNode: boolean;
-  /** Its healthcheck, and the states of its lnd in which that passes. */
+  /** Its healthcheck, and the lnd states in which that passes. */
   readonly health?: { readonly timings: ProbeTimings; readonly passesIn: readonly HeldState[] };
-  /** Whether it turns healthy as far as is known. */
+  /** Whether to assume that it becomes healthy. */
   readonly isHealthy?: boolean;
   readonly dependsOn: readonly { readonly service: string; readonly until: StartCondition }[];
 }
 
-/** Why a service was not started. */
+/** A service that never started, and why. */
 export interface MissedStart {
   readonly service: string;
-  /** Those for which it waited in vain. */
+  /** The dependencies that it was still waiting for. */
   readonly awaited: readonly string[];
   readonly reason: "unhealthy" | "no healthcheck" | "not started";
   readonly atMs: number;
@@ -33,15 +36,19 @@ export interface PlayedProject {
   readonly lanes: readonly Lane[];
 }
 
-/** Nodes that are started together campaign in the order in which Docker happens to start them. */
-const apartMs = 1000;
+/**
+ * The delay between starting two nodes, which campaign in the order that Docker happens to start
+ * them.
+ */
+const staggerMs = 1000;
 
 /** A container that is still starting after this many checks is assumed never to become healthy. */
 const maxRounds = 1000;
 
 /**
- * Runs `docker compose up` on a cluster in memory. The nodes that may start at the same time do so in the order of the
- * services, or in the opposite one: who leads is chance.
+ * Simulates `docker compose up` on an in-memory cluster. Which node wins the election is a matter
+ * of chance, so nodes that could start together do so in file order, or in reverse if `isReversed`
+ * is set.
  */
 export async function playProject(
   services: readonly PlannedService[],
@@ -49,16 +56,16 @@ export async function playProject(
 ): Promise<PlayedProject> {
   const nodes = services.filter(({ isNode }) => isNode);
   await using cluster = await startIdleCluster(Math.max(1, nodes.length));
-  const beganMs = cluster.clock.now();
+  const startMs = cluster.clock.now();
   const lanes = new LaneRecorder();
   const started = new Map<string, Container>();
-  const nodeOf = ({ name }: PlannedService) =>
+  const getNode = ({ name }: PlannedService) =>
     cluster.nodes[nodes.findIndex((one) => one.name === name)];
-  const now = () => cluster.clock.now() - beganMs;
-  const note = () => {
+  const now = () => cluster.clock.now() - startMs;
+  const recordLanes = () => {
     for (const service of services) {
-      const look = started.get(service.name)?.look ?? notStarted;
-      lanes.note(service.name, { atMs: now(), ...look });
+      const appearance = started.get(service.name)?.appearance ?? notStarted;
+      lanes.note(service.name, { atMs: now(), ...appearance });
     }
   };
   for (let round = 0; round < maxRounds; round++) {
@@ -67,27 +74,27 @@ export async function playProject(
         !started.has(service.name) && service.dependsOn.every((one) => isMet(one, started)),
     );
     for (const service of isReversed ? next.toReversed() : next) {
-      const node = service.isNode ? nodeOf(service) : undefined;
+      const node = service.isNode ? getNode(service) : undefined;
       void node?.start().catch(() => {});
       started.set(service.name, new Container(service, node, now()));
-      if (node !== undefined) await cluster.time.advance(apartMs);
+      if (node !== undefined) await cluster.time.advance(staggerMs);
     }
-    note();
-    const open = [...started.values()].filter(({ health }) => health?.status === "starting");
+    recordLanes();
+    const starting = [...started.values()].filter(({ health }) => health?.status === "starting");
     if (next.length > 0) continue;
-    if (open.length === 0) break;
-    const dueMs = Math.min(...open.map(({ health }) => health?.nextMs ?? 0));
+    if (starting.length === 0) break;
+    const dueMs = Math.min(...starting.map(({ health }) => health?.nextMs ?? 0));
     await cluster.time.advance(Math.max(0, dueMs - now()));
-    for (const container of open) container.check(now());
+    for (const container of starting) container.check(now());
   }
   const missed = services.filter(({ name }) => !started.has(name));
   return {
     missed: missed.map((service) => ({
-      ...reasonOf(service, started),
+      ...explainMissedStart(service, started),
       service: service.name,
       atMs: now(),
     })),
-    lanes: lanes.lanes(0, now() + apartMs),
+    lanes: lanes.lanes(0, now() + staggerMs),
   };
 }
 
@@ -108,7 +115,7 @@ class Container {
   check(nowMs: number): void {
     if (this.health === undefined || this.health.nextMs > nowMs) return;
     const state = this.#node === undefined ? "SERVER_ACTIVE" : this.#node.state;
-    this.health.take(
+    this.health.record(
       this.#service.health?.passesIn.includes(state ?? "nothing-listening") === true,
     );
   }
@@ -117,7 +124,7 @@ class Container {
     return this.#service.isHealthy === true || this.health?.status === "healthy";
   }
 
-  get look() {
+  get appearance() {
     const status = this.health?.status ?? "running";
     const tone = {
       starting: "waiting",
@@ -136,7 +143,7 @@ function isMet({ service, until }: Dependency, started: ReadonlyMap<string, Cont
   return found !== undefined && (until !== "healthy" || found.isHealthy);
 }
 
-function reasonOf(
+function explainMissedStart(
   { dependsOn }: PlannedService,
   started: ReadonlyMap<string, Container>,
 ): Pick<MissedStart, "awaited" | "reason"> {

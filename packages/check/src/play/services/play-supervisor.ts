@@ -5,22 +5,25 @@ import { type SupervisedEnd, SupervisedNode, type SupervisorPlan } from "./super
 
 /** What a supervisor did to a cluster of two nodes. */
 export interface PlayedSupervisor {
-  /** Processes that it ended although nothing was wrong. */
+  /** The healthy processes that it terminated. */
   readonly ends: readonly SupervisedEnd[];
-  /** Nodes that it does not start again after an outage of etcd. */
+  /** Number of nodes that it did not restart after an etcd outage. */
   readonly givenUp: number;
   readonly lanes: readonly Lane[];
 }
 
 const minute = 60_000;
-/** Limits beyond this are not waited for. */
-const longestMs = 12 * 60 * minute;
+/** The simulation does not wait for timeouts longer than this. */
+const maxWaitMs = 12 * 60 * minute;
 
-/** Starts two nodes under a supervisor, waits for its longest limit, and takes etcd away for two minutes. */
+/**
+ * Starts two nodes under a supervisor, waits past its longest timeout, and then stops etcd for two
+ * minutes.
+ */
 export async function playSupervisor(plan: SupervisorPlan): Promise<PlayedSupervisor> {
   await using cluster = await startIdleCluster(2);
   const { clock } = cluster;
-  const beganMs = clock.now();
+  const startMs = clock.now();
   const lanes = new LaneRecorder();
   const nodes = cluster.nodes.map((node) => new SupervisedNode(node, clock, plan));
   cluster.timeline.onEvent((event) => {
@@ -28,7 +31,7 @@ export async function playSupervisor(plan: SupervisorPlan): Promise<PlayedSuperv
     if (one === undefined) return;
     if (event.kind === "exited") one.ended(event.code);
     if (event.kind === "killed") one.ended(137);
-    one.look();
+    one.onStateChange();
     const label = one.node.isUp ? `${one.status}, ${one.node.state ?? "starting"}` : one.status;
     const tone = one.isGivenUp
       ? "bad"
@@ -43,7 +46,7 @@ export async function playSupervisor(plan: SupervisorPlan): Promise<PlayedSuperv
     node.start();
     await cluster.time.advance(1000);
   }
-  const limits = [plan.startLimitMs, plan.watchdogMs].filter((ms) => ms <= longestMs);
+  const limits = [plan.startLimitMs, plan.watchdogMs].filter((ms) => ms <= maxWaitMs);
   await cluster.time.advance(Math.max(0, ...limits) + 2 * minute);
   const ends = nodes.flatMap((node) => node.ends);
   const wasGivenUp = nodes.filter(({ isGivenUp }) => isGivenUp).length;
@@ -52,5 +55,5 @@ export async function playSupervisor(plan: SupervisorPlan): Promise<PlayedSuperv
   await cluster.etcd.start();
   await cluster.time.advance(10 * minute);
   const givenUp = nodes.filter(({ isGivenUp }) => isGivenUp).length - wasGivenUp;
-  return { ends, givenUp, lanes: lanes.lanes(beganMs, clock.now()) };
+  return { ends, givenUp, lanes: lanes.lanes(startMs, clock.now()) };
 }

@@ -2,24 +2,24 @@ import type { Clock, Timer } from "@leaderlab/clock";
 import type { ClusterNode } from "@leaderlab/cluster";
 import type { Supervision } from "../../model/deployment/service-unit.ts";
 
-/** How a node is treated. Only plain values, so that equal ones are played once. */
+/** How a node is supervised. It holds only plain values, so equal plans are simulated only once. */
 export interface SupervisorPlan extends Supervision {
-  /** What the commands do on a standby that have to end before the start is over. */
+  /** What the ExecStartPost commands do on a standby. */
   readonly afterStart: "pass" | "wait" | "fail";
 }
 
-/** Why a process ended; `clean`: by itself, with exit code 0. */
+/** Why a process ended. `clean` means that it exited by itself with code 0. */
 export type EndReason = "start timeout" | "failed command" | "watchdog" | "clean" | "exit code";
 
-/** A process that its supervisor has ended. */
+/** A termination by the supervisor. */
 export interface SupervisedEnd {
   readonly reason: EndReason;
-  /** Since its start. */
+  /** The time since the process started. */
   readonly afterMs: number;
   readonly isStandby: boolean;
 }
 
-const restartedAfter: { readonly [restart: string]: readonly EndReason[] } = {
+const restartsOn: { readonly [restart: string]: readonly EndReason[] } = {
   always: ["start timeout", "failed command", "watchdog", "clean", "exit code"],
   "on-success": ["clean"],
   "on-failure": ["start timeout", "failed command", "watchdog", "exit code"],
@@ -28,17 +28,17 @@ const restartedAfter: { readonly [restart: string]: readonly EndReason[] } = {
   "on-watchdog": ["watchdog"],
 };
 
-/** How long a command that runs after the start has to see a standby. */
+/** How long an ExecStartPost command takes to fail on a standby. */
 const standbyMs = 5000;
-const stopLimitMs = 90_000;
-/** More starts show nothing new. */
+const stopTimeoutMs = 90_000;
+/** More restarts would show nothing new. */
 const maxStarts = 20;
 
-/** A node whose process a supervisor starts, ends and starts again. */
+/** A node whose process a supervisor starts, terminates and restarts. */
 export class SupervisedNode {
-  /** How often the supervisor has ended it, and why. */
+  /** Each time that the supervisor terminated it. */
   readonly ends: SupervisedEnd[] = [];
-  /** Whether it is not started again. */
+  /** Whether the supervisor has stopped restarting it. */
   isGivenUp = false;
   readonly node: ClusterNode;
   readonly #clock: Clock;
@@ -71,42 +71,42 @@ export class SupervisedNode {
     this.#isStarted = false;
     this.#reason = undefined;
     void this.node.start().catch(() => {});
-    this.#after(this.#plan.startLimitMs, () => this.#end("start timeout"));
+    this.#after(this.#plan.startLimitMs, () => this.#terminate("start timeout"));
     if (this.#plan.afterStart === "fail") {
-      this.#after(standbyMs, () => this.#isElected || this.#end("failed command"));
+      this.#after(standbyMs, () => this.#isElected || this.#terminate("failed command"));
     }
   }
 
-  /** To be called when the node's state has changed. */
-  look(): void {
+  /** Call this when the node's state changes. */
+  onStateChange(): void {
     const { startsWhen, afterStart, watchdogMs } = this.#plan;
     if (this.#isStarted || !this.node.isUp || startsWhen === "exited") return;
     if ((startsWhen === "notified" || afterStart !== "pass") && !this.#isElected) return;
     this.#isStarted = true;
     this.#cancelTimers();
-    this.#after(watchdogMs, () => this.#end("watchdog"));
+    this.#after(watchdogMs, () => this.#terminate("watchdog"));
   }
 
-  /** To be called when its process has ended. */
+  /** Call this when the node's process exits. */
   ended(code: number): void {
     const reason = this.#reason ?? (code === 0 ? "clean" : "exit code");
     this.#cancelTimers();
-    if (restartedAfter[this.#plan.restart]?.includes(reason) === true) {
+    if (restartsOn[this.#plan.restart]?.includes(reason) === true) {
       this.#after(this.#plan.restartDelayMs, () => this.start());
     } else this.isGivenUp = true;
   }
 
-  /** lnd reports to systemd after its election. */
+  /** lnd notifies systemd once it has been elected. */
   get #isElected(): boolean {
     return this.node.state !== undefined && this.node.state !== "WAITING_TO_START";
   }
 
-  #end(reason: EndReason): void {
+  #terminate(reason: EndReason): void {
     this.#reason = reason;
     const afterMs = this.#clock.now() - (this.#starts.at(-1) ?? 0);
     this.ends.push({ reason, afterMs, isStandby: !this.#isElected });
     void this.node.stop().catch(() => {});
-    this.#after(stopLimitMs, () => void this.node.kill().catch(() => {}));
+    this.#after(stopTimeoutMs, () => void this.node.kill().catch(() => {}));
   }
 
   #after(ms: number, call: () => void): void {

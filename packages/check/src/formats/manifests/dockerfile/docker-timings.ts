@@ -1,6 +1,6 @@
 import type { ProbeTimings } from "../../../model/deployment/probe.ts";
 
-/** Docker's own timings of a healthcheck. */
+/** Docker's default healthcheck timings. */
 export const dockerTimings: ProbeTimings = {
   initialDelayMs: 0,
   periodMs: 30_000,
@@ -9,7 +9,7 @@ export const dockerTimings: ProbeTimings = {
   failureThreshold: 3,
 };
 
-/** The start period, if there is one: failures in it do not count. */
+/** Converts Docker's start period, during which failures do not count, to a timings field. */
 export function graceOf(ms: number): Pick<ProbeTimings, "graceMs"> {
   return ms === 0 ? {} : { graceMs: ms };
 }

@@ -5,7 +5,7 @@ import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yam
 import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
 import type { FindScript } from "../../../play/scripts/script-file.ts";
 
-/** Finds the scripts that a container mounts from a ConfigMap of the same file. */
+/** Returns a lookup for the scripts that a container mounts from a ConfigMap in the same file. */
 export function mountedScripts(
   source: SourceText,
   podSpec: YamlNode | undefined,
@@ -13,8 +13,8 @@ export function mountedScripts(
 ): FindScript {
   return (path) => {
     const mount = itemsAt(container, "volumeMounts").find((one) => {
-      const place = textAt(one, "mountPath") ?? "";
-      return path === place || path.startsWith(place.replace(/\/*$/, "/"));
+      const mountPath = textAt(one, "mountPath") ?? "";
+      return path === mountPath || path.startsWith(mountPath.replace(/\/*$/, "/"));
     });
     const volume = itemsAt(podSpec, "volumes").find(
       (one) => textAt(one, "name") === textAt(mount, "name"),

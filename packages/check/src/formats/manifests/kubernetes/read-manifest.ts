@@ -17,10 +17,13 @@ import { readBudget, readService } from "./read-services.ts";
 import { readValues } from "./read-values.ts";
 import { readWorkload } from "./read-workload.ts";
 
-/** Invalid YAML still counts as a manifest when it has both keys, so that its error is reported. */
+/** Invalid YAML still counts as a manifest if it has both keys, so that its error is reported. */
 const looksBroken = (text: string) => /^apiVersion:\s/m.test(text) && /^kind:\s/m.test(text);
 
-/** Kubernetes manifests: one object or several documents, as `helm template` writes them. */
+/**
+ * Reads Kubernetes manifests, with one object or with several documents as `helm template` prints
+ * them.
+ */
 export const kubernetesKind: FileKind = {
   name: "kubernetes",
   recognises: (source) => yamlRoots(source).some(isKubernetesObject) || looksBroken(source.text),
@@ -30,7 +33,7 @@ export const kubernetesKind: FileKind = {
   }),
 };
 
-/** Adds the values that Flux and Argo CD give to charts: those of a HelmRelease, and of an Application. */
+/** Adds the chart values of Flux HelmReleases and Argo CD Applications. */
 function withReleases(source: SourceText, manifest: Deployment): Deployment {
   const values = yamlRoots(source).flatMap(
     (root) =>
@@ -48,7 +51,10 @@ function withReleases(source: SourceText, manifest: Deployment): Deployment {
   };
 }
 
-/** The objects of a Kubernetes manifest that matter to lnd. Throws a SourceError for what Kubernetes would refuse. */
+/**
+ * Reads the objects of a manifest that matter to lnd. Throws a SourceError for what the API server
+ * would reject.
+ */
 export function readManifest(source: SourceText): Deployment {
   const notices: Notice[] = [];
   const unjudged: Notice[] = [];
@@ -64,7 +70,7 @@ export function readManifest(source: SourceText): Deployment {
     unjudged.push({ message });
   }
   const workloads = pods.flatMap(({ pod, read }) => readWorkload(pod, read, source, writer) ?? []);
-  const objects = roots.flatMap(itemsOf);
+  const objects = roots.flatMap(flattenList);
   const ofKind = (kind: string) => objects.filter((root) => textAt(root, "kind") === kind);
   const kubernetes: KubernetesObjects = {
     workloads,
@@ -82,13 +88,13 @@ export function readManifest(source: SourceText): Deployment {
   };
 }
 
-/** The objects of a list, or the object itself. */
-function itemsOf(root: YamlNode): readonly YamlNode[] {
+/** Returns the items of a List, or else the object itself. */
+function flattenList(root: YamlNode): readonly YamlNode[] {
   const isList = (textAt(root, "kind") ?? "").endsWith("List");
-  return isList ? itemsAt(root, "items").flatMap(itemsOf) : [root];
+  return isList ? itemsAt(root, "items").flatMap(flattenList) : [root];
 }
 
-/** The lnd.conf in a ConfigMap or a Secret. */
+/** Returns the options of any lnd.conf in a ConfigMap or Secret, keyed by the object's name. */
 function mountedSettings(root: YamlNode): readonly (readonly [string, readonly ConfEntry[]])[] {
   const file = textAt(root, "metadata", "name") ?? "";
   const isEncoded = textAt(root, "kind") === "Secret";

@@ -1,7 +1,7 @@
 import type { ConfEntry } from "../../../model/deployment/lnd-settings.ts";
 import type { ScriptText } from "../../../model/scripts/script-text.ts";
 
-/** Flags that are true without a value. */
+/** Boolean flags, which take no value. */
 const switches =
   /^(cluster\.enable-leader-election|no[a-z-]*|bitcoin\.\w+|tls\w+|db\.etcd\.(embedded|disabletls))$/;
 
@@ -12,8 +12,9 @@ interface Token {
 }
 
 /**
- * The flags of an lnd in the words of a command, as entries like those of an lnd.conf. A word may be a whole command
- * line, as in `sh -c`. `isOwn` says whether a value differs from node to node.
+ * Parses lnd's flags from a command's arguments into the same entries as an lnd.conf has. An
+ * argument may be a whole command line, as in `sh -c`. `isOwn` returns whether a value differs from
+ * node to node.
  */
 export function flagEntries(
   words: readonly ScriptText[],
@@ -28,13 +29,13 @@ export function flagEntries(
     const [, dashes = "", name, value] = /^(["']?--?)([a-z][\w.-]*)(?:=(.*))?$/is.exec(text) ?? [];
     if (name === undefined) return [];
     const next = tokens[index + 1];
-    const isApart =
+    const hasSeparateValue =
       value === undefined && !switches.test(name) && next?.text.startsWith("-") === false;
-    const place = isApart && next !== undefined ? next : undefined;
-    const valueFrom = place?.from ?? from + dashes.length + name.length + 1;
-    const said = place?.text ?? value ?? "";
-    const valueTo = valueFrom + said.length;
-    const given = said.replace(/^(["'])(.*)\1$|["']$/g, "$2");
+    const valueToken = hasSeparateValue && next !== undefined ? next : undefined;
+    const valueFrom = valueToken?.from ?? from + dashes.length + name.length + 1;
+    const rawValue = valueToken?.text ?? value ?? "";
+    const valueTo = valueFrom + rawValue.length;
+    const given = rawValue.replace(/^(["'])(.*)\1$|["']$/g, "$2");
     return [
       {
         name,
@@ -42,7 +43,7 @@ export function flagEntries(
         ...(isOwn(given) && { isOwn: true }),
         position: word.position([from, from + text.length]),
         namePosition: word.position([from, from + dashes.length + name.length]),
-        valuePosition: (place?.word ?? word).position([valueFrom, Math.max(valueFrom, valueTo)]),
+        valuePosition: (valueToken?.word ?? word).position([valueFrom, Math.max(valueFrom, valueTo)]),
       },
     ];
   });

@@ -4,7 +4,7 @@ import { hasLine } from "../../../model/files/has-line.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readConf } from "./read-conf.ts";
 
-/** lnd's own configuration: whether its timings fit together, and whether its id is unique. */
+/** Reads lnd's configuration file. */
 export const lndConfKind: FileKind = {
   name: "lnd.conf",
   recognises: ({ text }) =>

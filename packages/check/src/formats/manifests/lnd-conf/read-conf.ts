@@ -4,7 +4,7 @@ import { SourceError } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 
-/** Reads an lnd.conf as lnd does. Throws a SourceError for a line that lnd refuses. */
+/** Parses an lnd.conf as lnd does. Throws a SourceError for a line that lnd would reject. */
 export function readConf(source: SourceText): readonly ConfEntry[] {
   const positions = new SourcePositions(source);
   try {
@@ -19,11 +19,11 @@ export function readConf(source: SourceText): readonly ConfEntry[] {
     );
   } catch (error) {
     if (!(error instanceof ConfLineError)) throw error;
-    throw new SourceError(reasonOf(error.problem), positions.between(...error.range));
+    throw new SourceError(describeProblem(error.problem), positions.between(...error.range));
   }
 }
 
-/** The settings in those texts that are an lnd.conf; one that lnd refuses has none. */
+/** Returns the options of every text that is a valid lnd.conf. */
 export function settingsIn(sources: readonly SourceText[]): readonly ConfEntry[] {
   const isConf = /^\s*(?:bitcoin|bitcoind|cluster|db|rpclisten|restlisten)[\w.-]*\s*=/m;
   return sources.flatMap((source) => {
@@ -36,7 +36,7 @@ export function settingsIn(sources: readonly SourceText[]): readonly ConfEntry[]
   });
 }
 
-function reasonOf(problem: ConfProblem): string {
+function describeProblem(problem: ConfProblem): string {
   switch (problem.kind) {
     case "section":
       return "this heading has no ]";

@@ -1,10 +1,10 @@
 import { msOf } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
-/** When every played script begins, in seconds since 1970. */
+/** The Unix time at which every script starts, in seconds. */
 const startSeconds = 1_800_000_000;
 
-/** sleep: the lab's time passes. */
+/** Simulates `sleep` by advancing virtual time. */
 export const sleep: ShellProgram = ({ args, machine }) => {
   const times = args.map(msOf);
   if (times.length === 0 || times.includes(undefined)) return endedWith(1);
@@ -12,13 +12,13 @@ export const sleep: ShellProgram = ({ args, machine }) => {
   return endedWith(0);
 };
 
-/** wait: until every background job has ended. */
+/** Simulates `wait` by advancing virtual time until all background jobs have finished. */
 export const waitForJobs: ShellProgram = ({ machine: { time, jobsEndMs } }) => {
   time.pass(Math.max(0, jobsEndMs - time.nowMs));
   return endedWith(0);
 };
 
-/** date: the lab's time, unless another one is given. */
+/** Simulates `date`. It prints the virtual time unless another one is given. */
 export const date: ShellProgram = async ({ args, machine, original }) => {
   machine.hasReadClock = true;
   const now = Math.floor(startSeconds + machine.time.nowMs / 1000);

@@ -2,11 +2,11 @@ import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
 import { askWeb, headersOf, urlOf, type WebOutcome } from "./web-request.ts";
 
-const valued = `o X H d m w u b c A e x T E F K r y Y z C D Q t P U output request header data max-time connect-timeout
+const flagsWithValue = `o X H d m w u b c A e x T E F K r y Y z C D Q t P U output request header data max-time connect-timeout
   write-out user cacert cert key retry retry-delay retry-max-time proxy noproxy resolve url capath data-raw data-binary
   user-agent interface dump-header cookie connect-to tls-max`;
 
-/** Exit codes and what curl prints with them. */
+/** curl's exit code and message for each failure. */
 const failures = {
   refused: [7, "Failed to connect: Couldn't connect to server"],
   late: [28, "Operation timed out"],
@@ -15,16 +15,16 @@ const failures = {
 } as const;
 const maxRetries = 100;
 
-/** curl, as far as it asks lnd's REST port. */
+/** Simulates curl for requests to lnd's REST port. */
 export const curl: ShellProgram = async (call) => {
-  const flags = new ProgramFlags(call.args, valued);
+  const flags = new ProgramFlags(call.args, flagsWithValue);
   const url = urlOf(flags.value("url") ?? flags.rest[0]);
   if (url === undefined) return endedWith(flags.has("V", "version", "h", "help") ? 0 : 3);
-  const isRaw = flags.has("G", "get");
+  const sendsAsQuery = flags.has("G", "get");
   const data = flags.values("d", "data", "data-raw", "data-binary");
   const request = {
     url,
-    method: flags.value("X", "request") ?? methodOf(flags, data.length > 0 && !isRaw),
+    method: flags.value("X", "request") ?? inferMethod(flags, data.length > 0 && !sendsAsQuery),
     headers: headersOf(flags.values("H", "header")),
     body: data.join("&"),
     trust: flags.has("k", "insecure") ? "any" : { file: flags.value("cacert") },
@@ -36,21 +36,21 @@ export const curl: ShellProgram = async (call) => {
     call.machine.time.pass(flags.ms("retry-delay") ?? Math.min(1000 * 2 ** retry, 600_000));
     outcome = await askWeb(call, request);
   }
-  return outcome === "foreign" ? call.machine.guess(call) : written(call, flags, outcome);
+  return outcome === "foreign" ? call.machine.guess(call) : writeResult(call, flags, outcome);
 };
 
-function methodOf(flags: ProgramFlags, sendsData: boolean): string {
+function inferMethod(flags: ProgramFlags, sendsData: boolean): string {
   return flags.has("I", "head") ? "HEAD" : sendsData ? "POST" : "GET";
 }
 
-/** Whether `--retry` applies. */
+/** Returns whether `--retry` applies to this outcome. */
 function isTransient(outcome: WebOutcome, flags: ProgramFlags): boolean {
   if (typeof outcome === "object") return [408, 429, 500, 502, 503, 504].includes(outcome.status);
   if (outcome === "late") return true;
   return outcome === "refused" && flags.has("retry-connrefused", "retry-all-errors");
 }
 
-async function written(
+async function writeResult(
   call: ProgramCall,
   flags: ProgramFlags,
   outcome: Exclude<WebOutcome, "foreign">,
@@ -69,11 +69,11 @@ async function written(
   const output = flags.value("o", "output") ?? "-";
   if (output !== "-") await call.writeFile(output, body);
   const code = String(reply?.status ?? 0).padStart(3, "0");
-  const wrote = (flags.value("w", "write-out") ?? "")
+  const writeOut = (flags.value("w", "write-out") ?? "")
     .replace(/%\{(http_code|response_code)\}/g, code)
     .replace(/%\{\w+\}/g, "")
     .replaceAll("\\n", "\n");
   const isQuiet = exitCode === 0 || (flags.has("s", "silent") && !flags.has("S", "show-error"));
   const error = isQuiet ? "" : `curl: (${exitCode}) ${reason}\n`;
-  return endedWith(exitCode, (output === "-" ? body : "") + wrote, error);
+  return endedWith(exitCode, (output === "-" ? body : "") + writeOut, error);
 }

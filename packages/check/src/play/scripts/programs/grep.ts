@@ -1,7 +1,7 @@
 import { parseFlags } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
-const valued = new Set([
+const flagsWithValue = new Set([
   ..."e f m A B C".split(" "),
   ..."regexp file max-count after-context before-context context".split(" "),
 ]);
@@ -13,12 +13,12 @@ export interface GrepCall {
   readonly ignoresCase: boolean;
 }
 
-/** Reads grep's arguments; undefined when the pattern is not known. */
+/** Parses grep's arguments. Returns undefined if the pattern is not known. */
 export function parseGrep(
   name: string,
   args: readonly (string | undefined)[],
 ): GrepCall | undefined {
-  const { flags, rest } = parseFlags(args, valued);
+  const { flags, rest } = parseFlags(args, flagsWithValue);
   const has = (...names: readonly string[]) => names.some((flag) => flags.has(flag));
   const pattern = flags.get("e") ?? flags.get("regexp") ?? rest[0];
   if (pattern === undefined || has("f", "file")) return undefined;
@@ -29,27 +29,30 @@ export function parseGrep(
   return { pattern, kind, ignoresCase: has("i", "y", "ignore-case") };
 }
 
-/** grep as GNU's: basic patterns have `\|`, `\+` and `\?`, and Perl's look ahead and behind. */
+/**
+ * Adds GNU extensions to the shell's grep: `\|`, `\+` and `\?` in basic patterns, and lookaround in
+ * Perl patterns.
+ */
 export const grep: ShellProgram = async (call) => {
   const { name, args, stdin, machine, original } = call;
   if (stdin !== "" && machine.guessed.has(stdin)) return machine.guess(call);
-  const asked = parseGrep(name, args);
-  if (original === undefined || asked === undefined) return endedWith(2);
-  const { pattern, kind } = asked;
+  const parsed = parseGrep(name, args);
+  if (original === undefined || parsed === undefined) return endedWith(2);
+  const { pattern, kind } = parsed;
   if (kind === "basic" && /\\[|+?]/.test(pattern)) {
-    return original(["-E", ...args.map((arg) => replaceIn(arg, pattern, extended(pattern)))]);
+    return original(["-E", ...args.map((arg) => replaceIn(arg, pattern, toExtendedSyntax(pattern)))]);
   }
   if (kind === "perl" && /\(\?<?[=!]/.test(pattern)) return withLookaround(call, pattern);
   return original(args);
 };
 
-/** The argument with another pattern, which may be at the end of a flag: `-ePATTERN`. */
+/** Replaces the pattern in an argument, which may be attached to a flag as in `-ePATTERN`. */
 function replaceIn(arg: string, pattern: string, other: string): string {
   return arg.endsWith(pattern) ? arg.slice(0, arg.length - pattern.length) + other : arg;
 }
 
-/** A basic pattern in the extended notation, where the same marks have their meaning without a backslash. */
-function extended(pattern: string): string {
+/** Converts a basic regular expression to extended syntax. */
+function toExtendedSyntax(pattern: string): string {
   return pattern.replace(/\\?[(){}|+?]|\\.|\[\^?\]?[^\]]*\]/g, (found) => {
     if (found.startsWith("[")) return found;
     if (found.length === 1) return `\\${found}`;
@@ -59,14 +62,16 @@ function extended(pattern: string): string {
 
 const maxInput = 20_000;
 
-/** Lines that match an expression which JavaScript has and the shell's own grep has not. */
+/**
+ * Runs grep with JavaScript's regular expressions, since the shell's own engine has no lookaround.
+ */
 function withLookaround(
   { args, stdin, machine, name }: Parameters<ShellProgram>[0],
   pattern: string,
 ): ReturnType<ShellProgram> {
-  const { flags, rest } = parseFlags(args, valued);
+  const { flags, rest } = parseFlags(args, flagsWithValue);
   const isFile = rest.length > (flags.has("e") ? 0 : 1);
-  // Nested repetitions may take longer than anybody waits.
+  // Nested quantifiers can backtrack catastrophically.
   if (isFile || stdin.length > maxInput || /[+*}]\)[+*{]/.test(pattern)) {
     return machine.guess({ name, stdin });
   }

@@ -1,17 +1,20 @@
 import { lndPortOf } from "../lnd-addresses.ts";
 import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
 
-/** Whether a call asks lnd's gRPC port, or none by name. */
-function asksLnd({ args, machine }: ProgramCall): boolean {
+/**
+ * Returns whether a call targets lnd's gRPC port. One without an address does if the script
+ * mentions lnd.
+ */
+function targetsLnd({ args, machine }: ProgramCall): boolean {
   const address = args.map((arg) => /^(?:--?addr=)?([^/]*):(\d+)$/.exec(arg)).find(Boolean);
   if (!address) return machine.isAboutLnd;
   return lndPortOf(address[1] ?? "", Number(address[2]), machine.isAboutLnd) !== undefined;
 }
 
-/** grpc_health_probe: lnd has no health service. */
+/** Simulates grpc_health_probe, which always fails because lnd has no health service. */
 export const grpcHealthProbe: ShellProgram = async (call) => {
   const { machine } = call;
-  if (!asksLnd(call)) return machine.guess(call);
+  if (!targetsLnd(call)) return machine.guess(call);
   machine.asksLnd = true;
   const isOpen = await machine.node.connects(machine.node.ports.rpc);
   return isOpen
@@ -19,12 +22,12 @@ export const grpcHealthProbe: ShellProgram = async (call) => {
     : endedWith(2, "", "connection refused\n");
 };
 
-const notReached = endedWith(1, "", "Failed to dial target host\n");
+const dialFailure = endedWith(1, "", "Failed to dial target host\n");
 
-/** grpcurl: the state service needs no macaroon; its answer is JSON with a blank after the colon. */
+/** Simulates grpcurl for the State service, which needs no macaroon. */
 export const grpcurl: ShellProgram = async (call) => {
   const { machine, args } = call;
-  if (!asksLnd(call)) return machine.guess(call);
+  if (!targetsLnd(call)) return machine.guess(call);
   machine.asksLnd = true;
   const method = args.at(-1) ?? "";
   if (!/^lnrpc\.State[/.]GetState$/.test(method)) {
@@ -32,11 +35,11 @@ export const grpcurl: ShellProgram = async (call) => {
       ? endedWith(76, "", "ERROR:\n  Code: Unimplemented\n")
       : machine.guess(call);
   }
-  // lnd's gRPC port speaks only TLS, with a certificate that lnd has signed itself.
+  // lnd's gRPC port requires TLS, with a self-signed certificate.
   const isTrusting = args.some((arg) => /^--?(?:insecure|cacert)\b/.test(arg));
-  if (!isTrusting || args.some((arg) => /^--?plaintext$/.test(arg))) return notReached;
+  if (!isTrusting || args.some((arg) => /^--?plaintext$/.test(arg))) return dialFailure;
   const request = { isTls: true, method: "GET", path: "/v1/state", headers: [], body: "" };
   const reply = await machine.node.rest(request);
-  if (typeof reply === "string") return notReached;
+  if (typeof reply === "string") return dialFailure;
   return endedWith(0, `${JSON.stringify(JSON.parse(reply.body), undefined, 2)}\n`);
 };

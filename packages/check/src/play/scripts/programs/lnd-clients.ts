@@ -6,21 +6,24 @@ import { findProcess } from "./processes.ts";
 import type { ShellProgram } from "./program.ts";
 import { wget } from "./wget.ts";
 
-/** A program with which scripts query lnd: how it runs, and what the rules and `fix` need to know about it. */
+/**
+ * A program that scripts query lnd with: its simulation, and what the rules and `fix` need to know
+ * about it.
+ */
 interface LndClient {
   readonly run: ShellProgram;
   /** Whether it takes a URL. */
   readonly isHttp?: true;
-  /** Set if it waits forever for an lnd that hangs, with the flag that limits the wait. */
+  /** Set if it waits forever on a hanging lnd. `unless` matches the flag that sets a timeout. */
   readonly hangs?: { readonly unless?: RegExp };
-  /** Why it fails although lnd serves, by exit code. */
+  /** Why it can fail against a serving lnd, by exit code. */
   readonly failures?: { readonly [exitCode: number]: string };
 }
 
 const refused = "lnd responds with an error";
 const untrusted = "does not trust lnd's self-signed certificate";
 
-/** These programs by name. */
+/** The client programs, by name. */
 export const lndClients: ReadonlyMap<string, LndClient> = new Map(
   Object.entries<LndClient>({
     lncli: { run: lncli, hangs: {} },

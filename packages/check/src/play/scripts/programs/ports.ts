@@ -2,7 +2,7 @@ import { lndPortOf } from "../lnd-addresses.ts";
 import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
 
-/** How an attempt to connect ends: with 1 when nothing listens. */
+/** Simulates a TCP connect. Exits with 1 if nothing listens. */
 async function connect(call: ProgramCall, host: string, port: string) {
   const { machine } = call;
   const found = lndPortOf(host, Number(port), machine.isAboutLnd);
@@ -13,7 +13,7 @@ async function connect(call: ProgramCall, host: string, port: string) {
   return endedWith(isOpen ? 0 : 1, "", isOpen ? "" : "Connection refused\n");
 }
 
-/** nc, ncat, netcat and telnet: whether one of lnd's ports is open. */
+/** Simulates nc, ncat, netcat and telnet as port checks. */
 export const nc: ShellProgram = (call) => {
   const flags = new ProgramFlags(call.args, "w i G p s x X wait source");
   const [host = "", port = ""] = flags.rest;
@@ -21,23 +21,26 @@ export const nc: ShellProgram = (call) => {
   return connect(call, name, last);
 };
 
-/** `/dev/tcp/HOST/PORT`. */
+/** Simulates a redirection to `/dev/tcp/HOST/PORT`. */
 export const connectToPort: ShellProgram = (call) => {
   const [, host = "", port = ""] = /^\/dev\/\w+\/([^/]+)\/(.+)$/.exec(call.args[0] ?? "") ?? [];
   return connect(call, host, port);
 };
 
-/** wait-for-it, dockerize and their like: they wait until a port is open, and give up after a while. */
+/**
+ * Simulates wait-for-it, dockerize and similar tools, which wait for a port and eventually time
+ * out.
+ */
 export const waitForPort: ShellProgram = async (call) => {
   const { args, machine } = call;
-  const places = [...args.join(" ").matchAll(/([\w.-]+):(\d+)/g)];
-  const isLnds = ([, host = "", port]: RegExpExecArray) =>
+  const addresses = [...args.join(" ").matchAll(/([\w.-]+):(\d+)/g)];
+  const isLndAddress = ([, host = "", port]: RegExpExecArray) =>
     lndPortOf(host, Number(port), machine.isAboutLnd) !== undefined;
-  const [, host = "", port = ""] = places.find(isLnds) ?? places[0] ?? [];
+  const [, host = "", port = ""] = addresses.find(isLndAddress) ?? addresses[0] ?? [];
   const ended = await connect(call, host, port);
-  if (ended.exitCode !== 0) machine.time.pass(waitingMs);
+  if (ended.exitCode !== 0) machine.time.pass(waitTimeoutMs);
   return ended;
 };
 
-/** wait-for-it's own limit. */
-const waitingMs = 15_000;
+/** The default timeout of wait-for-it. */
+const waitTimeoutMs = 15_000;

@@ -1,34 +1,34 @@
 import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
 
-/** The id of lnd's process. */
-const lndProcess = "7";
+/** The PID of the simulated lnd. */
+const lndPid = "7";
 
-/** Whether lnd runs: its ports are open from its start to its end. */
+/** Returns whether lnd's process is running. Its ports are open for as long as it is. */
 export async function isLndRunning({ machine }: ProgramCall): Promise<boolean> {
   machine.asksLnd = true;
   return machine.node.connects(machine.node.ports.rpc);
 }
 
-/** The flags with a value, which differ: `-s` and `-o` take one in only some of these programs. */
-const valued: { readonly [program: string]: string } = {
+/** The flags that take a value, which differ between these programs. */
+const flagsWithValue: { readonly [program: string]: string } = {
   pidof: "o S d",
   pgrep: "u U P t s g G d F",
   killall: "u s y o",
 };
 
-/** pidof, pgrep, and killall, which only asks with `-0`. */
+/** Simulates pidof, pgrep and `killall -0`. */
 export const findProcess: ShellProgram = async (call) => {
-  const name = new ProgramFlags(call.args, valued[call.name] ?? "").rest.at(-1) ?? "";
+  const name = new ProgramFlags(call.args, flagsWithValue[call.name] ?? "").rest.at(-1) ?? "";
   if (!/\blnd\b/.test(name)) return call.machine.guess(call);
-  return (await isLndRunning(call)) ? endedWith(0, `${lndProcess}\n`) : endedWith(1);
+  return (await isLndRunning(call)) ? endedWith(0, `${lndPid}\n`) : endedWith(1);
 };
 
-/** ps: a list with or without lnd. */
+/** Simulates ps, which lists lnd if it is running. */
 export const ps: ShellProgram = async (call) => {
   const head = "  PID TTY          TIME CMD\n    1 ?        00:00:00 sh\n";
   return endedWith(
     0,
-    (await isLndRunning(call)) ? `${head}    ${lndProcess} ?        00:00:01 lnd\n` : head,
+    (await isLndRunning(call)) ? `${head}    ${lndPid} ?        00:00:01 lnd\n` : head,
   );
 };

@@ -23,7 +23,7 @@ import { su, timeout, wrapper } from "./wrappers.ts";
 const named = (names: string, program: ShellProgram) =>
   names.split(" ").map((name) => [name, program] as const);
 
-/** The programs that the lab answers, by their names; the shell has others of its own. */
+/** The programs that we simulate, by name. The shell provides the usual text tools itself. */
 export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...quietPrograms.map((name) => [name, succeed] as const),
   ...[...lndClients].map(([name, { run }]) => [name, run] as const),

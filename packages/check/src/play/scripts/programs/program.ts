@@ -2,32 +2,38 @@ import { literalOf } from "../../../model/scripts/syntax.ts";
 import type { ProgramEnd } from "../../lab/played-node.ts";
 import type { Machine } from "../machine.ts";
 
-/** A call of a program in a script that is played. */
+/** A call of a simulated program. */
 export interface ProgramCall {
-  /** Without its folder. */
+  /** The program's name, without its directory. */
   readonly name: string;
   readonly args: readonly string[];
   readonly stdin: string;
   readonly env: ReadonlyMap<string, string>;
   readonly machine: Machine;
-  /** A file's content, with a character for each byte; undefined if the file does not exist. */
+  /** Reads a file as one character per byte. Resolves with undefined if it does not exist. */
   readFile(path: string): Promise<string | undefined>;
   writeFile(path: string, text: string): Promise<void>;
-  /** Runs another program: of `sudo`, `docker exec`. With a limit, it ends after that time, with 124. */
+  /**
+   * Runs another program, as `sudo` and `docker exec` do. It exits with 124 if it reaches
+   * `limitMs`.
+   */
   run(argv: readonly string[], limitMs?: number): Promise<ProgramEnd>;
-  /** What the shell's own program of this name does; undefined when it has none. */
+  /** Runs the shell's built-in program of the same name. Undefined if there is none. */
   original?(args: readonly string[]): Promise<ProgramEnd>;
 }
 
-/** A program that scripts call. */
+/** A simulated program. */
 export type ShellProgram = (call: ProgramCall) => ProgramEnd | Promise<ProgramEnd>;
 
-/** The end of a program that printed this. */
+/** Creates a program's result. */
 export function endedWith(exitCode: number, stdout = "", stderr = ""): ProgramEnd {
   return { exitCode, stdout, stderr };
 }
 
-/** A script that the checked one has written itself, or a program that is not known: that is tried both ways. */
+/**
+ * Handles any other program: runs it if the script itself wrote the file, and otherwise guesses its
+ * result.
+ */
 export const unknownProgram: ShellProgram = async (call) => {
   const { name, args, machine } = call;
   const path = literalOf(machine.command?.words[0]) ?? "";

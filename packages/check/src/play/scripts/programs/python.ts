@@ -1,17 +1,20 @@
 import { endedWith, type ShellProgram } from "./program.ts";
 
-/** `json.load(sys.stdin)` and the same from a text. */
+/** Matches the ways to parse standard input as JSON, such as `json.load(sys.stdin)`. */
 const input = /\bjson\.loads?\(\s*(?:sys\.stdin(?:\.read\(\))?|open\((?:0|"\/dev\/stdin")\))\s*\)/g;
 
-/** A one-line script for Python that looks into JSON, as most do; others are not known. */
+/**
+ * Simulates Python one-liners that inspect JSON, by translating them to jq. Any other script counts
+ * as an unknown program.
+ */
 export const python: ShellProgram = async (call) => {
   const { args, machine } = call;
   const script = args[args.findIndex((arg) => /^-\w*c$/.test(arg)) + 1] ?? "";
-  const filter = filterOf(script.replaceAll("'", '"'));
+  const filter = translateScript(script.replaceAll("'", '"'));
   if (!args.some((arg) => /^-\w*c$/.test(arg)) || filter === undefined) return machine.guess(call);
   const { verb, filter: wanted } = filter;
   const { exitCode, stdout } = await call.run(["jq", "-r", wanted]);
-  // Python ends with an error for what is no JSON, and for no input.
+  // Python fails on invalid JSON and on empty input.
   if (exitCode !== 0 || stdout === "") return endedWith(1, "", "json.decoder.JSONDecodeError\n");
   if (verb === "print") return endedWith(0, stdout);
   const value = stdout.trim();
@@ -19,8 +22,11 @@ export const python: ShellProgram = async (call) => {
   return endedWith(value === "true" ? 1 : Number(value) || 0);
 };
 
-/** What a script does in the end, and with what, as a filter of jq; undefined for a script that does more. */
-function filterOf(script: string) {
+/**
+ * Translates a script to its final action and a jq filter. Returns undefined if it does more than
+ * that.
+ */
+function translateScript(script: string) {
   const lines = script
     .split(/[;\n]/)
     .map((line) => line.trim())
@@ -34,16 +40,16 @@ function filterOf(script: string) {
     if (name === "") return undefined;
     expression = expression.replace(new RegExp(`\\b${name}\\b`, "g"), `(${value})`);
   }
-  const filter = asFilter(expression.replace(input, " . "));
+  const filter = translateExpression(expression.replace(input, " . "));
   return filter === undefined ? undefined : { verb: assert ?? called ?? "", filter };
 }
 
-/** An expression with the values of an object, comparisons and a condition, as jq writes it. */
-function asFilter(expression: string): string | undefined {
+/** Translates an expression with field lookups, comparisons and conditionals to jq. */
+function translateExpression(expression: string): string | undefined {
   const [, yes = "", condition = "", no = ""] =
     /^(.+?)\s+if\s+(.+?)\s+else\s+(.+)$/.exec(expression) ?? [];
   if (condition !== "") {
-    const parts = [condition, yes, no].map(asFilter);
+    const parts = [condition, yes, no].map(translateExpression);
     if (parts.includes(undefined)) return undefined;
     return `if ${parts[0]} then ${parts[1]} else ${parts[2]} end`;
   }
@@ -56,7 +62,7 @@ function asFilter(expression: string): string | undefined {
     .replace(/\bFalse\b/g, "false")
     .replace(/\bNone\b/g, "null")
     .trim();
-  // Anything else that is called, or a variable that nothing has set.
+  // Any word that remains is an unsupported call or an undefined variable.
   const rest = filter.replace(/"[^"]*"|\bIN\(|\b(?:true|false|null|and|or|not|\d+)\b/g, "");
   return /[A-Za-z]/.test(rest) ? undefined : filter;
 }

@@ -1,11 +1,14 @@
 import { isLndRunning } from "./processes.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
-/** systemctl and service: whether lnd's unit is active; everything else succeeds. */
+/**
+ * Simulates systemctl and service. Status queries report whether lnd is running, and everything
+ * else succeeds.
+ */
 export const service: ShellProgram = async (call) => {
   const { args } = call;
-  const isAsked = args.some((arg) => /^(?:is-active|is-failed|status|show)$/.test(arg));
-  if (!isAsked || !args.some((arg) => /^lnd\b/.test(arg))) return endedWith(0);
+  const isStatusQuery = args.some((arg) => /^(?:is-active|is-failed|status|show)$/.test(arg));
+  if (!isStatusQuery || !args.some((arg) => /^lnd\b/.test(arg))) return endedWith(0);
   const isActive = await isLndRunning(call);
   const isQuiet = args.some((arg) => /^(?:-q|--quiet)$/.test(arg));
   if (args.includes("is-failed")) {

@@ -1,7 +1,9 @@
 import { readShellArguments } from "../../../model/scripts/shell-arguments.ts";
 import type { ShellProgram } from "./program.ts";
 
-/** sh and others: run a script. One in a file that is not there is not known. */
+/**
+ * Simulates sh, bash, dash and ash. A script file that does not exist counts as an unknown program.
+ */
 export const shell: ShellProgram = async (call) => {
   const { args, machine, original } = call;
   if (original === undefined) return call.run(["sh", ...args]);
@@ -11,7 +13,7 @@ export const shell: ShellProgram = async (call) => {
   const script = isInline ? operand : await call.readFile(operand);
   if (script === undefined) return machine.guess({ name: operand, stdin: call.stdin });
   if (!isInline && options.length === 0) return original([operand, ...rest]);
-  // The shell's own sh has no flags besides -c.
+  // The built-in sh supports no flags other than -c.
   const settings = options.map((name) => `set -o ${name}; `).join("");
   return original(["-c", settings + script, ...(isInline ? [] : [operand]), ...rest]);
 };

@@ -1,7 +1,7 @@
 import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 
-/** Programs of the system that do something which no check is about, and succeed. */
+/** System programs that are irrelevant to a probe's result. They succeed without output. */
 export const quietPrograms =
   `trap kill pkill killall jobs disown bg fg umask ulimit chown chgrp useradd groupadd usermod adduser addgroup logger
    sync stty tput install mount umount modprobe sysctl apt-get apt apk yum dnf ifconfig ip renice`.split(
@@ -11,20 +11,20 @@ export const quietPrograms =
 /** Succeeds and prints nothing. */
 export const succeed: ShellProgram = () => endedWith(0);
 
-/** A program that always prints the same. */
+/** Creates a program that always prints the same text. */
 export const prints =
   (text: string): ShellProgram =>
   () =>
     endedWith(0, `${text}\n`);
 
-/** getent: every host of the script exists. */
+/** Simulates getent. Every host and user exists. */
 export const getent: ShellProgram = ({ args }) => {
   return args[0] === "hosts" || args[0] === "ahosts"
     ? endedWith(0, `127.0.0.1       ${args[1]}\n`)
     : endedWith(0, `${args[1]}:x:1000:1000::/root:/bin/sh\n`);
 };
 
-/** xxd, hexdump and od: bytes as hexadecimal digits, as scripts send macaroons. */
+/** Simulates xxd, hexdump and od, which scripts use to hex-encode macaroons. */
 export const hexDump: ShellProgram = async ({ name, args, stdin, readFile }) => {
   const [path] = new ProgramFlags(args, "c l e n A t j N w").rest;
   const bytes = path === undefined ? stdin : await readFile(path);
@@ -33,7 +33,7 @@ export const hexDump: ShellProgram = async ({ name, args, stdin, readFile }) => 
   return endedWith(0, `${digits.join(name === "od" ? " " : "")}\n`);
 };
 
-/** tail: what a log says is not known. */
+/** Simulates tail. The content of a log file is unknown. */
 export const tail: ShellProgram = async (call) => {
   const { args, machine, original, readFile } = call;
   const log = args.find((arg) => arg.endsWith(".log"));
@@ -41,12 +41,12 @@ export const tail: ShellProgram = async (call) => {
   return isKnown && original !== undefined ? original(args) : machine.guess(call);
 };
 
-const longList = 24;
+const maxListLength = 24;
 const [firstTries, lastTries] = [8, 4] as const;
 
-/** A long list of tries without most of its middle, where each does what the one before did. */
+/** Prints its arguments, omitting the middle of a long list of retries. */
 export const shortenedList: ShellProgram = ({ args }) => {
   const kept =
-    args.length <= longList ? args : [...args.slice(0, firstTries), ...args.slice(-lastTries)];
+    args.length <= maxListLength ? args : [...args.slice(0, firstTries), ...args.slice(-lastTries)];
   return endedWith(0, `${kept.join("\n")}\n`);
 };

@@ -8,7 +8,10 @@ export interface WebRequest {
   readonly method: string;
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
-  /** Whether the server's certificate is checked, and against which file: the system's without one. */
+  /**
+   * How the certificate is verified: not at all (`any`), against a CA file, or against the system's
+   * CAs if `file` is undefined.
+   */
   readonly trust: "any" | { readonly file: string | undefined };
   readonly limitMs: number | undefined;
 }
@@ -16,24 +19,27 @@ export interface WebRequest {
 /** Why there is no response. */
 export type WebFailure = "refused" | "late" | "garbage" | "distrusted";
 
-/** What a request gets: a response, a reason, or `foreign` from a server that is not lnd. */
+/** The outcome of a request: a response, a failure, or `foreign` if the server is not lnd. */
 export type WebOutcome = Exclude<HttpReply, string> | WebFailure | "foreign";
 
-/** The URL that an argument means; undefined when it is none. */
+/**
+ * Parses an argument as a URL, with `http://` as the default scheme. Returns undefined if it is not
+ * one.
+ */
 export function urlOf(text: string | undefined): URL | undefined {
   if (text === undefined || text === "") return undefined;
   const whole = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
   return URL.canParse(whole) ? new URL(whole) : undefined;
 }
 
-/** The URL among the arguments of curl or wget. */
+/** Finds the URL among the arguments of curl or wget. */
 export function urlIn(args: readonly (string | undefined)[]): URL | undefined {
   return args
     .map((arg) => (/^https?:\/\//i.test(arg ?? "") ? urlOf(arg) : undefined))
     .find(Boolean);
 }
 
-/** Headers as they are given on a command line. */
+/** Parses headers in the `Name: value` form of a command line. */
 export function headersOf(lines: readonly string[]): WebRequest["headers"] {
   return lines.flatMap((line) => {
     const [, name, value = ""] = /^([^:]+):\s*(.*)$/.exec(line) ?? [];
@@ -41,7 +47,7 @@ export function headersOf(lines: readonly string[]): WebRequest["headers"] {
   });
 }
 
-/** Asks lnd's REST port. */
+/** Sends a request to lnd's REST port. */
 export async function askWeb(call: ProgramCall, request: WebRequest): Promise<WebOutcome> {
   const { machine } = call;
   const { url, method, headers, body, trust, limitMs } = request;
@@ -66,7 +72,7 @@ export async function askWeb(call: ProgramCall, request: WebRequest): Promise<We
   return isTls && !(await isTrusted(call, trust)) ? "distrusted" : reply;
 }
 
-/** lnd signs its certificate itself: only who has the file trusts it. */
+/** lnd's certificate is self-signed, so a client only trusts it if it was given that file. */
 async function isTrusted(call: ProgramCall, trust: WebRequest["trust"]): Promise<boolean> {
   if (trust === "any") return true;
   const { node } = call.machine;

@@ -2,13 +2,13 @@ import { ProgramFlags } from "./parse-flags.ts";
 import { endedWith, type ShellProgram } from "./program.ts";
 import { askWeb, headersOf, urlOf } from "./web-request.ts";
 
-const valued =
+const flagsWithValue =
   "O o T t e U P timeout tries header output-document post-data ca-certificate user-agent waitretry";
 const failures = { refused: 4, late: 4, garbage: 4, distrusted: 5 } as const;
 
-/** wget, as far as it asks lnd's REST port. */
+/** Simulates wget for requests to lnd's REST port. */
 export const wget: ShellProgram = async (call) => {
-  const flags = new ProgramFlags(call.args, valued);
+  const flags = new ProgramFlags(call.args, flagsWithValue);
   const url = urlOf(flags.rest[0]);
   if (url === undefined) return endedWith(flags.has("V", "version", "h", "help") ? 0 : 1);
   const data = flags.value("post-data");

@@ -4,8 +4,8 @@ import { endedWith, type ShellProgram } from "./program.ts";
 
 type Arguments = readonly (string | undefined)[];
 
-/** ProgramFlags with a value, of programs that run another one. */
-const valued: ReadonlyMap<string, string> = new Map([
+/** The flags that take a value, for each program that wraps another command. */
+const flagsWithValue: ReadonlyMap<string, string> = new Map([
   ["timeout", "-s -k --signal --kill-after"],
   ["sudo", "-u -g -h -p -C --user --group"],
   ["runuser", "-u -g --user --group"],
@@ -18,16 +18,16 @@ const valued: ReadonlyMap<string, string> = new Map([
   ["podman", "-H --url --connection"],
   ["docker-compose", "-f -p --file --project-name --profile --env-file"],
 ]);
-const execValued = "-u -e -w --user --env --workdir --env-file --index";
+const execFlagsWithValue = "-u -e -w --user --env --workdir --env-file --index";
 
-/** The command that another command runs; undefined when it runs none. */
+/** Returns the command that a wrapper runs, or undefined if it runs none. */
 export function innerCommand(name: string, args: Arguments): Arguments | undefined {
-  const rest = dropFlags(args, valued.get(name) ?? "");
+  const rest = dropFlags(args, flagsWithValue.get(name) ?? "");
   if (/^(?:timeout|gosu|su-exec|s6-setuidgid)$/.test(name)) return rest.slice(1);
   if (name === "docker" || name === "podman" || name === "docker-compose") {
-    const compose = valued.get("docker-compose") ?? "";
+    const compose = flagsWithValue.get("docker-compose") ?? "";
     const verb = rest[0] === "compose" ? dropFlags(rest.slice(1), compose) : rest;
-    return verb[0] === "exec" ? dropFlags(verb.slice(1), execValued).slice(1) : undefined;
+    return verb[0] === "exec" ? dropFlags(verb.slice(1), execFlagsWithValue).slice(1) : undefined;
   }
   if (name === "kubectl" || name === "oc") {
     const at = args.indexOf("--");
@@ -51,14 +51,14 @@ function dropFlags(args: Arguments, flags: string): Arguments {
   return args.slice(at);
 }
 
-/** `sudo lncli state`, `docker exec lnd lncli state`: like the command inside. */
+/** Runs the wrapped command, as in `sudo lncli state` or `docker exec lnd lncli state`. */
 export const wrapper: ShellProgram = (call) => {
   const inner = innerCommand(call.name, call.args);
   const argv = inner?.flatMap((arg) => arg ?? []) ?? [];
   return argv.length === 0 ? call.machine.guess(call) : call.run(argv);
 };
 
-/** `su -c 'lncli state' lnd`. */
+/** Simulates su, as in `su -c 'lncli state' lnd`. */
 export const su: ShellProgram = (call) => {
   const script = call.args[call.args.findIndex((arg) => /^(?:-\w*c|--command)$/.test(arg)) + 1];
   return call.args.some((arg) => /^(?:-\w*c|--command)$/.test(arg)) && script !== undefined
@@ -66,16 +66,16 @@ export const su: ShellProgram = (call) => {
     : endedWith(0);
 };
 
-/** timeout: the lab's time ends the command. */
+/** Simulates timeout in virtual time. */
 export const timeout: ShellProgram = async (call) => {
-  const [limit] = dropFlags(call.args, valued.get("timeout") ?? "");
+  const [limit] = dropFlags(call.args, flagsWithValue.get("timeout") ?? "");
   const argv = innerCommand("timeout", call.args)?.flatMap((arg) => arg ?? []) ?? [];
   const limitMs = msOf(limit);
   if (argv.length === 0 || limitMs === undefined) return endedWith(125);
   return call.run(argv, limitMs === 0 ? undefined : limitMs);
 };
 
-/** The script of `sh -c`; undefined for other calls. */
+/** Returns the script argument of `sh -c`, or undefined for other calls. */
 export function inlineScript(
   args: Arguments,
 ): { readonly script: string; readonly index: number } | undefined {

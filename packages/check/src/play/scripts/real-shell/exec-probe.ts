@@ -8,20 +8,20 @@ import { rewriteTargets } from "./rewrite-targets.ts";
 import { runCommand } from "./run-command.ts";
 import { checkPrograms, localProgram, requireProgram } from "./tools.ts";
 
-/** One variant of running a command. */
+/** One way to run a command. */
 export interface ExecVariant {
-  /** What `sh` is; undefined for a command that names no shell, or another one. */
+  /** The shell that stands in for `sh`. Undefined if the command does not call `sh`. */
   readonly shell?: Shell;
   readonly spaces: 1 | 2;
 }
 
-/** The node that a command asks, and its time limit. */
+/** The node that a command queries, and its timeout. */
 export interface ExecRunOptions {
   readonly node: HeldNode;
   readonly ports: HeldPorts;
   readonly limitMs: number;
   readonly variant: ExecVariant;
-  /** Whether the command may sleep and check again; then it ends after a few rounds. */
+  /** Whether the command may sleep and retry. If so, it is stopped after a few rounds. */
   readonly isLoop?: boolean;
 }
 
@@ -29,8 +29,8 @@ const shellNames = /^(?:\/(?:usr\/)?bin\/)?(?:sh|ash)$/;
 const callsLncli = /(?<![\w-])lncli(?![\w-])/;
 
 /**
- * The variants in which a command is worth running: in each shell when it names `sh`, and once with a build of lncli
- * that prints one space when it calls lncli. Throws a ProbeProblem when it cannot be run on this machine.
+ * Lists the variants to run a command in: each shell if it calls `sh`, and lncli's one-space output
+ * if it calls lncli. Throws a ProbeProblem if it cannot run on this machine.
  */
 export function execVariants(
   command: readonly string[],
@@ -54,7 +54,7 @@ export function execVariants(
     : inShells;
 }
 
-/** `sh FILE` needs the file, which most often is the image's. */
+/** Throws unless the script of `sh FILE` exists here. It is usually only in the image. */
 function requireScript(path: string): void {
   if (existsSync(path)) return;
   throw new ProbeProblem(
@@ -62,7 +62,7 @@ function requireScript(path: string): void {
   );
 }
 
-/** `dash`, `dash, lncli with one space`. */
+/** Describes a variant, such as `dash` or `dash, lncli with one space`. */
 export function describeVariant({ shell, spaces }: ExecVariant): string {
   return [shell, spaces === 1 ? "lncli with one space" : undefined]
     .filter((part) => part !== undefined)
@@ -92,24 +92,24 @@ export async function runExec(
       : isBusybox
         ? ["busybox", "ash"]
         : [shell];
-  const place = sandbox.enter({ node, ports, spaces, isBusybox, isLoop });
+  const sandboxed = sandbox.enter({ node, ports, spaces, isBusybox, isLoop });
   try {
     const run = await runCommand({
       clock,
       argv: [start[0] ?? program, ...start.slice(1), ...args],
-      cwd: place.cwd,
-      // The lab's own variables lead to its node.
-      env: { ...Object.fromEntries(given), ...place.env },
+      cwd: sandboxed.cwd,
+      // Our variables take precedence, since they point to the held node.
+      env: { ...Object.fromEntries(given), ...sandboxed.env },
       limitMs,
       ...(signal !== undefined && { signal }),
     });
-    return place.waitsOn() ? { ...run, outcome: "timeout", exitCode: null } : run;
+    return sandboxed.waitsOn() ? { ...run, outcome: "timeout", exitCode: null } : run;
   } catch (error) {
     // `spawn` throws for a command that is too long for the system, or has a NUL byte.
     const { code = "" } = (error ?? {}) as NodeJS.ErrnoException;
     if (code !== "E2BIG" && code !== "ERR_INVALID_ARG_VALUE") throw error;
     throw new ProbeProblem(`this machine cannot start the command (${code})`);
   } finally {
-    place.leave();
+    sandboxed.leave();
   }
 }

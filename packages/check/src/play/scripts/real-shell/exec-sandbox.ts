@@ -16,64 +16,67 @@ import { type LncliServer, startLncliServer } from "./lncli-server.ts";
 import { bashShim, type LncliServerAddress, nodeShim } from "./lncli-shim.ts";
 import { findProgram } from "./tools.ts";
 
-/** The environment of a command's run. */
+/** The working directory and environment of one run. */
 export interface SandboxedRun {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
-  /** Whether a loop was ended because it had slept often enough to show that it keeps waiting. */
+  /**
+   * Returns whether a loop was killed after sleeping often enough to show that it keeps waiting.
+   */
   waitsOn(): boolean;
-  /** Removes its files; no lncli is answered after that. */
+  /** Removes the run's files, and stops answering its lncli calls. */
   leave(): void;
 }
 
-/** The node for a run, and the build of lncli. */
+/** Options for one run. */
 export interface SandboxedRunOptions {
   readonly node: HeldNode;
   readonly ports: HeldPorts;
   readonly spaces: 1 | 2;
-  /** Whether text tools are busybox's, as where its shell is. */
+  /** Whether to use busybox's text tools, as in an image whose shell is busybox. */
   readonly isBusybox: boolean;
-  /** Whether `sleep` is cut short, and ends the whole command when it is called for the third time. */
+  /** Whether to shorten `sleep`, and kill the command on its third call. */
   readonly isLoop: boolean;
 }
 
-/** Text tools that differ between GNU's and busybox's. */
+/** Text tools whose GNU and busybox versions differ. */
 const applets =
   "awk basename cat cut date dirname echo egrep expr false fgrep grep head printf sed seq sleep sort tail tee test timeout tr true uniq wc xargs".split(
     " ",
   );
-/** The standard places of programs, when the environment has no PATH. */
-const usualPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+/** The PATH to use if the environment has none. */
+const defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-/** The PATH of this process, for programs of the machine. */
-export const machinePath = process.env["PATH"] ?? usualPath;
+/** The PATH on which this machine's programs are looked up. */
+export const machinePath = process.env["PATH"] ?? defaultPath;
 
 /**
- * A folder in which commands run, each in its own subfolder: its PATH begins with the replacements of lncli and of
- * tools that look at processes, its home has lnd's folder, and its environment has nothing of this process. Processes
- * that it leaves behind are found by a mark in their environment and killed at the end (on Linux).
+ * A temporary directory in which commands run, each in its own subdirectory. The PATH starts with
+ * shims for lncli and the process tools, HOME contains lnd's directory, and no variables are
+ * inherited. On Linux, leftover processes are found by a marker in their environment and killed.
+ * This is not a security boundary.
  */
 export class ExecSandbox implements AsyncDisposable {
   readonly #folder = createRunFolder("run");
-  readonly #mark: string;
+  readonly #marker: string;
   readonly #server: LncliServer | undefined;
   readonly #bash = findProgram("bash", machinePath);
-  #places = 0;
+  #runs = 0;
 
-  private constructor(mark: string, server: LncliServer | undefined) {
-    this.#mark = mark;
+  private constructor(marker: string, server: LncliServer | undefined) {
+    this.#marker = marker;
     this.#server = server;
   }
 
   static async open({ lncli, random }: RunSettings): Promise<ExecSandbox> {
-    const mark = Buffer.from(random.nextBytes(16)).toString("hex");
-    return new ExecSandbox(mark, lncli && (await startLncliServer(lncli, random)));
+    const marker = Buffer.from(random.nextBytes(16)).toString("hex");
+    return new ExecSandbox(marker, lncli && (await startLncliServer(lncli, random)));
   }
 
-  /** Creates the folder of one run. Throws a ProbeProblem when the command calls lncli and no node is given. */
+  /** Sets up the directory and environment of one run. */
   enter({ node, ports, spaces, isBusybox, isLoop }: SandboxedRunOptions): SandboxedRun {
-    this.#places += 1;
-    const folder = join(this.#folder, String(this.#places));
+    this.#runs += 1;
+    const folder = join(this.#folder, String(this.#runs));
     const [bin, home, temporary] = ["bin", "home", "tmp"].map((name) => join(folder, name));
     if (bin === undefined || home === undefined || temporary === undefined) throw new Error();
     for (const path of [bin, home, temporary]) mkdirSync(path, { recursive: true, mode: 0o700 });
@@ -82,8 +85,8 @@ export class ExecSandbox implements AsyncDisposable {
     if (caller !== undefined) writeProgram(join(bin, "lncli"), this.#lncliShim(caller));
     const slept = join(folder, "slept");
     if (isLoop) writeProgram(join(bin, "sleep"), sleepShim(slept));
-    const own = [bin, this.#processTools(node.state !== "nothing-listening")];
-    const path = isBusybox ? [...own, this.#applets(), machinePath] : [...own, machinePath];
+    const shimDirs = [bin, this.#processTools(node.state !== "nothing-listening")];
+    const path = isBusybox ? [...shimDirs, this.#applets(), machinePath] : [...shimDirs, machinePath];
     return {
       cwd: temporary,
       env: {
@@ -95,7 +98,7 @@ export class ExecSandbox implements AsyncDisposable {
         HOSTNAME: "localhost",
         POD_IP: "127.0.0.1",
         LANG: "C.UTF-8",
-        LEADERLAB_RUN: this.#mark,
+        LEADERLAB_RUN: this.#marker,
       },
       waitsOn: () => existsSync(`${slept}-enough`),
       leave: () => {
@@ -110,7 +113,7 @@ export class ExecSandbox implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    killMarked(this.#mark);
+    killMarked(this.#marker);
     await this.#server?.stop();
     rmSync(this.#folder, { recursive: true, force: true });
   }
@@ -123,7 +126,9 @@ export class ExecSandbox implements AsyncDisposable {
 
   readonly #toolFolders = new Map<boolean, string>();
 
-  /** The folder with the tools that look at processes, for every run at a node that has one, or has none. */
+  /**
+   * Returns the directory with the process tool shims, for a node whose lnd is running or is not.
+   */
   #processTools(hasLnd: boolean): string {
     const known = this.#toolFolders.get(hasLnd);
     if (known !== undefined) return known;
@@ -156,8 +161,8 @@ function writeProgram(path: string, text: string): void {
 }
 
 /**
- * Sleeps are short for a loop, and it counts as waiting when it has slept three times: then its whole process group is
- * ended.
+ * Returns a `sleep` shim that returns almost at once. On its third call the loop counts as waiting,
+ * and its process group is killed.
  */
 function sleepShim(path: string): string {
   const real = findProgram("sleep", machinePath) ?? "sleep";
@@ -169,7 +174,7 @@ exec '${real}' 0.05
 `;
 }
 
-/** Finds lnd's process where a real one would run; for other processes the machine's own tool is run. */
+/** Returns a shim that reports lnd's process, and defers to the real tool for any other. */
 function processShim(name: string, hasLnd: boolean): string {
   const answer = hasLnd ? "echo 1; exit 0" : "exit 1";
   const real = findProgram(name, machinePath);
@@ -178,14 +183,16 @@ function processShim(name: string, hasLnd: boolean): string {
   }\n`;
 }
 
-/** Kills all processes with this mark in their environment. Finds none on systems without /proc. */
-function killMarked(mark: string): void {
+/**
+ * Kills all processes with this marker in their environment. Does nothing on systems without /proc.
+ */
+function killMarked(marker: string): void {
   for (const pid of processIds()) {
     try {
       const environment = readFileSync(`/proc/${pid}/environ`, "latin1");
-      if (environment.includes(`LEADERLAB_RUN=${mark}`)) process.kill(pid, "SIGKILL");
+      if (environment.includes(`LEADERLAB_RUN=${marker}`)) process.kill(pid, "SIGKILL");
     } catch {
-      // It has ended, or is another user's.
+      // The process has exited, or belongs to another user.
     }
   }
 }

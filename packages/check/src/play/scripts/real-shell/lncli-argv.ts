@@ -4,24 +4,24 @@ import type { HeldNode, HeldPorts } from "../../lab/held-node.ts";
 
 /** lncli's global flags without a value. */
 const switches = new Set(["no-macaroons", "insecure", "help", "h", "version", "v"]);
-/** Global flags that point to the author's node; here they are replaced by those of the held node. */
-const places = new Set(["rpcserver", "lnddir", "tlscertpath", "macaroonpath"]);
+/** Global flags that point to the user's node. They are replaced with the held node's. */
+const targetFlags = new Set(["rpcserver", "lnddir", "tlscertpath", "macaroonpath"]);
 
-/** The node that lncli is to ask. */
+/** The node that lncli should query. */
 export interface LncliTarget {
   readonly node: Pick<HeldNode, "lndDir" | "macaroonPath">;
   readonly ports: HeldPorts;
 }
 
 /**
- * The arguments of `lncli` in a probe, changed to query the held node: flags for the author's node and its files are
- * dropped; other flags, the network and the subcommand with its arguments stay.
+ * Rewrites lncli's arguments to query the held node. Flags for the user's node and its files are
+ * dropped, and everything else is kept.
  */
 export function lncliArgv(
   argv: readonly string[],
   { node, ports }: LncliTarget,
 ): readonly string[] {
-  const own = [`--rpcserver=127.0.0.1:${ports.rpc}`, `--lnddir=${node.lndDir}`];
+  const overrides = [`--rpcserver=127.0.0.1:${ports.rpc}`, `--lnddir=${node.lndDir}`];
   const kept: string[] = [];
   let at = 0;
   for (; at < argv.length; at++) {
@@ -29,15 +29,15 @@ export function lncliArgv(
     if (name === undefined) break;
     const isSplit = equals === "" && !switches.has(name);
     const given = isSplit ? (argv[at + 1] ?? "") : (value ?? "");
-    if (!places.has(name)) kept.push(...argv.slice(at, at + (isSplit ? 2 : 1)));
-    else if (name === "macaroonpath") kept.push(`--macaroonpath=${macaroonOf(given, node)}`);
+    if (!targetFlags.has(name)) kept.push(...argv.slice(at, at + (isSplit ? 2 : 1)));
+    else if (name === "macaroonpath") kept.push(`--macaroonpath=${resolveMacaroon(given, node)}`);
     if (isSplit) at += 1;
   }
-  return [...own, ...kept, ...argv.slice(at)];
+  return [...overrides, ...kept, ...argv.slice(at)];
 }
 
-/** The node's macaroon of the same name; the admin's, where it has none. */
-function macaroonOf(path: string, { macaroonPath }: LncliTarget["node"]): string {
+/** Returns the held node's macaroon of the same name, or else the admin macaroon. */
+function resolveMacaroon(path: string, { macaroonPath }: LncliTarget["node"]): string {
   const named = join(dirname(macaroonPath), basename(path));
   return existsSync(named) ? named : macaroonPath;
 }

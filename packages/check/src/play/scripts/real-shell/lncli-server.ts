@@ -6,9 +6,9 @@ import type { RunLncli } from "../../run/run-settings.ts";
 import { type LncliTarget, lncliArgv } from "./lncli-argv.ts";
 import type { LncliServerAddress } from "./lncli-shim.ts";
 
-/** Which run calls lncli, and how its output must look. */
+/** A run that may call lncli. */
 export interface LncliCaller extends LncliTarget {
-  /** Spaces after the colon in JSON; builds of lncli differ. */
+  /** Number of spaces after a colon in JSON output, which varies between builds of lncli. */
   readonly spaces: 1 | 2;
 }
 
@@ -26,7 +26,7 @@ export async function startLncliServer(lncli: RunLncli, random: Random): Promise
   const callers = new Map<string, LncliCaller>();
   const { port, stop } = await listenAt(0, (socket) => {
     socket.on("end", () => socket.destroy());
-    answer(socket, callers, lncli);
+    handleConnection(socket, callers, lncli);
     socket.resume();
   });
   return {
@@ -39,12 +39,12 @@ export async function startLncliServer(lncli: RunLncli, random: Random): Promise
   };
 }
 
-function answer(socket: Socket, callers: ReadonlyMap<string, LncliCaller>, lncli: RunLncli): void {
-  let held = Buffer.alloc(0);
+function handleConnection(socket: Socket, callers: ReadonlyMap<string, LncliCaller>, lncli: RunLncli): void {
+  let buffered = Buffer.alloc(0);
   socket.on("data", function collect(bytes: Buffer) {
-    held = Buffer.concat([held, bytes]);
-    if (held.length > maxRequestBytes) return void socket.destroy();
-    const request = readRequest(held);
+    buffered = Buffer.concat([buffered, bytes]);
+    if (buffered.length > maxRequestBytes) return void socket.destroy();
+    const request = readRequest(buffered);
     if (request === undefined) return;
     socket.off("data", collect);
     socket.resume();
@@ -60,8 +60,8 @@ async function serve(
   { argv, variables }: ShimRequest,
   lncli: RunLncli,
 ): Promise<void> {
-  const gone = new AbortController();
-  socket.once("close", () => gone.abort(new Error("the probe's run has ended")));
+  const disconnected = new AbortController();
+  socket.once("close", () => disconnected.abort(new Error("the probe's run has ended")));
   const send = (kind: 1 | 2) => (text: string) => {
     const bytes = Buffer.from(caller.spaces === 2 ? text : withOneSpace(text));
     if (bytes.length > 0 && socket.writable) {
@@ -73,7 +73,7 @@ async function serve(
     env: variables,
     out: send(1),
     err: send(2),
-    signal: gone.signal,
+    signal: disconnected.signal,
   };
   const code = await lncli(call).catch((error: unknown) => {
     call.err(`[lncli] ${error instanceof Error ? error.message : error}\n`);
@@ -88,7 +88,7 @@ interface ShimRequest {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-/** Undefined while it is incomplete. */
+/** Parses a request from the shim. Returns undefined while it is incomplete. */
 function readRequest(bytes: Buffer): ShimRequest | undefined {
   let at = 0;
   const line = () => {

@@ -1,16 +1,17 @@
-/** Where lncli calls are answered, and the token that shows they come from one of our probes. */
+/** The port on which lncli calls are answered, and the token that authorizes them. */
 export interface LncliServerAddress {
   readonly port: number;
-  /** Identifies the calling run; known only to that run. */
+  /** Identifies the calling run, and is known only to it. */
   readonly token: string;
 }
 
 /**
- * The `lncli` on a probe's PATH. It sends the call to the server, and passes on the output and exit code. It is a shell
- * script because probes run often, and bash starts ten times as fast as Node.
+ * Returns the `lncli` script for a probe's PATH. It forwards the call to the server, and relays the
+ * output and exit code. It is written in bash, which starts ten times faster than Node.
  *
- * It sends the token, the number of arguments, each with its length in bytes, and the same for variables. The reply has
- * chunks: a `1` (stdout), `2` (stderr) or `0` (the end), a length or the exit code, and that many bytes.
+ * A request is the token, the number of arguments, each argument prefixed with its length in bytes,
+ * and then the variables in the same form. The reply is a series of frames: `1` (stdout) or `2`
+ * (stderr) with a length and that many bytes, and finally `0` with the exit code.
  */
 export function bashShim(bash: string, { port, token }: LncliServerAddress): string {
   return `#!${bash}
@@ -29,7 +30,7 @@ exit 1
 `;
 }
 
-/** The same for machines without bash. */
+/** Returns the same shim for machines without bash. */
 export function nodeShim(node: string, { port, token }: LncliServerAddress): string {
   const program = `
 const server = require("node:net").connect(${port}, "127.0.0.1");

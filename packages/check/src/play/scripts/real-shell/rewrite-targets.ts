@@ -5,57 +5,57 @@ export interface TargetRewrite {
   readonly node: Pick<HeldNode, "lndDir">;
   /** The node's ports. */
   readonly ports: HeldPorts;
-  /** The ports that the command's author knows. */
+  /** The ports that the command was written for. */
   readonly known: HeldPorts;
 }
 
 const loopback = "127.0.0.1";
-/** A host in a command: a name or an address, a variable, or a command substitution. */
+/** Matches a host in a command: a name, an address, a variable or a command substitution. */
 const host = String.raw`(?:[A-Za-z0-9_][A-Za-z0-9_.-]*|\$\{?\w+\}?|\$\([^()]*\)|\[[0-9A-Fa-f:]+\])`;
-/** Folders in which images and charts keep lnd's files. */
+/** Directories in which images and charts keep lnd's files. */
 const folders = [
   String.raw`(?:/root|/home/[\w.-]+|/data|/var/lib|/opt|/mnt|\$\{?HOME\}?|~)/\.?lnd`,
   String.raw`/\.lnd`,
   "/lnd",
 ].join("|");
-/** One of lnd's files with its path, in any image. */
-const ownFile = String.raw`~?(?:/[\w.-]+)+/(tls\.cert|\w+\.macaroon)`;
+/** Matches the path of lnd's certificate or a macaroon, in any directory. */
+const lndFile = String.raw`~?(?:/[\w.-]+)+/(tls\.cert|\w+\.macaroon)`;
 
 /**
- * A command's text with the author's lnd replaced by the held node: hosts before a known port, known ports, lnd's
- * folder and its files. Only whole words are replaced: `18080` stays. Shell variables are not evaluated, so a host and
- * a port that are both variables are not found.
+ * Rewrites a command to use the held node: known ports and their hosts, lnd's directory and its
+ * files. Only whole words are replaced, so `18080` is kept. Variables are not evaluated, so an
+ * address whose host and port are both variables is missed.
  */
 export function rewriteTargets(text: string, { node, ports, known }: TargetRewrite): string {
   const { lndDir } = node;
   const port = (found: string) => String(Number(found) === known.rest ? ports.rest : ports.rpc);
-  const any = `(${known.rest}|${known.rpc})`;
+  const knownPort = `(${known.rest}|${known.rpc})`;
   return text
     .replace(/(?<![\w./-])(?:\/[\w.-]+)+\/lncli(?![\w./-])/g, "lncli")
     .replace(
-      new RegExp(`(?<![\\w./}~-])${ownFile}(?![\\w.-])`, "g"),
+      new RegExp(`(?<![\\w./}~-])${lndFile}(?![\\w.-])`, "g"),
       (_path, file: string) =>
-        `${lndDir}/${file.endsWith(".macaroon") ? `data/chain/bitcoin/regtest/${lastOf(file)}` : file}`,
+        `${lndDir}/${file.endsWith(".macaroon") ? `data/chain/bitcoin/regtest/${baseName(file)}` : file}`,
     )
     .replace(new RegExp(`(?<![\\w./-])(?:${folders})(?![\\w.-])`, "g"), lndDir)
     .replace(
-      new RegExp(`/dev/tcp/[^/\\s]+/${any}(?!\\w)`, "g"),
-      (_place, found: string) => `/dev/tcp/${loopback}/${port(found)}`,
+      new RegExp(`/dev/tcp/[^/\\s]+/${knownPort}(?!\\w)`, "g"),
+      (_match, found: string) => `/dev/tcp/${loopback}/${port(found)}`,
     )
     .replace(
-      new RegExp(`(?<![\\w.$-])${host}:${any}(?!\\w|\\.\\d)`, "g"),
-      (_place, found: string) => `${loopback}:${port(found)}`,
+      new RegExp(`(?<![\\w.$-])${host}:${knownPort}(?!\\w|\\.\\d)`, "g"),
+      (_match, found: string) => `${loopback}:${port(found)}`,
     )
     .replace(
       new RegExp(
-        `(?<![\\w./-])((?:nc|ncat|netcat|telnet)(?:\\s+-\\S+(?:\\s+\\d+)?)*\\s+)["']?${host}["']?\\s+${any}(?!\\w)`,
+        `(?<![\\w./-])((?:nc|ncat|netcat|telnet)(?:\\s+-\\S+(?:\\s+\\d+)?)*\\s+)["']?${host}["']?\\s+${knownPort}(?!\\w)`,
         "g",
       ),
       (_call, start: string, found: string) => `${start}${loopback} ${port(found)}`,
     )
-    .replace(new RegExp(`(?<![\\w.$])${any}(?!\\w|\\.\\d)`, "g"), (_whole, found: string) =>
+    .replace(new RegExp(`(?<![\\w.$])${knownPort}(?!\\w|\\.\\d)`, "g"), (_whole, found: string) =>
       port(found),
     );
 }
 
-const lastOf = (path: string) => path.slice(path.lastIndexOf("/") + 1);
+const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);

@@ -7,22 +7,25 @@ export interface BoundedCommand {
   readonly clock: Clock;
   readonly argv: readonly [string, ...string[]];
   readonly cwd: string;
-  /** All of its environment. */
+  /** The complete environment. Nothing is inherited. */
   readonly env: Readonly<Record<string, string>>;
   readonly limitMs: number;
   readonly signal?: AbortSignal;
 }
 
-/** The rest is not kept for a report. */
+/** The most characters of output that are kept for a report. */
 const maxOutput = 1000;
-/** Output beyond this is not read, so the command blocks until its limit, as with container runtimes. */
+/**
+ * Output beyond this is not read, so the command blocks until its timeout, as it would under a
+ * container runtime.
+ */
 const maxRead = 16 * 1024 * 1024;
-/** How long to wait for output when another process may still have it open. */
-const lastOutputMs = 200;
+/** How long to wait for remaining output, since another process may still hold the pipe open. */
+const drainTimeoutMs = 200;
 
 /**
- * Runs a command in its own process group; nothing of the group is left when this resolves. At the limit, or when the
- * signal aborts, the whole group is killed.
+ * Runs a command in its own process group, and kills the whole group when it exits, times out or is
+ * aborted.
  */
 export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "variant">> {
   const { clock, argv, cwd, env, limitMs, signal } = command;
@@ -36,10 +39,10 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
       stdio: ["ignore", "pipe", "pipe"],
     });
     const output = collectOutput(child);
-    let isLate = false;
+    let hasTimedOut = false;
     const abort = () => killGroup(child);
     const timer = clock.setTimer(limitMs, () => {
-      isLate = true;
+      hasTimedOut = true;
       killGroup(child);
     });
     signal?.addEventListener("abort", abort, { once: true });
@@ -49,8 +52,8 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
       signal?.removeEventListener("abort", abort);
       if (signal?.aborted) return reject(signal.reason as Error);
       const durationMs = clock.now() - startMs;
-      const outcome = isLate ? "timeout" : exitCode === 0 ? "success" : "failure";
-      resolve({ outcome, exitCode: isLate ? null : exitCode, durationMs, output: text });
+      const outcome = hasTimedOut ? "timeout" : exitCode === 0 ? "success" : "failure";
+      resolve({ outcome, exitCode: hasTimedOut ? null : exitCode, durationMs, output: text });
     };
     child.once("error", (error: NodeJS.ErrnoException) => {
       if (child.pid !== undefined) return;
@@ -60,31 +63,33 @@ export function runCommand(command: BoundedCommand): Promise<Omit<ProbeRun, "var
     child.once("exit", (code) => {
       timer.cancel();
       killGroup(child);
-      const letGo = clock.setTimer(lastOutputMs, () => {
+      const drainTimer = clock.setTimer(drainTimeoutMs, () => {
         child.stdout?.destroy();
         child.stderr?.destroy();
       });
       child.once("close", () => {
-        letGo.cancel();
+        drainTimer.cancel();
         end(code, output());
       });
     });
   });
 }
 
-/** Kills the rest of a command's group, if there is any. */
+/** Kills whatever remains of a command's process group. */
 function killGroup({ pid }: ChildProcess): void {
   if (pid === undefined) return;
   try {
     process.kill(-pid, "SIGKILL");
   } catch {
-    // Nothing is left to kill.
+    // The group has already exited.
   }
 }
 
-/** Reads both streams, keeps their beginning, and returns it as text that any report can contain. */
+/**
+ * Reads both streams, and returns a function that gives the start of the output as printable text.
+ */
 function collectOutput({ stdout, stderr }: ChildProcess): () => string {
-  const pieces: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let kept = 0;
   let read = 0;
   for (const stream of [stdout, stderr]) {
@@ -92,15 +97,15 @@ function collectOutput({ stdout, stderr }: ChildProcess): () => string {
       read += bytes.length;
       if (read > maxRead) stream.pause();
       if (kept >= maxOutput * 4) return;
-      pieces.push(bytes);
+      chunks.push(bytes);
       kept += bytes.length;
     });
     stream?.on("error", () => {});
   }
-  return () => printable(Buffer.concat(pieces).toString("utf8").trim().slice(0, maxOutput));
+  return () => printable(Buffer.concat(chunks).toString("utf8").trim().slice(0, maxOutput));
 }
 
-/** Without what would steer a terminal or break a document: those become U+FFFD. */
+/** Replaces control characters and invalid code points with U+FFFD. */
 function printable(text: string): string {
   return text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
 }

@@ -1,18 +1,18 @@
 import type { Block, ShellCommand } from "../../../model/scripts/syntax.ts";
 
-/** Every command of a block, including nested ones, but not those in `$(…)`. */
+/** Yields every command of the blocks, including nested ones but not those in `$(…)`. */
 export function* commandsIn(...blocks: readonly Block[]): Iterable<ShellCommand> {
   for (const { items } of blocks) {
-    for (const item of items) yield* withInner(item);
+    for (const item of items) yield* walk(item);
   }
 }
 
-function* withInner(command: ShellCommand): Iterable<ShellCommand> {
+function* walk(command: ShellCommand): Iterable<ShellCommand> {
   yield command;
-  for (const part of partsOf(command)) yield* withInner(part);
+  for (const part of partsOf(command)) yield* walk(part);
 }
 
-/** The commands directly in a command, in their order, but not those in `$(…)`. */
+/** Returns a command's direct children in order, not including those in `$(…)`. */
 export function partsOf(command: ShellCommand): readonly ShellCommand[] {
   switch (command.kind) {
     case "simple":

@@ -22,20 +22,20 @@ import {
 import { ScriptScanner } from "./script-scanner.ts";
 import { WordReader } from "./word-reader.ts";
 
-/** A script's syntax tree as the shell has it, and the same with places in the text. */
+/** The shell's syntax tree of a script, and our equivalent with source ranges. */
 export interface LocatedScript {
   readonly script: ScriptNode;
   readonly block: Block;
-  /** The command of each node that is one. */
+  /** Maps the shell's simple commands to ours. */
   readonly commands: ReadonlyMap<SimpleCommandNode, SimpleCommand>;
 }
 
-/** Reads a script: its commands with their places in the text. Rejects with a ShellSyntaxError. */
+/** Parses a script into commands with source ranges. Rejects with a ShellSyntaxError. */
 export async function readScript(text: string): Promise<Block> {
   return (await locateScript(text)).block;
 }
 
-/** Reads a script for running it. Rejects with a ShellSyntaxError. */
+/** Parses a script into both syntax trees. Rejects with a ShellSyntaxError. */
 export async function locateScript(text: string): Promise<LocatedScript> {
   const script = await parseScript(text);
   if ("message" in script) {
@@ -51,12 +51,14 @@ export async function locateScript(text: string): Promise<LocatedScript> {
 
 type NodeOf<Type extends CommandNode["type"]> = Extract<CommandNode, { type: Type }>;
 
-/** Gives the nodes of the shell's syntax tree their places, which it does not have. */
+/**
+ * Recovers the source ranges that the shell's syntax tree lacks, by scanning the text alongside it.
+ */
 class ScriptReader {
   readonly #scanner: ScriptScanner;
   readonly #words: WordReader;
   readonly #commands: Map<SimpleCommandNode, SimpleCommand>;
-  /** Where the lines of this part count from. */
+  /** The offset that this part's line numbers are relative to. */
   readonly #start: number;
 
   constructor(scanner: ScriptScanner, commands: Map<SimpleCommandNode, SimpleCommand>) {
@@ -135,24 +137,24 @@ class ScriptReader {
     if (node.line !== undefined) scanner.toLine(node.line, this.#start);
     const assignments: Assignment[] = [];
     const redirects: Redirect[] = [];
-    const waiting = [...node.redirections];
+    const remaining = [...node.redirections];
     let start: number | undefined;
-    const place = <T>(read: () => T & { readonly range: Range }): T => {
+    const readInOrder = <T>(read: () => T & { readonly range: Range }): T => {
       const isNext = () => {
         scanner.skipBlanks();
-        return waiting[0] !== undefined && this.#words.seesRedirect();
+        return remaining[0] !== undefined && this.#words.seesRedirect();
       };
-      while (start !== undefined && isNext()) redirects.push(this.#redirect(waiting.shift()));
+      while (start !== undefined && isNext()) redirects.push(this.#redirect(remaining.shift()));
       const found = read();
       start ??= found.range[0];
       return found;
     };
     for (const assignment of node.assignments) {
-      assignments.push(place(() => this.#assignment(assignment)));
+      assignments.push(readInOrder(() => this.#assignment(assignment)));
     }
     const named = node.name === null ? node.args : [node.name, ...node.args];
-    const words = named.map((word) => place(() => this.#words.word(word)));
-    for (const redirection of waiting) {
+    const words = named.map((word) => readInOrder(() => this.#words.word(word)));
+    for (const redirection of remaining) {
       const redirect = this.#redirect(redirection);
       redirects.push(redirect);
       start ??= redirect.range[0];
@@ -242,7 +244,7 @@ class ScriptReader {
     return { kind: "case", subject, clauses, redirects, range: this.#from(start) };
   }
 
-  /** `[[ … ]]` and `((…))`, as commands with the text between as one word. */
+  /** Represents `[[ … ]]` and `((…))` as simple commands. */
   #test(node: NodeOf<"ConditionalCommand"> | NodeOf<"ArithmeticCommand">): ShellCommand {
     const isArithmetic = node.type === "ArithmeticCommand";
     const [open, close] = isArithmetic ? ["((", "))"] : ["[[", "]]"];
@@ -252,7 +254,7 @@ class ScriptReader {
     return { kind: "simple", assignments: [], words, redirects, range: this.#from(start) };
   }
 
-  /** Moves behind a word that opens a command. Returns the command's place. */
+  /** Consumes the keyword that opens a command, and returns its offset. */
   #open(...words: readonly string[]): number {
     return this.#scanner.seekWord(...words) ?? this.#scanner.at;
   }
@@ -264,7 +266,7 @@ class ScriptReader {
 
 const noCommand = { kind: "simple", assignments: [], words: [], redirects: [] } as const;
 
-/** The words that a test compares, in their order. */
+/** Returns the operands of a test, in order. */
 function conditionWords(node: object): readonly WordNode[] {
   return Object.values(node).flatMap((value) => {
     if (typeof value !== "object" || value === null) return [];

@@ -2,7 +2,7 @@
 const delimiter = /[\s;&|<>()`]/;
 const blanks = /(?:[ \t]|\\\n)*/y;
 
-/** Finds the parts of a script in its text, in the order in which they are written. */
+/** A cursor that finds the parts of a script in its text, from left to right. */
 export class ScriptScanner {
   readonly text: string;
   at: number;
@@ -16,14 +16,14 @@ export class ScriptScanner {
     return this.text.startsWith(text, this.at);
   }
 
-  /** Moves behind a text that is next; false when another one is. */
+  /** Consumes a text if it comes next, and returns whether it did. */
   take(text: string): boolean {
     if (!this.sees(text)) return false;
     this.at += text.length;
     return true;
   }
 
-  /** Moves behind what a sticky expression matches here, and returns it. */
+  /** Consumes and returns what a sticky regular expression matches at the cursor. */
   match(expression: RegExp): string | undefined {
     expression.lastIndex = this.at;
     const found = expression.exec(this.text)?.[0];
@@ -35,14 +35,13 @@ export class ScriptScanner {
     this.match(blanks);
   }
 
-  /** Whether a word may end here. */
+  /** Whether the cursor is at the end of a word. */
   get isAtEnd(): boolean {
     return this.at >= this.text.length || delimiter.test(this.text.charAt(this.at));
   }
 
   /**
-   * Moves behind a text as a shell reads it: a backslash may be before a character, or continue the line. False, and
-   * nowhere, when another text is here.
+   * Like `take`, but allows the backslash escapes and line continuations that a shell would remove.
    */
   takeRead(text: string): boolean {
     const start = this.at;
@@ -57,8 +56,8 @@ export class ScriptScanner {
   }
 
   /**
-   * Skips separators, comments and words until `read` finds what it looks for, which it does by returning something.
-   * Stays where it is when that is nowhere.
+   * Skips separators, comments and words until `read` returns a value. If it never does, the cursor
+   * stays where it was.
    */
   seek<T>(read: () => T | undefined): T | undefined {
     const start = this.at;
@@ -74,7 +73,7 @@ export class ScriptScanner {
     return undefined;
   }
 
-  /** Moves behind the next one of these words. Returns its place. */
+  /** Advances past the next occurrence of one of these words, and returns its offset. */
   seekWord(...words: readonly string[]): number | undefined {
     return this.seek(() => {
       const start = this.at;
@@ -89,7 +88,7 @@ export class ScriptScanner {
     return false;
   }
 
-  /** Moves to a line, which counts from 1 at the given place, unless that is behind. */
+  /** Advances to a line, counted from 1 at the offset `from`. Never moves backwards. */
   toLine(line: number, from: number): void {
     let at = from;
     for (let count = 1; count < line; count++) {
@@ -100,7 +99,7 @@ export class ScriptScanner {
     this.at = Math.max(this.at, at);
   }
 
-  /** Moves behind the bracket that closes the one before this place. */
+  /** Advances past the bracket that closes the one just consumed. */
   skipToClosing(open: string, close: string): void {
     for (let depth = 1; depth > 0 && this.at < this.text.length; this.at++) {
       if (this.sees("\\")) this.at++;

@@ -4,7 +4,7 @@ import type { ScriptScanner } from "./script-scanner.ts";
 
 const operators = /(?:\d+|\{\w+\})?(<<<|<<-?|<>|<&|<|&>>?|>>|>&|>\||>)/y;
 
-/** Gives the words of the shell's syntax tree their places in the text. */
+/** Recovers the source ranges of the words in the shell's syntax tree. */
 export class WordReader {
   readonly #scanner: ScriptScanner;
   /** Reads the commands of `$(…)`. */
@@ -15,14 +15,17 @@ export class WordReader {
     this.#readBlock = readBlock;
   }
 
-  /** The next word of the script that is this one. One that is not found has no length. */
+  /** Locates the next occurrence of a word. One that is not found gets an empty range. */
   word(node: WordNode): Word {
     const found = this.#scanner.seek(() => this.#wordHere(node));
     const { at } = this.#scanner;
-    return found ?? { parts: node.parts.map((part) => unplaced(part, [at, at])), range: [at, at] };
+    return found ?? { parts: node.parts.map((part) => withoutLocation(part, [at, at])), range: [at, at] };
   }
 
-  /** The words of `[[ … ]]`, with both brackets; the first one has been read. */
+  /**
+   * Locates the words of `[[ … ]]`, including both brackets. The opening one has already been
+   * consumed.
+   */
   wordsUntil(close: string, nodes: readonly WordNode[]): readonly Word[] {
     const open = this.#literal(close === "]]" ? "[[" : "((");
     const words = nodes.map((node) => this.word(node));
@@ -30,7 +33,7 @@ export class WordReader {
     return [open, ...words, this.#literal(close)];
   }
 
-  /** Whether a redirection is next. */
+  /** Returns whether a redirection comes next. */
   seesRedirect(): boolean {
     const { at } = this.#scanner;
     const isNext = this.#scanner.match(operators) !== undefined && !this.#scanner.sees("(");
@@ -54,7 +57,10 @@ export class WordReader {
     };
   }
 
-  /** A heredoc's text is below the line with its delimiter, where the command ends. */
+  /**
+   * Locates a here-document's body, which starts on the next line. The cursor stays after the
+   * delimiter.
+   */
   #heredoc({ content }: Exclude<RedirectionNode["target"], WordNode>): Word {
     const scanner = this.#scanner;
     scanner.match(/[ \t]*[^\s;&|<>()]*/y);
@@ -79,7 +85,7 @@ export class WordReader {
     return { parts: read, range: [start, scanner.at] };
   }
 
-  /** The parts if they are next; undefined when the text is another one. */
+  /** Consumes these word parts if they come next, and otherwise returns undefined. */
   #parts(nodes: readonly WordPartNode[], isQuoted: boolean): readonly WordPart[] | undefined {
     const parts: WordPart[] = [];
     for (const node of nodes) {
@@ -90,7 +96,7 @@ export class WordReader {
     return parts;
   }
 
-  /** The part if it is next; undefined when the text is another one. */
+  /** Consumes this word part if it comes next, and otherwise returns undefined. */
   #part(node: WordPartNode, isQuoted: boolean): readonly WordPart[] | undefined {
     const scanner = this.#scanner;
     const start = scanner.at;
@@ -178,7 +184,7 @@ export class WordReader {
   }
 }
 
-function unplaced(node: WordPartNode, range: Range): WordPart {
+function withoutLocation(node: WordPartNode, range: Range): WordPart {
   const text = "value" in node ? node.value : undefined;
   return text === undefined
     ? { kind: "variable", name: "", operation: "unsaid", isQuoted: false, range }
