@@ -30,7 +30,7 @@ export {
   type TrafficContract,
   type TruthTable,
 } from "./model/check-report.ts";
-export { expectationsOf, expectedOf } from "./model/deployment/expected-of.ts";
+export { expectationsOf, expectedOf } from "./model/deployment/expectations.ts";
 export {
   kubernetesTimings,
   type Probe,

@@ -1,5 +1,5 @@
 export { durationsOf, timeoutFinding } from "./findings/probes/timeout-finding.ts";
-export { expectedOf } from "./model/deployment/expected-of.ts";
+export { expectedOf } from "./model/deployment/expectations.ts";
 export { slownessOf } from "./play/run/machine-speed.ts";
 export {
   type LncliCall,

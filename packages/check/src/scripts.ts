@@ -5,7 +5,7 @@
 import { callInThread } from "./call-in-thread.ts";
 import {
   type Block,
-  literalOf,
+  literalText,
   type Range,
   type ShellCommand,
   ShellSyntaxError,
@@ -75,5 +75,5 @@ export function isEndless(script: Block | string): boolean {
 }
 
 function literalWords(command: ShellCommand | undefined): readonly string[] {
-  return command?.kind === "simple" ? command.words.map((word) => literalOf(word) ?? "") : [];
+  return command?.kind === "simple" ? command.words.map((word) => literalText(word) ?? "") : [];
 }

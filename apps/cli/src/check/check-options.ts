@@ -146,7 +146,8 @@ export const checkLine: CommandLine<typeof flags, CheckOptions> = {
     "--lint-only docker-compose.yml haproxy.cfg",
     "--command 'lncli state | grep -q SERVER_ACTIVE'",
   ],
-  notes: "Exit code 0: the contract holds; 1: it is broken; 2: inconclusive, because the check could not run or found nothing to judge.",
+  notes:
+    "Exit code 0: the contract holds; 1: it is broken; 2: inconclusive, because the check could not run or found nothing to judge.",
   hasWords: true,
   read(values, files) {
     const { command: commands, url: urls, shell, node, grpc } = values;

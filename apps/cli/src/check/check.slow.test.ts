@@ -20,11 +20,11 @@ import {
   startAt,
 } from "../testing/fake-terminal.ts";
 import { tempFolder } from "../testing/fixtures.ts";
+import { expandPath } from "./expand-path.ts";
 import { filesBeside } from "./files-beside.ts";
-import { filesIn } from "./files-in.ts";
-import { probePlanLines } from "./probe-plan-lines.ts";
 import { createProgress } from "./progress.ts";
 import { readStdin } from "./read-stdin.ts";
+import { formatRunNotice } from "./run-notice.ts";
 
 const script = `curl -s -k https://localhost:8080/v1/state | jq .'State' | grep -E 'SERVER_ACTIVE'`;
 const manifest = (command: string) => `apiVersion: v1
@@ -280,8 +280,8 @@ test("a folder's files are found in order, and the files beside one only by rela
   for (const path of [...files, join(folder, ".env"), join(folder, "d.md")])
     writeFileSync(path, "x");
   writeFileSync(join(folder, "large.md"), Buffer.alloc(4 * 1024 * 1024 + 1));
-  assert.deepEqual(filesIn(folder), { files, isFolder: true });
-  assert.deepEqual(filesIn("-"), { files: ["-"], isFolder: false });
+  assert.deepEqual(expandPath(folder), { files, isFolder: true });
+  assert.deepEqual(expandPath("-"), { files: ["-"], isFolder: false });
   const read = filesBeside(join(folder, "a.sh"));
   assert.deepEqual([read(".env"), read("b/lnd.yaml")], ["x", "x"]);
   for (const path of ["/c.conf", "b", "none", "large.md"])
@@ -291,7 +291,7 @@ test("a folder's files are found in order, and the files beside one only by rela
 
 test("commands that are about to run are listed with their first 21 lines", () => {
   const listed = (count: number) =>
-    probePlanLines([Array.from({ length: count }, (_, index) => index + 1).join("\n")]);
+    formatRunNotice([Array.from({ length: count }, (_, index) => index + 1).join("\n")]);
   assert.match(listed(21), /^About to run on this machine.*:\n {2}1\n {4}2\n.* {4}21\n\n$/s);
   assert.match(listed(22), / {4}21\n {4}… and 1 more lines\n\n$/);
 });

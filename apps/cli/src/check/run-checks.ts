@@ -28,12 +28,12 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 import type { CheckOptions } from "./check-options.ts";
+import { expandPath, type FoundFiles } from "./expand-path.ts";
 import { filesBeside } from "./files-beside.ts";
-import { type FoundFiles, filesIn } from "./files-in.ts";
 import { prepareProcess } from "./prepare-process.ts";
-import { probePlanLines } from "./probe-plan-lines.ts";
 import { createProgress } from "./progress.ts";
 import { describeEmptyInput, readSource } from "./read-source.ts";
+import { formatRunNotice } from "./run-notice.ts";
 
 /**
  * Checks every target on the command line. On a signal, it stops running probes and removes
@@ -62,7 +62,8 @@ async function checkAll(
   signal: AbortSignal,
 ): Promise<Ending> {
   const isTable = options.format === "table";
-  const usesRealShell = (options.shells !== undefined || options.runsAnything) && !options.isLintOnly;
+  const usesRealShell =
+    (options.shells !== undefined || options.runsAnything) && !options.isLintOnly;
   if (usesRealShell && options.files.length > 0 && !isTable) {
     terminal.err(
       "leaderlab check: commands in a checked file are run on this machine; check only files that you trust, " +
@@ -76,7 +77,7 @@ async function checkAll(
     onRun: (what) => {
       if (!isTable) return;
       progress.clear();
-      terminal.err(probePlanLines(what));
+      terminal.err(formatRunNotice(what));
     },
   });
   const texts = new Map<string, string>();
@@ -104,7 +105,11 @@ async function checkAll(
 
 type Callbacks = Pick<CheckSettings, "onProgress" | "onRun"> & { readonly signal: AbortSignal };
 
-function createSettings(options: CheckOptions, terminal: Terminal, callbacks: Callbacks): CheckSettings {
+function createSettings(
+  options: CheckOptions,
+  terminal: Terminal,
+  callbacks: Callbacks,
+): CheckSettings {
   const {
     contract,
     shells,
@@ -163,7 +168,7 @@ async function readAll(
   for (const path of paths) {
     let found: FoundFiles;
     try {
-      found = filesIn(path);
+      found = expandPath(path);
     } catch (error) {
       fail(path, error);
       continue;

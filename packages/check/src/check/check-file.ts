@@ -5,13 +5,13 @@ import { isBlank } from "../model/files/is-blank.ts";
 import { mentionsLnd } from "../model/files/mentions-lnd.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
+import { formatPosition } from "../model/format.ts";
 import { Redactor } from "../model/secrets/redactor.ts";
-import { placeWord } from "../model/verdict-words.ts";
 import { type CheckSettings, checkSettingTable, validateSettings } from "./check-settings.ts";
 import { judgeFile, type LintedFile } from "./judge-file.ts";
 import { planProbes, type TargetKind } from "./plan-probes.ts";
 import { redactReport } from "./redact-report.ts";
-import { nothing, type RunPart } from "./run-part.ts";
+import { emptyResult, type RunResults } from "./run-results.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 import { withEvidence } from "./with-evidence.ts";
 import { withFixes } from "./with-fixes.ts";
@@ -60,7 +60,7 @@ async function createReport(
   target: TargetKind,
 ): Promise<CheckReport> {
   const { contract = "serving", kind, role, timeoutMs, readFile, kubernetes, signal } = settings;
-  const empty: CheckReport = { target: source.file, contract, ...nothing };
+  const empty: CheckReport = { target: source.file, contract, ...emptyResult };
   const shell = settings.shells?.[0];
   const lintSettings = { contract, kind, role, timeoutMs, readFile, kubernetes, shell };
   const isAboutLnd = target !== "other-file";
@@ -112,7 +112,7 @@ async function runFile(
   linted: LintedFile,
   settings: CheckSettings,
   target: TargetKind,
-): Promise<RunPart> {
+): Promise<RunResults> {
   if (linted.kind in proxyFormats) {
     const { runProxyFile } = await import("./run-proxy.ts");
     return runProxyFile(source, linted, settings);
@@ -137,5 +137,5 @@ async function runFile(
 function describeSourceError(error: unknown): string {
   if (!(error instanceof SourceError)) throw error;
   const { position, message } = error;
-  return position === undefined ? message : `${placeWord(position)}: ${message}`;
+  return position === undefined ? message : `${formatPosition(position)}: ${message}`;
 }

@@ -5,7 +5,7 @@ import type { Deployment } from "../model/deployment/deployment.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { checkFile } from "./check-file.ts";
-import { type CheckSettings, contractOf } from "./check-settings.ts";
+import { type CheckSettings, getContract } from "./check-settings.ts";
 import { unlessAborted } from "./unless-aborted.ts";
 
 /** Finding fixes is slower than finding mistakes, so only this many files get them. */
@@ -29,14 +29,15 @@ export async function checkFiles(
       ? undefined
       : await unlessAborted(
           settings.signal,
-          judgeTogether(deployments, { contract: contractOf(settings), kubernetes }),
+          judgeTogether(deployments, { contract: getContract(settings), kubernetes }),
         );
   const reports: CheckReport[] = [];
   for (const source of sources) {
     settings.signal?.throwIfAborted();
     const readFile = filesBeside?.(source.file);
     const perFile = { ...(together && { together }), ...(readFile && { readFile }) };
-    const hasNoFixes = reports.filter(hasFixes).length >= maxFilesWithFixes || settings.hasNoFixes === true;
+    const hasNoFixes =
+      reports.filter(hasFixes).length >= maxFilesWithFixes || settings.hasNoFixes === true;
     reports.push(await checkFile(source, { ...settings, ...perFile, hasNoFixes }));
   }
   return skipEmptyFiles(reports);

@@ -13,7 +13,7 @@ import {
   labScenarios,
   validateScenarios,
 } from "../play/proxies/lab-scenarios.ts";
-import { startLeaderProxyProcess } from "../play/proxies/leader-proxy-place.ts";
+import { inOrder } from "../play/proxies/leader-terms.ts";
 import { Observation } from "../play/proxies/observation.ts";
 import type { ProxyEndpoints } from "../play/proxies/proxy-endpoints.ts";
 import {
@@ -23,7 +23,7 @@ import {
   startProxyLab,
 } from "../play/proxies/proxy-lab.ts";
 import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
-import { inOrder } from "../play/proxies/scenario-facts.ts";
+import { startLeaderProxyProcess } from "../play/proxies/start-leader-proxy.ts";
 import { startEngine } from "../play/proxies/start-proxy.ts";
 import { supervise } from "../play/proxies/supervise.ts";
 import { ConcurrencyLimit } from "../play/run/concurrency-limit.ts";
@@ -176,7 +176,7 @@ async function startProxy(
   if (proxy.kind === "leader-proxy" || isLeaderProxy(proxy.source.text)) {
     const process = await startLeaderProxyProcess(lab);
     started.push(process);
-    leaderProxy = process.place;
+    leaderProxy = process.addresses;
   }
   if (proxy.kind === "leader-proxy") {
     const { host, grpcPort, restPort } = leaderProxy;

@@ -71,7 +71,7 @@ export interface CheckSettings extends RunSettings {
 }
 
 /** Returns the contract to check, or the default. */
-export function contractOf({ contract = "serving" }: CheckSettings): CheckContract {
+export function getContract({ contract = "serving" }: CheckSettings): CheckContract {
   return contract;
 }
 

@@ -2,10 +2,10 @@ import { checkOptions } from "@leaderlab/options";
 import type { CheckReport } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import { redactText } from "../model/secrets/redactor.ts";
-import { portOfUrl } from "../play/url-port.ts";
+import { getUrlPort } from "../play/url-port.ts";
 import { checkSource } from "./check-file.ts";
 import { type CheckSettings, checkSettingTable } from "./check-settings.ts";
-import { nothing } from "./run-part.ts";
+import { emptyResult } from "./run-results.ts";
 
 /** The probe's name in reports. */
 const name = "GET";
@@ -30,7 +30,8 @@ export async function checkUrl(text: string, settings: CheckSettings): Promise<C
   const { contract = "serving", role = "readiness", timeoutMs } = settings;
   const target = redactText(text);
   const url = readUrl(text);
-  if (typeof url === "string") return { target, contract, ...nothing, problems: [redactText(url)] };
+  if (typeof url === "string")
+    return { target, contract, ...emptyResult, problems: [redactText(url)] };
   if (url.pathname === "/" && url.search === "") {
     const { checkRunningProxy } = await import("./run-proxy.ts");
     return checkRunningProxy(url, settings);
@@ -38,7 +39,7 @@ export async function checkUrl(text: string, settings: CheckSettings): Promise<C
   const isTls = url.protocol === "https:";
   const httpGet = {
     scheme: isTls ? "HTTPS" : "HTTP",
-    port: portOfUrl(url),
+    port: getUrlPort(url),
     path: `${url.pathname}${url.search}`,
   };
   const probe = { httpGet, ...(timeoutMs !== undefined && { timeoutSeconds: timeoutMs / 1000 }) };

@@ -105,7 +105,11 @@ function toOuterFile({ name, text }: EmbeddedFile, inner: SourceText, linted: Em
       const { edits, ...rest } = relocate(finding);
       const moved = edits?.map((edit) => text.edit(toRange(edit.position), edit.text));
       const isComplete = moved?.every((edit): edit is Edit => edit !== undefined) === true;
-      return { ...rest, subject: qualifySubject(name, rest.subject), ...(isComplete && { edits: moved }) };
+      return {
+        ...rest,
+        subject: qualifySubject(name, rest.subject),
+        ...(isComplete && { edits: moved }),
+      };
     });
   return { findings, notices: linted.notices.map(relocate), judged: linted.judged };
 }

@@ -2,7 +2,7 @@ import { judgeDeployment } from "../findings/judge-deployment.ts";
 import { fileKindOf, readsYaml } from "../formats/file-kinds.ts";
 import type { FileKind, Linted, LintSettings } from "../model/file-kind.ts";
 import { SourceError } from "../model/files/source-error.ts";
-import { maxPlainChars, refuseLarge } from "../model/files/source-limit.ts";
+import { assertSizeLimit, maxPlainChars } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { judgeEmbedded } from "./judge-embedded.ts";
 
@@ -35,7 +35,7 @@ export async function judgeFile(
       `${source.file} is UTF-16, which no program reads as a ${kind.name} file: save it as UTF-8`,
     );
   }
-  if (!readsYaml(kind)) refuseLarge(source, maxPlainChars);
+  if (!readsYaml(kind)) assertSizeLimit(source, maxPlainChars);
   return { kind: kind.name, ...(await judgeAs(kind, source, settings)) };
 }
 

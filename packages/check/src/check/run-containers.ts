@@ -3,14 +3,14 @@ import type { ScenarioVerdict, TruthTable } from "../model/check-report.ts";
 import { breaks } from "../model/check-report.ts";
 import type { Probe, ProbedContainer } from "../model/deployment/probe.ts";
 import type { Finding, Notice } from "../model/finding.ts";
-import { actionWord } from "../model/verdict-words.ts";
+import { actionWord } from "../model/format.ts";
 import { startHeldLab } from "../play/lab/held-lab.ts";
 import { probeOverTime } from "../play/over-time/index.ts";
 import { slownessOf } from "../play/run/machine-speed.ts";
 import { ProbeProblem } from "../play/run/run-settings.ts";
 import { truthTable } from "../play/run/truth-table.ts";
-import { type CheckSettings, contractOf } from "./check-settings.ts";
-import { nothing, type RunPart } from "./run-part.ts";
+import { type CheckSettings, getContract } from "./check-settings.ts";
+import { emptyResult, type RunResults } from "./run-results.ts";
 
 /** The most probes of one file that run on this machine. */
 const maxProbes = 50;
@@ -33,10 +33,11 @@ export interface PlayedContainers {
 export async function runContainers(
   { containers, tables: played, onMachine, guessed }: PlayedContainers,
   settings: CheckSettings,
-): Promise<RunPart> {
+): Promise<RunResults> {
   const probes = containers.flatMap((container) => container.probes);
-  if (probes.length === 0) return nothing;
-  const real = onMachine.length === 0 ? nothing : await runOnMachine(onMachine, played, settings);
+  if (probes.length === 0) return emptyResult;
+  const real =
+    onMachine.length === 0 ? emptyResult : await runOnMachine(onMachine, played, settings);
   const isReplaced = ({ probe }: TruthTable) =>
     guessed.includes(probe) && real.tables.some((table) => table.probe === probe);
   const kept = played.filter((table) => !isReplaced(table));
@@ -87,7 +88,7 @@ async function runOnMachine(
   containers: readonly ProbedContainer[],
   played: readonly TruthTable[],
   settings: CheckSettings,
-): Promise<RunPart> {
+): Promise<RunResults> {
   const isPlayed = ({ name }: Probe) => played.some(({ probe }) => probe === name);
   const probes = containers
     .flatMap((container) => container.probes)
@@ -108,7 +109,7 @@ async function runOnMachine(
       const table = await truthTable(probe, lab, {
         ...settings,
         ...(env !== undefined && { env }),
-        contract: contractOf(settings),
+        contract: getContract(settings),
       });
       tables.push(table);
       const timeout = timeoutFinding(probe, durationsOf(table));
@@ -125,7 +126,7 @@ async function runOnMachine(
       `there are ${probes.length} probes; at most ${maxProbes} are run at a time: split the file`,
     );
   }
-  return { ...nothing, tables, findings, notices, problems };
+  return { ...emptyResult, tables, findings, notices, problems };
 }
 
 async function runScenarios(
@@ -143,7 +144,7 @@ async function runScenarios(
     const isKnown = ({ name }: Probe) => tables.some(({ probe }) => probe === name);
     if (!container.probes.every(isKnown)) continue;
     settings.onProgress?.(`${container.name}, over time`);
-    const options = { contract: contractOf(settings), tables, seed, signal };
+    const options = { contract: getContract(settings), tables, seed, signal };
     verdicts.push(...(await probeOverTime(container, options)));
   }
   return verdicts;

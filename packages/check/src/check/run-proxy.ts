@@ -6,11 +6,11 @@ import { redactText } from "../model/secrets/redactor.ts";
 import { type ProxyEndpoint, speaksTls } from "../play/proxies/proxy-endpoints.ts";
 import type { NodeAddresses } from "../play/proxies/proxy-lab.ts";
 import { ProxyProblem } from "../play/proxies/proxy-problem.ts";
-import { portOfUrl } from "../play/url-port.ts";
+import { getUrlPort } from "../play/url-port.ts";
 import { checkProxy, type ProxyUnderTest } from "./check-proxy.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import type { LintedFile } from "./judge-file.ts";
-import { nothing, type RunPart } from "./run-part.ts";
+import { emptyResult, type RunResults } from "./run-results.ts";
 
 /**
  * Starts a proxy with the given configuration in front of a test cluster. If that proxy cannot be
@@ -20,22 +20,22 @@ export async function runProxyFile(
   source: SourceText,
   { kind, nodes }: Pick<LintedFile, "kind" | "nodes">,
   settings: CheckSettings,
-): Promise<RunPart> {
-  if (settings.hasNoScenarios) return nothing;
-  if (nodes === 0) return nothing;
+): Promise<RunResults> {
+  if (settings.hasNoScenarios) return emptyResult;
+  if (nodes === 0) return emptyResult;
   if (nodes === 1) {
     const problem = `${source.file} names one node, so there is nothing to fail over to: name each node of the cluster, or \`leaderlab proxy\``;
-    return { ...nothing, problems: [problem], isUnjudged: true };
+    return { ...emptyResult, problems: [problem], isUnjudged: true };
   }
-  if (!isEngine(kind)) return { ...nothing, notices: [notRun(kind)] };
+  if (!isEngine(kind)) return { ...emptyResult, notices: [notRun(kind)] };
   const { onlyRead } = proxyEngines[kind];
   if (onlyRead?.pattern.test(source.text) === true) {
-    return { ...nothing, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
+    return { ...emptyResult, notices: [{ message: `${source.file} ${onlyRead.reason}` }] };
   }
   const program = findProgramDirective(source, kind);
   if (program !== undefined && settings.runsAnything !== true) {
     const message = `${kind} in front of a cluster: ${program} runs a program, so the file is only read; --run-anything runs it`;
-    return { ...nothing, notices: [{ message }] };
+    return { ...emptyResult, notices: [{ message }] };
   }
   settings.onRun?.([`${kind}, with a copy of ${source.file} that uses the lab's nodes`]);
   settings.onProgress?.(`${kind} in front of a cluster that fails over`);
@@ -76,7 +76,7 @@ export async function checkRunningProxy(url: URL, settings: CheckSettings): Prom
   const { nodes = defaultAddresses, grpc } = runningProxy;
   const target = redactText(url.href);
   const isTls = url.protocol === "https:";
-  const port = portOfUrl(url);
+  const port = getUrlPort(url);
   const rest: ProxyEndpoint = { host: url.hostname, port, isTls };
   const grpcEndpoint = grpc && {
     ...grpc,
@@ -97,12 +97,12 @@ async function runScenarios(
   subject: string,
   { clock, random, signal }: CheckSettings,
   nodes?: number,
-): Promise<RunPart> {
+): Promise<RunResults> {
   try {
     const scenarios = await checkProxy({ clock, random, proxy, subject, signal, nodes });
-    return { ...nothing, scenarios };
+    return { ...emptyResult, scenarios };
   } catch (error) {
     if (!(error instanceof ProxyProblem)) throw error;
-    return { ...nothing, problems: [error.message] };
+    return { ...emptyResult, problems: [error.message] };
   }
 }

@@ -1,7 +1,7 @@
 import { proxyFormats } from "../formats/proxies/proxy-formats.ts";
 import { type CheckReport, collectEvidence, outcomeOf } from "../model/check-report.ts";
 import type { Unjudged } from "../model/file-kind.ts";
-import { placeWord } from "../model/verdict-words.ts";
+import { formatPosition } from "../model/format.ts";
 import type { LintedFile } from "./judge-file.ts";
 
 /**
@@ -31,7 +31,7 @@ export function withEvidence(
   if (open.length === 0) return report;
   if (!holds) return { ...report, notices: [...report.notices, ...open] };
   const problems = open.map(({ message, position }) =>
-    position === undefined ? message : `${placeWord(position)}: ${message}`,
+    position === undefined ? message : `${formatPosition(position)}: ${message}`,
   );
   return { ...report, problems, isUnjudged: true };
 }

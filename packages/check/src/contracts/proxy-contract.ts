@@ -82,7 +82,9 @@ function assertPassed({ holds: hasPassed, demands, measures }: ScenarioVerdict):
   throw new ContractError(
     [
       ...broken.map(({ name, detail }) => `not met: ${name}: ${detail}`),
-      ...exceeded.map(({ name, value, limit, unit }) => `${name}: ${value} ${unit}, at most ${limit}`),
+      ...exceeded.map(
+        ({ name, value, limit, unit }) => `${name}: ${value} ${unit}, at most ${limit}`,
+      ),
     ].join("\n"),
   );
 }

@@ -8,7 +8,7 @@ import {
   isAnswered,
   passesWith,
   sendCheck,
-  summaryOf,
+  summarizeReply,
 } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
 
@@ -77,8 +77,8 @@ export async function explainRefusals(
     const other = without(request);
     if (other === undefined || isAnswered(reply)) continue;
     const next = await sendCheck(other, serving);
-    if (summaryOf(next) === summaryOf(reply)) continue;
-    const message = `${describe(request, summaryOf(reply))}: every server is down`;
+    if (summarizeReply(next) === summarizeReply(reply)) continue;
+    const message = `${describe(request, summarizeReply(reply))}: every server is down`;
     found.push({ rule, message, position, severity: "error" });
     [request, reply] = [other, next];
   }

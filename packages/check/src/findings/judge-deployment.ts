@@ -3,7 +3,7 @@ import type { Deployment } from "../model/deployment/deployment.ts";
 import { joinDeployments } from "../model/deployment/join-deployments.ts";
 import type { ReadProbe } from "../model/deployment/read-probe.ts";
 import type { Linted, LintSettings } from "../model/file-kind.ts";
-import { answerFlags } from "../play/lab/answer-flags.ts";
+import { toNodeFlags } from "../play/lab/node-flags.ts";
 import { judgePools } from "./judge-pool.ts";
 import { lintProbes } from "./probes/lint-probes.ts";
 import type { PlayedProbe } from "./probes/played-probe.ts";
@@ -25,7 +25,7 @@ export async function judgeDeployment(
   const linted = withRollouts(deployment, await withStarts(deployment, probed), clusters);
   const { pools, nodes: lnds = [] } = deployment;
   if (pools === undefined) return linted;
-  const flags = answerFlags(lnds[0]?.entries ?? []);
+  const flags = toNodeFlags(lnds[0]?.entries ?? []);
   const {
     findings,
     notices,

@@ -8,7 +8,7 @@ import {
 } from "../model/deployment/proxied-pool.ts";
 import type { Severity } from "../model/rule.ts";
 import type { PlayedNodes } from "../play/lab/played-node.ts";
-import { isAnswered, sendCheck, summaryOf } from "../play/proxies/play-check.ts";
+import { isAnswered, sendCheck, summarizeReply } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
 import { explainRefusals, explainStates } from "./explain-check.ts";
 
@@ -59,7 +59,9 @@ export async function judgeTransport(
   const request = { transport, isToGrpc, method: "GET", path: "/v1/state", hasMacaroon: false };
   const reply = await sendCheck(request, await nodes.node("SERVER_ACTIVE"));
   if (isAnswered(reply)) return [];
-  const reason = isToGrpc ? "lnd's gRPC port speaks only TLS" : `lnd returns ${summaryOf(reply)}`;
+  const reason = isToGrpc
+    ? "lnd's gRPC port speaks only TLS"
+    : `lnd returns ${summarizeReply(reply)}`;
   const message =
     transport === "plain"
       ? `requests are sent without TLS, and ${reason}`

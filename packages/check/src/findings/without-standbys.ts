@@ -1,6 +1,6 @@
 import { type HeldState, lndStates } from "../model/check-report.ts";
 import type { Deployment } from "../model/deployment/deployment.ts";
-import { electionOf, hasLeaderPicked } from "../model/deployment/election.ts";
+import { detectWorkloadElection, routesToLeader } from "../model/deployment/election.ts";
 import type { ProbedContainer } from "../model/deployment/probe.ts";
 import type { KubernetesObjects } from "../model/deployment/workload.ts";
 import type { Linted } from "../model/file-kind.ts";
@@ -50,8 +50,8 @@ export function withoutStandbys(
 function standbysIn(objects: KubernetesObjects, subject: string): ProbedContainer["standbys"] {
   const workload = objects.workloads.find(({ name }) => subject.startsWith(`${name}, `));
   if (workload === undefined) return undefined;
-  if (electionOf(workload, objects) === "no") return "none";
-  return hasLeaderPicked(workload, objects) ? "ready" : undefined;
+  if (detectWorkloadElection(workload, objects) === "no") return "none";
+  return routesToLeader(workload, objects) ? "ready" : undefined;
 }
 
 function isNeedless({ rule, severity }: Finding, standbys: ProbedContainer["standbys"]): boolean {

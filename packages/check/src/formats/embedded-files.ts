@@ -2,7 +2,7 @@ import { SourcePositions } from "../model/files/source-positions.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { yamlRoots } from "../model/files/yaml-document.ts";
 import type { YamlNode, YamlScalar } from "../model/files/yaml-node.ts";
-import { ScriptText, scriptOfScalar } from "../model/scripts/script-text.ts";
+import { ScriptText, scriptFromScalar } from "../model/scripts/script-text.ts";
 import { decodeBase64Text, isBase64 } from "../model/secrets/base64.ts";
 import { findSecretValues } from "../model/secrets/secret-values.ts";
 import { kindsByName, refusalOf } from "./kind-by-name.ts";
@@ -31,7 +31,7 @@ export function embeddedFiles(source: SourceText): readonly EmbeddedFile[] {
   const add = (name: string, scalar: YamlScalar) => {
     const isSecret = secrets.has(scalar);
     if (!(isSecret && isBase64(scalar.text))) {
-      const text = mayBeFile(scalar, name) && scriptOfScalar(source, positions, scalar);
+      const text = mayBeFile(scalar, name) && scriptFromScalar(source, positions, scalar);
       if (text) found.push({ name, text, isSecret });
       return;
     }

@@ -1,6 +1,6 @@
 import type { FileKind } from "../model/file-kind.ts";
 import { SourceError } from "../model/files/source-error.ts";
-import { refuseLarge } from "../model/files/source-limit.ts";
+import { assertSizeLimit } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { kindsByName, refusalOf } from "./kind-by-name.ts";
 import { composeKind } from "./manifests/compose/read-compose.ts";
@@ -45,7 +45,7 @@ const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.nam
  * in that order. Throws a SourceError if none matches.
  */
 export function fileKindOf(source: SourceText, name?: string): FileKind {
-  refuseLarge(source);
+  assertSizeLimit(source);
   if (name !== undefined) {
     const named = findKind(name);
     if (named === undefined)

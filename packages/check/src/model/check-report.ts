@@ -181,7 +181,7 @@ export function outcomeOf(report: CheckReport): CheckOutcome {
   return hasNothing || report.problems.length > 0 ? "could-not-run" : "holds";
 }
 
-/** Tells whether a report is about a file with nothing to check, which does not count towards the overall outcome. */
+/** Returns whether a report is about a file with nothing to check, which does not count towards the overall outcome. */
 export function isSkipped(report: CheckReport): boolean {
   const hasNothing = report.isEmpty === true || report.isUnrelated === true;
   return hasNothing && report.problems.length === 0 && outcomeOf(report) !== "broken";

@@ -35,7 +35,8 @@ export function conclusionOf(report: CheckReport): string {
     const head = report.isUnjudged === true ? "Not judged" : "Could not run";
     return `${head}: ${shortText(problems[0] ?? "nothing was checked", 300)}`;
   }
-  if (outcome === "broken") return `Broken: ${listFailures(report).join(", ")}. ${nextStep(report)}`;
+  if (outcome === "broken")
+    return `Broken: ${listFailures(report).join(", ")}. ${nextStep(report)}`;
   const warnings = findings.filter(({ severity }) => severity === "warning").length;
   const remark =
     warnings === 0

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Log } from "sarif";
 import { ruleTable } from "../findings/rules/rule-table.ts";
 import type { CheckReport } from "../model/check-report.ts";
-import { spanWord } from "../model/verdict-words.ts";
+import { spanWord } from "../model/format.ts";
 import { brokenReport, goodReport } from "../testing/sample-reports.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, formatReports } from "./index.ts";

@@ -5,7 +5,7 @@ import {
   type TruthTable,
 } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
-import { actionWord, placeWord } from "../model/verdict-words.ts";
+import { actionWord, formatPosition } from "../model/format.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { html, lines, type Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
@@ -62,7 +62,7 @@ ${probes.length > 0 ? html`<details><summary>What was run</summary><dl>${probes.
 
 function findingPart(finding: Finding, context: ReportContext): Markup {
   const { rule, severity, message, subject, advice, position } = finding;
-  const place = position === undefined ? subject : placeWord(position);
+  const place = position === undefined ? subject : formatPosition(position);
   const excerpt =
     position === undefined ? undefined : excerptOf(context.sourceOf(position.file), position);
   const shown =

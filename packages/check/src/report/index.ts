@@ -12,7 +12,7 @@ import { asSarif } from "./sarif.ts";
 import { asTable } from "./table.ts";
 import { asTap } from "./tap.ts";
 
-export { actionWord, expectedWord, spanWord } from "../model/verdict-words.ts";
+export { actionWord, expectedWord, spanWord } from "../model/format.ts";
 export { conclusionOf, exitCodes, overallOutcome } from "./conclusion.ts";
 export { jsonSchemaVersion } from "./json.ts";
 export { logLines } from "./log-commands.ts";

@@ -4,7 +4,7 @@ import { ruleTable } from "../findings/rules/index.ts";
 import type { CheckReport, ProbeRun, ScenarioVerdict } from "../model/check-report.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 import type { Finding } from "../model/finding.ts";
-import { actionWord, exitWord, verdictOf } from "../model/verdict-words.ts";
+import { actionWord, combineRuns, formatExitCodes } from "../model/format.ts";
 import { assertRows } from "../testing/assert-rows.ts";
 import { onLine } from "../testing/source-ranges.ts";
 import { conclusionOf, overallOutcome, shellWord } from "./conclusion.ts";
@@ -379,8 +379,11 @@ test("texts for people are cut, quoted and escaped where they need to be", async
     ["could-not-run", "'it'\\''s'", "abc"],
   );
   assert.equal(visibleText("\x01\u061c"), "\\x01\\u061c");
-  assert.deepEqual([[passed], [late], [passed, late]].map(verdictOf), ["yes", "no", "mixed"]);
-  assert.deepEqual([exitWord([]), exitWord([{ ...passed, exitCode: null }])], ["–", "–"]);
+  assert.deepEqual([[passed], [late], [passed, late]].map(combineRuns), ["yes", "no", "mixed"]);
+  assert.deepEqual(
+    [formatExitCodes([]), formatExitCodes([{ ...passed, exitCode: null }])],
+    ["–", "–"],
+  );
   const services = ["", "a"].map((service) => actionWord({ kind: "grpc", port: 1, service }));
   assert.deepEqual(services, ["grpc.health.v1 at port 1", "grpc.health.v1 at port 1, service a"]);
 });

@@ -1,5 +1,5 @@
 import { type CheckReport, isSkipped, outcomeOf, type TruthTable } from "../model/check-report.ts";
-import { placeWord } from "../model/verdict-words.ts";
+import { formatPosition } from "../model/format.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { isWithinLimit, measureWord } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
@@ -36,7 +36,7 @@ function findingTable({ findings }: CheckReport): string {
     ["rule", "where", "what", "do"],
     findings.map(({ rule, severity, message, subject, advice, position }) => [
       `${severity === "error" ? "❌" : "⚠️"} ${rule}`,
-      position === undefined ? escaped(subject) : codeCell(placeWord(position)),
+      position === undefined ? escaped(subject) : codeCell(formatPosition(position)),
       escaped(message),
       escaped(advice),
     ]),

@@ -9,12 +9,12 @@ import {
 } from "../model/check-report.ts";
 import type { Finding, Position } from "../model/finding.ts";
 import {
-  exitWord,
   expectedWord,
+  formatExitCodes,
+  formatVerdict,
   slowestMs,
   spanWord,
-  verdictWord,
-} from "../model/verdict-words.ts";
+} from "../model/format.ts";
 
 /** One question of a check, as JUnit, TAP and test runners list them. */
 export interface ReportCase {
@@ -101,7 +101,7 @@ function stateCase(
   row: StateVerdict,
 ): ReportCase {
   const { state, verdict, expected, runs } = row;
-  const is = verdictWord(role, verdict);
+  const is = formatVerdict(role, verdict);
   const position = report.probes.find(({ name }) => name === probe)?.position;
   const isBroken = breaks(row);
   return {
@@ -110,7 +110,7 @@ function stateCase(
     name: `${probe}: ${expected === "either" ? "anything" : expectedWord(role, expected)} in ${state}`,
     outcome: isBroken ? "failed" : "passed",
     message: isBroken
-      ? `${is} in ${state}, expected ${expectedWord(role, expected)} (contract: ${report.contract}); exit code ${exitWord(runs)}`
+      ? `${is} in ${state}, expected ${expectedWord(role, expected)} (contract: ${report.contract}); exit code ${formatExitCodes(runs)}`
       : "",
     detail: runs.map(
       ({ variant, outcome, exitCode, durationMs, output }) =>

@@ -1,5 +1,5 @@
 import type { Lane, LaneSegment, ScenarioVerdict } from "../model/check-report.ts";
-import { spanWord } from "../model/verdict-words.ts";
+import { spanWord } from "../model/format.ts";
 import { html, type Markup } from "./markup.ts";
 
 const width = 900;

@@ -6,7 +6,7 @@ import {
   type TruthTable,
 } from "../model/check-report.ts";
 import type { Finding } from "../model/finding.ts";
-import { placeWord } from "../model/verdict-words.ts";
+import { formatPosition } from "../model/format.ts";
 import { conclusionOf, count, overallOutcome } from "./conclusion.ts";
 import { columns, createPaint, type Paint } from "./paint.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
@@ -63,7 +63,7 @@ function conclusionLine(report: CheckReport, paint: Paint): string {
 /** What was not checked, as one paragraph. */
 function noticeLines({ notices }: CheckReport, paint: Paint): readonly string[] {
   const lines = notices.map(({ message, position }) => {
-    const place = position === undefined ? "" : `${visibleText(placeWord(position))}: `;
+    const place = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
     return paint.dim(`${place}not checked: ${visibleText(message)}`);
   });
   return lines.length === 0 ? [] : [lines.join("\n")];
@@ -92,7 +92,7 @@ function notDone({ isUnjudged }: CheckReport): string {
 function findingLines(finding: Finding, context: ReportContext, paint: Paint): readonly string[] {
   const { rule, severity, message, subject, advice, position } = finding;
   const tone = { error: paint.bad, warning: paint.warn, note: paint.dim }[severity];
-  const place = visibleText(position === undefined ? subject : placeWord(position));
+  const place = visibleText(position === undefined ? subject : formatPosition(position));
   const excerpt =
     position === undefined ? undefined : excerptOf(context.sourceOf(position.file), position);
   const lines = [`${place}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`];

@@ -1,5 +1,5 @@
 import type { CheckReport } from "../model/check-report.ts";
-import { placeWord } from "../model/verdict-words.ts";
+import { formatPosition } from "../model/format.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
@@ -33,7 +33,7 @@ function point(one: ReportCase, number: number): readonly string[] {
     ["message", message],
     ["severity", isGood ? "comment" : "fail"],
     ["rule", rule],
-    ["at", position && placeWord(position)],
+    ["at", position && formatPosition(position)],
     ["duration_ms", durationMs],
     ["detail", detail.length === 0 ? undefined : detail],
   ];

@@ -1,5 +1,5 @@
 import type { CheckReport, StateVerdict } from "../model/check-report.ts";
-import { expectationsOf } from "../model/deployment/expected-of.ts";
+import { expectationsOf } from "../model/deployment/expectations.ts";
 import { kubernetesTimings } from "../model/deployment/probe.ts";
 
 const file = "deploy/lnd.yaml";

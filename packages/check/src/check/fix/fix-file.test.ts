@@ -4,7 +4,7 @@ import { PlayedProbe, playedStates } from "../../findings/probes/played-probe.ts
 import { rewritesOf } from "../../findings/probes/rewrites.ts";
 import { readManifest } from "../../formats/manifests/kubernetes/read-manifest.ts";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
-import { expectedOf } from "../../model/deployment/expected-of.ts";
+import { expectedOf } from "../../model/deployment/expectations.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { fixtures } from "../../testing/fixtures.ts";
 import { edited } from "../../testing/source-ranges.ts";

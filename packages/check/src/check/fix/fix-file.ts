@@ -62,7 +62,8 @@ export async function proposeFixes(
 ): Promise<FixedFile> {
   const { lint, findProblems } = createLinter(source, settings);
   const kind = fileKindOf(source, settings.kind).name;
-  const findRewrites = (text: string) => proposeRewrites({ ...source, text }, { ...settings, kind });
+  const findRewrites = (text: string) =>
+    proposeRewrites({ ...source, text }, { ...settings, kind });
   const before = await findProblems(source.text);
   let best: Attempt = { text: source.text, problems: before };
   let latest = best;
@@ -98,7 +99,9 @@ export async function proposeFixes(
     isDiffRedacted: isRedacted,
     mended: before
       .filter((finding) => !problems.some((left) => isSame(left, finding)))
-      .map((finding) => redact({ ...finding, edits: choice?.getEdits(finding.subject) ?? lineEdits })),
+      .map((finding) =>
+        redact({ ...finding, edits: choice?.getEdits(finding.subject) ?? lineEdits }),
+      ),
     unmended: problems.map((finding) => ({
       finding: redact(finding),
       reason: explainUnfixed(finding, rewrites),

@@ -2,7 +2,7 @@ import type { ReadProbe, ShellProgram } from "../../model/deployment/read-probe.
 import type { ScriptText } from "../../model/scripts/script-text.ts";
 import {
   type Block,
-  literalOf,
+  literalText,
   type Range,
   type ShellCommand,
   type SimpleCommand,
@@ -11,9 +11,9 @@ import {
 import type { PlayedScript } from "../../play/scripts/played-script.ts";
 import { parseLncli } from "../../play/scripts/programs/lncli.ts";
 import { lndClients } from "../../play/scripts/programs/lnd-clients.ts";
-import { urlIn } from "../../play/scripts/programs/web-request.ts";
+import { findUrl } from "../../play/scripts/programs/web-request.ts";
 import { inlineScript, innerCommand } from "../../play/scripts/programs/wrappers.ts";
-import { partsOf } from "../../play/scripts/syntax/commands-in.ts";
+import { childCommands } from "../../play/scripts/syntax/commands-in.ts";
 
 /** A program call anywhere in a script: in a pipeline, a condition, `$(…)`, `sh -c` or `docker exec`. */
 export interface CalledCommand {
@@ -97,7 +97,7 @@ export function asksFor({ name, args }: CalledCommand, what: "state" | "info"): 
     return verb !== undefined && !/^(?:state|unlock|create|help|version|stop)$/.test(verb);
   }
   if (!lndClients.get(name)?.isHttp) return false;
-  const path = urlIn(args)?.pathname ?? pathIn(args) ?? "";
+  const path = findUrl(args)?.pathname ?? pathIn(args) ?? "";
   if (what === "state") return /^\/v1\/state\/?$/.test(path);
   return /^\/v1\/(?!state|unlockwallet|initwallet|genseed)\w/.test(path);
 }
@@ -141,7 +141,7 @@ class Walk {
     if (command.kind === "for") for (const word of command.words) this.#word(word, word.range);
     if (command.kind === "case") this.#word(command.subject, command.subject.range);
     const around = command.kind === "pipeline" ? (pipeline ?? command.range) : undefined;
-    for (const part of partsOf(command)) this.#command(part, around);
+    for (const part of childCommands(command)) this.#command(part, around);
   }
 
   #simple(command: SimpleCommand, pipeline: Range): void {
@@ -163,10 +163,10 @@ class Walk {
 
   #called(command: SimpleCommand, words: readonly Word[], pipeline: Range): void {
     const [first, ...rest] = words;
-    const program = literalOf(first);
+    const program = literalText(first);
     if (first === undefined || program === undefined) return;
     const name = program.slice(program.lastIndexOf("/") + 1);
-    const args = rest.map(literalOf);
+    const args = rest.map(literalText);
     const inner = innerCommand(name, args);
     if (inner !== undefined && inner.length > 0) {
       this.#called(command, words.slice(words.length - inner.length), pipeline);

@@ -1,11 +1,11 @@
 import type { Deployment } from "../../model/deployment/deployment.ts";
-import { expectationsOf } from "../../model/deployment/expected-of.ts";
-import { isElected, type LndSettings } from "../../model/deployment/lnd-settings.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
+import { enablesElection, type LndSettings } from "../../model/deployment/lnd-settings.ts";
 import type { ProbedContainer } from "../../model/deployment/probe.ts";
 import type { ReadContainer, ReadProbe } from "../../model/deployment/read-probe.ts";
 import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
-import { literalOf, type SimpleCommand } from "../../model/scripts/syntax.ts";
+import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
 import { findingOf } from "../rules/finding-of.ts";
 import { judgeSettings, sameIdFindings } from "../settings/judge-settings.ts";
 import { gatedTables } from "./gated-tables.ts";
@@ -21,7 +21,7 @@ export async function lintProbes(
 ): Promise<Linted> {
   const probes = containers.flatMap((container) => container.probes);
   const judgedNodes = nodes.filter(({ isFile, entries }) =>
-    isFile === true ? entries.length > 0 : isElected(entries),
+    isFile === true ? entries.length > 0 : enablesElection(entries),
   );
   for (const read of probes) {
     played.set(read, await PlayedProbe.play(read, settings, settingsFor(read, nodes)));
@@ -125,7 +125,7 @@ export function lintProbe(
   return { findings, notices: [], unjudged: isUnknown(played) ? [explainUnknown(played)] : [] };
 }
 
-/** Tells whether a script's result is unknown in a state that matters for the contract. */
+/** Returns whether a script's result is unknown in a state that matters for the contract. */
 function isUnknown(played: PlayedProbe): boolean {
   const { read, role, script, settings } = played;
   if (read.probe.action.kind !== "exec") return false;
@@ -157,6 +157,6 @@ function explainUnknown({ read, script }: PlayedProbe): Unjudged {
 
 /** Returns a program's path as the script writes it. */
 function findProgramPath(program: string, command: SimpleCommand | undefined): string {
-  const words = (command?.words ?? []).map((word) => literalOf(word) ?? "");
+  const words = (command?.words ?? []).map((word) => literalText(word) ?? "");
   return words.find((word) => word.endsWith(`/${program}`)) ?? program;
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
-import { expectationsOf } from "../../model/deployment/expected-of.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
 import type { ProbeRole } from "../../model/deployment/probe.ts";
 import type { ReadProbe } from "../../model/deployment/read-probe.ts";
 import type { PlayedScript } from "../../play/scripts/played-script.ts";

@@ -1,16 +1,16 @@
 import { type HeldState, heldStates, lndStates } from "../../model/check-report.ts";
 import type { ConfEntry } from "../../model/deployment/lnd-settings.ts";
-import { missedBy, type ReadProbe } from "../../model/deployment/read-probe.ts";
+import { explainUnreachable, type ReadProbe } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import type { Position } from "../../model/finding.ts";
 import type { Block } from "../../model/scripts/syntax.ts";
-import { answerFlags } from "../../play/lab/answer-flags.ts";
+import { toNodeFlags } from "../../play/lab/node-flags.ts";
 import { playedNodesFor } from "../../play/lab/start-played-nodes.ts";
 import { type NetworkOutcome, playNetwork } from "../../play/run/play-probe.ts";
-import { onlyAsks } from "../../play/scripts/asked-node.ts";
-import { isAboutLightning } from "../../play/scripts/lnd-addresses.ts";
+import { scriptMentionsLnd } from "../../play/scripts/lnd-addresses.ts";
 import { PlayedScript } from "../../play/scripts/played-script.ts";
 import { parseLncli } from "../../play/scripts/programs/lncli.ts";
+import { isReadOnlyCommand } from "../../play/scripts/recording-node.ts";
 import type { Judgement } from "../../play/scripts/script-verdict.ts";
 import { asksFor, type CalledCommand, calledBy } from "./called-command.ts";
 
@@ -60,10 +60,10 @@ export class PlayedProbe {
     settings: LintSettings,
     lnd: readonly ConfEntry[] = [],
   ): Promise<PlayedProbe> {
-    const nodes = playedNodesFor(answerFlags(lnd));
+    const nodes = playedNodesFor(toNodeFlags(lnd));
     const { action, role } = read.probe;
     if (action.kind !== "exec") {
-      const outcomes = missedBy(read) ? unreached : await playNetwork(action, nodes);
+      const outcomes = explainUnreachable(read) ? unreached : await playNetwork(action, nodes);
       return new PlayedProbe(read, settings, outcomes);
     }
     const script = await PlayedScript.read(action.command, {
@@ -105,7 +105,7 @@ export class PlayedProbe {
     if (script === undefined || script.asksLnd) return true;
     if (this.role !== "waiter" && this.read.image !== undefined) return true;
     const hasNotRun = script.syntaxError !== undefined || script.abortReason !== undefined;
-    return hasNotRun && isAboutLightning(script.text);
+    return hasNotRun && scriptMentionsLnd(script.text);
   }
 
   /** Whether it calls a program that the virtual shell does not have, and uses the result. */
@@ -139,7 +139,7 @@ export class PlayedProbe {
 
   /** Whether it calls lncli with a command that is not read-only. */
   get changesLnd(): boolean {
-    return this.commands.some(({ name, args }) => name === "lncli" && !onlyAsks(args));
+    return this.commands.some(({ name, args }) => name === "lncli" && !isReadOnlyCommand(args));
   }
 
   /** Whether it unlocks or creates the wallet, in which case it may pass before lnd serves. */

@@ -1,7 +1,7 @@
 import { getsTraffic } from "@leaderlab/lnd-timing";
 import type { HeldState, ProbeRun, TruthTable } from "../../model/check-report.ts";
-import { expectationsOf } from "../../model/deployment/expected-of.ts";
-import { verdictOf } from "../../model/verdict-words.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
+import { combineRuns } from "../../model/format.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 
 const maxOutput = 1000;
@@ -20,7 +20,7 @@ export function tableOf(probe: PlayedProbe): TruthTable | undefined {
       : isSoon && state === "RPC_ACTIVE";
     const expected = isOpen ? "either" : wanted;
     const runs = ([2, 1] as const).flatMap((spaces) => runOf(probe, state, spaces) ?? []);
-    return { state, expected, runs, verdict: verdictOf(runs) };
+    return { state, expected, runs, verdict: combineRuns(runs) };
   });
   const isKnown = rows.every(({ state }) => probe.verdict(state) !== "unknown");
   return isKnown ? { probe: name, role, rows } : undefined;

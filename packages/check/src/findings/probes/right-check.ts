@@ -1,6 +1,6 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import { parseLncli } from "../../play/scripts/programs/lncli.ts";
-import { urlIn } from "../../play/scripts/programs/web-request.ts";
+import { findUrl } from "../../play/scripts/programs/web-request.ts";
 import { asksFor, type CalledCommand } from "./called-command.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 
@@ -47,7 +47,7 @@ function asWritten({ text, range, args, words }: CalledCommand): string | undefi
 }
 
 function webRequest({ name, args }: CalledCommand): string | undefined {
-  const url = urlIn(args)?.href;
+  const url = findUrl(args)?.href;
   if (url === undefined || !/^[\w:/.-]+$/.test(url)) return undefined;
   if (name === "wget") return `wget -q -O - --no-check-certificate ${url}`;
   const certificate = args.indexOf("--cacert");

@@ -5,8 +5,12 @@ import {
   defaultKubernetesVersion,
   kubernetesVersion,
 } from "../../model/cluster/kubernetes-version.ts";
-import { clientServices, electionOf, selects } from "../../model/deployment/election.ts";
-import { lastOf } from "../../model/deployment/lnd-settings.ts";
+import {
+  clientServices,
+  detectWorkloadElection,
+  selects,
+} from "../../model/deployment/election.ts";
+import { findLastEntry } from "../../model/deployment/lnd-settings.ts";
 import type { ReadProbe } from "../../model/deployment/read-probe.ts";
 import type {
   DisruptionBudget,
@@ -34,7 +38,7 @@ export function clusterPlans(
 ): readonly PlannedCluster[] {
   const groups = new Map<string, Workload[]>();
   for (const workload of objects.workloads) {
-    const election = electionOf(workload, objects);
+    const election = detectWorkloadElection(workload, objects);
     const mayElect = workload.replicas > 1 && clientServices(workload, objects).length > 0;
     if (election === "no" || (election === "unknown" && !mayElect)) continue;
     let key = election === "yes" ? electionKey(workload, objects) : workload.name;
@@ -65,7 +69,7 @@ function electionKey(
   const files = mounts.flatMap((name) => settings.get(name) ?? []);
   const entries = [...files, ...lnds.flatMap((lnd) => lnd.entries)];
   const names = ["cluster.etcd-election-prefix", "db.etcd.host", "db.etcd.namespace"];
-  return [namespace, ...names.map((name) => lastOf(entries, name)?.value ?? "")].join(" ");
+  return [namespace, ...names.map((name) => findLastEntry(entries, name)?.value ?? "")].join(" ");
 }
 
 function planOf(
@@ -95,7 +99,9 @@ function planOf(
   if (planned.length < workloads.length) return undefined;
   return {
     ...{ workloads, services, budgets },
-    election: workloads.every((one) => electionOf(one, objects) === "yes") ? "yes" : "unknown",
+    election: workloads.every((one) => detectWorkloadElection(one, objects) === "yes")
+      ? "yes"
+      : "unknown",
     plan: {
       ...{ version, contract, workloads: planned },
       budgets: budgets.map((budget) => ({

@@ -12,7 +12,7 @@ import type {
   Workload,
 } from "../../model/deployment/workload.ts";
 import type { Finding } from "../../model/finding.ts";
-import { spanWord } from "../../model/verdict-words.ts";
+import { spanWord } from "../../model/format.ts";
 import { findingOf } from "../rules/finding-of.ts";
 import type { rolloutRules } from "./rollout-rules.ts";
 

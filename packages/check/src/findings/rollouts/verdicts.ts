@@ -1,8 +1,8 @@
 import type { Lane, ScenarioVerdict, Survival, SurvivalAnswer } from "../../model/check-report.ts";
 import type { ExplainedFault, PlannedCluster } from "../../model/cluster/judged-cluster.ts";
 import type { PlayedCluster, PlayedScenario } from "../../model/cluster/played-cluster.ts";
+import { spanWord } from "../../model/format.ts";
 import type { Severity } from "../../model/rule.ts";
-import { spanWord } from "../../model/verdict-words.ts";
 
 /** The scenarios as reports name them, and what each demands. */
 const scenarios = {

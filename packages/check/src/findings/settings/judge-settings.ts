@@ -12,16 +12,16 @@ import {
 } from "@leaderlab/lnd-timing";
 import {
   type ConfEntry,
-  isElected,
+  enablesElection,
+  findLastEntry,
   type LndSettings,
-  lastOf,
 } from "../../model/deployment/lnd-settings.ts";
 import type { Edit, Finding } from "../../model/finding.ts";
 import { findingOf } from "../rules/finding-of.ts";
 
 /** Checks that the election timings are consistent, and that each node has its own ID. */
 export function judgeSettings(settings: LndSettings): readonly Finding[] {
-  if (!isElected(settings.entries)) return [];
+  if (!enablesElection(settings.entries)) return [];
   return [...timeFindings(settings), ...idFindings(settings)];
 }
 
@@ -36,7 +36,7 @@ export const settingFinding = (
 
 function timeFindings(settings: LndSettings): readonly Finding[] {
   const { subject, entries } = settings;
-  const given = leaderSettingFlags.flatMap((name) => lastOf(entries, name) ?? []);
+  const given = leaderSettingFlags.flatMap((name) => findLastEntry(entries, name) ?? []);
   const unreadable = given.find((entry) => parseElection([entry]) === undefined);
   if (unreadable !== undefined) {
     const { name, value } = unreadable;
@@ -51,10 +51,10 @@ function timeFindings(settings: LndSettings): readonly Finding[] {
   const checks = given.filter(({ name }) => name.startsWith("healthcheck."));
   const anchor =
     (election.leaderCheck.attempts <= 0
-      ? lastOf(entries, "healthcheck.leader.attempts")
-      : lastOf(entries, "cluster.leader-session-ttl")) ??
+      ? findLastEntry(entries, "healthcheck.leader.attempts")
+      : findLastEntry(entries, "cluster.leader-session-ttl")) ??
     checks.at(-1) ??
-    lastOf(entries, "cluster.enable-leader-election");
+    findLastEntry(entries, "cluster.enable-leader-election");
   if (anchor === undefined) return [];
   if (badCheck !== undefined) {
     const culprit = checks.find(({ name }) => badCheck.startsWith(name)) ?? anchor;
@@ -90,7 +90,7 @@ function editsFor(
     const after = Object.entries(electionOptions(suggestSettings(current, target).settings));
     const changed = after.filter(([, value], index) => value !== before[index]);
     const edits = changed.flatMap(([name, text]) => {
-      const entry = lastOf(entries, name);
+      const entry = findLastEntry(entries, name);
       if (entry !== undefined) return [{ position: entry.valuePosition, text }];
       return isFile === true ? [insertLineAfter(anchor, `${name}=${text}`)] : [];
     });
@@ -115,8 +115,8 @@ function idFindings({
   nodes = 1,
   hasOwnHostname = false,
 }: LndSettings): readonly Finding[] {
-  const enabled = lastOf(entries, "cluster.enable-leader-election");
-  const id = lastOf(entries, "cluster.id");
+  const enabled = findLastEntry(entries, "cluster.enable-leader-election");
+  const id = findLastEntry(entries, "cluster.id");
   if (enabled === undefined) return [];
   if (id === undefined) {
     if (hasOwnHostname) return [];
@@ -140,8 +140,8 @@ export function sameIdFindings(
   const seen = new Map<string, string>();
   return all.flatMap((node) => {
     const { subject, entries } = node;
-    const id = lastOf(entries, "cluster.id");
-    if (id === undefined || id.isOwn === true || !isElected(entries)) return [];
+    const id = findLastEntry(entries, "cluster.id");
+    if (id === undefined || id.isOwn === true || !enablesElection(entries)) return [];
     const first = seen.get(id.value);
     seen.set(id.value, first ?? subject);
     if (first === undefined) return [];

@@ -2,7 +2,7 @@ import type { TruthTable } from "../../model/check-report.ts";
 import type { ComposeProject, ComposeService } from "../../model/deployment/compose-project.ts";
 import type { Linted } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
-import { spanWord } from "../../model/verdict-words.ts";
+import { spanWord } from "../../model/format.ts";
 import type { MissedStart } from "../../play/services/play-project.ts";
 import { playProject, playSupervisor } from "../play-once.ts";
 import { findingOf } from "../rules/finding-of.ts";

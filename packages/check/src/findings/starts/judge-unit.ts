@@ -2,7 +2,7 @@ import type { TruthTable } from "../../model/check-report.ts";
 import type { ServiceUnit } from "../../model/deployment/service-unit.ts";
 import type { Linted } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
-import { spanWord } from "../../model/verdict-words.ts";
+import { spanWord } from "../../model/format.ts";
 import type { PlayedSupervisor } from "../../play/services/play-supervisor.ts";
 import type { EndReason, SupervisorPlan } from "../../play/services/supervised-node.ts";
 import { playSupervisor } from "../play-once.ts";

@@ -4,8 +4,8 @@ import type { ShellProgram } from "../../model/deployment/read-probe.ts";
 import type { LintSettings } from "../../model/file-kind.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import { scriptOfFile, unixLines } from "../../model/scripts/script-text.ts";
-import { flagsOfScript } from "../../model/scripts/shell-arguments.ts";
+import { scriptFromFile, unixLines } from "../../model/scripts/script-text.ts";
+import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
 
 /**
  * Reads a script or command as one probe. Unless a role is given, a script with a polling loop is a
@@ -16,7 +16,7 @@ export function readScriptFile(
   { role, timeoutMs }: Pick<LintSettings, "role" | "timeoutMs">,
 ): Deployment {
   const positions = new SourcePositions(source);
-  const text = scriptOfFile(source, positions, unixLines());
+  const text = scriptFromFile(source, positions, unixLines());
   const program = /^#!\s*\S*?(?:env\s+)?\b(bash|dash|ash|sh)\b/.exec(text.text)?.[1] ?? "sh";
   const shell = program as ShellProgram;
   const isLoop =
@@ -29,7 +29,7 @@ export function readScriptFile(
     role: role ?? (isLoop ? ("waiter" as const) : ("readiness" as const)),
     action: {
       kind: "exec" as const,
-      command: [`/bin/${shell}`, ...flagsOfScript(text.text), "-c", text.text],
+      command: [`/bin/${shell}`, ...shebangFlags(text.text), "-c", text.text],
     },
     timings: { ...kubernetesTimings, ...(timeoutMs !== undefined && { timeoutMs }) },
     position: positions.between(0, source.text.trimEnd().length),

@@ -1,4 +1,4 @@
-import { type ConfEntry, isElected } from "./lnd-settings.ts";
+import { type ConfEntry, enablesElection } from "./lnd-settings.ts";
 import type { KubernetesObjects, Service, Workload } from "./workload.ts";
 
 /**
@@ -10,8 +10,8 @@ export type ElectionUse = "yes" | "no" | "unknown";
 const uninformativeFlags = /^(configfile|lnddir|C|datadir|logdir|debuglevel)$/;
 
 /** Returns whether an lnd with these options uses leader election. */
-export function electionUseOf(entries: readonly ConfEntry[]): ElectionUse {
-  if (isElected(entries)) return "yes";
+export function detectElection(entries: readonly ConfEntry[]): ElectionUse {
+  if (enablesElection(entries)) return "yes";
   return entries.some(({ name }) => !uninformativeFlags.test(name)) ? "no" : "unknown";
 }
 
@@ -19,13 +19,13 @@ export function electionUseOf(entries: readonly ConfEntry[]): ElectionUse {
  * Returns whether a workload's nodes use leader election, judging by their flags and mounted files.
  * A single node whose configuration is visible and does not enable it has none.
  */
-export function electionOf(
+export function detectWorkloadElection(
   { lnds, mounts, replicas, isConfigured }: Workload,
   { settings }: Pick<KubernetesObjects, "settings">,
 ): ElectionUse {
   const flags = lnds.flatMap(({ entries }) => entries);
   const files = mounts.flatMap((name) => settings.get(name) ?? []);
-  if (isElected([...files, ...flags])) return "yes";
+  if (enablesElection([...files, ...flags])) return "yes";
   return files.length > 0 || (isConfigured && replicas <= 1) ? "no" : "unknown";
 }
 
@@ -39,7 +39,8 @@ export function selects(
   { selector, namespace }: PodSelector,
   workload: Pick<Workload, "labels" | "namespace">,
 ): boolean {
-  const isSameNamespace = [namespace, undefined].includes(workload.namespace) || namespace === undefined;
+  const isSameNamespace =
+    [namespace, undefined].includes(workload.namespace) || namespace === undefined;
   const has = ([key, value]: readonly [string, string]) => workload.labels.get(key) === value;
   return isSameNamespace && selector.size > 0 && [...selector].every(has);
 }
@@ -60,12 +61,14 @@ export function clientServices(
  * Returns whether something other than readiness routes traffic to the leader: a label that only
  * its pod has, or `leaderlab proxy`. Standbys should then be ready.
  */
-export function hasLeaderPicked(workload: Workload, objects: KubernetesObjects): boolean {
+export function routesToLeader(workload: Workload, objects: KubernetesObjects): boolean {
   if (clientServices(workload, objects).length > 0) return false;
   const { labels, proxyPorts } = workload;
   const selectsByExtraLabel = ({ selector, ...service }: Service) => {
     const known = new Map([...selector].filter(([key]) => labels.has(key)));
     return known.size < selector.size && selects({ ...service, selector: known }, workload);
   };
-  return objects.hasLeaderProxy || proxyPorts.length > 0 || objects.services.some(selectsByExtraLabel);
+  return (
+    objects.hasLeaderProxy || proxyPorts.length > 0 || objects.services.some(selectsByExtraLabel)
+  );
 }

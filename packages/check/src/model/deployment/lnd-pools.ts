@@ -15,7 +15,8 @@ export function leadsToLeaderProxy(pool: ProxiedPool): boolean {
 /** Matches `lnd` as a word, or as the prefix of a name such as `lndgrpc`. */
 const lndName = /(?<![a-z])lnd(?![a-z])|(?<![a-z])lnd(?=grpc|rest|rpc|node|btc)/i;
 /** Matches other programs with lnd in their name, such as LNDhub and lnd-exporter. */
-const companionApps = /lnd[-_.]?(ui|web|hub|mon|monitor|exporter|metrics|dashboard|connect)(?![a-z])/gi;
+const companionApps =
+  /lnd[-_.]?(ui|web|hub|mon|monitor|exporter|metrics|dashboard|connect)(?![a-z])/gi;
 /** Matches terms that only lnd uses: its proto package, its states and its state endpoint. */
 const lndTerms = /\blnrpc\b|\bSERVER_ACTIVE\b|\bWAITING_TO_START\b|\/v1\/state\b/;
 

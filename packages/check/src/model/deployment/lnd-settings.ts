@@ -28,12 +28,12 @@ export interface LndSettings {
 }
 
 /** Returns the last entry with this name, which is the one that takes effect. */
-export function lastOf(entries: readonly ConfEntry[], name: string): ConfEntry | undefined {
+export function findLastEntry(entries: readonly ConfEntry[], name: string): ConfEntry | undefined {
   return entries.findLast((entry) => entry.name === name);
 }
 
 /** Returns whether the options enable leader election. */
-export function isElected(entries: readonly ConfEntry[]): boolean {
-  const value = lastOf(entries, "cluster.enable-leader-election")?.value;
+export function enablesElection(entries: readonly ConfEntry[]): boolean {
+  const value = findLastEntry(entries, "cluster.enable-leader-election")?.value;
   return value !== undefined && /^(1|t|true|)$/i.test(value);
 }

@@ -43,7 +43,7 @@ export interface ReadProbe {
 }
 
 /** Creates the probe for a command that waits for lnd before something else starts. */
-export function waiterOf(
+export function createWaiter(
   name: string,
   { argv, script }: { readonly argv: readonly string[] } & Pick<ReadProbe, "script">,
   position?: Position,
@@ -85,7 +85,7 @@ export interface ReadContainer {
  * Returns why the kubelet cannot reach lnd with a probe in any state: it targets the host machine,
  * or the pod's address while lnd listens on loopback only.
  */
-export function missedBy({
+export function explainUnreachable({
   probe: { action },
   localPorts,
   asksMachine,

@@ -129,7 +129,7 @@ export interface KubernetesObjects {
 }
 
 /** Resolves a count or percentage to a number of pods. */
-export function podsOf(count: PodCount, total: number, round: "up" | "down"): number {
+export function resolvePodCount(count: PodCount, total: number, round: "up" | "down"): number {
   if (typeof count === "number") return count;
   const share = (Number.parseFloat(count) * total) / 100;
   return round === "up" ? Math.ceil(share) : Math.floor(share);

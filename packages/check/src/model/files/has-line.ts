@@ -9,7 +9,10 @@ export function hasLine(text: string, pattern: RegExp): boolean {
   for (let from = 0; from < text.length; ) {
     const found = text.indexOf("\n", from);
     const end = found < 0 ? text.length : found;
-    if (end > from && pattern.test(text.slice(from, Math.min(end, from + maxLineLength)).trimEnd())) {
+    if (
+      end > from &&
+      pattern.test(text.slice(from, Math.min(end, from + maxLineLength)).trimEnd())
+    ) {
       return true;
     }
     from = end + 1;

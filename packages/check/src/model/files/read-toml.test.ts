@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readToml } from "./read-toml.ts";
-import { nodeAt, plainOf } from "./yaml-node.ts";
+import { nodeAt, toPlainValue } from "./yaml-node.ts";
 
 const read = (text: string) => readToml({ file: "x.toml", text });
 
@@ -18,7 +18,7 @@ m = 1
 [[t.list]]
 n = 1_000
 `;
-  assert.deepEqual(plainOf(read(text)), {
+  assert.deepEqual(toPlainValue(read(text)), {
     a: 1,
     b: { c: [1, { d: { e: true } }] },
     t: { x: "1979-05-27", list: [{ n: 31, sub: { m: 1 } }, { n: 1000 }] },
@@ -27,7 +27,7 @@ n = 1_000
 
 test("escapes in strings are decoded, and positions are those of the file", () => {
   const root = read("a = 1\nurl = \"\\u0041\"\nplain = '\\u0041'\n");
-  assert.deepEqual(plainOf(root), { a: 1, url: "A", plain: "\\u0041" });
+  assert.deepEqual(toPlainValue(root), { a: 1, url: "A", plain: "\\u0041" });
   const { line, column, endColumn } = nodeAt(root, "url")?.position ?? {};
   assert.deepEqual({ line, column, endColumn }, { line: 2, column: 7, endColumn: 15 });
 });

@@ -34,7 +34,12 @@ export function readToml(source: SourceText): YamlNode {
       if (typeof step === "string") names += 1;
       const key = keys[names - 1];
       const position = key === undefined ? from.position : toPosition(key);
-      at = getOrCreateChild(at, step, typeof path[index + 1] === "number" ? "list" : "map", position);
+      at = getOrCreateChild(
+        at,
+        step,
+        typeof path[index + 1] === "number" ? "list" : "map",
+        position,
+      );
     }
     return at;
   };

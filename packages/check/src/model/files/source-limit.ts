@@ -11,7 +11,7 @@ export const maxSourceBytes = 4 * mebibyte;
 export const maxPlainChars = mebibyte;
 
 /** Throws a SourceError if a file is too large. */
-export function refuseLarge({ file, text }: SourceText, maxSize = maxSourceBytes): void {
+export function assertSizeLimit({ file, text }: SourceText, maxSize = maxSourceBytes): void {
   if (text.length > maxSize) throw new SourceError(tooLarge(file, maxSize));
 }
 

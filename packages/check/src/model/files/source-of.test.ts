@@ -5,15 +5,15 @@ import { embeddedFiles } from "../../formats/embedded-files.ts";
 import { refusalOf } from "../../formats/kind-by-name.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { edited, errorIn, onLine, textIn } from "../../testing/source-ranges.ts";
-import { scriptOfScalar } from "../scripts/script-text.ts";
+import { scriptFromScalar } from "../scripts/script-text.ts";
 import { hasLine } from "./has-line.ts";
 import { readToml } from "./read-toml.ts";
 import { replaceRanges } from "./replace-ranges.ts";
-import { refuseLarge } from "./source-limit.ts";
+import { assertSizeLimit } from "./source-limit.ts";
 import { sourceOf } from "./source-of.ts";
 import { SourcePositions } from "./source-positions.ts";
 import { readYaml, yamlRoots } from "./yaml-document.ts";
-import { entryOf, nodeAt, plainOf } from "./yaml-node.ts";
+import { findEntry, nodeAt, toPlainValue } from "./yaml-node.ts";
 
 test("a file is UTF-8, or UTF-16 with a byte order mark", async () => {
   const read = (hex: string) => () => sourceOf("f", Buffer.from(hex, "hex"));
@@ -23,7 +23,7 @@ test("a file is UTF-8, or UTF-16 with a byte order mark", async () => {
     assert.equal(read(hex)().isUtf16, undefined);
   assert.throws(read("6100"), /contains NUL bytes/);
   assert.throws(read("610d"), /has CR line endings/);
-  const ofSize = (length: number) => () => refuseLarge({ file: "f", text: " ".repeat(length) });
+  const ofSize = (length: number) => () => assertSizeLimit({ file: "f", text: " ".repeat(length) });
   assert.doesNotThrow(ofSize(4 * 2 ** 20));
   assert.throws(ofSize(4 * 2 ** 20 + 1), /f is larger than 4 MiB/);
 });
@@ -58,7 +58,7 @@ test("an edit of a script is written in the style of its YAML scalar, or not at 
     const source = { file: "f", text: `k: ${written}\n` };
     const scalar = nodeAt(yamlRoots(source)[0], "k");
     assert.ok(scalar?.kind === "scalar");
-    const edit = scriptOfScalar(source, new SourcePositions(source), scalar).edit(
+    const edit = scriptFromScalar(source, new SourcePositions(source), scalar).edit(
       [2, 3],
       replacement,
     );
@@ -82,7 +82,7 @@ test("YAML's merges, nulls and errors keep their places", async () => {
   const [root] = read(
     "---\n---\n~\n---\n{<<: [{a: 1, b: 1}, {b: 2, c: 0x10}], a: 3, '<<': true, d}",
   );
-  assert.deepEqual(root && plainOf(root.root), { a: 3, b: 1, c: 16, "<<": true, d: null });
+  assert.deepEqual(root && toPlainValue(root.root), { a: 3, b: 1, c: 16, "<<": true, d: null });
   const key = "k".repeat(61);
   await assertRows(
     (text: string) => errorIn(text, read),
@@ -105,8 +105,8 @@ test("YAML's merges, nulls and errors keep their places", async () => {
 test("TOML's tables have the places of their keys, and are nested at most 50 levels deep", () => {
   const read = (text: string) => readToml({ file: "f", text });
   const text = "[[a.bb]]\nc.dd = 'x'";
-  const list = entryOf(nodeAt(read(text), "a"), "bb");
-  const value = entryOf(nodeAt(list?.value, 0, "c"), "dd");
+  const list = findEntry(nodeAt(read(text), "a"), "bb");
+  const value = findEntry(nodeAt(list?.value, 0, "c"), "dd");
   assert.deepEqual(
     [list?.keyPosition, value?.keyPosition, value?.value.position].map((one) => textIn(text, one)),
     ["bb", "dd", "'x'"],

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SourceError } from "./source-error.ts";
 import { readYaml } from "./yaml-document.ts";
-import { entryOf, nodeAt, plainOf, textAt } from "./yaml-node.ts";
+import { findEntry, nodeAt, textAt, toPlainValue } from "./yaml-node.ts";
 
 const read = (text: string) => readYaml({ file: "a.yaml", text }).map(({ root }) => root);
 
@@ -15,7 +15,7 @@ test("every value of a YAML file has its position", () => {
     endLine: 2,
     endColumn: 13,
   });
-  assert.equal(entryOf(nodeAt(root, "a", 0), "b")?.keyPosition.column, 5);
+  assert.equal(findEntry(nodeAt(root, "a", 0), "b")?.keyPosition.column, 5);
 });
 
 test("documents without content are left out", () => {
@@ -25,7 +25,7 @@ test("documents without content are left out", () => {
 test("aliases and merged maps have the values that they refer to", () => {
   const [root] = read("x: &x {a: 1, b: 2}\ny: {<<: *x, b: 3}\nz: *x\n");
   assert.ok(root !== undefined);
-  assert.deepEqual(plainOf(root), { x: { a: 1, b: 2 }, y: { b: 3, a: 1 }, z: { a: 1, b: 2 } });
+  assert.deepEqual(toPlainValue(root), { x: { a: 1, b: 2 }, y: { b: 3, a: 1 }, z: { a: 1, b: 2 } });
 });
 
 test("aliases that expand to more than the limit are refused, not expanded", () => {

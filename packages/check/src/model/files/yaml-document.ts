@@ -13,7 +13,7 @@ import { SourceError } from "./source-error.ts";
 import { SourcePositions } from "./source-positions.ts";
 import type { SourceText } from "./source-text.ts";
 import {
-  entryOf,
+  findEntry,
   type ScalarStyle,
   type YamlEntry,
   type YamlNode,
@@ -267,5 +267,5 @@ export function yamlRoots(source: SourceText): readonly YamlNode[] {
 
 /** Returns whether a document is a Kubernetes object, with `apiVersion` and `kind`. */
 export function isKubernetesObject(root: YamlNode): boolean {
-  return entryOf(root, "apiVersion") !== undefined && entryOf(root, "kind") !== undefined;
+  return findEntry(root, "apiVersion") !== undefined && findEntry(root, "kind") !== undefined;
 }

@@ -48,13 +48,13 @@ export function nodeAt(
   for (const step of path) {
     if (at === undefined) return undefined;
     if (typeof step === "number") at = at.kind === "list" ? at.items[step] : undefined;
-    else at = entryOf(at, step)?.value;
+    else at = findEntry(at, step)?.value;
   }
   return at;
 }
 
 /** Returns the entry with this key, or undefined if it is missing or the node is not a map. */
-export function entryOf(node: YamlNode | undefined, key: string): YamlEntry | undefined {
+export function findEntry(node: YamlNode | undefined, key: string): YamlEntry | undefined {
   return node?.kind === "map" ? node.entries.find((entry) => entry.key === key) : undefined;
 }
 
@@ -91,8 +91,8 @@ export function withKeys(node: YamlNode, rename: (key: string) => string): YamlN
 }
 
 /** Converts a node to plain JSON values. */
-export function plainOf(node: YamlNode): unknown {
+export function toPlainValue(node: YamlNode): unknown {
   if (node.kind === "scalar") return node.value;
-  if (node.kind === "list") return node.items.map(plainOf);
-  return Object.fromEntries(node.entries.map(({ key, value }) => [key, plainOf(value)]));
+  if (node.kind === "list") return node.items.map(toPlainValue);
+  return Object.fromEntries(node.entries.map(({ key, value }) => [key, toPlainValue(value)]));
 }

@@ -67,7 +67,7 @@ export class ScriptText {
 }
 
 /** Treats a whole file as a script. */
-export function scriptOfFile(
+export function scriptFromFile(
   { text }: SourceText,
   positions: SourcePositions,
   substitution?: Substitution,
@@ -104,7 +104,7 @@ export interface Substitution {
 }
 
 /** Treats a YAML scalar as a script. */
-export function scriptOfScalar(
+export function scriptFromScalar(
   source: SourceText,
   positions: SourcePositions,
   scalar: YamlScalar,

@@ -24,6 +24,6 @@ export function readShellArguments(args: readonly (string | undefined)[]): Shell
 }
 
 /** Returns the flags in a script's shebang line, such as `-e`. */
-export function flagsOfScript(text: string): readonly string[] {
+export function shebangFlags(text: string): readonly string[] {
   return /^#!\s*\S*sh[ \t]+(-[a-z]+)[ \t]*(?:\n|$)/.exec(text)?.slice(1) ?? [];
 }

@@ -147,7 +147,7 @@ export class ShellSyntaxError extends Error {
 }
 
 /** Returns a word's text, or undefined if it contains an expansion. */
-export function literalOf(word: Word | undefined): string | undefined {
+export function literalText(word: Word | undefined): string | undefined {
   if (word === undefined) return undefined;
   let text = "";
   for (const part of word.parts) {

@@ -1,4 +1,4 @@
-/** Tells whether a value looks like base64, possibly wrapped over several lines. */
+/** Returns whether a value looks like base64, possibly wrapped over several lines. */
 export function isBase64(value: string): boolean {
   const digits = value.replace(/\r?\n/g, "");
   return digits.length >= 4 && digits.length % 4 === 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(digits);

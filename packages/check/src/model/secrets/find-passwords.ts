@@ -29,7 +29,7 @@ const patterns = [
 
 const credentialName = new RegExp(`(?:${key}|authorization|cookie|macaroon)$`, "i");
 
-/** Tells whether the value of a variable, header or field with this name is a credential. */
+/** Returns whether the value of a variable, header or field with this name is a credential. */
 export function isCredentialName(name: string): boolean {
   return credentialName.test(name);
 }

@@ -148,7 +148,8 @@ export class ControlPlane implements AsyncDisposable {
     const startMs = this.nowMs;
     while (!predicate()) {
       const hasTimedOut = this.nowMs - startMs >= timeoutMs;
-      if (hasTimedOut || this.nowMs - Math.max(startMs, this.#changedMs) >= idleTimeoutMs) return false;
+      if (hasTimedOut || this.nowMs - Math.max(startMs, this.#changedMs) >= idleTimeoutMs)
+        return false;
       await this.advance(stepMs);
     }
     return true;
@@ -199,7 +200,8 @@ export class ControlPlane implements AsyncDisposable {
       case "DaemonSet":
         // DaemonSets have always replaced unready pods first.
         return syncStatefulSet({
-          ...{ ...view, version: "unready first" },
+          ...view,
+          version: "unready first",
           workload: { ...workload, control },
         });
       case "StatefulSet":
@@ -237,7 +239,11 @@ export class ControlPlane implements AsyncDisposable {
     const { clock } = this.cluster;
     const pod = new Pod({
       ...wanted,
-      ...{ owner, workload, node, clock, random: this.#random },
+      owner,
+      workload,
+      node,
+      clock,
+      random: this.#random,
       name: this.#podName(owner, wanted.ordinal),
       hasLeader: () => this.pods.some(({ state }) => state === "SERVER_ACTIVE"),
       onChange: (changed) => this.#onPodChange(changed),

@@ -1,4 +1,4 @@
-import { type DeploymentControl, podsOf } from "../../model/deployment/workload.ts";
+import { type DeploymentControl, resolvePodCount } from "../../model/deployment/workload.ts";
 import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChanges } from "./pod.ts";
 
 type DeploymentView = ControllerView<DeploymentControl>;
@@ -40,17 +40,20 @@ export class ReplicaSets {
   #scaleUp({ workload, revision }: DeploymentView): boolean {
     const { replicas, control } = workload;
     const size = this.#getSize(revision);
-    const maxPods = replicas + podsOf(control.maxSurge, replicas, "up");
+    const maxPods = replicas + resolvePodCount(control.maxSurge, replicas, "up");
     const increase = Math.min(maxPods - this.#total, replicas - size);
     if (increase > 0) this.#sizes.set(revision, size + increase);
     return increase > 0;
   }
 
   /** Scales down unavailable old pods first, then available ones while enough remain. */
-  #scaleDown({ workload, pods, revision, nowMs }: DeploymentView, oldRevisions: readonly number[]): void {
+  #scaleDown(
+    { workload, pods, revision, nowMs }: DeploymentView,
+    oldRevisions: readonly number[],
+  ): void {
     const { replicas, control, minReadyMs } = workload;
-    const unavailable = podsOf(control.maxUnavailable, replicas, "down");
-    const hasNeither = unavailable === 0 && podsOf(control.maxSurge, replicas, "up") === 0;
+    const unavailable = resolvePodCount(control.maxUnavailable, replicas, "down");
+    const hasNeither = unavailable === 0 && resolvePodCount(control.maxSurge, replicas, "up") === 0;
     const minAvailable = replicas - (hasNeither ? 1 : unavailable);
     const countAvailable = (one: number) =>
       pods.filter((pod) => pod.revision === one && isAvailable(pod, minReadyMs, nowMs)).length;

@@ -1,5 +1,5 @@
 import type { ClusterPlan, PlannedBudget } from "../../model/cluster/cluster-plan.ts";
-import { podsOf } from "../../model/deployment/workload.ts";
+import { resolvePodCount } from "../../model/deployment/workload.ts";
 import type { Pod } from "./pod.ts";
 
 /**
@@ -24,13 +24,17 @@ export function mayEvict(
   ).length;
   const desiredHealthy = getDesiredHealthy(budget, expected);
   const isReady = pod.readySinceMs !== undefined;
-  if (!isReady && (budget.evictsUnready || (healthy >= desiredHealthy && desiredHealthy > 0))) return true;
+  if (!isReady && (budget.evictsUnready || (healthy >= desiredHealthy && desiredHealthy > 0)))
+    return true;
   return healthy - desiredHealthy > 0;
 }
 
-function getDesiredHealthy({ minAvailable, maxUnavailable }: PlannedBudget, expected: number): number {
+function getDesiredHealthy(
+  { minAvailable, maxUnavailable }: PlannedBudget,
+  expected: number,
+): number {
   if (maxUnavailable !== undefined) {
-    return Math.max(0, expected - podsOf(maxUnavailable, expected, "up"));
+    return Math.max(0, expected - resolvePodCount(maxUnavailable, expected, "up"));
   }
-  return podsOf(minAvailable ?? 1, expected, "up");
+  return resolvePodCount(minAvailable ?? 1, expected, "up");
 }

@@ -4,7 +4,7 @@ import type { Pod } from "./pod.ts";
 /**
  * Returns the pods that are endpoints of a Service. Mirrors: kubernetes endpointslice controller.
  */
-export function endpointsOf(
+export function listEndpoints(
   { workloads, publishesNotReady }: PlannedService,
   pods: readonly Pod[],
 ): readonly Pod[] {

@@ -12,7 +12,7 @@ export interface ContainerControl {
 }
 
 /** Options for a `Kubelet`. */
-export interface KubeletParts<Probed extends TimedProbe> {
+export interface KubeletOptions<Probed extends TimedProbe> {
   readonly clock: Clock;
   /** Picks each probe's offset within its period. */
   readonly random: Random;
@@ -39,7 +39,7 @@ const defaultGraceMs = 30_000;
  * is ready once it has started.
  */
 export class Kubelet<Probed extends TimedProbe = TimedProbe> {
-  readonly #options: KubeletParts<Probed>;
+  readonly #options: KubeletOptions<Probed>;
   readonly #workers: readonly ProbeWorker[];
   readonly #crashLoop = new CrashLoop();
   readonly #hasReadiness: boolean;
@@ -52,7 +52,7 @@ export class Kubelet<Probed extends TimedProbe = TimedProbe> {
   #grace: Timer | undefined;
   #restart: Timer | undefined;
 
-  constructor(options: KubeletParts<Probed>) {
+  constructor(options: KubeletOptions<Probed>) {
     this.#options = options;
     const { clock, random, probes } = options;
     this.#hasReadiness = probes.some(({ role }) => role === "readiness");

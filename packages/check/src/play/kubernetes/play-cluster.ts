@@ -7,7 +7,7 @@ import type {
 } from "../../model/cluster/played-cluster.ts";
 import { sessionTtlSeconds } from "../start-idle-cluster.ts";
 import { ControlPlane } from "./control-plane.ts";
-import { endpointsOf } from "./endpoints.ts";
+import { listEndpoints } from "./endpoints.ts";
 import type { Pod } from "./pod.ts";
 
 /** How long a stopped standby stays in the election queue. */
@@ -61,7 +61,7 @@ class ClusterRun {
         const standbys = lab.pods.filter(
           (pod) => service.workloads.includes(pod.owner) && !lab.isWanted(pod),
         );
-        return { standbys: standbys.length, reached: endpointsOf(service, standbys).length };
+        return { standbys: standbys.length, reached: listEndpoints(service, standbys).length };
       }),
     };
   }
@@ -85,7 +85,9 @@ class ClusterRun {
       if (control.update === "OnDelete") await this.#deletePodsManually(owner);
       const minOrdinal = "partition" in control ? control.partition : 0;
       const oldPods = () =>
-        lab.pods.filter((pod) => pod.owner === owner && pod.ordinal >= minOrdinal && lab.isOld(pod));
+        lab.pods.filter(
+          (pod) => pod.owner === owner && pod.ordinal >= minOrdinal && lab.isOld(pod),
+        );
       await this.#until(() => oldPods().length === 0 && this.#hasReadyLeader());
       const left = oldPods();
       const standbysLeft = left.filter(({ node }) => !node.isElected).length;

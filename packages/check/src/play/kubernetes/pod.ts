@@ -29,7 +29,7 @@ export interface ControllerView<Control extends PlannedWorkload["control"]> {
 }
 
 /** Options for a `Pod`. */
-export interface PodParts extends NewPod {
+export interface PodOptions extends NewPod {
   readonly name: string;
   /** The index of its workload. */
   readonly owner: number;
@@ -58,11 +58,11 @@ export class Pod {
   readySinceMs: number | undefined;
   isTerminating = false;
   isGone = false;
-  readonly #options: PodParts;
+  readonly #options: PodOptions;
   readonly #kubelets: readonly Kubelet<PlannedProbe>[];
   #grace: Timer | undefined;
 
-  constructor(options: PodParts) {
+  constructor(options: PodOptions) {
     const { name, owner, ordinal, revision, node, clock, workload } = options;
     this.#options = options;
     this.name = name;

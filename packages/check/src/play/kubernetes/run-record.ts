@@ -1,5 +1,5 @@
 import type { CheckContract, HeldState, Lane } from "../../model/check-report.ts";
-import { expectedOf } from "../../model/deployment/expected-of.ts";
+import { expectedOf } from "../../model/deployment/expectations.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 
 /** The state of one node from a point in time on. */
@@ -53,7 +53,11 @@ export class RunRecord {
   }
 
   /** Measures how long `predicate` held for several nodes, and for none, within a period. */
-  spans(fromMs: number, toMs: number, predicate: (change: NodeStateChange) => boolean): DurationByCount {
+  spans(
+    fromMs: number,
+    toMs: number,
+    predicate: (change: NodeStateChange) => boolean,
+  ): DurationByCount {
     const times = [
       ...new Set([fromMs, ...[...this.#moments.values()].flat().map(({ atMs }) => atMs), toMs]),
     ]

@@ -10,14 +10,14 @@ import {
 import { kubernetesTimings } from "../../model/deployment/probe.ts";
 import {
   type DeploymentControl,
-  podsOf,
+  resolvePodCount,
   type StatefulSetControl,
 } from "../../model/deployment/workload.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { ContainerHealth } from "../services/container-health.ts";
 import { ReplicaSets } from "./deployment.ts";
 import { mayEvict } from "./disruption-budget.ts";
-import { endpointsOf } from "./endpoints.ts";
+import { listEndpoints } from "./endpoints.ts";
 import { measuredAnswer } from "./measured-answer.ts";
 import { isAvailable, type Pod, type PodChanges } from "./pod.ts";
 import { RunRecord } from "./run-record.ts";
@@ -95,7 +95,11 @@ test("newer versions replace pods within maxUnavailable, and from 1.37 on unread
     ["2.0", undefined],
   ]);
   assert.deepEqual(
-    [podsOf("50%", 3, "up"), podsOf("50%", 3, "down"), podsOf("100%", 3, "down")],
+    [
+      resolvePodCount("50%", 3, "up"),
+      resolvePodCount("50%", 3, "down"),
+      resolvePodCount("100%", 3, "down"),
+    ],
     [2, 1, 3],
   );
 });
@@ -160,7 +164,7 @@ test("a disruption budget lets a pod go while more are ready than it needs", () 
 test("a Service leads to ready pods, and a pod is available once it has been ready for long enough", () => {
   const pods = podsIn("1+ 1- 1x");
   const reached = (workloads: number[], publishesNotReady: boolean) =>
-    endpointsOf({ workloads, publishesNotReady }, pods).map(({ ordinal }) => ordinal);
+    listEndpoints({ workloads, publishesNotReady }, pods).map(({ ordinal }) => ordinal);
   assert.deepEqual(
     [reached([0], false), reached([0], true), reached([1], true)],
     [[0], [0, 1], []],
@@ -232,7 +236,7 @@ test("Docker counts failures in a row, except in the start period before the fir
       { ...kubernetesTimings, periodMs: 10, graceMs: 30, failureThreshold: 2 },
       5,
     );
-    for (const result of results) health.take(result === "+");
+    for (const result of results) health.record(result === "+");
     return health.status;
   };
   await assertRows(statusAfter, [

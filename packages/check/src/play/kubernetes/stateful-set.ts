@@ -1,4 +1,4 @@
-import { podsOf, type StatefulSetControl } from "../../model/deployment/workload.ts";
+import { resolvePodCount, type StatefulSetControl } from "../../model/deployment/workload.ts";
 import { type ControllerView, isAvailable, type NewPod, type Pod, type PodChanges } from "./pod.ts";
 
 type StatefulSetView = ControllerView<StatefulSetControl>;
@@ -53,7 +53,7 @@ function withinBudget(view: StatefulSetView, old: readonly Pod[]): readonly Pod[
   const { workload, pods, version, nowMs } = view;
   const { control, replicas, minReadyMs } = workload;
   const isUp = (pod: Pod) => isAvailable(pod, minReadyMs, nowMs);
-  const maxUnavailable = Math.max(1, podsOf(control.maxUnavailable, replicas, "up"));
+  const maxUnavailable = Math.max(1, resolvePodCount(control.maxUnavailable, replicas, "up"));
   const budget = Math.max(0, maxUnavailable - pods.filter((pod) => !isUp(pod)).length);
   const waiting = old.filter((pod) => !pod.isTerminating);
   if (version === "within a budget" || !control.isParallel) return waiting.slice(0, budget);

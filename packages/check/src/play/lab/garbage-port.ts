@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:https";
-import { listenAt, type OtherPort } from "./silent-port.ts";
+import { type FakeListener, listenOn } from "./silent-port.ts";
 
 /** Neither TLS, which begins with 0x16, nor HTTP, nor text. */
 const garbage = Buffer.from(Array.from({ length: 256 }, (_, index) => (index * 167 + 0x80) & 0xff));
 
 /** Answers every connection with bytes that are not TLS, HTTP or text, and closes it. */
-export function startGarbagePort(port: number): Promise<OtherPort> {
-  return listenAt(port, (socket) => {
+export function startGarbagePort(port: number): Promise<FakeListener> {
+  return listenOn(port, (socket) => {
     socket.resume();
     socket.end(garbage);
   });
@@ -23,12 +23,12 @@ const page = "<!doctype html><title>Welcome</title><h1>It works!</h1>\n";
 export async function startForeignPage(
   port: number,
   files: { readonly certificatePath: string; readonly keyPath: string },
-): Promise<OtherPort> {
+): Promise<FakeListener> {
   const tls = { cert: readFileSync(files.certificatePath), key: readFileSync(files.keyPath) };
   const server = createServer(tls, (_request, response) => {
     response.writeHead(200, { "content-type": "text/html" }).end(page);
   });
   server.on("tlsClientError", (_error, socket) => socket.destroy());
   server.on("clientError", (_error, socket) => socket.destroy());
-  return listenAt(port, (socket) => server.emit("connection", socket));
+  return listenOn(port, (socket) => server.emit("connection", socket));
 }

@@ -5,7 +5,7 @@ import { createRunFolder } from "@leaderlab/cluster/run-folder";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
 import type { HeldState } from "../../model/check-report.ts";
 import type { HeldNode, HeldNodeSlot, HeldPorts } from "./held-node.ts";
-import { takePorts } from "./held-node-ports.ts";
+import { createSlot } from "./held-node-ports.ts";
 import { holdState } from "./hold-state.ts";
 import { makeWalletFolder } from "./wallet-folder.ts";
 
@@ -107,7 +107,7 @@ class Lab implements HeldLab {
   async #hold(state: HeldState, options: HoldOptions): Promise<HeldNodeSlot> {
     const { slowMs = defaultSlowMs, ports = { rest: 0, rpc: 0 }, isStoppable = false } = options;
     const walletFolder = await this.#wallet();
-    return takePorts(state, (wanted, at) => {
+    return createSlot(state, (wanted, at) => {
       this.#folders += 1;
       const lndDir = join(this.#folder, `${this.#folders}-${wanted}`, ".lnd");
       const context = { ...this.#options, lndDir, walletFolder, slowMs, isStoppable };

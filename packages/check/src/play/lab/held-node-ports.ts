@@ -1,16 +1,16 @@
 import type { HeldState } from "../../model/check-report.ts";
 import type { HeldNodeSlot, HeldPorts } from "./held-node.ts";
-import type { Hold } from "./hold-state.ts";
-import { placesIn } from "./lnd-folder.ts";
+import type { HeldProcess } from "./hold-state.ts";
+import { clientPaths } from "./lnd-folder.ts";
 
 /** Starts a node in a new folder and holds it in a state, on the given ports or on free ones. */
 type StartHold = (
   state: HeldState,
   ports?: HeldPorts,
-) => { readonly lndDir: string; readonly hold: Promise<Hold> };
+) => { readonly lndDir: string; readonly hold: Promise<HeldProcess> };
 
 /** Creates a slot: a pair of ports on which one node after another can be held. */
-export async function takePorts(first: HeldState, start: StartHold): Promise<HeldNodeSlot> {
+export async function createSlot(first: HeldState, start: StartHold): Promise<HeldNodeSlot> {
   const started = start(first);
   let { lndDir } = started;
   let hold = await started.hold;
@@ -57,10 +57,10 @@ export async function takePorts(first: HeldState, start: StartHold): Promise<Hel
       return lndDir;
     },
     get certificatePath() {
-      return placesIn(lndDir).certificatePath;
+      return clientPaths(lndDir).certificatePath;
     },
     get macaroonPath() {
-      return placesIn(lndDir).macaroonPath;
+      return clientPaths(lndDir).macaroonPath;
     },
     moveTo,
     turn: moveTo,

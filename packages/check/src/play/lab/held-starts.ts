@@ -12,15 +12,15 @@ export interface HeldStart {
 }
 
 /** The flag that makes lnd unlock its wallet by itself. */
-export const opensItself = "--noseedbackup";
+export const autoUnlockFlag = "--noseedbackup";
 /** lnd serves once it has caught up with the chain. */
 const serving = {
   reaches: "SERVER_ACTIVE",
-  flags: [opensItself, "--sim.synced-to-chain"],
+  flags: [autoUnlockFlag, "--sim.synced-to-chain"],
 } as const;
 const heldIn = (state: WalletState): HeldStart => ({
   reaches: state,
-  flags: [opensItself, `--sim.hold-in=${state}`],
+  flags: [autoUnlockFlag, `--sim.hold-in=${state}`],
 });
 
 /**
@@ -36,7 +36,7 @@ export const heldStarts: { readonly [S in HeldState]: HeldStart } = {
   SERVER_ACTIVE: serving,
   /** Longer than any run. */
   migrating: { reaches: "WAITING_TO_START", flags: ["--sim.migration-time=240h"] },
-  syncing: { reaches: "SERVER_ACTIVE", flags: [opensItself] },
+  syncing: { reaches: "SERVER_ACTIVE", flags: [autoUnlockFlag] },
   "tls-changed": serving,
   /** The delay equals Kubernetes' default probe timeout. */
   slow: { ...serving, flags: [...serving.flags, "--sim.rpc-delay=*:1000ms"] },

@@ -12,12 +12,12 @@ import { freePort } from "../free-port.ts";
 import { startForeignPage, startGarbagePort } from "./garbage-port.ts";
 import { startHeldLnd } from "./held-lnd.ts";
 import type { HeldNode, HeldPorts } from "./held-node.ts";
-import { heldStarts, opensItself } from "./held-starts.ts";
-import { copyCertificate, makeLndFolder, placesIn } from "./lnd-folder.ts";
-import { type OtherPort, startSilentPort } from "./silent-port.ts";
+import { autoUnlockFlag, heldStarts } from "./held-starts.ts";
+import { clientPaths, copyCertificate, makeLndFolder } from "./lnd-folder.ts";
+import { type FakeListener, startSilentPort } from "./silent-port.ts";
 
 /** Options for `holdState`. */
-export interface HoldParts {
+export interface HoldStateOptions {
   readonly clock: Clock;
   readonly random: Random;
   /** The directory to create for this node. */
@@ -33,7 +33,7 @@ export interface HoldParts {
 }
 
 /** A node that is being held in a state. */
-export interface Hold {
+export interface HeldProcess {
   readonly ports: HeldPorts;
   readonly guises?: HeldNode["guises"];
   /**
@@ -44,7 +44,7 @@ export interface Hold {
   release(): Promise<void>;
 }
 
-type Setup = (options: HoldParts) => Promise<Hold>;
+type Setup = (options: HoldStateOptions) => Promise<HeldProcess>;
 
 /** The states that a node with a wallet goes through by itself, in order. */
 const startupSequence = lndStates.filter((state) => state !== "NON_EXISTING");
@@ -75,10 +75,10 @@ const setups: { readonly [S in Exclude<HeldState, WalletState>]: Setup } = {
 };
 
 /** Puts a node into a state and holds it there. Rejects if a port is in use. */
-export function holdState(state: HeldState, options: HoldParts): Promise<Hold> {
+export function holdState(state: HeldState, options: HoldStateOptions): Promise<HeldProcess> {
   const setup = Object.hasOwn(setups, state)
     ? setups[state as keyof typeof setups]
-    : heldStarts[state].flags.includes(opensItself)
+    : heldStarts[state].flags.includes(autoUnlockFlag)
       ? heldDuringStartup(state)
       : held(state);
   return setup(options);
@@ -101,12 +101,12 @@ function heldDuringStartup(state: HeldState): Setup {
 }
 
 async function holdLnd(
-  { clock, random, lndDir, ports }: HoldParts,
+  { clock, random, lndDir, ports }: HoldStateOptions,
   state: WalletState,
   flags: readonly string[],
-): Promise<Hold> {
+): Promise<HeldProcess> {
   const lnd = await startHeldLnd({ clock, random, lndDir, ports, flags, state });
-  let at = flags.includes(opensItself) ? state : undefined;
+  let at = flags.includes(autoUnlockFlag) ? state : undefined;
   return {
     ports: lnd.ports,
     goOn: async (wanted) => {
@@ -120,13 +120,14 @@ async function holdLnd(
   };
 }
 
-const stepIndex = (state: string | undefined) => (startupSequence as readonly unknown[]).indexOf(state);
+const stepIndex = (state: string | undefined) =>
+  (startupSequence as readonly unknown[]).indexOf(state);
 
 /** Starts a listener on both ports. If the second is in use, the first is released again. */
 async function listenOnBothPorts(
   ports: HeldPorts,
-  start: (port: number, which: keyof HeldPorts) => Promise<OtherPort>,
-): Promise<Hold> {
+  start: (port: number, which: keyof HeldPorts) => Promise<FakeListener>,
+): Promise<HeldProcess> {
   const rest = await start(ports.rest, "rest");
   try {
     const rpc = await start(ports.rpc, "rpc");
@@ -140,7 +141,7 @@ async function listenOnBothPorts(
   }
 }
 
-function withoutLnd(start: (port: number) => Promise<OtherPort>): Setup {
+function withoutLnd(start: (port: number) => Promise<FakeListener>): Setup {
   return (options) => {
     makeLndFolder(options.lndDir, options.walletFolder);
     return listenOnBothPorts(options.ports, start);
@@ -152,9 +153,9 @@ function withoutLnd(start: (port: number) => Promise<OtherPort>): Setup {
  * accepts new connections and keeps existing ones, but nothing is read or written.
  */
 async function holdStoppable(
-  options: HoldParts,
+  options: HoldStateOptions,
   start: Setup = heldDuringStartup("SERVER_ACTIVE"),
-): Promise<Hold> {
+): Promise<HeldProcess> {
   const hold = await start({ ...options, isStoppable: false, ports: { rest: 0, rpc: 0 } });
   const relays: Relay[] = [];
   const startRelayOn = (to: number, port: number) =>
@@ -180,13 +181,16 @@ async function holdStoppable(
   }
 }
 
-function relayTo(to: number, port: number, { clock, random }: HoldParts): Promise<Relay> {
+function relayTo(to: number, port: number, { clock, random }: HoldStateOptions): Promise<Relay> {
   const host = "127.0.0.1";
   return startRelay({ clock, random, listen: { host, port }, to: () => ({ host, port: to }) });
 }
 
 /** Returns the transition function for a node behind relays, which adds pausing and resuming. */
-function createTransitions(hold: Hold, relays: readonly Relay[]): NonNullable<Hold["goOn"]> {
+function createTransitions(
+  hold: HeldProcess,
+  relays: readonly Relay[],
+): NonNullable<HeldProcess["goOn"]> {
   let undos: readonly Undo[] = [];
   return async (state) => {
     const isStopped = undos.length > 0;
@@ -205,7 +209,7 @@ function createTransitions(hold: Hold, relays: readonly Relay[]): NonNullable<Ho
 }
 
 /** Replaces the certificate on disk while the node keeps serving the old one. */
-async function changeCertificate({ clock, random, lndDir }: HoldParts): Promise<void> {
+async function changeCertificate({ clock, random, lndDir }: HoldStateOptions): Promise<void> {
   const nowMs = clock.unixNow();
   const { cert, key } = await createCertificate({
     curve: "P-256",
@@ -226,12 +230,14 @@ async function changeCertificate({ clock, random, lndDir }: HoldParts): Promise<
   writeFileSync(join(lndDir, "tls.key"), key, { mode: 0o600 });
 }
 
-async function holdGarbage(options: HoldParts): Promise<Hold> {
+async function holdGarbage(options: HoldStateOptions): Promise<HeldProcess> {
   const { lndDir } = options;
   const bytes = await withoutLnd(startGarbagePort)(options);
-  const { certificatePath } = placesIn(lndDir);
+  const { certificatePath } = clientPaths(lndDir);
   const files = { certificatePath, keyPath: join(lndDir, "tls.key") };
-  const pages = await listenOnBothPorts({ rest: 0, rpc: 0 }, (port) => startForeignPage(port, files));
+  const pages = await listenOnBothPorts({ rest: 0, rpc: 0 }, (port) =>
+    startForeignPage(port, files),
+  );
   return {
     ports: bytes.ports,
     guises: [

@@ -11,7 +11,7 @@ import type {
   HttpRequest,
   LncliCallOptions,
   PlayedNode,
-  ProgramEnd,
+  ProgramResult,
 } from "./played-node.ts";
 
 /** What clients find on lnd's ports in the states where lnd does not answer. */
@@ -34,7 +34,7 @@ function getPeerPort(flags: readonly string[]): number | undefined {
 }
 
 /** Options for an `InMemoryNode`. */
-export interface InMemoryNodeParts {
+export interface InMemoryNodeOptions {
   readonly machine: PlayedMachine;
   readonly files: Map<string, Uint8Array>;
   /** lnd's flags in the deployment. */
@@ -44,9 +44,9 @@ export interface InMemoryNodeParts {
 /** A node that clients in this process call directly, without sockets. */
 export class InMemoryNode implements PlayedNode {
   readonly state: HeldState;
-  readonly #options: InMemoryNodeParts;
+  readonly #options: InMemoryNodeOptions;
 
-  constructor(state: HeldState, options: InMemoryNodeParts) {
+  constructor(state: HeldState, options: InMemoryNodeOptions) {
     this.state = state;
     this.#options = options;
   }
@@ -83,7 +83,7 @@ export class InMemoryNode implements PlayedNode {
     return this.#portAt(port) !== "closed";
   }
 
-  lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramEnd> {
+  lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
     const { machine, files, flags } = this.#options;
     const { clock, config, router, certificate } = machine;
     return runPlayedLncli(argv, options, {

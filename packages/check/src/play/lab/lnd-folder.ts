@@ -7,7 +7,7 @@ const ownNetwork = "regtest";
 const otherNetworks = ["mainnet", "testnet", "testnet4", "signet", "simnet"] as const;
 
 /** Returns the paths in a node's directory that its clients need. */
-export function placesIn(lndDir: string) {
+export function clientPaths(lndDir: string) {
   return {
     lndDir,
     certificatePath: join(lndDir, "tls.cert"),

@@ -9,7 +9,7 @@ import {
 } from "@leaderlab/lncli";
 import { createFakeEnvironment, type Files } from "@leaderlab/lnd-sim";
 import { homeDir, type PlayedMachine } from "./played-machine.ts";
-import type { LncliCallOptions, ProgramEnd } from "./played-node.ts";
+import type { LncliCallOptions, ProgramResult } from "./played-node.ts";
 
 /** The environment of an in-memory lncli call. */
 export interface PlayedLncliDeps {
@@ -31,7 +31,7 @@ export async function runPlayedLncli(
   argv: readonly string[],
   { env, stdin, spaces }: LncliCallOptions,
   { clock, files, node, finish }: PlayedLncliDeps,
-): Promise<ProgramEnd> {
+): Promise<ProgramResult> {
   let tookMs = 0;
   const written = { stdout: "", stderr: "" };
   let stall: () => void = () => {};

@@ -100,7 +100,12 @@ export async function startPlayedMachine(
   await clock.runUntil(() => lnd.state === reaches, startTimeoutMs);
   const router = served as unknown as Router;
   return {
-    ...{ config, clock, files, database: store.entries, certificate, router },
+    config,
+    clock,
+    files,
+    database: store.entries,
+    certificate,
+    router,
     handleRest: createRestHandler(router, config.rest.corsOrigins),
     get isHeld() {
       return served !== undefined && lnd.state === reaches;

@@ -10,10 +10,10 @@ import { runAt } from "@leaderlab/lncli/testing";
 import { heldStates } from "../../model/check-report.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { onLine } from "../../testing/source-ranges.ts";
-import { answerFlags } from "./answer-flags.ts";
 import { clientFiles } from "./client-files.ts";
 import { startHeldLab } from "./held-lab.ts";
 import type { HeldNode } from "./held-node.ts";
+import { toNodeFlags } from "./node-flags.ts";
 import { readConfig } from "./played-machine.ts";
 import type { HttpReply, HttpRequest } from "./played-node.ts";
 import { startPlayedNodes } from "./start-played-nodes.ts";
@@ -25,7 +25,11 @@ after(() => Promise.all([onSockets.stop(), inMemory.stop()]));
 
 const silent = ["hanging", "stopped-leader"];
 const get = (path: string, more: Partial<HttpRequest> = {}): HttpRequest => ({
-  ...{ isTls: true, method: "GET", path, headers: [], body: "" },
+  isTls: true,
+  method: "GET",
+  path,
+  headers: [],
+  body: "",
   ...more,
 });
 
@@ -33,7 +37,12 @@ const get = (path: string, more: Partial<HttpRequest> = {}): HttpRequest => ({
 function ask({ ports }: HeldNode, { isTls, method, path, headers, body }: HttpRequest) {
   return new Promise<HttpReply>((resolve) => {
     const options = {
-      ...{ host: "127.0.0.1", port: ports.rest, method, path, agent: false, timeout: 400 },
+      host: "127.0.0.1",
+      port: ports.rest,
+      method,
+      path,
+      agent: false,
+      timeout: 400,
       headers: Object.fromEntries(headers),
     };
     const take = async (reply: IncomingMessage) => {
@@ -183,7 +192,7 @@ test("only settings that change a probe's answers reach a played node, and none 
         valuePosition: onLine(1),
       };
     });
-    return answerFlags(entries).join(" ");
+    return toNodeFlags(entries).join(" ");
   };
   await assertRows(flagsOf, [
     ["norest nolisten=false alias=a", "--norest"],

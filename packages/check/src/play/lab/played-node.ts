@@ -30,7 +30,7 @@ export type HttpReply =
   | "garbage";
 
 /** The output and exit code of a program. */
-export interface ProgramEnd {
+export interface ProgramResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
@@ -50,7 +50,7 @@ export interface PlayedNode {
   /** Returns whether a TCP connection to this port succeeds. */
   connects(port: number): boolean;
   /** Runs lncli on the node's machine. */
-  lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramEnd>;
+  lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult>;
 }
 
 /** Options for a call of lncli. */

@@ -1,7 +1,7 @@
 import { type AddressInfo, createServer, type Socket } from "node:net";
 
 /** A port with a listener that is not lnd. */
-export interface OtherPort {
+export interface FakeListener {
   readonly port: number;
   /** Closes its connections and frees the port. */
   stop(): Promise<void>;
@@ -14,7 +14,10 @@ const maxConnections = 1000;
  * Listens on a port of 127.0.0.1, or on a free one for 0, and passes each connection to
  * `onConnection` unread. Rejects with Node's error, such as EADDRINUSE, if it cannot listen.
  */
-export function listenAt(port: number, onConnection: (socket: Socket) => void): Promise<OtherPort> {
+export function listenOn(
+  port: number,
+  onConnection: (socket: Socket) => void,
+): Promise<FakeListener> {
   const sockets = new Set<Socket>();
   const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (socket) => {
     sockets.add(socket);
@@ -39,6 +42,6 @@ export function listenAt(port: number, onConnection: (socket: Socket) => void): 
 }
 
 /** Accepts connections, but never sends or reads anything. */
-export function startSilentPort(port: number): Promise<OtherPort> {
-  return listenAt(port, () => {});
+export function startSilentPort(port: number): Promise<FakeListener> {
+  return listenOn(port, () => {});
 }

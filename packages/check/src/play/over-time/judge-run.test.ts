@@ -38,17 +38,16 @@ function judged(
   const { holds, demands, measures, lanes } = judgeRun({
     scenario: timeScenarios.find(({ name }) => name === "kill") ?? assert.fail(),
     lab: { record, restarts } as unknown as ControlPlane,
-    ...{
-      container: { name: "", probes },
-      firstLeader: "a",
-      wasReady,
-      fromMs: 100_000,
-      toMs: 300_000,
-    },
+    container: { name: "", probes },
+    firstLeader: "a",
+    wasReady,
+    fromMs: 100_000,
+    toMs: 300_000,
   });
   const seconds = (ms?: number) => (ms === undefined ? "" : ms / 1000);
   return {
-    ...{ holds, lanes },
+    holds,
+    lanes,
     details: demands.map((one) => `${one.holds ? "+" : "-"}${one.detail}`),
     times: measures
       .filter(({ unit }) => unit === "ms")
@@ -108,7 +107,9 @@ test("each scenario does what its description says, for as long as it says", asy
     const steps: string[] = [];
     const noting = (step: string) => async () => void steps.push(step);
     const [leader, other] = ["a", "b"].map((name) => ({
-      ...{ name, status: "running", isPaused: true },
+      name,
+      status: "running",
+      isPaused: true,
       ...Object.fromEntries(
         ["stop", "kill", "pause", "resume"].map((verb) => [verb, noting(`${verb} ${name}`)]),
       ),

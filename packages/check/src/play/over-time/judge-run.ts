@@ -1,7 +1,7 @@
 import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
-import { expectedOf } from "../../model/deployment/expected-of.ts";
+import { expectedOf } from "../../model/deployment/expectations.ts";
 import type { Probe, ProbedContainer, ProbeRole } from "../../model/deployment/probe.ts";
-import { spanWord } from "../../model/verdict-words.ts";
+import { spanWord } from "../../model/format.ts";
 import type { ControlPlane, ProbeRestart } from "../kubernetes/control-plane.ts";
 import type { NodeStateChange, RunRecord } from "../kubernetes/run-record.ts";
 import type { TimeScenario } from "./time-scenarios.ts";

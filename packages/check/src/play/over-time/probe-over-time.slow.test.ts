@@ -6,7 +6,7 @@ import {
   type ScenarioVerdict,
   type TruthTable,
 } from "../../model/check-report.ts";
-import { expectedOf } from "../../model/deployment/expected-of.ts";
+import { expectedOf } from "../../model/deployment/expectations.ts";
 import {
   kubernetesTimings,
   type Probe,

@@ -60,7 +60,10 @@ export async function probeOverTime(
 }
 
 /** Returns a plan with three bare pods that run this container. */
-function createPlan({ probes }: ProbedContainer, { contract, tables }: OverTimeOptions): ClusterPlan {
+function createPlan(
+  { probes }: ProbedContainer,
+  { contract, tables }: OverTimeOptions,
+): ClusterPlan {
   const planned = probes.flatMap(({ name, role, timings }) => {
     if (role === "waiter") return [];
     return [{ role, timings, passes: tables.find(({ probe }) => probe === name) ?? [] }];

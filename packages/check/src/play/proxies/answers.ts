@@ -4,8 +4,8 @@ import type { Clock } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc";
 import { createRpcClient } from "@leaderlab/rpc/client";
+import { noCaContext } from "./no-ca-context.ts";
 import type { ProxyEndpoint } from "./proxy-endpoints.ts";
-import { trustlessContext } from "./trustless-context.ts";
 
 /** The protocols that lnd serves. */
 export type Protocol = "grpc" | "rest";
@@ -32,7 +32,7 @@ export const requestLimitMs = 20_000;
 const standbyMessage = /waiting to start/i;
 
 /** Calls GetInfo once, over a new connection. Never rejects. */
-export async function ask(
+export async function requestGetInfo(
   protocol: Protocol,
   endpoint: ProxyEndpoint,
   clock: Clock,
@@ -116,7 +116,7 @@ export function openRest(
       agent: false as const,
       signal,
       headers,
-      ...(isTls && { rejectUnauthorized: false, secureContext: trustlessContext() }),
+      ...(isTls && { rejectUnauthorized: false, secureContext: noCaContext() }),
     };
     const outgoing = request(target);
     outgoing.once("response", resolve);

@@ -5,7 +5,7 @@ import type { Answer } from "./answers.ts";
 import { judgeScenario } from "./judge-scenario.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
 import type { Observation } from "./observation.ts";
-import { isAnswered, passesWith, summaryOf } from "./play-check.ts";
+import { isAnswered, passesWith, summarizeReply } from "./play-check.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 
 interface Seen {
@@ -25,7 +25,8 @@ function judged(scenario: Partial<LabScenario>, seen: Seen): ScenarioVerdict {
   const { events = failover, streams = [], protocols = ["grpc"] } = seen;
   const timeline = {
     events: rowsOf(events).map(([ms, node, what = ""]) => ({
-      ...{ unixMs: Number(ms) + 5000, node },
+      unixMs: Number(ms) + 5000,
+      node,
       ...(/^[A-Z]/.test(what) ? { kind: "state", state: what } : { kind: what }),
     })),
   };
@@ -177,5 +178,5 @@ test("a health check passes with a status from 200 to 399 and a matching body", 
   );
   assert.equal(passesWith(checkOf(), "refused"), false);
   const replies = [reply(400, "No\n"), reply(404, "{}"), reply(501, ""), "silent" as const];
-  assert.deepEqual(replies.map(summaryOf), ["400 (No)", "404", "501", "silent"]);
+  assert.deepEqual(replies.map(summarizeReply), ["400 (No)", "404", "501", "silent"]);
 });

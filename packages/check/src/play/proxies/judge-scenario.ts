@@ -2,18 +2,18 @@ import type { TimelineEvent } from "@leaderlab/cluster";
 import type { Measure, ScenarioVerdict } from "../../model/check-report.ts";
 import type { Answer } from "./answers.ts";
 import type { LabScenario } from "./lab-scenarios.ts";
-import { lanesOf } from "./lanes.ts";
-import type { Observation } from "./observation.ts";
-import type { ProxyLab } from "./proxy-lab.ts";
-import { proxyLimits } from "./proxy-limits.ts";
+import { buildLanes } from "./lanes.ts";
 import {
+  countSwitches,
   eventClock,
   inOrder,
   type LeaderTerm,
-  leaderTermsOf,
+  listLeaderTerms,
   staleAnswers,
-  switchesOf,
-} from "./scenario-facts.ts";
+} from "./leader-terms.ts";
+import type { Observation } from "./observation.ts";
+import type { ProxyLab } from "./proxy-lab.ts";
+import { proxyLimits } from "./proxy-limits.ts";
 
 type Demand = ScenarioVerdict["demands"][number];
 type Stream = Observation["streams"][number];
@@ -38,7 +38,7 @@ export function judgeScenario(
 ): ScenarioVerdict {
   const { lab, seen } = observed;
   const timeOf = eventClock(lab.clock);
-  const all = leaderTermsOf(lab.cluster, timeOf);
+  const all = listLeaderTerms(lab.cluster, timeOf);
   // Ignore leaders from before the first request.
   const first = all.findLastIndex(({ fromMs }) => fromMs <= seen.beganMs);
   const terms = all.slice(Math.max(0, first));
@@ -53,7 +53,7 @@ export function judgeScenario(
     holds: demands.every(({ holds }) => holds),
     demands,
     measures: collectMeasures(context),
-    lanes: lanesOf(lab.cluster, seen, { timeOf, terms }),
+    lanes: buildLanes(lab.cluster, seen, { timeOf, terms }),
   };
 }
 
@@ -107,7 +107,9 @@ function answerDemand({ answers, protocols }: Observation): Demand {
   const violations = describeViolations(failed, answers);
   return demand(
     "the leader responds to every request",
-    violations.length > 0 ? violations : unanswered.map((one) => `no request over ${protocolName(one)}`),
+    violations.length > 0
+      ? violations
+      : unanswered.map((one) => `no request over ${protocolName(one)}`),
     `${answers.length} requests`,
   );
 }
@@ -130,7 +132,7 @@ function failoverDemands(context: JudgeContext): readonly Demand[] {
     return [demand("the lab's cluster fails over", ["no other node served within 30 s"], "")];
   }
   const waitMs = longestDuration(failedRequests(seen));
-  const counts = seen.protocols.map((protocol) => switchesOf(inOrder(seen.answers, protocol)));
+  const counts = seen.protocols.map((protocol) => countSwitches(inOrder(seen.answers, protocol)));
   const allowed = maxSwitches(seen);
   const changes = `the responding node changed ${counts.join(" and ")} times, at most ${allowed} allowed`;
   const errors = `${failedRequests(seen).length} errors, the longest after ${Math.round(waitMs)} ms`;
@@ -237,7 +239,10 @@ function collectMeasures(context: JudgeContext): readonly Measure[] {
     count("requests", answers.length),
     { ...count("responses from a follower", followers), limit: 0 },
     count("errors", unanswered.length),
-    { ...time("longest wait for an error", longestDuration(unanswered)), limit: proxyLimits.errorMs },
+    {
+      ...time("longest wait for an error", longestDuration(unanswered)),
+      limit: proxyLimits.errorMs,
+    },
     count("responses from a replaced leader", stale.length),
     time("time with responses from a replaced leader", staleMs),
     ...reached.flatMap(({ protocol, atMs }) => {

@@ -7,15 +7,15 @@ import { type TestContext, test } from "node:test";
 import { createSeededRandom, createSystemRandom, createVirtualClock } from "@leaderlab/clock";
 import { startMemoryCluster } from "@leaderlab/cluster/memory";
 import { freePort } from "../free-port.ts";
-import { listenAt } from "../lab/silent-port.ts";
+import { listenOn } from "../lab/silent-port.ts";
 import { ConcurrencyLimit } from "../run/concurrency-limit.ts";
-import { ask } from "./answers.ts";
+import { requestGetInfo } from "./answers.ts";
 import { type LabScenarioName, labScenarios } from "./lab-scenarios.ts";
 import { Observation } from "./observation.ts";
 import { listens, speaksTls } from "./proxy-endpoints.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import { supervise } from "./supervise.ts";
-import { within } from "./within.ts";
+import { withTimeout } from "./with-timeout.ts";
 
 /** Plays a scenario on a supervised cluster in memory, and returns what happened to its nodes. */
 async function play(name: LabScenarioName) {
@@ -106,14 +106,18 @@ test("a request through a proxy shows a leader, a follower, an error or a hang",
     else if (url === "/large/v1/getinfo") response.end("x".repeat(1024 * 1024 + 1));
   });
   const answerAt = async (prefix: string) => {
-    const { kind, node, detail, fromMs, toMs } = await ask("rest", { ...endpoint, prefix }, clock);
+    const { kind, node, detail, fromMs, toMs } = await requestGetInfo(
+      "rest",
+      { ...endpoint, prefix },
+      clock,
+    );
     return `${kind} ${toMs - fromMs} ${node ?? detail}`;
   };
   assert.equal(await answerAt(""), "leader 0 lnd-2");
   assert.equal(await answerAt("/standby"), "follower 0 500 waiting to start");
   assert.equal(await answerAt("/down"), `error 0 503 ${"x".repeat(200)}`);
   assert.equal(await answerAt("/large"), "error 0 the response is longer than 1 MiB");
-  assert.equal((await ask("grpc", endpoint, clock)).kind, "error");
+  assert.equal((await requestGetInfo("grpc", endpoint, clock)).kind, "error");
   assert.equal(await speaksTls(endpoint, clock, 1), false);
   assert.equal(await speaksTls(endpoint, clock, 0), true, "without an answer, TLS is assumed");
   assert.equal(await listens(endpoint.host, endpoint.port), true);
@@ -141,7 +145,7 @@ test("a call over gRPC recognises a follower, and closes its connection", {
   );
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
-  const { kind } = await ask(
+  const { kind } = await requestGetInfo(
     "grpc",
     { host: "127.0.0.1", port, isTls: false },
     createVirtualClock(),
@@ -177,7 +181,7 @@ test("a port that stops cuts its connections", async () => {
   const accepted = new Promise<Socket>((resolve) => {
     accept = resolve;
   });
-  const { port, stop } = await listenAt(0, accept);
+  const { port, stop } = await listenOn(0, accept);
   await listens("127.0.0.1", port);
   const socket = await accepted;
   const stopped = stop();
@@ -197,9 +201,9 @@ test("a free port is below the range for outgoing connections, and never the exc
 
 test("a wait ends at its limit, and a limit of tasks starts them in order", async () => {
   const clock = createVirtualClock();
-  const waits = [9, 11].map((ms) => within(clock, 10, (signal) => clock.sleep(ms, signal)));
+  const waits = [9, 11].map((ms) => withTimeout(clock, 10, (signal) => clock.sleep(ms, signal)));
   await assert.rejects(
-    within(clock, 10, () => Promise.reject(new Error("broken"))),
+    withTimeout(clock, 10, () => Promise.reject(new Error("broken"))),
     /broken/,
   );
   const limit = new ConcurrencyLimit(2);

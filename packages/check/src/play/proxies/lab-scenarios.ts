@@ -3,7 +3,7 @@ import type { Observation } from "./observation.ts";
 import type { ProxyLab } from "./proxy-lab.ts";
 import { proxyLimits } from "./proxy-limits.ts";
 import { ProxyProblem } from "./proxy-problem.ts";
-import { within } from "./within.ts";
+import { withTimeout } from "./with-timeout.ts";
 
 /** The input of a scenario: a cluster, and the observations of each proxy's clients. */
 export interface ScenarioContext {
@@ -172,13 +172,17 @@ function servesInsteadOf(name: string) {
  * the failure.
  */
 async function waitForNextLeader(lab: ProxyLab, name: string): Promise<void> {
-  await within(lab.clock, eventTimeoutMs, (signal) =>
+  await withTimeout(lab.clock, eventTimeoutMs, (signal) =>
     awaitEvent(lab.cluster.timeline, servesInsteadOf(name), { signal }),
   );
 }
 
 /** Waits until another node serves and clients have reached it. */
-async function waitForClientsToFailOver(lab: ProxyLab, seen: readonly Observation[], name: string): Promise<void> {
+async function waitForClientsToFailOver(
+  lab: ProxyLab,
+  seen: readonly Observation[],
+  name: string,
+): Promise<void> {
   await waitForNextLeader(lab, name);
   const isOther = ({ node }: { node: string | undefined }) => node !== undefined && node !== name;
   await Promise.all(
@@ -187,7 +191,10 @@ async function waitForClientsToFailOver(lab: ProxyLab, seen: readonly Observatio
 }
 
 /** Waits until every stream has closed, for at most the time that the contract allows. */
-async function waitForStreamsToClose({ clock }: ProxyLab, seen: readonly Observation[]): Promise<void> {
+async function waitForStreamsToClose(
+  { clock }: ProxyLab,
+  seen: readonly Observation[],
+): Promise<void> {
   const deadlineMs = clock.now() + proxyLimits.cutMs;
   const isOpen = () =>
     seen.some(({ streams }) => streams.some(({ endedMs }) => endedMs === undefined));
@@ -198,7 +205,7 @@ async function waitForStreamsToClose({ clock }: ProxyLab, seen: readonly Observa
 async function waitForRestart(lab: ProxyLab, name: string, afterSeq?: number): Promise<void> {
   const ends = ({ kind }: TimelineEvent) => kind === "exited" || kind === "killed";
   const { timeline } = lab.cluster;
-  await within(lab.clock, eventTimeoutMs, async (signal) => {
+  await withTimeout(lab.clock, eventTimeoutMs, async (signal) => {
     const gone = await awaitEvent(
       timeline,
       (event) => ends(event) && "node" in event && event.node === name,

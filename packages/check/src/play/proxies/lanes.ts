@@ -2,8 +2,8 @@ import type { Cluster, TimelineEvent } from "@leaderlab/cluster";
 import type { Lane } from "../../model/check-report.ts";
 import { type LaneChange, LaneRecorder } from "../lane-recorder.ts";
 import type { Answer } from "./answers.ts";
+import { inOrder, type LeaderTerm, newestLeaderAt } from "./leader-terms.ts";
 import type { Observation } from "./observation.ts";
-import { inOrder, type LeaderTerm, newestLeaderAt } from "./scenario-facts.ts";
 
 interface LaneContext {
   readonly timeOf: (event: TimelineEvent) => number;
@@ -16,7 +16,7 @@ type Appearance = Omit<LaneChange, "atMs">;
  * Returns a lane for each node's state, and one per protocol for the node that responded through
  * the proxy.
  */
-export function lanesOf(
+export function buildLanes(
   { nodes, timeline }: Cluster,
   { answers, protocols, beganMs }: Observation,
   { timeOf, terms }: LaneContext,
@@ -60,7 +60,10 @@ function eventAppearance(event: TimelineEvent, before: Appearance): Appearance |
   }
 }
 
-function answerAppearance({ kind, node, fromMs }: Answer, terms: readonly LeaderTerm[]): Appearance {
+function answerAppearance(
+  { kind, node, fromMs }: Answer,
+  terms: readonly LeaderTerm[],
+): Appearance {
   if (kind === "follower") return { label: "a follower", tone: "bad" };
   if (node === undefined) return { label: kind, tone: kind === "hang" ? "bad" : "down" };
   const newest = newestLeaderAt(terms, fromMs);

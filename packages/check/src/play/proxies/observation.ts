@@ -1,5 +1,5 @@
 import type { Clock } from "@leaderlab/clock";
-import { type Answer, ask, type Protocol } from "./answers.ts";
+import { type Answer, type Protocol, requestGetInfo } from "./answers.ts";
 import type { ProxyEndpoints } from "./proxy-endpoints.ts";
 import { type OpenStream, openStreams } from "./streams.ts";
 
@@ -50,7 +50,7 @@ export class Observation {
     const inFlight = new Set<Promise<void>>();
     while (!signal.aborted) {
       if (inFlight.size < maxInFlight) {
-        const one = ask(protocol, endpoint, clock).then((answer) => {
+        const one = requestGetInfo(protocol, endpoint, clock).then((answer) => {
           this.answers.push(answer);
         });
         inFlight.add(one);

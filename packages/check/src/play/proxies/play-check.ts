@@ -42,7 +42,7 @@ export function isAnswered(reply: CheckReply): boolean {
 }
 
 /** Summarizes a reply, such as `400 (Client sent an HTTP request to an HTTPS server.)`. */
-export function summaryOf(reply: CheckReply): string {
+export function summarizeReply(reply: CheckReply): string {
   if (typeof reply === "string") return reply;
   const text = reply.body.trim();
   return text === "" || text.startsWith("{") ? `${reply.status}` : `${reply.status} (${text})`;

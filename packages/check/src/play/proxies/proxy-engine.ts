@@ -30,7 +30,7 @@ export interface ProxyEngine {
 /** The parts of a configuration that must be adapted to the test cluster. */
 export interface ConfigForLab {
   readonly pools: readonly LabPool[];
-  readonly fronts: readonly LabFront[];
+  readonly fronts: readonly LabListener[];
   /**
    * Changes that do not depend on the nodes, such as removing directives that need root, other
    * files or other hosts.
@@ -48,15 +48,15 @@ export interface LabPool extends ProxiedPool {
   readonly addresses: readonly {
     readonly host: string;
     /** Returns the replacements that point this server at `address`, which belongs to `target`. */
-    replace(address: string, target: LabPlace | undefined): readonly Replacement[];
+    replace(address: string, target: BackendTarget | undefined): readonly Replacement[];
   }[];
 }
 
 /** The addresses of a node, or of `leaderlab proxy`, which also has an admin port. */
-export type LabPlace = NodeAddresses & { readonly adminPort?: number };
+export type BackendTarget = NodeAddresses & { readonly adminPort?: number };
 
 /** A listener of the proxy. */
-export interface LabFront {
+export interface LabListener {
   /** The pools that its clients may reach. */
   readonly pools: readonly LabPool[];
   /** A prefix for lnd's REST paths, if any. */

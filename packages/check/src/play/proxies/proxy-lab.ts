@@ -5,7 +5,7 @@ import type { Clock, Random } from "@leaderlab/clock";
 import { awaitEvent, type Cluster, startCluster, type TimelineEvent } from "@leaderlab/cluster";
 import { freePort } from "../free-port.ts";
 import { ProxyProblem } from "./proxy-problem.ts";
-import { within } from "./within.ts";
+import { withTimeout } from "./with-timeout.ts";
 
 /** The host and ports of one node. */
 export interface NodeAddresses {
@@ -44,7 +44,7 @@ export interface ProxyLabOptions {
 }
 
 /** The nodes' election timings. Kept short so that failovers are quick. */
-export const labTimes = {
+export const labTimings = {
   ttlSeconds: 5,
   leaderCheckMs: 2000,
   leaderCheckTimeoutMs: 10_000,
@@ -62,14 +62,14 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
     random,
     folder: join(folder, "nodes"),
     nodes: places.length,
-    sessionTtlSeconds: labTimes.ttlSeconds,
+    sessionTtlSeconds: labTimings.ttlSeconds,
     hosts: (index) => ({ listen: getListenAddress(places, index) }),
     lndFlags: (index) => [
       "--no-macaroons",
       `--alias=lnd-${index + 1}`,
       `--tlsextraip=${places[index]?.host}`,
-      `--healthcheck.leader.interval=${labTimes.leaderCheckMs}ms`,
-      `--healthcheck.leader.timeout=${labTimes.leaderCheckTimeoutMs}ms`,
+      `--healthcheck.leader.interval=${labTimings.leaderCheckMs}ms`,
+      `--healthcheck.leader.timeout=${labTimings.leaderCheckTimeoutMs}ms`,
     ],
   }).catch((error: Error) => {
     throw new ProxyProblem(`the lab's nodes cannot start: ${error.message}`);
@@ -77,7 +77,7 @@ export async function startProxyLab(options: ProxyLabOptions): Promise<ProxyLab>
   const serves = (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE";
   try {
-    const isServing = await within(clock, startTimeoutMs, (signal) =>
+    const isServing = await withTimeout(clock, startTimeoutMs, (signal) =>
       awaitEvent(cluster.timeline, serves, { signal }),
     );
     const [first] = cluster.nodes;

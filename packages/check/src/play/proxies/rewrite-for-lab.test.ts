@@ -4,9 +4,9 @@ import { caddyEngine } from "../../formats/proxies/caddy/run-caddy.ts";
 import { haproxyEngine } from "../../formats/proxies/haproxy/run-haproxy.ts";
 import { nginxEngine } from "../../formats/proxies/nginx/run-nginx.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
+import { guessProtocol } from "./guess-protocol.ts";
 import type { ProxyEngine } from "./proxy-engine.ts";
 import { rewriteForLab } from "./rewrite-for-lab.ts";
-import { trafficOf } from "./traffic-of.ts";
 
 /** Rewrites a file for nodes n1 and n2 (gRPC on 1, REST on 2). The text comes back with single spaces. */
 async function rewritten(engine: ProxyEngine, text: string, idleScale = 1) {
@@ -18,7 +18,10 @@ async function rewritten(engine: ProxyEngine, text: string, idleScale = 1) {
       nodes: ["n1", "n2"].map((host) => ({ host, grpcPort: 1, restPort: 2 })),
       leaderProxy: { host: "gate", grpcPort: 3, restPort: 4, adminPort: 5 },
       certificate: { cert: "CERT", key: "KEY", both: "BOTH" },
-      ...{ nodeCertificates: "NODES", folder: "DIR", idleScale, freePort: async () => ++port },
+      nodeCertificates: "NODES",
+      folder: "DIR",
+      idleScale,
+      freePort: async () => ++port,
     },
   );
   return { ...config, text: words(config.text) };
@@ -141,7 +144,7 @@ test("an nginx stream carries the protocol that its ports suggest", async () => 
     text,
   );
   assert.ok(text.endsWith('proxy_pass "n1:2"; } }'), text);
-  const named = (name: string) => trafficOf({ ports: [80], names: [name], otherwise: "grpc" });
+  const named = (name: string) => guessProtocol({ ports: [80], names: [name], otherwise: "grpc" });
   assert.deepEqual(["api", "api-rpc", "lnd"].map(named), ["rest", "grpc", "grpc"]);
 });
 

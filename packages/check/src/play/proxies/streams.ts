@@ -34,7 +34,9 @@ export function openStreams({ grpc, rest }: ProxyEndpoints, clock: Clock): reado
   }
   if (rest !== undefined) {
     streams.push(
-      monitor("GET /v1/state/subscribe", "rest", clock, (signal) => restChunks(rest, false, signal)),
+      monitor("GET /v1/state/subscribe", "rest", clock, (signal) =>
+        restChunks(rest, false, signal),
+      ),
       monitor("WebSocket /v1/state/subscribe", "rest", clock, (signal) =>
         restChunks(rest, true, signal),
       ),

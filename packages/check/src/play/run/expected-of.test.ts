@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type CheckContract, heldStates } from "../../model/check-report.ts";
-import { expectationsOf, expectedOf } from "../../model/deployment/expected-of.ts";
+import { expectationsOf, expectedOf } from "../../model/deployment/expectations.ts";
 import type { ProbeRole } from "../../model/deployment/probe.ts";
 
 const statesWith = (role: ProbeRole, contract: CheckContract, expected: string) =>

@@ -9,7 +9,11 @@ const nodes = startPlayedNodes();
 after(() => nodes.stop());
 
 const get = (path: string, scheme: "http" | "https" = "https"): NetworkAction => ({
-  ...{ kind: "http", scheme, port: 8080, path, headers: [] },
+  kind: "http",
+  scheme,
+  port: 8080,
+  path,
+  headers: [],
 });
 const tcp = (port: number): NetworkAction => ({ kind: "tcp", port });
 const grpc: NetworkAction = { kind: "grpc", port: 10_009, service: "" };

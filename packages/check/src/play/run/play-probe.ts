@@ -1,7 +1,7 @@
 import { type HeldState, heldStates } from "../../model/check-report.ts";
 import type { ProbeAction } from "../../model/deployment/probe.ts";
 import type { PlayedNode, PlayedNodes } from "../lab/played-node.ts";
-import { portOfUrl } from "../url-port.ts";
+import { getUrlPort } from "../url-port.ts";
 
 /** A probe that the kubelet performs itself: httpGet, tcpSocket or grpc. */
 export type NetworkAction = Exclude<ProbeAction, { kind: "exec" }>;
@@ -44,7 +44,11 @@ export async function playAction(
 /** The kubelet's limit. */
 const maxRedirects = 10;
 const defaultHeaders = { "user-agent": "kube-probe/1.36", accept: "*/*", connection: "close" };
-const failureMessages = { refused: "connection refused", silent: "no response", garbage: "not HTTP" };
+const failureMessages = {
+  refused: "connection refused",
+  silent: "no response",
+  garbage: "not HTTP",
+};
 
 /**
  * Sends a GET as the kubelet does: 200 to 399 is success, a redirect to the same host is followed,
@@ -63,7 +67,7 @@ async function playGet(
     const isTls = url.protocol === "https:";
     const reply = await node.rest({
       isTls,
-      port: portOfUrl(url),
+      port: getUrlPort(url),
       method: "GET",
       path: `${url.pathname}${url.search}`,
       headers: Object.entries({ ...defaultHeaders, ...given }),

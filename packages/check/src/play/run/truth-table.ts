@@ -1,8 +1,8 @@
 import { setMaxListeners } from "node:events";
 import type { HeldState, ProbeRun, StateVerdict, TruthTable } from "../../model/check-report.ts";
-import { expectationsOf } from "../../model/deployment/expected-of.ts";
+import { expectationsOf } from "../../model/deployment/expectations.ts";
 import type { Probe } from "../../model/deployment/probe.ts";
-import { verdictOf } from "../../model/verdict-words.ts";
+import { combineRuns } from "../../model/format.ts";
 import type { HeldLab } from "../lab/held-lab.ts";
 import { playedNodesFor } from "../lab/start-played-nodes.ts";
 import {
@@ -100,7 +100,7 @@ export async function truthTable(
     role: probe.role,
     rows: settled.map(({ state, expected, runs: retriable }) => {
       const runs = retriable.map(({ run }) => run);
-      return { state, expected, runs, verdict: verdictOf(runs) };
+      return { state, expected, runs, verdict: combineRuns(runs) };
     }),
   };
 }
@@ -116,7 +116,7 @@ function playedTable(
     const outcome = isSuccess ? ("success" as const) : ("failure" as const);
     const output = detail.slice(0, 1000);
     const runs = [{ variant: "", outcome, exitCode: null, durationMs: 0, output }];
-    return { state, expected, runs, verdict: verdictOf(runs) };
+    return { state, expected, runs, verdict: combineRuns(runs) };
   });
   return { probe: name, role, rows };
 }

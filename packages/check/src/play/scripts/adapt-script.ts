@@ -10,7 +10,7 @@ import type {
 export const secondsVariable = "LAB_SECONDS";
 
 /** Internal programs that replace features of the shell. */
-export const innerPrograms = {
+export const internalPrograms = {
   /** Opens a TCP connection to `/dev/tcp/HOST/PORT`. */
   connect: "connect-to-port",
   /** Runs a background job, given its index. */
@@ -50,7 +50,7 @@ export function adaptScript(script: ScriptNode, jobs: StatementNode[]): void {
         const statement = node as StatementNode;
         if (!statement.background) return statement;
         jobs.push({ ...statement, background: false });
-        return createStatement(command(innerPrograms.job, literal(String(jobs.length - 1))));
+        return createStatement(command(internalPrograms.job, literal(String(jobs.length - 1))));
       }
       default:
         return withVirtualTime(node);
@@ -67,15 +67,15 @@ export function setOptions(script: ScriptNode, options: readonly string[]): void
 function adaptCommand(node: SimpleCommandNode): CommandNode {
   const port = node.redirections.find(({ target }) => isPort(target));
   if (port !== undefined) {
-    const connection = command(innerPrograms.connect, port.target as WordNode);
+    const connection = command(internalPrograms.connect, port.target as WordNode);
     port.target = literal("/dev/null");
     return createGroup([connection, adaptCommand(node)]);
   }
-  const name = textOf(node.name);
+  const name = wordText(node.name);
   const [first, ...rest] = node.args;
   if (name === undefined) return node.name === null ? node : withSplitName(node, node.name);
-  if (name === "wait") node.name = literal(innerPrograms.wait);
-  else if (name === "." || name === "source") node.name = literal(innerPrograms.source);
+  if (name === "wait") node.name = literal(internalPrograms.wait);
+  else if (name === "." || name === "source") node.name = literal(internalPrograms.source);
   // A program is identified by its name alone, whatever its directory.
   else if (/^[\w./-]*\/[\w.-]+$/.test(name)) node.name = literal(programName(name));
   if (name === "exec" && first === undefined) {
@@ -85,7 +85,7 @@ function adaptCommand(node: SimpleCommandNode): CommandNode {
       ({ operator, fd }) => operator.startsWith("<") || (fd ?? 1) > 2,
     );
   }
-  if (name !== "exec" || first === undefined || textOf(first)?.startsWith("-")) return node;
+  if (name !== "exec" || first === undefined || wordText(first)?.startsWith("-")) return node;
   node.name = first;
   node.args = rest;
   return createGroup([adaptCommand(node)], [command("exit")]);
@@ -118,7 +118,7 @@ function withShortList(node: Extract<CommandNode, { type: "For" }>): CommandNode
       : part?.type === "BraceExpansion",
   );
   if (words === null || !isCounted) return node;
-  const list = createStatement(command(innerPrograms.shorten, ...words));
+  const list = createStatement(command(internalPrograms.shorten, ...words));
   const body: ScriptNode = { type: "Script", statements: [list] };
   const part = { type: "CommandSubstitution", body, legacy: false } as const;
   return { ...node, words: [{ type: "Word", parts: [part] }] };
@@ -170,7 +170,7 @@ function leadingText({ parts: [part] }: WordNode): string {
 export const programName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
 
 /** Returns a word's text if it is a literal. */
-export function textOf(word: WordNode | null): string | undefined {
+export function wordText(word: WordNode | null): string | undefined {
   if (word === null) return undefined;
   return word.parts.length === 1 ? leadingText(word) || undefined : undefined;
 }

@@ -5,7 +5,7 @@ import type { CommandUse } from "./machine.ts";
  * Works out, for each command of a script, whether its exit code is tested and whether its output
  * is read.
  */
-export function usesOf(
+export function analyzeUses(
   statements: readonly StatementNode[],
 ): ReadonlyMap<SimpleCommandNode, CommandUse> {
   const uses = new Map<SimpleCommandNode, CommandUse>();

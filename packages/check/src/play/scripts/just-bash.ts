@@ -47,7 +47,7 @@ function load(): Promise<Library> {
 }
 
 /** Returns the names of the programs that the shell provides, apart from its builtins. */
-export async function ownPrograms(): Promise<readonly CommandName[]> {
+export async function listBuiltInPrograms(): Promise<readonly CommandName[]> {
   const { getCommandNames } = await load();
   return getCommandNames() as CommandName[];
 }

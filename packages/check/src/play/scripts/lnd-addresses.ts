@@ -14,14 +14,14 @@ const otherRpcPorts = /^1\d0[01]\d$/;
 /**
  * Returns whether a script mentions lnd. In one that does not, a port could belong to any program.
  */
-export function isAboutLightning(text: string): boolean {
+export function scriptMentionsLnd(text: string): boolean {
   return lndWords.test(text);
 }
 
 /**
  * Returns which of lnd's ports an address refers to, or undefined if it belongs to another program.
  */
-export function lndPortOf(
+export function identifyLndPort(
   host: string,
   port: number,
   isAboutLnd: boolean,
@@ -35,6 +35,6 @@ export function lndPortOf(
 
 /** Returns whether a URL points to lnd's REST API. */
 export function isLndUrl({ hostname, port, pathname }: URL, isAboutLnd: boolean): boolean {
-  if (lndPortOf(hostname, Number(port), isAboutLnd) === "rest") return true;
+  if (identifyLndPort(hostname, Number(port), isAboutLnd) === "rest") return true;
   return lndPaths.test(pathname) && isAboutLnd;
 }

@@ -1,6 +1,6 @@
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
-import type { PlayedNode, ProgramEnd } from "../lab/played-node.ts";
-import { LabTime } from "./lab-time.ts";
+import type { PlayedNode, ProgramResult } from "../lab/played-node.ts";
+import { VirtualTime } from "./virtual-time.ts";
 
 /** The node that a script runs against. In the shell's worker thread, even `connects` has to wait for an answer. */
 export interface ScriptTarget extends Omit<PlayedNode, "connects"> {
@@ -45,7 +45,7 @@ export class Machine {
   readonly spaces: 1 | 2;
   readonly isAboutLnd: boolean;
   /** The clock. It is swapped while a background job runs. */
-  time = new LabTime();
+  time = new VirtualTime();
   /** When the last background job finishes, on the script's clock. Infinity if one never does. */
   jobsEndMs = 0;
   /** Whether the script has queried lnd. */
@@ -78,7 +78,7 @@ export class Machine {
   }
 
   /** Records a call of an unknown program, and makes up its result. */
-  guess({ name, stdin }: { readonly name: string; readonly stdin: string }): ProgramEnd {
+  guess({ name, stdin }: { readonly name: string; readonly stdin: string }): ProgramResult {
     const { isTested, isRead } = this.use;
     if (isTested) this.unknown.set(name, this.command);
     if (isRead) this.unknownOutputs.set(name, this.command);

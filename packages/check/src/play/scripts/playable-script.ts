@@ -1,9 +1,9 @@
 import type { Block, SimpleCommand } from "../../model/scripts/syntax.ts";
 import { adaptScript, setOptions } from "./adapt-script.ts";
-import { usesOf } from "./command-uses.ts";
+import { analyzeUses } from "./command-uses.ts";
+import { findExternalVariables, visit } from "./external-variables.ts";
 import type { ScriptNode, SimpleCommandNode, StatementNode } from "./just-bash.ts";
 import { observeLine } from "./observe-line.ts";
-import { outerVariables, visit } from "./outer-variables.ts";
 import type { PlayOptions, PreparedScript, StartedCommand } from "./prepared-script.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { ShellSession } from "./shell-session.ts";
@@ -37,8 +37,8 @@ export class PlayableScript implements PreparedScript {
     options: readonly string[],
   ) {
     const known = new Map([...Object.entries(usualVariables), ...given]);
-    const outer = outerVariables(script, known);
-    const uses = usesOf(script.statements);
+    const outer = findExternalVariables(script, known);
+    const uses = analyzeUses(script.statements);
     const jobs: StatementNode[] = [];
     this.text = text;
     this.block = block;

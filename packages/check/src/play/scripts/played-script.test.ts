@@ -3,24 +3,24 @@ import { test } from "node:test";
 import { readScriptFile } from "../../formats/scripts/read-script-file.ts";
 import { isAboutLnd, shellOf } from "../../model/deployment/read-probe.ts";
 import { SourcePositions } from "../../model/files/source-positions.ts";
-import { scriptOfFile } from "../../model/scripts/script-text.ts";
-import { literalOf } from "../../model/scripts/syntax.ts";
+import { scriptFromFile } from "../../model/scripts/script-text.ts";
+import { literalText } from "../../model/scripts/syntax.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { edited, textIn } from "../../testing/source-ranges.ts";
 import { stubNode } from "../../testing/stub-node.ts";
 import type { PlayedNodes } from "../lab/played-node.ts";
-import { AskedNode } from "./asked-node.ts";
-import { usesOf } from "./command-uses.ts";
-import { LabTime } from "./lab-time.ts";
-import { isLndUrl, lndPortOf } from "./lnd-addresses.ts";
+import { analyzeUses } from "./command-uses.ts";
+import { findExternalVariables } from "./external-variables.ts";
+import { identifyLndPort, isLndUrl } from "./lnd-addresses.ts";
+import { LoopDetector } from "./loop-detector.ts";
 import { machineFiles } from "./machine-files.ts";
-import { outerVariables } from "./outer-variables.ts";
 import { PlayableScript } from "./playable-script.ts";
 import { PlayedScript } from "./played-script.ts";
 import { readCommand } from "./read-command.ts";
-import { Repetition } from "./repetition.ts";
+import { RecordingNode } from "./recording-node.ts";
 import { scriptsNamed, withScriptFile } from "./script-file.ts";
 import { locateScript } from "./syntax/read-script.ts";
+import { VirtualTime } from "./virtual-time.ts";
 
 const stop = async () => {};
 const nodes: PlayedNodes = {
@@ -31,7 +31,7 @@ const nodes: PlayedNodes = {
 const states = ["nothing-listening", "WAITING_TO_START", "SERVER_ACTIVE"] as const;
 const serves = "lncli state | grep -q SERVER_ACTIVE";
 const textOf = (text: string) =>
-  scriptOfFile({ file: "f", text }, new SourcePositions({ file: "f", text }));
+  scriptFromFile({ file: "f", text }, new SourcePositions({ file: "f", text }));
 
 /** The results without an lnd, on a standby and on the leader: `+` passes, `-` fails, `?` unknown. */
 async function resultsOf(command: readonly string[], isWaiter = false): Promise<string> {
@@ -152,8 +152,8 @@ test("jobs, exec, /dev/tcp and counted loops behave as in bash", async () => {
 test("a command's exit code and output count only where the script uses them", async () => {
   const usesIn = async (text: string) => {
     const { script, commands } = await locateScript(text);
-    const uses = [...usesOf(script.statements)].map(([node, { isTested, isRead }]) => {
-      const name = literalOf(commands.get(node)?.words[0]) ?? "=";
+    const uses = [...analyzeUses(script.statements)].map(([node, { isTested, isRead }]) => {
+      const name = literalText(commands.get(node)?.words[0]) ?? "=";
       return `${name}${isTested ? "?" : ""}${isRead ? ">" : ""}`;
     });
     return uses.join(" ");
@@ -171,7 +171,7 @@ test("a command's exit code and output count only where the script uses them", a
 test("only variables that a script reads and never sets come from outside", async () => {
   const outerIn = async (text: string) => {
     const { script } = await locateScript(text);
-    const { values, isCompared } = outerVariables(script, new Map([["KNOWN", ""]]));
+    const { values, isCompared } = findExternalVariables(script, new Map([["KNOWN", ""]]));
     return `${[...values.keys()].join(" ")}${isCompared ? " compared" : ""}`;
   };
   await assertRows(outerIn, [
@@ -191,7 +191,7 @@ test("a loop is endless once it repeats itself, and a counting one skips to just
     step: number,
     { isSleep = true, hasClock = false } = {},
   ) => {
-    const repetition = new Repetition(text);
+    const repetition = new LoopDetector(text);
     return Array.from({ length: rounds }, (_, round) => {
       if (hasClock) repetition.readClock();
       const forecast = repetition.forecast("", new Map([["n", `${1 + round * step}`]]), isSleep);
@@ -209,7 +209,7 @@ test("a loop is endless once it repeats itself, and a counting one skips to just
 });
 
 test("the lab's time stops at the first limit, and ends only what that limit covers", async () => {
-  const time = new LabTime();
+  const time = new VirtualTime();
   const pass = (ms: number) => async () => time.pass(ms);
   assert.equal(await time.within(10, pass(9)), undefined);
   assert.equal(await time.within(10, pass(10)), "ended");
@@ -225,9 +225,9 @@ test("a held node is asked each question once, until a call changes it", async (
   const node = stubNode("LOCKED");
   const one = { ...nodes, node: async () => node };
   const options = { env: new Map(), stdin: "", spaces: 2 } as const;
-  const asked = await AskedNode.in("LOCKED", one, 2);
+  const asked = await RecordingNode.in("LOCKED", one, 2);
   for (const verb of ["state", "state", "unlock", "state"]) await asked.lncli([verb], options);
-  const next = await AskedNode.in("LOCKED", one, 2);
+  const next = await RecordingNode.in("LOCKED", one, 2);
   await next.lncli(["state"], options);
   await next.lncli(["state"], { ...options, env: new Map([["LNCLI_NETWORK", "simnet"]]) });
   assert.equal(node.commands.join(), "state,unlock,state,state");
@@ -239,10 +239,13 @@ test("a held node is asked each question once, until a call changes it", async (
 });
 
 test("a port belongs to lnd in a script about lnd, and 10009 also on the local machine", () => {
-  const ports = [8080, 10_009, 9735, 11_009, 8081].map((port) => lndPortOf("a", port, true));
+  const ports = [8080, 10_009, 9735, 11_009, 8081].map((port) => identifyLndPort("a", port, true));
   assert.deepEqual(ports, ["rest", "rpc", "peers", "rpc", undefined]);
-  assert.equal(lndPortOf("localhost", 10_009, false), "rpc");
-  assert.equal(lndPortOf("shop", 10_009, false) ?? lndPortOf("localhost", 8080, false), undefined);
+  assert.equal(identifyLndPort("localhost", 10_009, false), "rpc");
+  assert.equal(
+    identifyLndPort("shop", 10_009, false) ?? identifyLndPort("localhost", 8080, false),
+    undefined,
+  );
   assert.ok(isLndUrl(new URL("http://a/v1/state"), true) && isAboutLnd("nc a 10009"));
   assert.ok(!isLndUrl(new URL("http://a/v1/state"), false));
 });

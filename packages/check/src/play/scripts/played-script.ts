@@ -3,17 +3,17 @@ import { shellOf } from "../../model/deployment/read-probe.ts";
 import { readShellArguments } from "../../model/scripts/shell-arguments.ts";
 import {
   type Block,
-  literalOf,
+  literalText,
   type Range,
   type ShellCommand,
   ShellSyntaxError,
   type SimpleCommand,
 } from "../../model/scripts/syntax.ts";
 import type { PlayedNodes } from "../lab/played-node.ts";
-import { AskedNode, type Exchange } from "./asked-node.ts";
-import { isAboutLightning } from "./lnd-addresses.ts";
+import { scriptMentionsLnd } from "./lnd-addresses.ts";
 import { lndClients } from "./programs/lnd-clients.ts";
 import { inlineScript } from "./programs/wrappers.ts";
+import { type Exchange, RecordingNode } from "./recording-node.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { hasPassed, type Judgement, judgeWatcher } from "./script-verdict.ts";
 import { commandsIn } from "./syntax/commands-in.ts";
@@ -42,7 +42,8 @@ interface Played {
 }
 
 /** Matches programs and patterns whose result can depend on spacing. */
-const spacingSensitive = /[":]\s*[ .\\[*]|\b(?:awk|cut|sed|tr|read|case|test|wc|sort|\w+sum)\b|\[ |\[\[/;
+const spacingSensitive =
+  /[":]\s*[ .\\[*]|\b(?:awk|cut|sed|tr|read|case|test|wc|sort|\w+sum)\b|\[ |\[\[/;
 const emptyBlock = { items: [], range: [0, 0] } as const;
 const maxNestedScripts = 50;
 const maxCachedScripts = 500;
@@ -151,7 +152,7 @@ export class PlayedScript {
    */
   #findUnrelatedWaitLoop(): Range | undefined {
     const { runs } = this;
-    if (!isAboutLightning(this.text)) return undefined;
+    if (!scriptMentionsLnd(this.text)) return undefined;
     if (runs.some(({ outcome, asksLnd }) => outcome !== "waiting" || asksLnd)) return undefined;
     const [at = 0] = [...(runs[0]?.commands ?? [])].at(-1)?.range ?? [];
     const around = ({ kind, range }: ShellCommand) =>
@@ -210,18 +211,18 @@ export class PlayedScript {
     const script = this.#script;
     if (script === undefined) throw new Error("a script with a syntax error cannot be played");
     const { nodes, isWaiter } = this.#options;
-    const similar = await AskedNode.in(state, nodes, spaces);
+    const similar = await RecordingNode.in(state, nodes, spaces);
     for (const before of this.#recorded) {
       if (await similar.answersLike(before.exchanges)) return before.played;
     }
-    const node = await AskedNode.in(state, nodes, spaces);
+    const node = await RecordingNode.in(state, nodes, spaces);
     const run = await script.play({ node, spaces });
     const passes = hasPassed(script.block, run, isWaiter);
     const played: Played = { run, judgement: passes ? "yes" : "no" };
     if (!node.isChanged) this.#recorded.push({ exchanges: node.exchanges, played });
     if (run.unknown.size === 0 || isLastUnknown(run, isWaiter)) return played;
     const other = await script.play({
-      node: await AskedNode.in(state, nodes, spaces),
+      node: await RecordingNode.in(state, nodes, spaces),
       spaces,
       unknownSucceeds: false,
     });
@@ -279,7 +280,7 @@ function isKeepAliveLoop(command: ShellCommand): boolean {
   if (command.kind !== "loop") return false;
   return [...commandsIn(command.condition, command.body)].every((one) => {
     if (one.kind !== "simple" || one.redirects.length > 0) return false;
-    const [program = "", ...others] = one.words.map(literalOf);
+    const [program = "", ...others] = one.words.map(literalText);
     return /^(?:sleep|wait|true|:|\[|echo)$/.test(program) && !others.includes(undefined);
   });
 }
@@ -317,7 +318,7 @@ function isLastUnknown({ unknown, commands }: ScriptRun, isWaiter: boolean): boo
 async function parseNested(block: Block, found: Map<string, Block>): Promise<void> {
   for (const command of commandsIn(block)) {
     if (command.kind !== "simple") continue;
-    const words = command.words.map(literalOf);
+    const words = command.words.map(literalText);
     const shell = words.findIndex((word) => /^(?:.*\/)?(?:ba|da|a)?sh$/.test(word ?? ""));
     const script = shell < 0 ? undefined : inlineScript(words.slice(shell + 1))?.script;
     if (script === undefined || found.has(script) || found.size >= maxNestedScripts) continue;

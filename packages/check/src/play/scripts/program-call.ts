@@ -1,9 +1,9 @@
 import type { CommandContext } from "./just-bash.ts";
 import type { Machine } from "./machine.ts";
-import { endedWith, type ProgramCall } from "./programs/program.ts";
+import { type ProgramCall, programResult } from "./programs/program.ts";
 
 /** Converts the shell's command context to the `ProgramCall` that our programs take. */
-export function callOf(
+export function toProgramCall(
   name: string,
   args: readonly string[],
   context: CommandContext,
@@ -25,10 +25,10 @@ export function callOf(
     run: async ([program = "", ...rest]: readonly string[], limitMs?: number) => {
       const given = { stdin: String(context.stdin), stdinKind: "bytes" as const };
       const options = { cwd, env: exported, args: rest, ...given };
-      const run = async () => (await context.exec?.(quoted(program), options)) ?? endedWith(1);
+      const run = async () => (await context.exec?.(quoted(program), options)) ?? programResult(1);
       if (limitMs === undefined) return run();
       const ended = await machine.time.within(limitMs, run);
-      return ended === "ended" ? endedWith(124) : ended;
+      return ended === "ended" ? programResult(124) : ended;
     },
   };
   if (origCommand === undefined) return call;

@@ -1,7 +1,7 @@
 import { SourcePositions } from "../../model/files/source-positions.ts";
 import type { SourceText } from "../../model/files/source-text.ts";
-import { type ScriptText, scriptOfFile, unixLines } from "../../model/scripts/script-text.ts";
-import { flagsOfScript } from "../../model/scripts/shell-arguments.ts";
+import { type ScriptText, scriptFromFile, unixLines } from "../../model/scripts/script-text.ts";
+import { shebangFlags } from "../../model/scripts/shell-arguments.ts";
 import type { ReadCommand } from "./read-command.ts";
 
 /**
@@ -26,7 +26,7 @@ export function withScriptFile<Command extends ReadCommand>(
   const isBash = /^#!.*\bbash\b/.test(text.text) || /\bbash$/.test(words[0] ?? "");
   const shell = isBash ? "bash" : "sh";
   // A shell that is given the file as an argument ignores its shebang.
-  const flags = called === words ? flagsOfScript(text.text) : [];
+  const flags = called === words ? shebangFlags(text.text) : [];
   return {
     ...command,
     argv: [`/bin/${shell}`, ...flags, "-c", text.text],
@@ -52,5 +52,5 @@ export function scriptBeside(
   const text = path === "" ? undefined : readFile(path);
   if (text === undefined) return undefined;
   const source = { file: file.replace(/[^/]*$/, path.replace(/^\.\//, "")), text };
-  return scriptOfFile(source, new SourcePositions(source), unixLines());
+  return scriptFromFile(source, new SourcePositions(source), unixLines());
 }

@@ -1,9 +1,9 @@
 import type { SimpleCommand } from "../../model/scripts/syntax.ts";
-import type { ProgramEnd } from "../lab/played-node.ts";
+import type { ProgramResult } from "../lab/played-node.ts";
 import type { ProgramRun } from "./machine.ts";
 
 /** The result of one run of a script. */
-export interface ScriptRun extends ProgramEnd {
+export interface ScriptRun extends ProgramResult {
   /** `waiting` means that it would keep running for as long as the node stays in its state. */
   readonly outcome: "ended" | "waiting";
   /** The virtual time that it ran. Infinity if it is waiting. */

@@ -1,4 +1,4 @@
-import { type Block, literalOf, type ShellCommand } from "../../model/scripts/syntax.ts";
+import { type Block, literalText, type ShellCommand } from "../../model/scripts/syntax.ts";
 import type { ScriptRun } from "./script-run.ts";
 import { commandsIn } from "./syntax/commands-in.ts";
 
@@ -24,7 +24,7 @@ function hasContinued(block: Block, { commands }: ScriptRun): boolean {
   }
   const ran = [...commands];
   const afterLoop = ran.slice(ran.findLastIndex((command) => looped.has(command)) + 1);
-  const isGivingUp = /^(?:exit|return|false)$/.test(literalOf(afterLoop.at(-1)?.words[0]) ?? "");
+  const isGivingUp = /^(?:exit|return|false)$/.test(literalText(afterLoop.at(-1)?.words[0]) ?? "");
   return looped.size > 0 && afterLoop.length > 0 && !isGivingUp;
 }
 
@@ -38,7 +38,9 @@ export function judgeWatcher<State>(
   gone: State,
 ): ReadonlyMap<State, Judgement> | undefined {
   const [whenServing, whenGone] = [runs.get(serving)?.commands, runs.get(gone)?.commands];
-  const servingOnly = [...(whenServing ?? [])].filter((command) => whenGone?.has(command) === false);
+  const servingOnly = [...(whenServing ?? [])].filter(
+    (command) => whenGone?.has(command) === false,
+  );
   if (servingOnly.length === 0) return undefined;
   return new Map(
     [...runs].map(([state, { commands }]) => {

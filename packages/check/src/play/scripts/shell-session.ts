@@ -1,29 +1,29 @@
-import { literalOf } from "../../model/scripts/syntax.ts";
-import type { ProgramEnd } from "../lab/played-node.ts";
-import { adaptScript, innerPrograms, secondsVariable, textOf } from "./adapt-script.ts";
+import { literalText } from "../../model/scripts/syntax.ts";
+import type { ProgramResult } from "../lab/played-node.ts";
+import { adaptScript, internalPrograms, secondsVariable, wordText } from "./adapt-script.ts";
+import { visit } from "./external-variables.ts";
 import {
   type Bash,
   type Command,
   type CommandContext,
   createShell,
   limitExitCode,
-  ownPrograms,
+  listBuiltInPrograms,
   type ScriptNode,
   type SimpleCommandNode,
   type StatementNode,
 } from "./just-bash.ts";
-import { LabTime, ScopeEnded } from "./lab-time.ts";
-import { isAboutLightning } from "./lnd-addresses.ts";
+import { scriptMentionsLnd } from "./lnd-addresses.ts";
+import { LoopDetector } from "./loop-detector.ts";
 import { Machine, type ProgramRun } from "./machine.ts";
 import { machineFiles } from "./machine-files.ts";
 import { observeLine } from "./observe-line.ts";
-import { visit } from "./outer-variables.ts";
 import type { PlayOptions, PreparedScript, StartedCommand } from "./prepared-script.ts";
-import { callOf } from "./program-call.ts";
-import { endedWith, type ShellProgram, unknownProgram } from "./programs/program.ts";
+import { toProgramCall } from "./program-call.ts";
+import { programResult, type ShellProgram, unknownProgram } from "./programs/program.ts";
 import { programs } from "./programs/program-table.ts";
-import { Repetition } from "./repetition.ts";
 import type { ScriptRun } from "./script-run.ts";
+import { ScopeEnded, VirtualTime } from "./virtual-time.ts";
 
 /**
  * A placeholder command that `#prepare` replaces with the parsed script, or with one of its jobs.
@@ -34,7 +34,7 @@ const implicitPrograms: ReadonlySet<string> = new Set([
   "sh",
   "seq",
   "jq",
-  ...Object.values(innerPrograms),
+  ...Object.values(internalPrograms),
 ]);
 const limitReached = /limit exceeded|maximum .* exceeded|too many/i;
 
@@ -42,7 +42,7 @@ const limitReached = /limit exceeded|maximum .* exceeded|too many/i;
 export class ShellSession {
   readonly #script: PreparedScript;
   readonly #machine: Machine;
-  readonly #repetition: Repetition;
+  readonly #repetition: LoopDetector;
   readonly #programs: ProgramRun[] = [];
   readonly #started = new Map<StartedCommand["command"], StartedCommand>();
   readonly #jobs: StatementNode[];
@@ -51,17 +51,17 @@ export class ShellSession {
 
   private constructor(script: PreparedScript, options: PlayOptions) {
     const { node, spaces = 2, unknownSucceeds = true } = options;
-    const isAboutLnd = isAboutLightning(script.text);
+    const isAboutLnd = scriptMentionsLnd(script.text);
     this.#script = script;
     this.#jobs = [...script.jobs];
-    this.#repetition = new Repetition(script.text);
+    this.#repetition = new LoopDetector(script.text);
     this.#machine = new Machine({ node, spaces, unknownSucceeds, isAboutLnd });
   }
 
   static async open(script: PreparedScript, options: PlayOptions): Promise<ShellSession> {
     const session = new ShellSession(script, options);
-    const own = await ownPrograms();
-    session.#known = new Set([...own, ...programs.keys(), innerPrograms.job]);
+    const own = await listBuiltInPrograms();
+    session.#known = new Set([...own, ...programs.keys(), internalPrograms.job]);
     // A shell with fewer programs starts faster.
     const text = [script.text, ...script.env.values()].join(" ");
     const words = new Set(text.match(/[\w.+-]+/g));
@@ -77,7 +77,7 @@ export class ShellSession {
         ...[...programs].flatMap(([name, program]) =>
           isNamed(name) ? [session.#command(name, program)] : [],
         ),
-        { name: innerPrograms.job, execute: (args, context) => session.#runJob(args, context) },
+        { name: internalPrograms.job, execute: (args, context) => session.#runJob(args, context) },
       ],
       prepare: (parsed) => session.#prepare(parsed),
     });
@@ -97,7 +97,7 @@ export class ShellSession {
     const ended = await time.within(Number.POSITIVE_INFINITY, async () =>
       this.#shell?.exec(scriptPlaceholder, { rawScript: true }),
     );
-    const { exitCode, stdout, stderr } = ended === "ended" || !ended ? endedWith(124) : ended;
+    const { exitCode, stdout, stderr } = ended === "ended" || !ended ? programResult(124) : ended;
     const isStopped =
       ended === "ended" || (exitCode === limitExitCode && limitReached.test(stderr));
     const { asksLnd, readsLncli, unknown, unknownOutputs } = this.#machine;
@@ -123,8 +123,8 @@ export class ShellSession {
    */
   #prepare(parsed: ScriptNode): ScriptNode {
     const [first] = parsed.statements[0]?.pipelines[0]?.commands ?? [];
-    if (first?.type === "SimpleCommand" && textOf(first.name) === scriptPlaceholder) {
-      const job = this.#jobs[Number(textOf(first.args[0] ?? null))];
+    if (first?.type === "SimpleCommand" && wordText(first.name) === scriptPlaceholder) {
+      const job = this.#jobs[Number(wordText(first.args[0] ?? null))];
       const own = this.#script.script;
       this.#register(own);
       return job === undefined
@@ -147,7 +147,7 @@ export class ShellSession {
     let isDynamic = false;
     visit(script, (node) => {
       if (!isCommand(node) || node.name === null) return;
-      const [first, ...rest] = [node.name, ...node.args].map(textOf);
+      const [first, ...rest] = [node.name, ...node.args].map(wordText);
       if (first === "exec" && rest[0] === undefined) isDynamic = true;
       names.add(first ?? "");
       for (const text of rest) others.add(text ?? "");
@@ -168,17 +168,19 @@ export class ShellSession {
     program: ShellProgram,
     args: readonly string[],
     context: CommandContext,
-  ): Promise<ProgramEnd> {
+  ): Promise<ProgramResult> {
     const machine = this.#machine;
     const { time } = machine;
     const atMs = time.nowMs;
     const site = findCallSite(name, [...this.#started.values()]);
     machine.command = site?.command;
     // Assume that the output of a nested `sh -c` script is read.
-    const isInner = site?.command.words.some((word) => /\s/.test(literalOf(word) ?? "")) === true;
+    const isInner = site?.command.words.some((word) => /\s/.test(literalText(word) ?? "")) === true;
     machine.use = { isTested: true, isRead: false, ...site?.use, ...(isInner && { isRead: true }) };
     if (name !== "date") this.#fastForward(site?.command ?? name, name === "sleep", context);
-    const ended = time.isOver ? endedWith(1) : await program(callOf(name, args, context, machine));
+    const ended = time.isOver
+      ? programResult(1)
+      : await program(toProgramCall(name, args, context, machine));
     this.#advanceSeconds(context, time.nowMs - atMs);
     if (machine.hasReadClock) this.#repetition.readClock();
     machine.hasReadClock = false;
@@ -202,10 +204,13 @@ export class ShellSession {
   }
 
   /** Runs a background job on its own clock, so that its waiting does not block the script. */
-  async #runJob(args: readonly string[], { env, cwd, exec }: CommandContext): Promise<ProgramEnd> {
+  async #runJob(
+    args: readonly string[],
+    { env, cwd, exec }: CommandContext,
+  ): Promise<ProgramResult> {
     const machine = this.#machine;
     const { time } = machine;
-    machine.time = new LabTime();
+    machine.time = new VirtualTime();
     const options = { cwd, env: Object.fromEntries(snapshotVariables(env)) };
     const ended = await machine.time.within(Number.POSITIVE_INFINITY, async () =>
       exec?.(`${scriptPlaceholder} ${args[0]}`, options),
@@ -213,7 +218,7 @@ export class ShellSession {
     const tookMs = ended === "ended" ? Number.POSITIVE_INFINITY : machine.time.nowMs;
     machine.jobsEndMs = Math.max(machine.jobsEndMs, time.nowMs + tookMs);
     machine.time = time;
-    return ended === "ended" || !ended ? endedWith(0) : { ...ended, exitCode: 0 };
+    return ended === "ended" || !ended ? programResult(0) : { ...ended, exitCode: 0 };
   }
 
   /** Advances the script's `$SECONDS`. */
@@ -229,12 +234,15 @@ const isCommand = (node: object): node is SimpleCommandNode =>
 /**
  * Finds the started command that calls a program: by name, through a variable or through a wrapper.
  */
-function findCallSite(name: string, started: readonly StartedCommand[]): StartedCommand | undefined {
+function findCallSite(
+  name: string,
+  started: readonly StartedCommand[],
+): StartedCommand | undefined {
   const word = new RegExp(`(?:^|[\\s/])${name.replace(/\W/g, "\\$&")}(?:\\s|$)`);
   const calls = ({ command: { words } }: StartedCommand) => {
     const [part] = words[0]?.parts ?? [];
     if (part?.kind === "variable") return /^[A-Za-z_]/.test(part.name);
-    return words.some((one) => word.test(literalOf(one) ?? ""));
+    return words.some((one) => word.test(literalText(one) ?? ""));
   };
   return started.findLast(calls) ?? started.at(-1);
 }

@@ -79,7 +79,7 @@ test("a supervisor ends a node at its limits, kills it 90 s later, and restarts 
       ...changes,
     });
     supervised.start();
-    supervised.look();
+    supervised.onStateChange();
     await clock.advance(200_000);
     steps.push(supervised.status);
     supervised.ended(0);

@@ -1,4 +1,4 @@
-import { missedBy } from "../../../model/deployment/read-probe.ts";
+import { explainUnreachable } from "../../../model/deployment/read-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE018: the kubelet asks the pod's address, and lnd listens on localhost unless it is told otherwise. */
@@ -16,7 +16,7 @@ export const otherAddress: ProbeRule<"PROBE018"> = {
   },
   *check(probe) {
     const { action } = probe.read.probe;
-    const missed = missedBy(probe.read);
+    const missed = explainUnreachable(probe.read);
     if (missed === "machine") {
       const message =
         "it connects to 127.0.0.1, which is the host and not the pod: it always fails";

@@ -1,10 +1,10 @@
-import { innerPrograms } from "../../../play/scripts/adapt-script.ts";
+import { internalPrograms } from "../../../play/scripts/adapt-script.ts";
 import { asksFor } from "../called-command.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 import { passesAlways } from "./status-only.ts";
 
-const asksPort = new RegExp(`^(nc|ncat|netcat|telnet|${innerPrograms.connect})$`);
+const asksPort = new RegExp(`^(nc|ncat|netcat|telnet|${internalPrograms.connect})$`);
 const asksProcess = /^(pidof|pgrep|ps|systemctl|service)$/;
 
 /** PROBE013: lnd's process runs and its ports are open long before it leads. */

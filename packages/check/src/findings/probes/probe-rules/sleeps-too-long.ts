@@ -1,4 +1,4 @@
-import { msOf } from "../../../play/scripts/programs/parse-flags.ts";
+import { parseDurationMs } from "../../../play/scripts/programs/parse-flags.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 /** PROBE009, as far as the text shows it: a probe that sleeps longer than its timeout. Runs measure the rest. */
@@ -19,7 +19,7 @@ export const sleepsTooLong: ProbeRule<"PROBE009"> = {
     if (probe.limitMs === undefined || probe.block === undefined) return;
     const { limitMs } = probe;
     for (const command of probe.commands) {
-      const sleepMs = command.name === "sleep" ? msOf(command.args[0]) : undefined;
+      const sleepMs = command.name === "sleep" ? parseDurationMs(command.args[0]) : undefined;
       if (sleepMs === undefined || sleepMs < limitMs) continue;
       yield {
         message: `it sleeps for ${sleepMs / 1000} s, but times out after ${limitMs / 1000} s`,

@@ -1,7 +1,7 @@
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { textAt, type YamlNode, type YamlScalar } from "../../../model/files/yaml-node.ts";
-import { type ScriptText, scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import { type ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { expanded, lostVariables, substitutionOf, variablesSetIn } from "./compose-variables.ts";
 
 /** A text of a service as its container gets it. */
@@ -46,8 +46,8 @@ export class ComposeTexts {
     const { source, positions } = file;
     const substitution = substitutionOf(variables, scalar.position);
     return {
-      text: scriptOfScalar(source, positions, scalar, substitution),
-      lost: lostVariables(scriptOfScalar(source, positions, scalar), variables),
+      text: scriptFromScalar(source, positions, scalar, substitution),
+      lost: lostVariables(scriptFromScalar(source, positions, scalar), variables),
     };
   }
 }

@@ -1,4 +1,4 @@
-import { entryOf, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 
 /** Lists that a later file replaces; it adds to others. */
 const replaced = /^(command|entrypoint|test)$/;
@@ -10,12 +10,12 @@ export function mergeParts(base: YamlNode, later: YamlNode, key = ""): YamlNode 
   }
   if (base.kind !== "map" || later.kind !== "map") return later;
   const own = base.entries.map((entry) => {
-    const other = entryOf(later, entry.key);
+    const other = findEntry(later, entry.key);
     return other === undefined
       ? entry
       : { ...other, value: mergeParts(entry.value, other.value, entry.key) };
   });
-  const added = later.entries.filter(({ key: name }) => entryOf(base, name) === undefined);
+  const added = later.entries.filter(({ key: name }) => findEntry(base, name) === undefined);
   return { ...later, entries: [...own, ...added] };
 }
 

@@ -2,13 +2,13 @@ import type {
   ComposeService,
   ServiceDependency,
 } from "../../../model/deployment/compose-project.ts";
-import { electionUseOf } from "../../../model/deployment/election.ts";
+import { detectElection } from "../../../model/deployment/election.ts";
 import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
 import {
+  createWaiter,
   isAboutLnd,
   type ReadContainer,
   type ReadProbe,
-  waiterOf,
 } from "../../../model/deployment/read-probe.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
@@ -55,7 +55,7 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   const settings = settingsOf(subject, node, texts);
   const isLnd = runsLnd(node, command?.argv ?? [], texts);
   const files = isLnd ? mountedSettings(node, context) : [];
-  const election = isLnd ? electionUseOf([...files, ...settings.entries]) : undefined;
+  const election = isLnd ? detectElection([...files, ...settings.entries]) : undefined;
   const healthcheck = nodeAt(node, "healthcheck");
   const notices = healthcheck?.kind === "map" ? [...unknownFields(healthcheck, subject)] : [];
   const values = new Map([...env].map(([variable, { value }]) => [variable, value]));
@@ -137,7 +137,7 @@ function waitersIn(
   const text = script?.text.text ?? argv.join(" ");
   if (!waits.test(text) || !isAboutLnd(text)) return [];
   const field = nodeAt(node, "entrypoint") === undefined ? "command" : "entrypoint";
-  return [waiterOf(`${subject}, ${field}`, command, position, { lostVariables: lost })];
+  return [createWaiter(`${subject}, ${field}`, command, position, { lostVariables: lost })];
 }
 
 function dependenciesOf(node: YamlNode): readonly ServiceDependency[] {

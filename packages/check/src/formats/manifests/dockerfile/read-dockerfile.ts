@@ -8,7 +8,7 @@ import { hasLine } from "../../../model/files/has-line.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
-import { scriptOfFile } from "../../../model/scripts/script-text.ts";
+import { scriptFromFile } from "../../../model/scripts/script-text.ts";
 import type { ReadCommand } from "../../../play/scripts/read-command.ts";
 import { scriptBeside, withScriptFile } from "../../../play/scripts/script-file.ts";
 import { dockerTimings, graceOf } from "./docker-timings.ts";
@@ -36,7 +36,7 @@ export function readDockerfile(
   const { argv, script } = withScriptFile(parsed.command, (path) => {
     const range = inlineFiles.get(path);
     if (range === undefined) return scriptBeside(source, findCopySource(path, copies), readFile);
-    const file = scriptOfFile(source, new SourcePositions(source));
+    const file = scriptFromFile(source, new SourcePositions(source));
     return file.within(source.text.slice(...range), range[0], (text) => text);
   });
   const name = `image from ${image}`;
@@ -99,7 +99,7 @@ function readHealthcheck(source: SourceText, healthcheck: Healthcheck, shellForm
     ...(shell !== undefined &&
       script !== undefined && {
         script: {
-          text: scriptOfFile(source, positions).within(script, scriptStart, encode),
+          text: scriptFromFile(source, positions).within(script, scriptStart, encode),
           shell: shell.shell,
         },
       }),

@@ -10,7 +10,7 @@ import { hasLine } from "../../../model/files/has-line.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { type ScriptText, scriptOfFile } from "../../../model/scripts/script-text.ts";
+import { type ScriptText, scriptFromFile } from "../../../model/scripts/script-text.ts";
 import { readCommand } from "../../../play/scripts/read-command.ts";
 import {
   type FindScript,
@@ -37,7 +37,7 @@ function readKeepalived(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const text = scriptOfFile(source, new SourcePositions(source));
+  const text = scriptFromFile(source, new SourcePositions(source));
   const containers: ReadContainer[] = [];
   const notices: Notice[] = [];
   const unjudged: Notice[] = [];

@@ -2,8 +2,8 @@ import { shellOf } from "../../../model/deployment/read-probe.ts";
 import {
   itemsAt,
   nodeAt,
-  plainOf,
   textAt,
+  toPlainValue,
   type YamlNode,
   type YamlScalar,
 } from "../../../model/files/yaml-node.ts";
@@ -58,7 +58,9 @@ export function variablesIn(container: YamlNode): ReadonlyMap<string, string> {
  */
 export function localPortsOf(container: YamlNode): readonly number[] {
   const words = wordsOf(container).filter((word) => word.startsWith("--"));
-  const mounts = itemsAt(container, "volumeMounts").map((mount) => JSON.stringify(plainOf(mount)));
+  const mounts = itemsAt(container, "volumeMounts").map((mount) =>
+    JSON.stringify(toPlainValue(mount)),
+  );
   const hasFile = [...words, ...mounts].some((text) => /configfile|lnd\.conf|\.lnd\b/.test(text));
   const defaults = { rpclisten: 10_009, restlisten: 8080 };
   return Object.entries(defaults).flatMap(([flag, port]) => {

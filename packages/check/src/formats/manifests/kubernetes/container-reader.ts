@@ -1,24 +1,24 @@
 import type { ProbeRole } from "../../../model/deployment/probe.ts";
 import {
+  createWaiter,
   isAboutLnd,
   type ReadContainer,
   type ReadProbe,
   shellOf,
-  waiterOf,
 } from "../../../model/deployment/read-probe.ts";
 import type { PodContainer, ProxiedProbe } from "../../../model/deployment/workload.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import {
-  entryOf,
+  findEntry,
   itemsAt,
   nodeAt,
-  plainOf,
   textAt,
+  toPlainValue,
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import type { ReadCommand } from "../../../play/scripts/read-command.ts";
 import { withScriptFile } from "../../../play/scripts/script-file.ts";
 import {
@@ -126,7 +126,7 @@ export class ContainerReader {
     }
     const signs =
       pod.isInLndsFile === true ? /\b(lncli|lnd|10009)\b|\/v1\/state\b/ : /\b(lncli|lnd)\b/;
-    if (!isLnd(node) && !written.some(({ at }) => signs.test(JSON.stringify(plainOf(at))))) {
+    if (!isLnd(node) && !written.some(({ at }) => signs.test(JSON.stringify(toPlainValue(at))))) {
       this.notices.push({
         message: `${name} does not look like lnd; its probes are not checked`,
         position: node.position,
@@ -165,7 +165,7 @@ export class ContainerReader {
     if (at === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
       return [];
     const more = { ...imageOf(container), env: variablesIn(container), isHook: true };
-    return [waiterOf(`${name}, postStart`, run, at.position, more)];
+    return [createWaiter(`${name}, postStart`, run, at.position, more)];
   }
 
   #probe(
@@ -218,7 +218,9 @@ export class ContainerReader {
     if (!loop.test(text) || !/\blncli\b|\/v1\/state\b|\b10009\b/.test(text)) return [];
     const parts = { ...imageOf(node), env: variablesIn(node) };
     const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
-    return [{ name, ...parts, probes: [waiterOf(`${name}, command`, command, position, parts)] }];
+    return [
+      { name, ...parts, probes: [createWaiter(`${name}, command`, command, position, parts)] },
+    ];
   }
 
   #command(
@@ -229,7 +231,7 @@ export class ContainerReader {
     const substitution = variablesOf(container);
     const scripts = words.map((word) =>
       word.kind === "scalar"
-        ? scriptOfScalar(this.#source, this.#positions, word, substitution)
+        ? scriptFromScalar(this.#source, this.#positions, word, substitution)
         : undefined,
     );
     const argv = scripts.map((script) => script?.text ?? "");
@@ -267,7 +269,7 @@ function handlerOf(
   { text }: SourceText,
   positions: SourcePositions,
 ): Pick<ReadProbe, "handler"> {
-  const entry = handlers.map((name) => entryOf(field, name)).find((found) => found !== undefined);
+  const entry = handlers.map((name) => findEntry(field, name)).find((found) => found !== undefined);
   if (entry === undefined) return {};
   const [start] = positions.offsetsOf(entry.keyPosition);
   const [, end] = positions.offsetsOf(entry.value.position);

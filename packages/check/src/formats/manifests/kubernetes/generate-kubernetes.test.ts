@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { createFakeEnvironment, loadLndConfig } from "@leaderlab/lnd-sim";
 import { judgeFile } from "../../../check/judge-file.ts";
 import { readYaml } from "../../../model/files/yaml-document.ts";
-import { itemsAt, plainOf } from "../../../model/files/yaml-node.ts";
+import { itemsAt, toPlainValue } from "../../../model/files/yaml-node.ts";
 import { generateDefaults } from "../../generate/generate-options.ts";
 import { generateKubernetes } from "./generate-kubernetes.ts";
 
@@ -26,9 +26,11 @@ test("lnd accepts the generated flags, with the variables and the file that its 
     .map((document) => document.root)
     .find((one) => itemsAt(one, "spec", "template", "spec", "containers").length > 0);
   const [container] = itemsAt(root, "spec", "template", "spec", "containers");
-  const names = itemsAt(container, "env").map((entry) => (plainOf(entry) as { name: string }).name);
+  const names = itemsAt(container, "env").map(
+    (entry) => (toPlainValue(entry) as { name: string }).name,
+  );
   const args = itemsAt(container, "args").map((arg) =>
-    String(plainOf(arg)).replace(/\$\((\w+)\)/g, (_whole, name) => {
+    String(toPlainValue(arg)).replace(/\$\((\w+)\)/g, (_whole, name) => {
       assert.ok(names.includes(name), name);
       return name.toLowerCase();
     }),

@@ -2,7 +2,7 @@ import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
-import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import type { FindScript } from "../../../play/scripts/script-file.ts";
 
 /** Returns a lookup for the scripts that a container mounts from a ConfigMap in the same file. */
@@ -30,6 +30,6 @@ export function mountedScripts(
     );
     const script = nodeAt(map, "data", textAt(item, "key") ?? file);
     if (mount === undefined || volume === undefined || script?.kind !== "scalar") return undefined;
-    return scriptOfScalar(source, new SourcePositions(source), script);
+    return scriptFromScalar(source, new SourcePositions(source), script);
   };
 }

@@ -6,7 +6,7 @@ import type {
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import {
-  entryOf,
+  findEntry,
   nodeAt,
   textAt,
   type YamlMap,
@@ -26,7 +26,7 @@ export class ObjectWriter {
 
   /** An object with its name; new fields of its spec come before the field `next`. */
   objectOf(root: YamlNode, next: string): KubernetesObject {
-    const kind = entryOf(root, "kind")?.value ?? root;
+    const kind = findEntry(root, "kind")?.value ?? root;
     const name = textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName");
     const namespace = textAt(root, "metadata", "namespace");
     return {
@@ -49,7 +49,7 @@ export class ObjectWriter {
     const edits: Edit[] = [];
     const added: string[] = [];
     for (const [name, value] of Object.entries(fields)) {
-      const entry = entryOf(map, name);
+      const entry = findEntry(map, name);
       const line = isJson ? `"${name}": ${JSON.stringify(value)}` : `${name}: ${yamlOf(value)}`;
       if (entry === undefined) {
         added.push(line);
@@ -63,7 +63,7 @@ export class ObjectWriter {
     }
     if (added.length === 0) return edits;
     const separator = separatorIn(map);
-    const before = next === undefined ? undefined : entryOf(map, next);
+    const before = next === undefined ? undefined : findEntry(map, next);
     const at = before === undefined ? this.#endOf(map) : positions.offsetsOf(before.keyPosition)[0];
     const text = added.map((line) =>
       before === undefined ? `${separator}${line}` : `${line}${separator}`,

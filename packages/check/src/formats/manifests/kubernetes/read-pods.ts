@@ -1,7 +1,13 @@
 import { nearest } from "../../../model/files/near-names.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import { isKubernetesObject } from "../../../model/files/yaml-document.ts";
-import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { Notice } from "../../../model/finding.ts";
 import { checkFields, unknownField } from "./check-fields.ts";
 import { workloadFields } from "./known-fields.ts";
@@ -38,7 +44,7 @@ export function podsIn(
     return [];
   }
   const kind = textAt(root, "kind") ?? "";
-  if (kind.endsWith("List") && entryOf(root, "items") !== undefined) {
+  if (kind.endsWith("List") && findEntry(root, "items") !== undefined) {
     if (depth >= maxListDepth) throw new SourceError("lists in lists", root.position);
     return itemsAt(root, "items").flatMap((item) => podsIn(item, notices, unjudged, depth + 1));
   }

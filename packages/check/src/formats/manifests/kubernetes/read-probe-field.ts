@@ -5,7 +5,13 @@ import {
   type ProbeTimings,
 } from "../../../model/deployment/probe.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
-import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { Notice, Position } from "../../../model/finding.ts";
 
 /** The possible handlers of a probe. */
@@ -56,7 +62,7 @@ export function actionOf(
   if (second !== undefined) {
     throw new SourceError(
       `a probe has one of ${handlers.join(", ")}; this one has ${given.join(" and ")}`,
-      entryOf(field, second)?.keyPosition,
+      findEntry(field, second)?.keyPosition,
     );
   }
   if (handler === undefined) {

@@ -1,5 +1,5 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import { isElected, type LndSettings } from "../../../model/deployment/lnd-settings.ts";
+import { enablesElection, type LndSettings } from "../../../model/deployment/lnd-settings.ts";
 import type { ReadContainer } from "../../../model/deployment/read-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { mentionsLnd } from "../../../model/files/mentions-lnd.ts";
@@ -8,7 +8,7 @@ import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import { nodeAt, textAt, type YamlMap, type YamlNode } from "../../../model/files/yaml-node.ts";
-import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { embeddedFiles } from "../../embedded-files.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
@@ -24,7 +24,7 @@ export const valuesKind: FileKind = {
 };
 
 const hasNode = ({ containers, nodes = [] }: Deployment) =>
-  containers.length > 0 || nodes.some(({ entries }) => isElected(entries));
+  containers.length > 0 || nodes.some(({ entries }) => enablesElection(entries));
 
 const maxDepth = 8;
 
@@ -56,7 +56,7 @@ export function readValues(
     embeddedFiles(source).map(({ name, text }) => ({ file: name, text: text.text })),
   );
   const isAlone =
-    files.length > 0 && ![files, ...nodes.map(({ entries }) => entries)].some(isElected);
+    files.length > 0 && ![files, ...nodes.map(({ entries }) => entries)].some(enablesElection);
   return {
     containers: isAlone ? containers.map((one) => ({ ...one, standbys: "none" })) : containers,
     notices: reader.notices,
@@ -75,7 +75,7 @@ function settingsOf(
     /(args|flags|command)$/i.test(key) && value.kind === "list" ? value.items : [],
   );
   const texts = words.flatMap((word) =>
-    word.kind === "scalar" ? [scriptOfScalar(source, positions, word)] : [],
+    word.kind === "scalar" ? [scriptFromScalar(source, positions, word)] : [],
   );
   const entries = flagEntries(texts, (value) => value.includes("$"));
   const replicas = ["replicas", "replicaCount"].flatMap((key) => textAt(node, key) ?? []);

@@ -1,9 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import { clientServices, electionOf, hasLeaderPicked } from "../../../model/deployment/election.ts";
+import {
+  clientServices,
+  detectWorkloadElection,
+  routesToLeader,
+} from "../../../model/deployment/election.ts";
 import { joinDeployments } from "../../../model/deployment/join-deployments.ts";
-import { missedBy } from "../../../model/deployment/read-probe.ts";
+import { explainUnreachable } from "../../../model/deployment/read-probe.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
 import { assertRows } from "../../../testing/assert-rows.ts";
 import { edited, errorIn, textIn } from "../../../testing/source-ranges.ts";
@@ -117,7 +121,7 @@ test("a probe's fields are accepted up to the limits that Kubernetes sets", asyn
 
 test("the kubelet misses lnd where it listens on localhost only, or the probe names the host", async () => {
   const missed = ([probe = "", container, pod]: string[]) =>
-    missedBy(probeOf(probe, container, pod));
+    explainUnreachable(probeOf(probe, container, pod));
   const tcp = "tcpSocket: {port: 10009}";
   await assertRows(missed, [
     [[tcp], undefined],
@@ -210,9 +214,9 @@ test("settings, Services and labels decide whether pods elect a leader, and who 
     const objects = joinDeployments(documents.map((one) => read(one))).kubernetes ?? assert.fail();
     const [one = assert.fail()] = objects.workloads;
     return [
-      electionOf(one, objects),
+      detectWorkloadElection(one, objects),
       clientServices(one, objects).length,
-      hasLeaderPicked(one, objects),
+      routesToLeader(one, objects),
     ].join(" ");
   };
   const service = (selector: string, more = "", metadata?: string) =>

@@ -1,14 +1,20 @@
 import {
   type ConfEntry,
+  findLastEntry,
   type LndSettings,
-  lastOf,
 } from "../../../model/deployment/lnd-settings.ts";
 import { shellOf } from "../../../model/deployment/read-probe.ts";
 import type { Workload } from "../../../model/deployment/workload.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
-import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
-import { scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
+import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import { commandOf, isLnd, onlyRunsScript, ownValues, variablesOf } from "./container-facts.ts";
 import type { ReadPod } from "./container-reader.ts";
@@ -74,20 +80,20 @@ function settingsOf(
 ): LndSettings {
   const positions = new SourcePositions(source);
   const words = commandOf(container).map((word) =>
-    scriptOfScalar(source, positions, word, variablesOf(container)),
+    scriptFromScalar(source, positions, word, variablesOf(container)),
   );
   const hostname = sharedHostname(pod);
   const isInShell = shellOf(words.map(({ text }) => text)) !== undefined;
   const isOwn = ownValues(container, { isInShell, hasOwnHostname: hostname === undefined });
   const flags = flagEntries(words, isOwn);
-  const hasId = lastOf(flags, "cluster.id") !== undefined;
+  const hasId = findLastEntry(flags, "cluster.id") !== undefined;
   const entries = hostname === undefined || hasId ? flags : [...flags, hostname];
   return { subject, entries, nodes: pod.replicas, hasOwnHostname: true };
 }
 
 /** A hostname that all pods share, which is lnd's cluster.id then. A StatefulSet replaces it by the pod's name. */
 function sharedHostname({ kind, podSpec }: PodSource): ConfEntry | undefined {
-  const entry = entryOf(podSpec, "hostname");
+  const entry = findEntry(podSpec, "hostname");
   const value = textAt(podSpec, "hostname");
   if (entry === undefined || value === undefined || kind === "StatefulSet") return undefined;
   if (textAt(podSpec, "hostNetwork") === "true") return undefined;

@@ -2,7 +2,7 @@ import type { Deployment } from "../../../model/deployment/deployment.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { yamlRoots } from "../../../model/files/yaml-document.ts";
-import { entryOf, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { readValues } from "../kubernetes/read-values.ts";
 
 /** Fields that only a kustomization has. */
@@ -14,7 +14,7 @@ const isJsonPatch = (root: YamlNode) =>
   root.kind === "list" &&
   root.items.length > 0 &&
   root.items.every(
-    (item) => entryOf(item, "op") !== undefined && entryOf(item, "path") !== undefined,
+    (item) => findEntry(item, "op") !== undefined && findEntry(item, "path") !== undefined,
   );
 
 /** Kustomizations, whose patches are files inside the file, and patches that consist of changes by paths. */

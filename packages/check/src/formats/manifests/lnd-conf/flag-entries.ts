@@ -43,7 +43,10 @@ export function flagEntries(
         ...(isOwn(given) && { isOwn: true }),
         position: word.position([from, from + text.length]),
         namePosition: word.position([from, from + dashes.length + name.length]),
-        valuePosition: (valueToken?.word ?? word).position([valueFrom, Math.max(valueFrom, valueTo)]),
+        valuePosition: (valueToken?.word ?? word).position([
+          valueFrom,
+          Math.max(valueFrom, valueTo),
+        ]),
       },
     ];
   });

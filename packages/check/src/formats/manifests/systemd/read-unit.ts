@@ -1,7 +1,11 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import { electionUseOf } from "../../../model/deployment/election.ts";
+import { detectElection } from "../../../model/deployment/election.ts";
 import type { LndSettings } from "../../../model/deployment/lnd-settings.ts";
-import { isAboutLnd, type ReadContainer, waiterOf } from "../../../model/deployment/read-probe.ts";
+import {
+  createWaiter,
+  isAboutLnd,
+  type ReadContainer,
+} from "../../../model/deployment/read-probe.ts";
 import type { ServiceUnit } from "../../../model/deployment/service-unit.ts";
 import type { FileKind, LintSettings } from "../../../model/file-kind.ts";
 import { hasLine } from "../../../model/files/has-line.ts";
@@ -84,7 +88,7 @@ function unitOf(settings: readonly UnitSetting[], entries: LndSettings["entries"
     ({ name, value }) => name === "ExecStartPost" && !value.startsWith("-"),
   );
   return {
-    election: electionUseOf(entries),
+    election: detectElection(entries),
     supervision: {
       startsWhen: /^notify/.test(type) ? "notified" : type === "forking" ? "exited" : "running",
       startLimitMs: time(last("TimeoutStartSec", "TimeoutSec"), 90_000) || Number.POSITIVE_INFINITY,
@@ -119,5 +123,7 @@ function waiterIn(
     notices.push({ message: `${kind} is not understood, so it is not judged`, position });
     return [];
   }
-  return [{ name, probes: [waiterOf(name, withScriptFile(command, find), text.position(range))] }];
+  return [
+    { name, probes: [createWaiter(name, withScriptFile(command, find), text.position(range))] },
+  ];
 }

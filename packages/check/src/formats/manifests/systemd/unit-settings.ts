@@ -1,7 +1,7 @@
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Position } from "../../../model/finding.ts";
-import { type ScriptText, scriptOfFile } from "../../../model/scripts/script-text.ts";
+import { type ScriptText, scriptFromFile } from "../../../model/scripts/script-text.ts";
 import type { Range } from "../../../model/scripts/syntax.ts";
 import { spanMs } from "../../proxies/time-span.ts";
 
@@ -22,7 +22,7 @@ const line = /^[ \t]*(\w+)[ \t]*=[ \t]*((?:[^\\\n]|\\\n(?:[ \t]*[#;][^\n]*\n)*|\
 export function readUnitSettings(sources: readonly SourceText[]): readonly UnitSetting[] {
   let found: readonly UnitSetting[] = [];
   for (const source of sources) {
-    const text = scriptOfFile(source, new SourcePositions(source));
+    const text = scriptFromFile(source, new SourcePositions(source));
     for (const match of source.text.matchAll(line)) {
       const [whole, name = "", written = ""] = match;
       const end = match.index + whole.length;

@@ -1,11 +1,15 @@
 import type { Deployment } from "../../../model/deployment/deployment.ts";
-import { isAboutLnd, type ReadContainer, waiterOf } from "../../../model/deployment/read-probe.ts";
+import {
+  createWaiter,
+  isAboutLnd,
+  type ReadContainer,
+} from "../../../model/deployment/read-probe.ts";
 import type { FileKind } from "../../../model/file-kind.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, type YamlNode, type YamlScalar } from "../../../model/files/yaml-node.ts";
-import { type Substitution, scriptOfScalar } from "../../../model/scripts/script-text.ts";
+import { type Substitution, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 
 /** Workflows of GitHub, GitLab and CircleCI: steps that wait for an lnd. */
 export const workflowKind: FileKind = {
@@ -54,13 +58,13 @@ export function readWorkflow(source: SourceText): Deployment {
   const isCluster = source.text.includes("enable-leader-election");
   const steps = readYaml(source).flatMap(({ root }) => stepsIn(root));
   const containers = steps.flatMap(({ name, script }): readonly ReadContainer[] => {
-    const text = scriptOfScalar(source, positions, script, expressions);
+    const text = scriptFromScalar(source, positions, script, expressions);
     if (!/\b(?:while|until|for)\b/.test(text.text) || !isAboutLnd(text.text)) return [];
     const command = {
       argv: ["/bin/bash", "-e", "-c", text.text],
       script: { text, shell: "bash" as const },
     };
-    const read = waiterOf(name, command, script.position);
+    const read = createWaiter(name, command, script.position);
     return [{ name, ...(!isCluster && { standbys: "none" }), probes: [read] }];
   });
   return { containers, notices: [] };

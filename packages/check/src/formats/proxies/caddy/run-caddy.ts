@@ -1,6 +1,6 @@
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
+import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
 import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
-import { trafficOf } from "../../../play/proxies/traffic-of.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts";
 import type { CaddySite } from "./caddy-site.ts";
@@ -57,7 +57,7 @@ function trafficOfPool({ upstreams, segment, site }: CaddyPool) {
   const isHttp2 =
     upstreams.some(({ scheme }) => scheme === "h2c://") ||
     (versions !== undefined && !versions.args.some(({ text }) => text === "1.1"));
-  return trafficOf({
+  return guessProtocol({
     ports: upstreams.map(({ port }) => port),
     names: [site.addresses[0]?.text ?? "", ...upstreams.map(({ host }) => host)],
     otherwise: isHttp2 ? "grpc" : "rest",

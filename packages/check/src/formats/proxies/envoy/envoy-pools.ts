@@ -8,11 +8,11 @@ import {
   type Transport,
 } from "../../../model/deployment/proxied-pool.ts";
 import {
-  entryOf,
+  findEntry,
   itemsAt,
   nodeAt,
-  plainOf,
   textAt,
+  toPlainValue,
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Edit } from "../../../model/finding.ts";
@@ -27,7 +27,7 @@ export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
 
 function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
   const name = textAt(cluster, "name") ?? "";
-  const position = entryOf(cluster, "name")?.keyPosition ?? cluster.position;
+  const position = findEntry(cluster, "name")?.keyPosition ?? cluster.position;
   const servers = serversOf(cluster);
   // All of them must pass, so the one that looks at the response decides.
   const checks = itemsAt(cluster, "health_checks");
@@ -52,7 +52,10 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
     ...(schedule !== undefined && detectionOf(schedule)),
     cutsSessions,
     idleLimits: limits,
-    ownText: JSON.stringify([plainOf(cluster), ...routesTo(name, root).map(({ match }) => match)]),
+    ownText: JSON.stringify([
+      toPlainValue(cluster),
+      ...routesTo(name, root).map(({ match }) => match),
+    ]),
     ...(check !== undefined &&
       Number(panic ?? 50) !== 0 && {
         leak: {
@@ -71,7 +74,7 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
         edits:
           check !== undefined &&
           panic === undefined &&
-          entryOf(cluster, "common_lb_config") === undefined
+          findEntry(cluster, "common_lb_config") === undefined
             ? underName(cluster, "common_lb_config: { healthy_panic_threshold: { value: 0 } }")
             : [],
       },
@@ -97,7 +100,7 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
 }
 
 const isTls = (cluster: YamlNode) =>
-  (entryOf(cluster, "transport_socket") ?? entryOf(cluster, "tls_context")) !== undefined;
+  (findEntry(cluster, "transport_socket") ?? findEntry(cluster, "tls_context")) !== undefined;
 
 /** Envoy verifies no certificate unless an authority is named. Undefined where clients' own TLS goes through. */
 function transportOf(name: string, cluster: YamlNode, root: YamlNode): Transport | undefined {
@@ -108,7 +111,7 @@ function transportOf(name: string, cluster: YamlNode, root: YamlNode): Transport
 
 /** Adds a line under the cluster's name; has no effect where the cluster is written on one line. */
 function underName(cluster: YamlNode, line: string): readonly Edit[] {
-  const name = entryOf(cluster, "name");
+  const name = findEntry(cluster, "name");
   const next =
     cluster.kind === "map" ? cluster.entries.find(({ key }) => key !== "name") : undefined;
   if (name === undefined || next === undefined) return [];
@@ -121,7 +124,7 @@ function underName(cluster: YamlNode, line: string): readonly Edit[] {
 
 function closingEdits(cluster: YamlNode): readonly Edit[] {
   const key = "close_connections_on_host_health_failure";
-  const set = entryOf(cluster, key);
+  const set = findEntry(cluster, key);
   if (set !== undefined) return [{ position: set.value.position, text: "true" }];
   return underName(cluster, `${key}: true`);
 }
@@ -146,21 +149,21 @@ function serversOf(cluster: YamlNode): readonly PooledServer[] {
 }
 
 function checkOf(cluster: YamlNode, check: YamlNode | undefined): PoolCheck {
-  const place = entryOf(cluster, "name")?.keyPosition ?? cluster.position;
+  const place = findEntry(cluster, "name")?.keyPosition ?? cluster.position;
   if (check === undefined) {
-    const isPassive = entryOf(cluster, "outlier_detection") !== undefined;
+    const isPassive = findEntry(cluster, "outlier_detection") !== undefined;
     return { kind: isPassive ? "passive" : "none", position: place };
   }
-  const grpc = entryOf(check, "grpc_health_check");
+  const grpc = findEntry(check, "grpc_health_check");
   if (grpc !== undefined) return { kind: "grpc", position: grpc.keyPosition };
-  const http = entryOf(check, "http_health_check");
+  const http = findEntry(check, "http_health_check");
   if (http === undefined) return { kind: "tcp", position: check.position };
   const path = textAt(http.value, "path") ?? "/";
-  const asked = entryOf(http.value, "method") ?? entryOf(http.value, "path");
-  const receive = entryOf(http.value, "receive");
+  const asked = findEntry(http.value, "method") ?? findEntry(http.value, "path");
+  const receive = findEntry(http.value, "receive");
   const hasOwnTls =
-    entryOf(cluster, "transport_socket_matches") !== undefined &&
-    entryOf(check, "transport_socket_match_criteria") !== undefined;
+    findEntry(cluster, "transport_socket_matches") !== undefined &&
+    findEntry(check, "transport_socket_match_criteria") !== undefined;
   const speaksTls = hasOwnTls || isTls(cluster);
   const [first] = endpointsOf(cluster);
   const port = Number(textAt(first, "health_check_config", "port_value"));
@@ -194,7 +197,7 @@ function scheduleOf(check: YamlNode | undefined): CheckSchedule | undefined {
   const timeoutMs = spanMs(textAt(check, "timeout") ?? "", "s");
   if (intervalMs === undefined || timeoutMs === undefined) return undefined;
   const failures = Number(textAt(check, "unhealthy_threshold") ?? 2) || 2;
-  return { intervalMs, timeoutMs, failures, position: entryOf(check, "interval")?.keyPosition };
+  return { intervalMs, timeoutMs, failures, position: findEntry(check, "interval")?.keyPosition };
 }
 
 /** Envoy's defaults, in milliseconds. */
@@ -202,18 +205,18 @@ const defaults = { route: 15_000, stream: 300_000, tcp: 3_600_000 };
 
 function idleLimitsOf(cluster: string, isGrpc: boolean, root: YamlNode): readonly IdleLimit[] {
   const tcp = tcpProxiesTo(cluster, root).map((config): IdleLimit => {
-    const set = entryOf(config, "idle_timeout");
+    const set = findEntry(config, "idle_timeout");
     const ms = spanMs(textAt(config, "idle_timeout") ?? "", "s") ?? defaults.tcp;
     const position = set?.keyPosition ?? config.position;
     return { name: "idle_timeout", ms, position, passesPings: isGrpc };
   });
   const http = routesTo(cluster, root).flatMap(({ route, manager }): readonly IdleLimit[] => {
     const limit = (name: string, nodes: readonly YamlNode[], otherwiseMs: number): IdleLimit => {
-      const at = nodes.find((node) => entryOf(node, name) !== undefined);
-      const position = entryOf(at, name)?.keyPosition ?? route.position;
+      const at = nodes.find((node) => findEntry(node, name) !== undefined);
+      const position = findEntry(at, name)?.keyPosition ?? route.position;
       return { ...spanOr(name, textAt(at, name), otherwiseMs), position, passesPings: false };
     };
-    const idle = entryOf(route, "idle_timeout");
+    const idle = findEntry(route, "idle_timeout");
     return [
       limit("timeout", [route], defaults.route),
       idle === undefined

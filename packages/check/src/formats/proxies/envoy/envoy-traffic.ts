@@ -1,9 +1,9 @@
 import {
-  entryOf,
+  findEntry,
   itemsAt,
   nodeAt,
-  plainOf,
   textAt,
+  toPlainValue,
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 
@@ -44,7 +44,7 @@ export function tcpProxiesTo(cluster: string, root: YamlNode): readonly YamlNode
 
 /** Whether a listener ends its clients' TLS before tcp_proxy sends their bytes to a cluster. */
 export function opensTls(cluster: string, root: YamlNode): boolean {
-  return tcpFilters(cluster, root).some(({ chain }) => entryOf(chain, "transport_socket"));
+  return tcpFilters(cluster, root).some(({ chain }) => findEntry(chain, "transport_socket"));
 }
 
 /** The route actions that use a cluster, each with what it matches and its http_connection_manager. */
@@ -59,7 +59,7 @@ export function routesTo(
         const route = nodeAt(one, "route");
         const match = nodeAt(one, "match");
         return route !== undefined && leadsTo(cluster, route)
-          ? [{ route, manager, match: match && plainOf(match) }]
+          ? [{ route, manager, match: match && toPlainValue(match) }]
           : [];
       }),
   );

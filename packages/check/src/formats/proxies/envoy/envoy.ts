@@ -1,6 +1,6 @@
 import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import {
-  entryOf,
+  findEntry,
   itemsAt,
   textAt,
   withKeys,
@@ -18,7 +18,7 @@ export const envoy = {
     /(static|dynamic)(_r|R)esources|envoy\.config\./.test(source.text) &&
     yamlRoots(source).some((node) => {
       const root = bootstrapOf(node);
-      return entryOf(root, "static_resources") ?? entryOf(root, "dynamic_resources");
+      return findEntry(root, "static_resources") ?? findEntry(root, "dynamic_resources");
     }),
   read: (source) => ({
     pools: readYaml(source).flatMap(({ root }) => envoyPools(bootstrapOf(root))),

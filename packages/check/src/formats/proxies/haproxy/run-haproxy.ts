@@ -1,6 +1,10 @@
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
-import type { LabPlace, ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
-import { trafficOf } from "../../../play/proxies/traffic-of.ts";
+import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
+import type {
+  BackendTarget,
+  ProxyEngine,
+  RewriteTargets,
+} from "../../../play/proxies/proxy-engine.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
 import { frontendsOf, haproxyPools } from "./haproxy-pools.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
@@ -35,7 +39,7 @@ export const haproxyEngine: ProxyEngine = {
       const traffic = trafficOfPool(pool, file);
       const addresses = pool.haproxyServers.map((server) => ({
         host: server.host,
-        replace: (address: string, place: LabPlace | undefined) =>
+        replace: (address: string, place: BackendTarget | undefined) =>
           serverAt(server, pool, { address, place, traffic, targets }),
       }));
       return { ...pool, traffic, addresses };
@@ -86,7 +90,7 @@ function trafficOfPool(pool: HaproxyPool, file: HaproxyFile) {
       .map(({ words }) => Number(/:(\d+)$/.exec(words[1]?.text ?? "")?.[1])),
   );
   const isHttp2 = pool.haproxyServers.some(({ options }) => options.get("proto")?.value === "h2");
-  return trafficOf({
+  return guessProtocol({
     ports: [...pool.servers.map(({ port }) => port), ...binds],
     names: places.map(({ name }) => name ?? ""),
     otherwise: isHttp2 || pool.mode === "tcp" ? "grpc" : "rest",
@@ -96,7 +100,7 @@ function trafficOfPool(pool: HaproxyPool, file: HaproxyFile) {
 interface ServerPlace {
   readonly address: string;
   /** Undefined for a backend that does not belong to lnd. */
-  readonly place: LabPlace | undefined;
+  readonly place: BackendTarget | undefined;
   readonly traffic: "grpc" | "rest";
   readonly targets: RewriteTargets;
 }

@@ -1,5 +1,11 @@
 import type { IdleLimit, ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
-import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import { spanOr } from "../time-span.ts";
 
 const prefix = "nginx.ingress.kubernetes.io/";
@@ -50,7 +56,7 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
 }
 
 function idleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
-  const set = entryOf(nodeAt(root, "metadata", "annotations"), `${prefix}proxy-read-timeout`);
+  const set = findEntry(nodeAt(root, "metadata", "annotations"), `${prefix}proxy-read-timeout`);
   const value = set?.value.kind === "scalar" ? set.value.text : undefined;
   const position = set?.keyPosition ?? backend.position;
   return { ...spanOr("proxy-read-timeout", value, defaultMs), position, passesPings: false };

@@ -8,7 +8,7 @@ export interface NginxPass {
   /** The name of an upstream, or `host:port`. */
   readonly target: string;
   /** The offset in the file at which the target, or the variable that holds it, is written. */
-  readonly targetFrom: number;
+  readonly targetFrom?: number;
   /** `https://`, or empty. */
   readonly scheme: string;
   /** Further targets that a variable may have. */

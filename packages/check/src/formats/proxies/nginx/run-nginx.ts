@@ -1,6 +1,6 @@
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
+import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
 import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
-import { trafficOf } from "../../../play/proxies/traffic-of.ts";
 import { addressIn } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import type { NginxPass } from "./nginx-pass.ts";
@@ -62,7 +62,7 @@ function trafficOfPool({ passes, servers, upstream }: NginxPool) {
       .filter(({ name }) => name.text === "listen")
       .map(({ args }) => Number(/(\d+)$/.exec(args[0]?.text ?? "")?.[1])),
   );
-  return trafficOf({
+  return guessProtocol({
     ports: [...servers.map(({ port }) => port), ...listens],
     names: [upstream?.args[0]?.text ?? ""],
     otherwise: "grpc",

@@ -1,5 +1,5 @@
 import type { ProxiedPool } from "../../../model/deployment/proxied-pool.ts";
-import { entryOf, itemsAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { findEntry, itemsAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 import { servicePool } from "./traefik-pools.ts";
 
 /**
@@ -25,7 +25,7 @@ export function ingressRoutePools(root: YamlNode): readonly ProxiedPool[] {
       const port = Number(textAt(service, "port"));
       return { name: host, host, ...(port > 0 && { port }), position: service.position };
     });
-    const balancer = services.find((service) => entryOf(service, "healthCheck")) ?? first;
+    const balancer = services.find((service) => findEntry(service, "healthCheck")) ?? first;
     const pool = servicePool({ subject, protocol, position, balancer, servers, transport });
     const fixes = { ...pool.fixes, PROXY001: { advice }, PROXY003: { advice } };
     return [{ ...pool, choosesElsewhere: services.length === 1, fixes }];

@@ -4,7 +4,13 @@ import type {
   ProxiedPool,
   Transport,
 } from "../../../model/deployment/proxied-pool.ts";
-import { entryOf, itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
+import {
+  findEntry,
+  itemsAt,
+  nodeAt,
+  textAt,
+  type YamlNode,
+} from "../../../model/files/yaml-node.ts";
 import type { Position } from "../../../model/finding.ts";
 import { type CheckSchedule, detectionOf } from "../detection.ts";
 import { addressIn } from "../text/address.ts";
@@ -66,7 +72,7 @@ export interface TraefikService {
 /** The pool of a service. */
 export function servicePool(service: TraefikService): ProxiedPool {
   const { subject, position, balancer, servers, transport, ownText = "" } = service;
-  const check = entryOf(balancer, "healthCheck") ?? entryOf(balancer, "healthcheck");
+  const check = findEntry(balancer, "healthCheck") ?? findEntry(balancer, "healthcheck");
   const advice =
     "Traefik only checks the HTTP status, and does not close open connections to a server that it marks down: let it forward to " +
     "`leaderlab proxy`, as `leaderlab generate traefik` writes it.";
@@ -101,7 +107,7 @@ export function servicePool(service: TraefikService): ProxiedPool {
 
 function serversOf(balancer: YamlNode): readonly PooledServer[] {
   return itemsAt(balancer, "servers").flatMap((server) => {
-    const entry = entryOf(server, "url") ?? entryOf(server, "address");
+    const entry = findEntry(server, "url") ?? findEntry(server, "address");
     if (entry?.value.kind !== "scalar") return [];
     const { text, position } = entry.value;
     const { host, port } = addressIn(text);
@@ -127,7 +133,7 @@ function transportOf(
   return isTrusting ? "tls" : "public-tls";
 }
 
-type Check = ReturnType<typeof entryOf>;
+type Check = ReturnType<typeof findEntry>;
 
 function checkOf({ protocol, position, transport }: TraefikService, check: Check): PoolCheck {
   if (check === undefined) return { kind: "none", position };
@@ -135,7 +141,7 @@ function checkOf({ protocol, position, transport }: TraefikService, check: Check
   if (protocol === "tcp") return { kind: "tcp", position: place };
   const { value } = check;
   if (textAt(value, "mode") === "grpc") return { kind: "grpc", position: place };
-  const asked = entryOf(value, "method") ?? entryOf(value, "path");
+  const asked = findEntry(value, "method") ?? findEntry(value, "path");
   const headers = nodeAt(value, "headers");
   const port = Number(textAt(value, "port"));
   const scheme = textAt(value, "scheme");
@@ -160,6 +166,6 @@ function scheduleOf({ value, keyPosition }: NonNullable<Check>): CheckSchedule {
     intervalMs: spanMs(textAt(value, "interval") ?? "", "s") ?? 30_000,
     timeoutMs: spanMs(textAt(value, "timeout") ?? "", "s") ?? 5000,
     failures: 1,
-    position: entryOf(value, "interval")?.keyPosition ?? keyPosition,
+    position: findEntry(value, "interval")?.keyPosition ?? keyPosition,
   };
 }

@@ -3,7 +3,7 @@ import { readToml } from "../../../model/files/read-toml.ts";
 import { SourceError } from "../../../model/files/source-error.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
-import { entryOf, nodeAt, withKeys, type YamlNode } from "../../../model/files/yaml-node.ts";
+import { findEntry, nodeAt, withKeys, type YamlNode } from "../../../model/files/yaml-node.ts";
 import type { ProxyFormat } from "../proxy-format.ts";
 import { generateTraefik } from "./generate-traefik.ts";
 import { traefikPools } from "./traefik-pools.ts";
@@ -21,7 +21,7 @@ export const traefik = {
     const roots = isToml(source)
       ? [named(readToml(source))]
       : readYaml(source).map(({ root }) => named(root));
-    if (roots.some((root) => entryOf(root, "entryPoints")) && !roots.some(isDynamic)) {
+    if (roots.some((root) => findEntry(root, "entryPoints")) && !roots.some(isDynamic)) {
       throw new SourceError(
         "this is Traefik's static configuration; services are in the dynamic one: check that",
       );

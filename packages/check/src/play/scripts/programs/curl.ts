@@ -1,6 +1,6 @@
 import { ProgramFlags } from "./parse-flags.ts";
-import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
-import { askWeb, headersOf, urlOf, type WebOutcome } from "./web-request.ts";
+import { type ProgramCall, programResult, type ShellProgram } from "./program.ts";
+import { parseHeaders, parseUrl, sendWebRequest, type WebOutcome } from "./web-request.ts";
 
 const flagsWithValue = `o X H d m w u b c A e x T E F K r y Y z C D Q t P U output request header data max-time connect-timeout
   write-out user cacert cert key retry retry-delay retry-max-time proxy noproxy resolve url capath data-raw data-binary
@@ -18,23 +18,23 @@ const maxRetries = 100;
 /** Simulates curl for requests to lnd's REST port. */
 export const curl: ShellProgram = async (call) => {
   const flags = new ProgramFlags(call.args, flagsWithValue);
-  const url = urlOf(flags.value("url") ?? flags.rest[0]);
-  if (url === undefined) return endedWith(flags.has("V", "version", "h", "help") ? 0 : 3);
+  const url = parseUrl(flags.value("url") ?? flags.rest[0]);
+  if (url === undefined) return programResult(flags.has("V", "version", "h", "help") ? 0 : 3);
   const sendsAsQuery = flags.has("G", "get");
   const data = flags.values("d", "data", "data-raw", "data-binary");
   const request = {
     url,
     method: flags.value("X", "request") ?? inferMethod(flags, data.length > 0 && !sendsAsQuery),
-    headers: headersOf(flags.values("H", "header")),
+    headers: parseHeaders(flags.values("H", "header")),
     body: data.join("&"),
     trust: flags.has("k", "insecure") ? "any" : { file: flags.value("cacert") },
     limitMs: flags.ms("m", "max-time"),
   } as const;
-  let outcome = await askWeb(call, request);
+  let outcome = await sendWebRequest(call, request);
   const retries = Math.min(Number(flags.value("retry") ?? 0), maxRetries);
   for (let retry = 0; retry < retries && isTransient(outcome, flags); retry++) {
     call.machine.time.pass(flags.ms("retry-delay") ?? Math.min(1000 * 2 ** retry, 600_000));
-    outcome = await askWeb(call, request);
+    outcome = await sendWebRequest(call, request);
   }
   return outcome === "foreign" ? call.machine.guess(call) : writeResult(call, flags, outcome);
 };
@@ -75,5 +75,5 @@ async function writeResult(
     .replaceAll("\\n", "\n");
   const isQuiet = exitCode === 0 || (flags.has("s", "silent") && !flags.has("S", "show-error"));
   const error = isQuiet ? "" : `curl: (${exitCode}) ${reason}\n`;
-  return endedWith(exitCode, (output === "-" ? body : "") + writeOut, error);
+  return programResult(exitCode, (output === "-" ? body : "") + writeOut, error);
 }

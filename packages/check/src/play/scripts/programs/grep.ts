@@ -1,5 +1,5 @@
 import { parseFlags } from "./parse-flags.ts";
-import { endedWith, type ShellProgram } from "./program.ts";
+import { programResult, type ShellProgram } from "./program.ts";
 
 const flagsWithValue = new Set([
   ..."e f m A B C".split(" "),
@@ -37,10 +37,13 @@ export const grep: ShellProgram = async (call) => {
   const { name, args, stdin, machine, original } = call;
   if (stdin !== "" && machine.guessed.has(stdin)) return machine.guess(call);
   const parsed = parseGrep(name, args);
-  if (original === undefined || parsed === undefined) return endedWith(2);
+  if (original === undefined || parsed === undefined) return programResult(2);
   const { pattern, kind } = parsed;
   if (kind === "basic" && /\\[|+?]/.test(pattern)) {
-    return original(["-E", ...args.map((arg) => replaceIn(arg, pattern, toExtendedSyntax(pattern)))]);
+    return original([
+      "-E",
+      ...args.map((arg) => replaceIn(arg, pattern, toExtendedSyntax(pattern))),
+    ]);
   }
   if (kind === "perl" && /\(\?<?[=!]/.test(pattern)) return withLookaround(call, pattern);
   return original(args);
@@ -86,8 +89,8 @@ function withLookaround(
   const lines = stdin.replace(/\n$/, "").split("\n");
   const found = lines.filter((line) => line.search(expression) >= 0 !== flags.has("v"));
   const exitCode = found.length > 0 ? 0 : 1;
-  if (flags.has("q")) return endedWith(exitCode);
-  if (flags.has("c")) return endedWith(exitCode, `${found.length}\n`);
+  if (flags.has("q")) return programResult(exitCode);
+  if (flags.has("c")) return programResult(exitCode, `${found.length}\n`);
   const shown = flags.has("o") ? found.flatMap((line) => line.match(expression) ?? []) : found;
-  return endedWith(exitCode, shown.map((line) => `${line}\n`).join(""));
+  return programResult(exitCode, shown.map((line) => `${line}\n`).join(""));
 }

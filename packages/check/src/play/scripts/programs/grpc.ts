@@ -1,5 +1,5 @@
-import { lndPortOf } from "../lnd-addresses.ts";
-import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
+import { identifyLndPort } from "../lnd-addresses.ts";
+import { type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
 /**
  * Returns whether a call targets lnd's gRPC port. One without an address does if the script
@@ -8,7 +8,7 @@ import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
 function targetsLnd({ args, machine }: ProgramCall): boolean {
   const address = args.map((arg) => /^(?:--?addr=)?([^/]*):(\d+)$/.exec(arg)).find(Boolean);
   if (!address) return machine.isAboutLnd;
-  return lndPortOf(address[1] ?? "", Number(address[2]), machine.isAboutLnd) !== undefined;
+  return identifyLndPort(address[1] ?? "", Number(address[2]), machine.isAboutLnd) !== undefined;
 }
 
 /** Simulates grpc_health_probe, which always fails because lnd has no health service. */
@@ -18,11 +18,11 @@ export const grpcHealthProbe: ShellProgram = async (call) => {
   machine.asksLnd = true;
   const isOpen = await machine.node.connects(machine.node.ports.rpc);
   return isOpen
-    ? endedWith(3, "", "error: this server does not implement the grpc health protocol\n")
-    : endedWith(2, "", "connection refused\n");
+    ? programResult(3, "", "error: this server does not implement the grpc health protocol\n")
+    : programResult(2, "", "connection refused\n");
 };
 
-const dialFailure = endedWith(1, "", "Failed to dial target host\n");
+const dialFailure = programResult(1, "", "Failed to dial target host\n");
 
 /** Simulates grpcurl for the State service, which needs no macaroon. */
 export const grpcurl: ShellProgram = async (call) => {
@@ -32,7 +32,7 @@ export const grpcurl: ShellProgram = async (call) => {
   const method = args.at(-1) ?? "";
   if (!/^lnrpc\.State[/.]GetState$/.test(method)) {
     return /health/i.test(method)
-      ? endedWith(76, "", "ERROR:\n  Code: Unimplemented\n")
+      ? programResult(76, "", "ERROR:\n  Code: Unimplemented\n")
       : machine.guess(call);
   }
   // lnd's gRPC port requires TLS, with a self-signed certificate.
@@ -41,5 +41,5 @@ export const grpcurl: ShellProgram = async (call) => {
   const request = { isTls: true, method: "GET", path: "/v1/state", headers: [], body: "" };
   const reply = await machine.node.rest(request);
   if (typeof reply === "string") return dialFailure;
-  return endedWith(0, `${JSON.stringify(JSON.parse(reply.body), undefined, 2)}\n`);
+  return programResult(0, `${JSON.stringify(JSON.parse(reply.body), undefined, 2)}\n`);
 };

@@ -1,7 +1,7 @@
 import { lndPorts } from "../lnd-addresses.ts";
 import type { ScriptTarget } from "../machine.ts";
 import { ProgramFlags } from "./parse-flags.ts";
-import { endedWith, type ShellProgram } from "./program.ts";
+import { programResult, type ShellProgram } from "./program.ts";
 
 /** lncli's global flags that take a value. */
 const flagsWithValue = new Set(
@@ -30,7 +30,8 @@ export function parseLncli(args: readonly (string | undefined)[]): {
 }
 
 /** Commands whose output does not depend on the node's channels, invoices or coins. */
-const dataIndependentCommands = /^(?:state|getinfo|version|help|unlock|create|changepassword|stop)$/;
+const dataIndependentCommands =
+  /^(?:state|getinfo|version|help|unlock|create|changepassword|stop)$/;
 
 /**
  * Rewrites `--rpcserver` to the node's port, unless the deployment configures one. The script is
@@ -45,12 +46,12 @@ const withNodePort =
 
 /** Simulates lndinit. `wait-ready` waits until lnd serves, and its other commands just succeed. */
 export const lndinit: ShellProgram = async ({ args, env, stdin, machine }) => {
-  if (!args.includes("wait-ready")) return endedWith(0);
+  if (!args.includes("wait-ready")) return programResult(0);
   machine.asksLnd = true;
   const { stdout } = await machine.node.lncli(["state"], { env, stdin, spaces: 2 });
-  if (stdout.includes("SERVER_ACTIVE")) return endedWith(0);
+  if (stdout.includes("SERVER_ACTIVE")) return programResult(0);
   machine.time.pass(new ProgramFlags(args, "timeout").ms("timeout") ?? Number.POSITIVE_INFINITY);
-  return endedWith(1);
+  return programResult(1);
 };
 
 /** Simulates lncli by calling the node. */

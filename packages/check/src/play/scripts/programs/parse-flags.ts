@@ -72,14 +72,14 @@ export class ProgramFlags {
 
   /** Returns a flag's duration in milliseconds, or undefined if it is absent. */
   ms(...names: readonly string[]): number | undefined {
-    return msOf(this.value(...names));
+    return parseDurationMs(this.value(...names));
   }
 }
 
 const units: { readonly [unit: string]: number } = { s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** Parses a duration as `sleep` and `curl -m` accept it, and returns milliseconds. */
-export function msOf(text: string | undefined): number | undefined {
+export function parseDurationMs(text: string | undefined): number | undefined {
   if (text === "infinity") return Number.POSITIVE_INFINITY;
   const [, count, unit = ""] = /^(\d+(?:\.\d+)?|\.\d+)([smhd]?)$/.exec(text ?? "") ?? [];
   return count === undefined ? undefined : Number(count) * (units[unit] ?? 1) * 1000;

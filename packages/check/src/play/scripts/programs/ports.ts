@@ -1,16 +1,16 @@
-import { lndPortOf } from "../lnd-addresses.ts";
+import { identifyLndPort } from "../lnd-addresses.ts";
 import { ProgramFlags } from "./parse-flags.ts";
-import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
+import { type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
 /** Simulates a TCP connect. Exits with 1 if nothing listens. */
 async function connect(call: ProgramCall, host: string, port: string) {
   const { machine } = call;
-  const found = lndPortOf(host, Number(port), machine.isAboutLnd);
+  const found = identifyLndPort(host, Number(port), machine.isAboutLnd);
   if (found === undefined) return machine.guess(call);
   machine.asksLnd = true;
   const { node } = machine;
   const isOpen = await node.connects(found === "peers" ? Number(port) : node.ports[found]);
-  return endedWith(isOpen ? 0 : 1, "", isOpen ? "" : "Connection refused\n");
+  return programResult(isOpen ? 0 : 1, "", isOpen ? "" : "Connection refused\n");
 }
 
 /** Simulates nc, ncat, netcat and telnet as port checks. */
@@ -35,7 +35,7 @@ export const waitForPort: ShellProgram = async (call) => {
   const { args, machine } = call;
   const addresses = [...args.join(" ").matchAll(/([\w.-]+):(\d+)/g)];
   const isLndAddress = ([, host = "", port]: RegExpExecArray) =>
-    lndPortOf(host, Number(port), machine.isAboutLnd) !== undefined;
+    identifyLndPort(host, Number(port), machine.isAboutLnd) !== undefined;
   const [, host = "", port = ""] = addresses.find(isLndAddress) ?? addresses[0] ?? [];
   const ended = await connect(call, host, port);
   if (ended.exitCode !== 0) machine.time.pass(waitTimeoutMs);

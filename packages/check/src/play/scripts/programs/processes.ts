@@ -1,5 +1,5 @@
 import { ProgramFlags } from "./parse-flags.ts";
-import { endedWith, type ProgramCall, type ShellProgram } from "./program.ts";
+import { type ProgramCall, programResult, type ShellProgram } from "./program.ts";
 
 /** The PID of the simulated lnd. */
 const lndPid = "7";
@@ -21,13 +21,13 @@ const flagsWithValue: { readonly [program: string]: string } = {
 export const findProcess: ShellProgram = async (call) => {
   const name = new ProgramFlags(call.args, flagsWithValue[call.name] ?? "").rest.at(-1) ?? "";
   if (!/\blnd\b/.test(name)) return call.machine.guess(call);
-  return (await isLndRunning(call)) ? endedWith(0, `${lndPid}\n`) : endedWith(1);
+  return (await isLndRunning(call)) ? programResult(0, `${lndPid}\n`) : programResult(1);
 };
 
 /** Simulates ps, which lists lnd if it is running. */
 export const ps: ShellProgram = async (call) => {
   const head = "  PID TTY          TIME CMD\n    1 ?        00:00:00 sh\n";
-  return endedWith(
+  return programResult(
     0,
     (await isLndRunning(call)) ? `${head}    ${lndPid} ?        00:00:01 lnd\n` : head,
   );

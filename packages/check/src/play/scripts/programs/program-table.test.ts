@@ -5,10 +5,10 @@ import { type StubNode, stubNode } from "../../../testing/stub-node.ts";
 import { Machine } from "../machine.ts";
 import { parseGrep } from "./grep.ts";
 import { parseLncli } from "./lncli.ts";
-import { msOf, parseFlags } from "./parse-flags.ts";
-import { endedWith } from "./program.ts";
+import { parseDurationMs, parseFlags } from "./parse-flags.ts";
+import { programResult } from "./program.ts";
 import { programs } from "./program-table.ts";
-import { urlIn } from "./web-request.ts";
+import { findUrl } from "./web-request.ts";
 import { inlineScript, innerCommand } from "./wrappers.ts";
 
 interface Scene {
@@ -28,14 +28,18 @@ async function call(line: string, scene: Scene = {}) {
   const started: string[] = [];
   const program = programs.get(name) ?? assert.fail(`no program ${name}`);
   const ended = await program({
-    ...{ name, args, stdin, machine, env: new Map() },
+    name,
+    args,
+    stdin,
+    machine,
+    env: new Map(),
     readFile: async (path) => files.get(path),
     writeFile: async (path, text) => void files.set(path, text),
     run: async (argv, limitMs) => {
       started.push(`${argv.join(" ")}${limitMs === undefined ? "" : ` for ${limitMs}`}`);
-      return endedWith(0, printed);
+      return programResult(0, printed);
     },
-    original: async (given) => endedWith(0, `own ${given.join(" ")}`),
+    original: async (given) => programResult(0, `own ${given.join(" ")}`),
   });
   return { ...ended, machine, files, started, node };
 }
@@ -112,7 +116,7 @@ test("a request has the method, headers and body that the flags ask for", async 
     [`wget --post-data a --header A:b ${url}`, "tls POST 8080 /v1/state A b a"],
     [`wget --spider ${url}`, "tls HEAD 8080 /v1/state"],
   ]);
-  assert.equal(urlIn(["-H", undefined, "lnd:1", url])?.href, url);
+  assert.equal(findUrl(["-H", undefined, "lnd:1", url])?.href, url);
 });
 
 test("curl retries transient failures, doubling its wait up to ten minutes", async () => {
@@ -327,7 +331,7 @@ test("flags are split as getopt and Go's flag package split them", async () => {
   const globals = ["-n", "regtest", "--no-macaroons", "--rpcserver=a:1"];
   assert.deepEqual(parseLncli([...globals, "state", "-x"]), { globals, verb: "state" });
   assert.deepEqual(parseLncli(["--lnddir"]), { globals: ["--lnddir"], verb: undefined });
-  assert.deepEqual(["2s", ".5", "1h", "1d", "1ms"].map(msOf), [
+  assert.deepEqual(["2s", ".5", "1h", "1d", "1ms"].map(parseDurationMs), [
     2000,
     500,
     3_600_000,

@@ -1,4 +1,4 @@
-import { innerPrograms } from "../adapt-script.ts";
+import { internalPrograms } from "../adapt-script.ts";
 import { date, sleep, waitForJobs } from "./clock.ts";
 import { grep } from "./grep.ts";
 import { lndinit } from "./lncli.ts";
@@ -49,8 +49,8 @@ export const programs: ReadonlyMap<string, ShellProgram> = new Map([
   ...named("id", prints("0")),
   ...named("uname", prints("Linux")),
   ...named("nproc", prints("2")),
-  ...named(innerPrograms.wait, waitForJobs),
-  ...named(innerPrograms.connect, connectToPort),
-  ...named(innerPrograms.source, succeed),
-  ...named(innerPrograms.shorten, shortenedList),
+  ...named(internalPrograms.wait, waitForJobs),
+  ...named(internalPrograms.connect, connectToPort),
+  ...named(internalPrograms.source, succeed),
+  ...named(internalPrograms.shorten, shortenedList),
 ]);

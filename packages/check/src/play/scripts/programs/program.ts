@@ -1,5 +1,5 @@
-import { literalOf } from "../../../model/scripts/syntax.ts";
-import type { ProgramEnd } from "../../lab/played-node.ts";
+import { literalText } from "../../../model/scripts/syntax.ts";
+import type { ProgramResult } from "../../lab/played-node.ts";
 import type { Machine } from "../machine.ts";
 
 /** A call of a simulated program. */
@@ -17,16 +17,16 @@ export interface ProgramCall {
    * Runs another program, as `sudo` and `docker exec` do. It exits with 124 if it reaches
    * `limitMs`.
    */
-  run(argv: readonly string[], limitMs?: number): Promise<ProgramEnd>;
+  run(argv: readonly string[], limitMs?: number): Promise<ProgramResult>;
   /** Runs the shell's built-in program of the same name. Undefined if there is none. */
-  original?(args: readonly string[]): Promise<ProgramEnd>;
+  original?(args: readonly string[]): Promise<ProgramResult>;
 }
 
 /** A simulated program. */
-export type ShellProgram = (call: ProgramCall) => ProgramEnd | Promise<ProgramEnd>;
+export type ShellProgram = (call: ProgramCall) => ProgramResult | Promise<ProgramResult>;
 
 /** Creates a program's result. */
-export function endedWith(exitCode: number, stdout = "", stderr = ""): ProgramEnd {
+export function programResult(exitCode: number, stdout = "", stderr = ""): ProgramResult {
   return { exitCode, stdout, stderr };
 }
 
@@ -36,7 +36,7 @@ export function endedWith(exitCode: number, stdout = "", stderr = ""): ProgramEn
  */
 export const unknownProgram: ShellProgram = async (call) => {
   const { name, args, machine } = call;
-  const path = literalOf(machine.command?.words[0]) ?? "";
+  const path = literalText(machine.command?.words[0]) ?? "";
   const isWritten = path.endsWith(`/${name}`) && (await call.readFile(path)) !== undefined;
   return isWritten ? call.run(["sh", path, ...args]) : machine.guess(call);
 };

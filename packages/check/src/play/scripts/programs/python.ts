@@ -1,4 +1,4 @@
-import { endedWith, type ShellProgram } from "./program.ts";
+import { programResult, type ShellProgram } from "./program.ts";
 
 /** Matches the ways to parse standard input as JSON, such as `json.load(sys.stdin)`. */
 const input = /\bjson\.loads?\(\s*(?:sys\.stdin(?:\.read\(\))?|open\((?:0|"\/dev\/stdin")\))\s*\)/g;
@@ -15,11 +15,12 @@ export const python: ShellProgram = async (call) => {
   const { verb, filter: wanted } = filter;
   const { exitCode, stdout } = await call.run(["jq", "-r", wanted]);
   // Python fails on invalid JSON and on empty input.
-  if (exitCode !== 0 || stdout === "") return endedWith(1, "", "json.decoder.JSONDecodeError\n");
-  if (verb === "print") return endedWith(0, stdout);
+  if (exitCode !== 0 || stdout === "")
+    return programResult(1, "", "json.decoder.JSONDecodeError\n");
+  if (verb === "print") return programResult(0, stdout);
   const value = stdout.trim();
-  if (verb === "assert") return endedWith(Number(value !== "true"));
-  return endedWith(value === "true" ? 1 : Number(value) || 0);
+  if (verb === "assert") return programResult(Number(value !== "true"));
+  return programResult(value === "true" ? 1 : Number(value) || 0);
 };
 
 /**

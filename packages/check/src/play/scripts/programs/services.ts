@@ -1,5 +1,5 @@
 import { isLndRunning } from "./processes.ts";
-import { endedWith, type ShellProgram } from "./program.ts";
+import { programResult, type ShellProgram } from "./program.ts";
 
 /**
  * Simulates systemctl and service. Status queries report whether lnd is running, and everything
@@ -8,11 +8,11 @@ import { endedWith, type ShellProgram } from "./program.ts";
 export const service: ShellProgram = async (call) => {
   const { args } = call;
   const isStatusQuery = args.some((arg) => /^(?:is-active|is-failed|status|show)$/.test(arg));
-  if (!isStatusQuery || !args.some((arg) => /^lnd\b/.test(arg))) return endedWith(0);
+  if (!isStatusQuery || !args.some((arg) => /^lnd\b/.test(arg))) return programResult(0);
   const isActive = await isLndRunning(call);
   const isQuiet = args.some((arg) => /^(?:-q|--quiet)$/.test(arg));
   if (args.includes("is-failed")) {
-    return endedWith(Number(isActive), isQuiet ? "" : isActive ? "active\n" : "failed\n");
+    return programResult(Number(isActive), isQuiet ? "" : isActive ? "active\n" : "failed\n");
   }
-  return endedWith(isActive ? 0 : 3, isQuiet ? "" : isActive ? "active\n" : "inactive\n");
+  return programResult(isActive ? 0 : 3, isQuiet ? "" : isActive ? "active\n" : "inactive\n");
 };

@@ -1,5 +1,5 @@
 import { ProgramFlags } from "./parse-flags.ts";
-import { endedWith, type ShellProgram } from "./program.ts";
+import { programResult, type ShellProgram } from "./program.ts";
 
 /** System programs that are irrelevant to a probe's result. They succeed without output. */
 export const quietPrograms =
@@ -9,28 +9,29 @@ export const quietPrograms =
   );
 
 /** Succeeds and prints nothing. */
-export const succeed: ShellProgram = () => endedWith(0);
+export const succeed: ShellProgram = () => programResult(0);
 
 /** Creates a program that always prints the same text. */
 export const prints =
   (text: string): ShellProgram =>
   () =>
-    endedWith(0, `${text}\n`);
+    programResult(0, `${text}\n`);
 
 /** Simulates getent. Every host and user exists. */
 export const getent: ShellProgram = ({ args }) => {
   return args[0] === "hosts" || args[0] === "ahosts"
-    ? endedWith(0, `127.0.0.1       ${args[1]}\n`)
-    : endedWith(0, `${args[1]}:x:1000:1000::/root:/bin/sh\n`);
+    ? programResult(0, `127.0.0.1       ${args[1]}\n`)
+    : programResult(0, `${args[1]}:x:1000:1000::/root:/bin/sh\n`);
 };
 
 /** Simulates xxd, hexdump and od, which scripts use to hex-encode macaroons. */
 export const hexDump: ShellProgram = async ({ name, args, stdin, readFile }) => {
   const [path] = new ProgramFlags(args, "c l e n A t j N w").rest;
   const bytes = path === undefined ? stdin : await readFile(path);
-  if (bytes === undefined) return endedWith(2, "", `${name}: ${path}: No such file or directory\n`);
+  if (bytes === undefined)
+    return programResult(2, "", `${name}: ${path}: No such file or directory\n`);
   const digits = [...bytes].map((char) => char.charCodeAt(0).toString(16).padStart(2, "0"));
-  return endedWith(0, `${digits.join(name === "od" ? " " : "")}\n`);
+  return programResult(0, `${digits.join(name === "od" ? " " : "")}\n`);
 };
 
 /** Simulates tail. The content of a log file is unknown. */
@@ -48,5 +49,5 @@ const [firstTries, lastTries] = [8, 4] as const;
 export const shortenedList: ShellProgram = ({ args }) => {
   const kept =
     args.length <= maxListLength ? args : [...args.slice(0, firstTries), ...args.slice(-lastTries)];
-  return endedWith(0, `${kept.join("\n")}\n`);
+  return programResult(0, `${kept.join("\n")}\n`);
 };

@@ -26,21 +26,21 @@ export type WebOutcome = Exclude<HttpReply, string> | WebFailure | "foreign";
  * Parses an argument as a URL, with `http://` as the default scheme. Returns undefined if it is not
  * one.
  */
-export function urlOf(text: string | undefined): URL | undefined {
+export function parseUrl(text: string | undefined): URL | undefined {
   if (text === undefined || text === "") return undefined;
   const whole = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
   return URL.canParse(whole) ? new URL(whole) : undefined;
 }
 
 /** Finds the URL among the arguments of curl or wget. */
-export function urlIn(args: readonly (string | undefined)[]): URL | undefined {
+export function findUrl(args: readonly (string | undefined)[]): URL | undefined {
   return args
-    .map((arg) => (/^https?:\/\//i.test(arg ?? "") ? urlOf(arg) : undefined))
+    .map((arg) => (/^https?:\/\//i.test(arg ?? "") ? parseUrl(arg) : undefined))
     .find(Boolean);
 }
 
 /** Parses headers in the `Name: value` form of a command line. */
-export function headersOf(lines: readonly string[]): WebRequest["headers"] {
+export function parseHeaders(lines: readonly string[]): WebRequest["headers"] {
   return lines.flatMap((line) => {
     const [, name, value = ""] = /^([^:]+):\s*(.*)$/.exec(line) ?? [];
     return name === undefined ? [] : [[name, value] as const];
@@ -48,7 +48,7 @@ export function headersOf(lines: readonly string[]): WebRequest["headers"] {
 }
 
 /** Sends a request to lnd's REST port. */
-export async function askWeb(call: ProgramCall, request: WebRequest): Promise<WebOutcome> {
+export async function sendWebRequest(call: ProgramCall, request: WebRequest): Promise<WebOutcome> {
   const { machine } = call;
   const { url, method, headers, body, trust, limitMs } = request;
   if (!isLndUrl(url, machine.isAboutLnd)) return "foreign";
@@ -56,7 +56,10 @@ export async function askWeb(call: ProgramCall, request: WebRequest): Promise<We
   const isTls = url.protocol === "https:";
   machine.asksLnd = true;
   const reply = await node.rest({
-    ...{ isTls, method, headers, body },
+    isTls,
+    method,
+    headers,
+    body,
     port: (await node.connects(Number(url.port))) ? Number(url.port) : node.ports.rest,
     path: `${url.pathname}${url.search}`,
   });

@@ -1,6 +1,6 @@
 import { ProgramFlags } from "./parse-flags.ts";
-import { endedWith, type ShellProgram } from "./program.ts";
-import { askWeb, headersOf, urlOf } from "./web-request.ts";
+import { programResult, type ShellProgram } from "./program.ts";
+import { parseHeaders, parseUrl, sendWebRequest } from "./web-request.ts";
 
 const flagsWithValue =
   "O o T t e U P timeout tries header output-document post-data ca-certificate user-agent waitretry";
@@ -9,13 +9,13 @@ const failures = { refused: 4, late: 4, garbage: 4, distrusted: 5 } as const;
 /** Simulates wget for requests to lnd's REST port. */
 export const wget: ShellProgram = async (call) => {
   const flags = new ProgramFlags(call.args, flagsWithValue);
-  const url = urlOf(flags.rest[0]);
-  if (url === undefined) return endedWith(flags.has("V", "version", "h", "help") ? 0 : 1);
+  const url = parseUrl(flags.rest[0]);
+  if (url === undefined) return programResult(flags.has("V", "version", "h", "help") ? 0 : 1);
   const data = flags.value("post-data");
-  const outcome = await askWeb(call, {
+  const outcome = await sendWebRequest(call, {
     url,
     method: data !== undefined ? "POST" : flags.has("spider") ? "HEAD" : "GET",
-    headers: headersOf(flags.values("header")),
+    headers: parseHeaders(flags.values("header")),
     body: data ?? "",
     trust: flags.has("no-check-certificate") ? "any" : { file: flags.value("ca-certificate") },
     limitMs: flags.ms("T", "timeout"),
@@ -23,12 +23,12 @@ export const wget: ShellProgram = async (call) => {
   if (outcome === "foreign") return call.machine.guess(call);
   const isQuiet = flags.has("q", "quiet");
   if (typeof outcome === "string") {
-    return endedWith(failures[outcome], "", isQuiet ? "" : `wget: ${outcome}\n`);
+    return programResult(failures[outcome], "", isQuiet ? "" : `wget: ${outcome}\n`);
   }
   const { status, body } = outcome;
   const head = flags.has("S", "server-response") ? `  HTTP/1.1 ${status}\n` : "";
-  if (status >= 400) return endedWith(8, "", `${head}${isQuiet ? "" : `ERROR ${status}\n`}`);
+  if (status >= 400) return programResult(8, "", `${head}${isQuiet ? "" : `ERROR ${status}\n`}`);
   const output = flags.value("O", "output-document") ?? (flags.has("spider") ? "-" : "index.html");
   if (output !== "-") await call.writeFile(output, body);
-  return endedWith(0, output === "-" ? body : "", head);
+  return programResult(0, output === "-" ? body : "", head);
 };

@@ -1,6 +1,6 @@
 import { readShellArguments } from "../../../model/scripts/shell-arguments.ts";
-import { msOf } from "./parse-flags.ts";
-import { endedWith, type ShellProgram } from "./program.ts";
+import { parseDurationMs } from "./parse-flags.ts";
+import { programResult, type ShellProgram } from "./program.ts";
 
 type Arguments = readonly (string | undefined)[];
 
@@ -63,15 +63,15 @@ export const su: ShellProgram = (call) => {
   const script = call.args[call.args.findIndex((arg) => /^(?:-\w*c|--command)$/.test(arg)) + 1];
   return call.args.some((arg) => /^(?:-\w*c|--command)$/.test(arg)) && script !== undefined
     ? call.run(["sh", "-c", script])
-    : endedWith(0);
+    : programResult(0);
 };
 
 /** Simulates timeout in virtual time. */
 export const timeout: ShellProgram = async (call) => {
   const [limit] = dropFlags(call.args, flagsWithValue.get("timeout") ?? "");
   const argv = innerCommand("timeout", call.args)?.flatMap((arg) => arg ?? []) ?? [];
-  const limitMs = msOf(limit);
-  if (argv.length === 0 || limitMs === undefined) return endedWith(125);
+  const limitMs = parseDurationMs(limit);
+  if (argv.length === 0 || limitMs === undefined) return programResult(125);
   return call.run(argv, limitMs === 0 ? undefined : limitMs);
 };
 

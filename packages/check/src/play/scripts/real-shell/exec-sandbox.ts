@@ -86,7 +86,9 @@ export class ExecSandbox implements AsyncDisposable {
     const slept = join(folder, "slept");
     if (isLoop) writeProgram(join(bin, "sleep"), sleepShim(slept));
     const shimDirs = [bin, this.#processTools(node.state !== "nothing-listening")];
-    const path = isBusybox ? [...shimDirs, this.#applets(), machinePath] : [...shimDirs, machinePath];
+    const path = isBusybox
+      ? [...shimDirs, this.#applets(), machinePath]
+      : [...shimDirs, machinePath];
     return {
       cwd: temporary,
       env: {

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Random } from "@leaderlab/clock";
 import { withOneSpace } from "@leaderlab/lncli";
-import { listenAt } from "../../lab/silent-port.ts";
+import { listenOn } from "../../lab/silent-port.ts";
 import type { RunLncli } from "../../run/run-settings.ts";
 import { type LncliTarget, lncliArgv } from "./lncli-argv.ts";
 import type { LncliServerAddress } from "./lncli-shim.ts";
@@ -24,7 +24,7 @@ const maxRequestBytes = 256 * 1024;
 /** Starts the server on a free port of 127.0.0.1. */
 export async function startLncliServer(lncli: RunLncli, random: Random): Promise<LncliServer> {
   const callers = new Map<string, LncliCaller>();
-  const { port, stop } = await listenAt(0, (socket) => {
+  const { port, stop } = await listenOn(0, (socket) => {
     socket.on("end", () => socket.destroy());
     handleConnection(socket, callers, lncli);
     socket.resume();
@@ -39,7 +39,11 @@ export async function startLncliServer(lncli: RunLncli, random: Random): Promise
   };
 }
 
-function handleConnection(socket: Socket, callers: ReadonlyMap<string, LncliCaller>, lncli: RunLncli): void {
+function handleConnection(
+  socket: Socket,
+  callers: ReadonlyMap<string, LncliCaller>,
+  lncli: RunLncli,
+): void {
   let buffered = Buffer.alloc(0);
   socket.on("data", function collect(bytes: Buffer) {
     buffered = Buffer.concat([buffered, bytes]);

@@ -9,11 +9,11 @@ export function* commandsIn(...blocks: readonly Block[]): Iterable<ShellCommand>
 
 function* walk(command: ShellCommand): Iterable<ShellCommand> {
   yield command;
-  for (const part of partsOf(command)) yield* walk(part);
+  for (const part of childCommands(command)) yield* walk(part);
 }
 
 /** Returns a command's direct children in order, not including those in `$(…)`. */
-export function partsOf(command: ShellCommand): readonly ShellCommand[] {
+export function childCommands(command: ShellCommand): readonly ShellCommand[] {
   switch (command.kind) {
     case "simple":
       return [];

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { literalOf, ShellSyntaxError } from "../../../model/scripts/syntax.ts";
+import { literalText, ShellSyntaxError } from "../../../model/scripts/syntax.ts";
 import { commandsIn } from "./commands-in.ts";
 import { readScript } from "./read-script.ts";
 
@@ -41,7 +41,7 @@ test("words are read as a shell reads them, with their places", async () => {
   ] as const) {
     const [command] = (await readScript(text)).items;
     assert.ok(command?.kind === "simple", text);
-    assert.deepEqual(command.words.map(literalOf), words, text);
+    assert.deepEqual(command.words.map(literalText), words, text);
   }
 });
 
@@ -100,14 +100,15 @@ test("assignments and redirections are kept apart from a command's words", async
   const [command] = (await readScript(text)).items;
   assert.ok(command?.kind === "simple");
   const { assignments, words, redirects } = command;
-  assert.deepEqual(words.map(literalOf), ["c", "d"]);
+  assert.deepEqual(words.map(literalText), ["c", "d"]);
   assert.deepEqual(
     assignments.map(({ name, value }) => `${name}:${text.slice(...value.range)}`),
     ["A:1", "B:x y)", "C:"],
   );
   assert.deepEqual(
     redirects.map(
-      ({ descriptor, operator, target }) => `${descriptor}${operator}${literalOf(target)?.trim()}`,
+      ({ descriptor, operator, target }) =>
+        `${descriptor}${operator}${literalText(target)?.trim()}`,
     ),
     ["2>err", "0<in", "1&>all", "0<<body"],
   );

@@ -19,7 +19,9 @@ export class WordReader {
   word(node: WordNode): Word {
     const found = this.#scanner.seek(() => this.#wordHere(node));
     const { at } = this.#scanner;
-    return found ?? { parts: node.parts.map((part) => withoutLocation(part, [at, at])), range: [at, at] };
+    return (
+      found ?? { parts: node.parts.map((part) => withoutLocation(part, [at, at])), range: [at, at] }
+    );
   }
 
   /**

@@ -1,5 +1,5 @@
 import { ShellSyntaxError, type SimpleCommand } from "../../../model/scripts/syntax.ts";
-import type { HttpReply, ProgramEnd } from "../../lab/played-node.ts";
+import type { HttpReply, ProgramResult } from "../../lab/played-node.ts";
 import type { ScriptTarget } from "../machine.ts";
 import { PlayableScript } from "../playable-script.ts";
 import type { ScriptRun } from "../script-run.ts";
@@ -25,7 +25,8 @@ export async function handleRequest(
     ...request.node,
     connects: (port) => callNode({ method: "connects", port }) as Promise<boolean>,
     rest: (request) => callNode({ method: "rest", request }) as Promise<HttpReply>,
-    lncli: (argv, options) => callNode({ method: "lncli", argv, options }) as Promise<ProgramEnd>,
+    lncli: (argv, options) =>
+      callNode({ method: "lncli", argv, options }) as Promise<ProgramResult>,
   };
   return serializeRun(await script.play({ ...request.options, node }), script.commands);
 }

@@ -10,7 +10,7 @@ const paths = /^(lnddir|datadir|tlscertpath|(admin|readonly|invoice)macaroonpath
  * Converts the lnd options that affect probes to flags for the simulated nodes. Returns none if lnd
  * would reject them, since that is not the probe's fault.
  */
-export function answerFlags(entries: readonly ConfEntry[]): readonly string[] {
+export function toNodeFlags(entries: readonly ConfEntry[]): readonly string[] {
   const flags = entries.flatMap(({ name, value }) => {
     if (switches.test(name)) return /^(|1|t|true)$/i.test(value) ? [`--${name}`] : [];
     if (paths.test(name)) return value.includes("$") ? [] : [`--${name}=${value}`];

@@ -5,7 +5,7 @@ import type {
   LncliCallOptions,
   PlayedNode,
   PlayedNodes,
-  ProgramEnd,
+  ProgramResult,
 } from "../lab/played-node.ts";
 
 /** A call that a script makes to a node. */
@@ -14,7 +14,7 @@ type NodeRequest =
   | { readonly of: "rest"; readonly http: HttpRequest }
   | { readonly of: "port"; readonly port: number };
 
-type NodeResponse = ProgramEnd | HttpReply | boolean;
+type NodeResponse = ProgramResult | HttpReply | boolean;
 
 /** A call together with its response. */
 export interface Exchange {
@@ -29,7 +29,7 @@ const caches = new WeakMap<PlayedNodes, Map<string, NodeResponse>>();
  * Wraps a node, and records the calls made to it. A held node always responds the same way, so
  * responses are cached until a call modifies the node.
  */
-export class AskedNode implements PlayedNode {
+export class RecordingNode implements PlayedNode {
   readonly #exchanges = new Map<string, Exchange>();
   /** Whether a script has modified the node, for example by unlocking or stopping it. */
   isChanged = false;
@@ -43,11 +43,11 @@ export class AskedNode implements PlayedNode {
     this.#spaces = spaces;
   }
 
-  static async in(state: HeldState, nodes: PlayedNodes, spaces: 1 | 2): Promise<AskedNode> {
+  static async in(state: HeldState, nodes: PlayedNodes, spaces: 1 | 2): Promise<RecordingNode> {
     const responses = caches.get(nodes) ?? new Map<string, NodeResponse>();
     caches.set(nodes, responses);
     if (responses.size > maxCachedResponses) responses.clear();
-    return new AskedNode(await nodes.node(state), responses, spaces);
+    return new RecordingNode(await nodes.node(state), responses, spaces);
   }
 
   /** The distinct calls made so far. */
@@ -77,8 +77,8 @@ export class AskedNode implements PlayedNode {
     return (await this.#send({ of: "rest", http: request })) as HttpReply;
   }
 
-  async lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramEnd> {
-    return (await this.#send({ of: "lncli", argv, options })) as ProgramEnd;
+  async lncli(argv: readonly string[], options: LncliCallOptions): Promise<ProgramResult> {
+    return (await this.#send({ of: "lncli", argv, options })) as ProgramResult;
   }
 
   /** Returns whether this node gives the same responses as in these recorded exchanges. */
@@ -113,10 +113,10 @@ const lncliVariables = (request: NodeRequest) =>
 /** Returns whether a call may modify the node. */
 function mayModify(request: NodeRequest): boolean {
   if (request.of === "rest") return request.http.method !== "GET";
-  return request.of === "lncli" && !onlyAsks(request.argv);
+  return request.of === "lncli" && !isReadOnlyCommand(request.argv);
 }
 
 /** Returns whether an lncli command is read-only. */
-export function onlyAsks(argv: readonly (string | undefined)[]): boolean {
+export function isReadOnlyCommand(argv: readonly (string | undefined)[]): boolean {
   return argv.some((word = "") => /^(?:state|version|help|get\w+|list\w+|\w+balance)$/.test(word));
 }

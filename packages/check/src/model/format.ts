@@ -17,18 +17,18 @@ const words: {
 };
 
 /** Returns the heading of the verdict column for a role. */
-export function questionOf(role: ProbeRole): string {
+export function verdictHeading(role: ProbeRole): string {
   return words[role].question;
 }
 
 /** Combines the runs in one state into a verdict, which is `mixed` if they disagree. */
-export function verdictOf(runs: readonly ProbeRun[]): StateVerdict["verdict"] {
+export function combineRuns(runs: readonly ProbeRun[]): StateVerdict["verdict"] {
   const passed = runs.filter(({ outcome }) => outcome === "success").length;
   return passed === runs.length ? "yes" : passed === 0 ? "no" : "mixed";
 }
 
 /** Formats a verdict, such as `ready`, `not ready` or `ready in some runs only`. */
-export function verdictWord(role: ProbeRole, verdict: StateVerdict["verdict"]): string {
+export function formatVerdict(role: ProbeRole, verdict: StateVerdict["verdict"]): string {
   return verdict === "mixed" ? `${words[role].yes} in some runs only` : words[role][verdict];
 }
 
@@ -38,7 +38,7 @@ export function expectedWord(role: ProbeRole, expected: StateVerdict["expected"]
 }
 
 /** Formats the distinct exit codes of some runs, such as `1`, `0 or 1` or `timeout`. */
-export function exitWord(runs: readonly ProbeRun[]): string {
+export function formatExitCodes(runs: readonly ProbeRun[]): string {
   const each = runs.map(({ outcome, exitCode }) =>
     outcome === "timeout" ? "timeout" : exitCode === null ? "–" : String(exitCode),
   );
@@ -64,7 +64,7 @@ export function spanWord(ms: number): string {
 }
 
 /** Formats a position, such as `lnd.yaml:12:9`. */
-export function placeWord({ file, line, column }: Position): string {
+export function formatPosition({ file, line, column }: Position): string {
   return `${file}:${line}:${column}`;
 }
 

@@ -7,7 +7,7 @@ const maxLines = 20;
  * Formats the commands that `check` is about to run on this machine, so that the user can review
  * them.
  */
-export function probePlanLines(commands: readonly string[]): string {
+export function formatRunNotice(commands: readonly string[]): string {
   const lines = commands.flatMap((text) => {
     const [first = "", ...rest] = logLines(text.trimEnd());
     const omitted = rest.length - maxLines;

@@ -50,7 +50,7 @@ export type Forecast =
  * node never changes, so if the variables are equal or only count up, the next iterations are
  * predictable.
  */
-export class Repetition {
+export class LoopDetector {
   readonly #sites = new Map<unknown, CallSite>();
   /** The numbers in the script, at which a counting loop may behave differently. */
   readonly #limits: readonly number[];
@@ -73,12 +73,12 @@ export class Repetition {
 
   /** Records a visit to the command identified by `key`, and predicts what follows. */
   forecast(key: unknown, variables: Variables, isSleep: boolean): Forecast {
-    const before = this.#places.get(key);
+    const before = this.#sites.get(key);
     const steps = stepsBetween(before?.variables ?? variables, variables);
     const count = before !== undefined && isEqual(before.steps, steps) ? before.count + 1 : 1;
-    const { leaps = 0, visits = 0, seen = new Map<string, number>() } = before ?? {};
-    const place = { variables, steps, count, leaps, visits: visits + 1, seen };
-    this.#places.set(key, place);
+    const { skips = 0, visits = 0, seen = new Map<string, number>() } = before ?? {};
+    const site = { variables, steps, count, skips, visits: visits + 1, seen };
+    this.#sites.set(key, site);
     const readsClock = this.#hasReadClock;
     if (isSleep) this.#hasReadClock = false;
     // Variables may also cycle, for example through the frames of a spinner or a list of nodes.

@@ -10,7 +10,7 @@ export interface TrafficHints {
 }
 
 /** Guesses the protocol from lnd's ports, and then from names. */
-export function trafficOf({ ports, names, otherwise }: TrafficHints): Protocol {
+export function guessProtocol({ ports, names, otherwise }: TrafficHints): Protocol {
   const known = ports.find((port) => isGrpcPort(port) || isRestPort(port));
   if (known !== undefined) return isGrpcPort(known) ? "grpc" : "rest";
   const all = names.join(" ");

@@ -11,7 +11,7 @@ interface Scope {
 export class ScopeEnded extends Error {}
 
 /** The virtual clock of a running script. Time passes instantly. */
-export class LabTime {
+export class VirtualTime {
   #nowMs = 0;
   #scopes: readonly Scope[] = [];
 

@@ -1,7 +1,7 @@
 import type { Clock } from "@leaderlab/clock";
 
 /** Runs `wait` with a timeout, and resolves with whether it finished in time. */
-export async function within(
+export async function withTimeout(
   clock: Clock,
   timeoutMs: number,
   wait: (signal: AbortSignal) => Promise<unknown>,

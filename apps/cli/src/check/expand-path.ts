@@ -20,7 +20,7 @@ export interface FoundFiles {
  * Expands a command-line path to the files to check. Throws if a folder cannot be read or has too
  * many files.
  */
-export function filesIn(path: string): FoundFiles {
+export function expandPath(path: string): FoundFiles {
   if (path === "-" || statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
     return { files: [path], isFolder: false };
   }

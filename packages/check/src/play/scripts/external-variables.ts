@@ -1,4 +1,4 @@
-import { textOf } from "./adapt-script.ts";
+import { wordText } from "./adapt-script.ts";
 import type { ScriptNode, SimpleCommandNode, WordNode } from "./just-bash.ts";
 
 /** Plausible values for variables that a script expects from its environment, by name. */
@@ -19,7 +19,7 @@ const assigningBuiltins =
 const comparingPrograms = /^(?:\[|test|grep|egrep|fgrep|jq|awk|sed|case)$/;
 
 /** The variables that a script expects from its environment. */
-export interface OuterVariables {
+export interface ExternalVariables {
   readonly values: ReadonlyMap<string, string>;
   /** Whether the script compares anything with one of them. */
   readonly isCompared: boolean;
@@ -29,10 +29,10 @@ export interface OuterVariables {
  * Finds the variables that a script reads but never sets, and guesses their values. Variables with
  * a default in the script are skipped.
  */
-export function outerVariables(
+export function findExternalVariables(
   script: ScriptNode,
   known: ReadonlyMap<string, string>,
-): OuterVariables {
+): ExternalVariables {
   const read = new Set<string>();
   const defined = new Set(known.keys());
   visit(script, (node) => {
@@ -73,7 +73,7 @@ function compares(script: ScriptNode, values: ReadonlyMap<string, string>): bool
 /** Returns a command's name. The parser reads `[` as the start of a glob. */
 function commandName(name: WordNode | null): string {
   const [part] = name?.parts ?? [];
-  return part?.type === "Glob" ? part.pattern : (textOf(name) ?? "");
+  return part?.type === "Glob" ? part.pattern : (wordText(name) ?? "");
 }
 
 function likelyValue(name: string): string {
@@ -82,7 +82,7 @@ function likelyValue(name: string): string {
 }
 
 function namesSetBy({ name, args }: SimpleCommandNode): readonly string[] {
-  if (!assigningBuiltins.test(textOf(name) ?? "")) return [];
+  if (!assigningBuiltins.test(wordText(name) ?? "")) return [];
   return args.flatMap((arg) => {
     const [part] = arg.parts;
     const [, set] = /^([A-Za-z_]\w*)/.exec(part?.type === "Literal" ? part.value : "") ?? [];

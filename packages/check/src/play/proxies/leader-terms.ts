@@ -16,7 +16,7 @@ export function eventClock(clock: Clock): (event: TimelineEvent) => number {
 }
 
 /** Returns the leader terms in chronological order. */
-export function leaderTermsOf(
+export function listLeaderTerms(
   { timeline }: Cluster,
   timeOf: (event: TimelineEvent) => number,
 ): readonly LeaderTerm[] {
@@ -56,7 +56,7 @@ export function staleAnswers(
 }
 
 /** Counts how often the responding node changed from one request to the next. */
-export function switchesOf(answers: readonly Answer[]): number {
+export function countSwitches(answers: readonly Answer[]): number {
   const nodes = answers.flatMap(({ node }) => (node === undefined ? [] : [node]));
   return nodes.filter((node, index) => index > 0 && node !== nodes[index - 1]).length;
 }
