@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 
-/** The methods, routes, fields and enum values of one lnd, as `method lnrpc.Lightning.GetInfo`: `yes` or `deprecated`. */
+/** Maps each API element of one lnd, such as `method lnrpc.Lightning.GetInfo`, to `yes` or `deprecated`. */
 export type ApiSurface = ReadonlyMap<string, string>;
 
-/** What differs between lnd's releases. A name without a row is in all of them and not deprecated. */
+/** The differences between lnd's releases. An element without a row is current in all of them. */
 export interface ApiHistory {
-  /** One for each minor version, the oldest first, then `master`. */
+  /** One release per minor version, oldest first, followed by `master`. */
   readonly releases: readonly string[];
   /** For each release: `yes`, `deprecated` or `-`. */
   readonly rows: ReadonlyMap<string, readonly string[]>;
@@ -33,8 +33,8 @@ export function writeApiHistory({ releases, rows }: ApiHistory): void {
 }
 
 /**
- * The history with a release's column, which replaces that of the same minor version. A name that has no row and is not
- * in `ours`, the package's own .proto files, is new in this release.
+ * Adds a release's column, replacing any for the same minor version. An element that has no row and
+ * is missing from `ours`, this package's .proto files, is new in this release.
  */
 export function withRelease(
   history: ApiHistory,
@@ -42,10 +42,10 @@ export function withRelease(
   surfaces: { readonly theirs: ApiSurface; readonly ours: ApiSurface },
 ): ApiHistory {
   const { theirs, ours } = surfaces;
-  const minorOf = (name: string) => Number(name.split(".")[1] ?? Number.POSITIVE_INFINITY);
-  const minors = history.releases.map(minorOf);
-  const column = minors.findIndex((minor) => minor >= minorOf(release));
-  const replaced = minors[column] === minorOf(release) ? 1 : 0;
+  const minorVersion = (name: string) => Number(name.split(".")[1] ?? Number.POSITIVE_INFINITY);
+  const minors = history.releases.map(minorVersion);
+  const column = minors.findIndex((minor) => minor >= minorVersion(release));
+  const replaced = minors[column] === minorVersion(release) ? 1 : 0;
   const rows = new Map<string, readonly string[]>();
   for (const key of new Set([...history.rows.keys(), ...theirs.keys(), ...ours.keys()])) {
     const before = history.rows.get(key) ?? minors.map(() => (ours.has(key) ? "yes" : "-"));
@@ -55,7 +55,7 @@ export function withRelease(
   return { releases: history.releases.toSpliced(column, replaced, release), rows };
 }
 
-/** The history as a module, with the first letter of each cell. */
+/** Renders the history as a module, abbreviating each cell to its first letter. */
 export function renderApiHistory({ releases, rows }: ApiHistory): string {
   const lines = [...rows].map(([key, cells]) => {
     return `  "${key}": "${cells.map((cell) => cell[0]).join("")}",`;

@@ -1,19 +1,21 @@
 /**
- * Writes src/gen/ from protos/: files of types, schemas that name every field, and codecs and services where speed
- * matters. `npm run gen` runs it; src/generated.test.ts fails when its output differs from the committed files.
+ * Generates src/gen/ from protos/: types and schemas for every API, and dedicated codecs where speed
+ * matters. Run it with `npm run gen`. src/generated.test.ts fails if the committed files are stale.
  */
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { readApiHistory, renderApiHistory } from "./api-history.ts";
 import { loadProtos } from "./load-protos.ts";
+import { selectPackages } from "./model.ts";
 import { renderCodecs } from "./render-codecs.ts";
 import { renderMethods } from "./render-methods.ts";
 import { renderSchema } from "./render-schema.ts";
 import { renderServices } from "./render-services.ts";
 import { renderTypes, type TypeFiles } from "./render-types.ts";
 
-/** Packages whose types are in one file, by the file's name. Packages that use a name twice have files of their own. */
+/** The packages in each file of types. Packages whose type names clash get separate files. */
 const typeFiles: TypeFiles = {
   etcd: ["mvccpb", "authpb", "etcdserverpb", "v3electionpb", "v3lockpb", "grpc.health.v1"],
   lnd: ["lnrpc", "verrpc", "lnclipb"],
@@ -29,24 +31,27 @@ const typeFiles: TypeFiles = {
   "lnd-wtclient": ["wtclientrpc"],
 };
 
-/** Type files whose messages have functions of their own; the others are read and written by their schema. */
+/** Files whose messages get generated codecs. The others use table-driven ones. */
 const withCodecs = ["etcd"];
 
-/** Every generated file by its name, as text. Reads only protos/. */
+/** Returns the content of every generated file by name. It reads only protos/. */
 export function generate(): Map<string, string> {
-  const root = loadProtos();
+  const model = loadProtos();
   const files = new Map<string, string>();
   for (const name of Object.keys(typeFiles)) {
-    files.set(`${name}.ts`, renderTypes(root, name, typeFiles));
+    files.set(`${name}.ts`, renderTypes(model, name, typeFiles));
   }
   for (const name of withCodecs) {
-    files.set(`${name}-codecs.ts`, renderCodecs(root, name, typeFiles[name] ?? []));
-    files.set(`${name}-services.ts`, renderServices(root, name, typeFiles[name] ?? []));
+    const selected = selectPackages(model, typeFiles[name] ?? []);
+    files.set(`${name}-codecs.ts`, renderCodecs(selected, name));
+    files.set(`${name}-services.ts`, renderServices(selected, name));
   }
   const [etcdFile, ...lndFiles] = Object.values(typeFiles);
-  files.set("etcd-schema.ts", renderSchema(root, "etcdSchema", etcdFile ?? []));
-  files.set("lnd-schema.ts", renderSchema(root, "lndSchema", lndFiles.flat()));
-  files.set("lnd-methods.ts", renderMethods(root, "lndMethods", lndFiles.flat()));
+  const etcd = selectPackages(model, etcdFile ?? []);
+  const lnd = selectPackages(model, lndFiles.flat());
+  files.set("etcd-schema.ts", renderSchema(etcd, "etcdSchema"));
+  files.set("lnd-schema.ts", renderSchema(lnd, "lndSchema"));
+  files.set("lnd-methods.ts", renderMethods(lnd, "lndMethods"));
   files.set("lnd-history.ts", renderApiHistory(readApiHistory()));
   return files;
 }

@@ -1,10 +1,8 @@
-import protobuf from "protobufjs";
-import { enumsOf, fullName, messagesOf } from "./load-protos.ts";
-import { typeName } from "./render-types.ts";
+import type { ProtoEnum, ProtoField, ProtoMessage, ProtoModel } from "./model.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.\n\n`;
 
-/** How each scalar is read and written: the methods of WireReader and WireWriter, its wire type, its default. */
+/** Each scalar type's WireReader and WireWriter methods, wire type and default value. */
 const scalars: { readonly [type: string]: Scalar } = {
   bytes: { read: "bytes", write: "bytes", wireType: 2, empty: "none" },
   string: { read: "text", write: "text", wireType: 2, empty: '""' },
@@ -22,23 +20,17 @@ interface Scalar {
   readonly empty: string;
 }
 
-/** Packages whose Go code comes from protoc-gen-go and not from gogo/protobuf, which reads less strictly. */
+/** Packages whose Go code comes from protoc-gen-go, which decodes more strictly than gogo/protobuf. */
 const standardPackages: ReadonlySet<string> = new Set(["grpc.health.v1"]);
 
 /**
- * Functions that read and write the messages of some packages, whose types are in `file`. They behave like protobufjs
- * with `keepCase`, `defaults`, `oneofs`, and names and digits as strings, but refuse invalid bytes with Go's texts.
+ * Renders a decoder and an encoder for each message, whose types are in `file`. They represent
+ * messages as protobufjs does with `keepCase`, `defaults`, `oneofs` and string enums and longs, but
+ * reject malformed input with Go's error messages.
  */
-export function renderCodecs(
-  root: protobuf.Root,
-  file: string,
-  packages: readonly string[],
-): string {
-  const enums = packages.flatMap((name) => enumsOf(root, name)).map(renderEnum);
-  const messages = packages.flatMap((name) => {
-    const isStandard = standardPackages.has(name);
-    return messagesOf(root, name).map((node) => renderMessage(node, isStandard));
-  });
+export function renderCodecs(model: ProtoModel, file: string): string {
+  const enums = model.enums.map(renderEnum);
+  const messages = model.messages.map((node) => renderMessage(node, usesStandardDecoder(node)));
   return `${header}import type { GoNames, WireReader } from "../wire-reader.ts";
 import { SelfWritingMessage, type WireWriter } from "../wire-writer.ts";
 import type * as gen from "./${file}.ts";
@@ -48,13 +40,13 @@ const none: Buffer = Buffer.alloc(0);
 ${[...enums, ...messages].join("\n")}`;
 }
 
-/** Whether a message's package is one of those that Go's own decoder reads. */
-export function isReadByStandard(node: protobuf.Type): boolean {
-  return [...standardPackages].some((name) => fullName(node).startsWith(`${name}.`));
+/** Whether Go decodes this message with google.golang.org/protobuf instead of gogo/protobuf. */
+export function usesStandardDecoder(node: ProtoMessage): boolean {
+  return standardPackages.has(node.packageName);
 }
 
-function renderEnum(node: protobuf.Enum): string {
-  const name = typeName(node);
+function renderEnum(node: ProtoEnum): string {
+  const name = node.tsName;
   const byNumber = Object.entries(node.values).map(([text, value]) => `${value}: "${text}"`);
   const byName = Object.entries(node.values).map(([text, value]) => `${text}: ${value}`);
   return `const ${name}Names: { readonly [value: number]: gen.${name} } = { ${byNumber.join(", ")} };
@@ -62,15 +54,15 @@ const ${name}Numbers: { readonly [name: string]: number } = { ${byName.join(", "
 `;
 }
 
-/** Types whose messages may write themselves. */
+/** Messages that may be given as a SelfWritingMessage. */
 const selfWriting: ReadonlySet<string> = new Set(["KeyValue"]);
 
-function renderMessage(node: protobuf.Type, isStandard: boolean): string {
-  const name = typeName(node);
-  const fields = [...node.fieldsArray].sort((a, b) => a.id - b.id);
-  const goFields = fields.map((field) => `${field.id}: "${goName(field.name)}"`);
-  const oneof = node.oneofsArray.map(renderClear).join("");
-  const initial = fields.filter((field) => !field.partOf).map(renderInitial);
+function renderMessage(node: ProtoMessage, isStandard: boolean): string {
+  const name = node.tsName;
+  const fields = [...node.fields].sort((a, b) => a.number - b.number);
+  const goFields = fields.map((field) => `${field.number}: "${goName(field.name)}"`);
+  const oneof = node.oneofs.map((oneof) => renderOneofSetter(name, oneof)).join("");
+  const initial = fields.filter((field) => !field.oneof).map(renderInitial);
   const cases = fields.flatMap((field) => renderCases(field, isStandard));
   return `const ${name}Go: GoNames = {
   message: "${name}",
@@ -98,105 +90,104 @@ ${selfWriting.has(name) ? "  if (m instanceof SelfWritingMessage) return m.write
 `;
 }
 
-/** Of a oneof the last field on the wire counts. */
-function renderClear(oneof: protobuf.OneOf): string {
-  const name = oneof.parent instanceof protobuf.Type ? typeName(oneof.parent) : "";
+/** Renders a function that selects a oneof member. The last one on the wire wins. */
+function renderOneofSetter(name: string, oneof: string): string {
   return `
-function set${name}_${oneof.name}(m: gen.${name}, field: NonNullable<gen.${name}["${oneof.name}"]>): void {
-  if (m.${oneof.name} !== undefined && m.${oneof.name} !== field) delete m[m.${oneof.name}];
-  m.${oneof.name} = field;
+function set${name}_${oneof}(m: gen.${name}, field: NonNullable<gen.${name}["${oneof}"]>): void {
+  if (m.${oneof} !== undefined && m.${oneof} !== field) delete m[m.${oneof}];
+  m.${oneof} = field;
 }
 `;
 }
 
-function renderInitial(field: protobuf.Field): string {
-  if (field instanceof protobuf.MapField) return `${field.name}: {}`;
+function renderInitial(field: ProtoField): string {
+  if (field.keyType !== undefined) return `${field.name}: {}`;
   if (field.repeated) return `${field.name}: []`;
-  if (field.resolvedType instanceof protobuf.Type) return `${field.name}: null`;
-  if (field.resolvedType instanceof protobuf.Enum) {
-    const first = Object.entries(field.resolvedType.values).find(([, value]) => value === 0);
+  if (field.target?.kind === "message") return `${field.name}: null`;
+  if (field.target?.kind === "enum") {
+    const first = Object.entries(field.target.values).find(([, value]) => value === 0);
     return `${field.name}: "${first?.[0]}"`;
   }
-  return `${field.name}: ${scalarOf(field).empty}`;
+  return `${field.name}: ${getScalar(field).empty}`;
 }
 
-/** Reading: one case for each encoding of the field. */
-function renderCases(field: protobuf.Field, isStandard: boolean): string[] {
-  const place = `m.${field.name}`;
-  const begin = (wireType: number) => `      case ${field.id * 8 + wireType}:`;
+/** Renders one `case` of the decoder for each wire encoding of the field. */
+function renderCases(field: ProtoField, isStandard: boolean): string[] {
+  const target = `m.${field.name}`;
+  const caseLabel = (wireType: number) => `      case ${field.number * 8 + wireType}:`;
   const lines = (wireType: number, ...work: string[]) =>
-    [begin(wireType), ...work.map((line) => `        ${line}`), "        break;"].join("\n");
-  if (field instanceof protobuf.MapField) {
-    const read = `r.entry(() => read${typeName(entryOf(field))}(r), ${place});`;
+    [caseLabel(wireType), ...work.map((line) => `        ${line}`), "        break;"].join("\n");
+  if (field.keyType !== undefined) {
+    const read = `r.entry(() => read${mapValueType(field).tsName}(r), ${target});`;
     return [lines(2, read)];
   }
-  const chosen = field.partOf ? [renderChosen(field)] : [];
-  if (field.resolvedType instanceof protobuf.Type) {
-    const known = field.repeated || field.partOf ? "" : `, ${place} ?? undefined`;
-    const read = `read${typeName(field.resolvedType)}(r${known})`;
-    const kept = field.repeated ? `${place}.push(${read});` : `${place} = ${read};`;
-    const work = [...chosen, "const outer = r.open();", kept, "r.close(outer);"];
+  const selection = field.oneof ? [renderOneofSelection(field)] : [];
+  if (field.target?.kind === "message") {
+    const mergeInto = field.repeated || field.oneof ? "" : `, ${target} ?? undefined`;
+    const read = `read${field.target.tsName}(r${mergeInto})`;
+    const store = field.repeated ? `${target}.push(${read});` : `${target} = ${read};`;
+    const work = [...selection, "const outer = r.open();", store, "r.close(outer);"];
     const block = work.map((line) => `        ${line}`).join("\n");
-    return [`${begin(2).slice(0, -1)}: {\n${block}\n        break;\n      }`];
+    return [`${caseLabel(2).slice(0, -1)}: {\n${block}\n        break;\n      }`];
   }
-  const { read, wireType } = readOf(field, isStandard);
-  if (!field.repeated) return [lines(wireType, ...chosen, `${place} = ${read};`)];
-  const one = lines(wireType, `${place}.push(${read});`);
-  return wireType === 2 ? [one] : [one, lines(2, `r.packed(() => ${read}, ${place});`)];
+  const { read, wireType } = renderRead(field, isStandard);
+  if (!field.repeated) return [lines(wireType, ...selection, `${target} = ${read};`)];
+  const unpacked = lines(wireType, `${target}.push(${read});`);
+  return wireType === 2 ? [unpacked] : [unpacked, lines(2, `r.packed(() => ${read}, ${target});`)];
 }
 
-function renderChosen(field: protobuf.Field): string {
-  const parent = field.parent instanceof protobuf.Type ? typeName(field.parent) : "";
-  return `set${parent}_${field.partOf?.name}(m, "${field.name}");`;
+function renderOneofSelection(field: ProtoField): string {
+  return `set${field.parent.tsName}_${field.oneof}(m, "${field.name}");`;
 }
 
-function readOf(field: protobuf.Field, isStandard: boolean): { read: string; wireType: 0 | 2 } {
-  if (field.resolvedType instanceof protobuf.Enum) {
-    return { read: `r.choice(${typeName(field.resolvedType)}Names)`, wireType: 0 };
+function renderRead(field: ProtoField, isStandard: boolean): { read: string; wireType: 0 | 2 } {
+  if (field.target?.kind === "enum") {
+    return { read: `r.choice(${field.target.tsName}Names)`, wireType: 0 };
   }
-  const { read, wireType } = scalarOf(field);
+  const { read, wireType } = getScalar(field);
   return { read: `r.${read === "text" && isStandard ? "utf8" : read}()`, wireType };
 }
 
-function renderWrite(field: protobuf.Field): string {
-  const place = `m.${field.name}`;
-  const always = field.partOf ? ", true" : "";
-  const tag = (wireType: number) => field.id * 8 + wireType;
+function renderWrite(field: ProtoField): string {
+  const target = `m.${field.name}`;
+  const always = field.oneof ? ", true" : "";
+  const tag = (wireType: number) => field.number * 8 + wireType;
   const each = (work: string) =>
-    `  for (let at = (${place}?.length ?? 0) - 1; at >= 0; at -= 1) {\n${work}\n  }`;
-  if (field instanceof protobuf.MapField) {
-    return `  w.entries(${place}, write${typeName(entryOf(field))}, ${tag(2)});`;
+    `  for (let at = (${target}?.length ?? 0) - 1; at >= 0; at -= 1) {\n${work}\n  }`;
+  if (field.keyType !== undefined) {
+    return `  w.entries(${target}, write${mapValueType(field).tsName}, ${tag(2)});`;
   }
-  if (field.resolvedType instanceof protobuf.Type) {
-    const write = `write${typeName(field.resolvedType)}`;
+  if (field.target?.kind === "message") {
+    const write = `write${field.target.tsName}`;
     const work = (value: string) =>
       `    const before = w.written;\n    ${write}(w, ${value});\n    w.open(before, ${tag(2)});`;
-    if (field.repeated) return each(work(`${place}?.[at] ?? {}`));
-    return `  if (${place} !== undefined && ${place} !== null) {\n${work(place)}\n  }`;
+    if (field.repeated) return each(work(`${target}?.[at] ?? {}`));
+    return `  if (${target} !== undefined && ${target} !== null) {\n${work(target)}\n  }`;
   }
-  if (field.resolvedType instanceof protobuf.Enum) {
-    const numbers = `${typeName(field.resolvedType)}Numbers`;
-    if (!field.repeated) return `  w.choice(${place}, ${numbers}, ${tag(0)}${always});`;
-    const values = `${place}?.map((one) => (typeof one === "number" ? one : (${numbers}[one] ?? 0)))`;
+  if (field.target?.kind === "enum") {
+    const numbers = `${field.target.tsName}Numbers`;
+    if (!field.repeated) return `  w.choice(${target}, ${numbers}, ${tag(0)}${always});`;
+    const values = `${target}?.map((one) => (typeof one === "number" ? one : (${numbers}[one] ?? 0)))`;
     return `  w.packed(${values}, ${tag(2)});`;
   }
-  const { write, wireType } = scalarOf(field);
-  if (!field.repeated) return `  w.${write}(${place}, ${tag(wireType)}${always});`;
-  if (wireType === 0) return `  w.packed(${place}, ${tag(2)});`;
-  return each(`    w.${write}(${place}?.[at], ${tag(wireType)}, true);`);
+  const { write, wireType } = getScalar(field);
+  if (!field.repeated) return `  w.${write}(${target}, ${tag(wireType)}${always});`;
+  if (wireType === 0) return `  w.packed(${target}, ${tag(2)});`;
+  return each(`    w.${write}(${target}?.[at], ${tag(wireType)}, true);`);
 }
 
-/** The only maps in these packages: from texts to messages. */
-function entryOf(field: protobuf.MapField): protobuf.Type {
-  if (field.keyType === "string" && field.resolvedType instanceof protobuf.Type) {
-    return field.resolvedType;
+/** Returns the value type of a map. Only maps from strings to messages are supported. */
+function mapValueType(field: ProtoField): ProtoMessage {
+  if (field.keyType === "string" && field.target?.kind === "message") {
+    return field.target;
   }
-  throw new Error(`${field.fullName}: no codec for such a map`);
+  throw new Error(`${field.parent.fullName}.${field.name}: unsupported map type`);
 }
 
-function scalarOf(field: protobuf.Field): Scalar {
+function getScalar(field: ProtoField): Scalar {
   const scalar = scalars[field.type];
-  if (scalar === undefined) throw new Error(`${field.fullName}: no codec for ${field.type}`);
+  if (scalar === undefined)
+    throw new Error(`${field.parent.fullName}.${field.name}: no codec for ${field.type}`);
   return scalar;
 }
 

@@ -1,23 +1,15 @@
-import protobuf from "protobufjs";
-import { enumsOf, fullName, messagesOf, servicesOf } from "./load-protos.ts";
+import type { ProtoField, ProtoMessage, ProtoModel, ProtoService } from "./model.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.
 import type { Schema } from "../schema.ts";
 
 `;
 
-/** The schema of some packages as one constant: what codecs and JSON need to know about each field. */
-export function renderSchema(
-  root: protobuf.Root,
-  constant: string,
-  packages: readonly string[],
-): string {
-  const enums = packages.flatMap((name) => enumsOf(root, name));
-  const messages = packages.flatMap((name) => messagesOf(root, name));
-  const services = packages.flatMap((name) => servicesOf(root, name));
+/** Renders the schema that the table-driven and JSON codecs need, as one constant. */
+export function renderSchema({ enums, messages, services }: ProtoModel, constant: string): string {
   return `${header}export const ${constant}: Schema = {
   enums: {
-${enums.map((node) => `    ${quote(fullName(node))}: ${JSON.stringify(node.values)},`).join("\n")}
+${enums.map((node) => `    ${quote(node.fullName)}: ${JSON.stringify(node.values)},`).join("\n")}
   },
   messages: {
 ${messages.map(renderMessage).join("\n")}
@@ -29,32 +21,30 @@ ${services.map(renderService).join("\n")}
 `;
 }
 
-function renderMessage(node: protobuf.Type): string {
-  const fields = node.fieldsArray.map((field) => `      ${JSON.stringify(describe(field))},`);
-  return `    ${quote(fullName(node))}: [\n${fields.join("\n")}\n    ],`;
+function renderMessage(node: ProtoMessage): string {
+  const fields = node.fields.map((field) => `      ${JSON.stringify(describe(field))},`);
+  return `    ${quote(node.fullName)}: [\n${fields.join("\n")}\n    ],`;
 }
 
-function describe(field: protobuf.Field): Record<string, unknown> {
-  const target = field.resolvedType;
+function describe(field: ProtoField): Record<string, unknown> {
   return {
     name: field.name,
-    number: field.id,
-    kind: target === null ? "scalar" : target instanceof protobuf.Enum ? "enum" : "message",
-    type: target === null ? field.type : fullName(target),
-    ...(field instanceof protobuf.MapField && { label: "map", keyType: field.keyType }),
-    ...(field instanceof protobuf.MapField && field.keyType === "uint64" && { hasWideKeys: true }),
-    ...(!field.map && field.repeated && { label: "repeated" }),
-    ...(field.partOf && { oneof: field.partOf.name }),
+    number: field.number,
+    kind: field.target?.kind ?? "scalar",
+    type: field.type,
+    ...(field.keyType !== undefined && { label: "map", keyType: field.keyType }),
+    ...(field.keyType === "uint64" && { hasWideKeys: true }),
+    ...(field.repeated && { label: "repeated" }),
+    ...(field.oneof !== undefined && { oneof: field.oneof }),
   };
 }
 
-function renderService(service: protobuf.Service): string {
-  const methods = service.methodsArray.map((method) => {
-    const [request, response] = [method.resolvedRequestType, method.resolvedResponseType];
-    if (request === null || response === null) throw new Error(`${method.fullName} is unresolved`);
-    return `      ${method.name}: [${quote(fullName(request))}, ${quote(fullName(response))}],`;
+function renderService(service: ProtoService): string {
+  const methods = service.methods.map((method) => {
+    const { request, response } = method;
+    return `      ${method.name}: [${quote(request.fullName)}, ${quote(response.fullName)}],`;
   });
-  return `    ${quote(fullName(service))}: {\n${methods.join("\n")}\n    },`;
+  return `    ${quote(service.fullName)}: {\n${methods.join("\n")}\n    },`;
 }
 
 function quote(text: string): string {

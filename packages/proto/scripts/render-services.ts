@@ -1,19 +1,11 @@
-import type protobuf from "protobufjs";
-import { bindingsOf } from "../src/http-bindings.ts";
-import { fullName, servicesOf } from "./load-protos.ts";
-import { isReadByStandard } from "./render-codecs.ts";
-import { optionsOf } from "./render-methods.ts";
-import { isLateMember, kindOf, typeName } from "./render-types.ts";
+import type { ProtoMessage, ProtoModel, ProtoService } from "./model.ts";
+import { usesStandardDecoder } from "./render-codecs.ts";
+import { isLateMember } from "./render-types.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.\n\n`;
 
-/** The services of some packages, ready to be served: nothing is read or parsed when they are loaded. */
-export function renderServices(
-  root: protobuf.Root,
-  file: string,
-  packages: readonly string[],
-): string {
-  const services = packages.flatMap((name) => servicesOf(root, name));
+/** Renders ready-made service definitions, so that loading them parses nothing. */
+export function renderServices({ services }: ProtoModel, file: string): string {
   return `${header}import type { ServiceDefinition } from "../service-definition.ts";
 import { describeMethod, standardCodec, wireCodec } from "../wire-codec.ts";
 import type * as gen from "./${file}.ts";
@@ -22,20 +14,19 @@ import * as codecs from "./${file}-codecs.ts";
 ${services.map(renderService).join("\n")}`;
 }
 
-function renderService(service: protobuf.Service): string {
-  const name = fullName(service);
-  const methods = service.methodsArray.map((method) => {
-    const [request, response] = [method.resolvedRequestType, method.resolvedResponseType];
-    if (request === null || response === null) throw new Error(`${method.fullName} is unresolved`);
+function renderService(service: ProtoService): string {
+  const name = service.fullName;
+  const methods = service.methods.map((method) => {
+    const { request, response } = method;
     const types = `gen.${service.name}Service["${method.name}"]`;
-    return `    ${method.name}: describeMethod<${isLateMember(method) ? `NonNullable<${types}>` : types}>(
+    return `    ${method.name}: describeMethod<${isLateMember(service, method) ? `NonNullable<${types}>` : types}>(
       {
         name: "${method.name}",
         path: "/${name}/${method.name}",
-        kind: "${kindOf(method)}",
-        requestType: "${fullName(request)}",
-        responseType: "${fullName(response)}",
-        bindings: ${JSON.stringify(bindingsOf(optionsOf(method)))},
+        kind: "${method.kind}",
+        requestType: "${request.fullName}",
+        responseType: "${response.fullName}",
+        bindings: ${JSON.stringify(method.bindings)},
       },
       ${renderCodec(request)},
       ${renderCodec(response)},
@@ -50,7 +41,7 @@ ${methods.join("\n")}
 `;
 }
 
-function renderCodec(type: protobuf.Type): string {
-  const codec = isReadByStandard(type) ? "standardCodec" : "wireCodec";
-  return `${codec}(codecs.read${typeName(type)}, codecs.write${typeName(type)})`;
+function renderCodec(type: ProtoMessage): string {
+  const codec = usesStandardDecoder(type) ? "standardCodec" : "wireCodec";
+  return `${codec}(codecs.read${type.tsName}, codecs.write${type.tsName})`;
 }

@@ -9,14 +9,14 @@ import { fileURLToPath } from "node:url";
 import { readApiHistory, withRelease, writeApiHistory } from "./api-history.ts";
 import { readSurface } from "./read-surface.ts";
 
-const usage = "name lnd's tags or master: npm run lnd-history -- v0.22.0-beta master";
+const usage = "Pass lnd tags or master, for example: npm run lnd-history -- v0.22.0-beta master";
 
 function fail(message: string): never {
   console.error(`lnd-history: ${message}`);
   process.exit(2);
 }
 
-/** The module's folder. Go unpacks even a module that needs a newer Go, but then names only its zip file. */
+/** Downloads a release and returns its folder. If the module needs a newer Go, only the zip path is reported. */
 function download(tag: string): string {
   const args = ["mod", "download", "-json", `github.com/lightningnetwork/lnd@${tag}`];
   const env = { ...process.env, GOTOOLCHAIN: "local" };

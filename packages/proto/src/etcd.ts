@@ -6,13 +6,13 @@ export type * from "./gen/etcd.ts";
 
 addSchema(etcdSchema);
 
-/** etcd's KV service: read, write, delete, transact, compact. */
+/** etcd's KV service. */
 export const kv = services.KV;
 /** etcd's Watch service. */
 export const watch = services.Watch;
 /** etcd's Lease service. */
 export const lease = services.Lease;
-/** etcd's Cluster service: the members. */
+/** etcd's Cluster service, which manages membership. */
 export const cluster = services.Cluster;
 /** etcd's Maintenance service. */
 export const maintenance = services.Maintenance;

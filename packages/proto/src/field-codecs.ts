@@ -3,37 +3,41 @@ import type { FieldSchema } from "./schema.ts";
 import { unnamed, type WireReader } from "./wire-reader.ts";
 import type { WireWriter } from "./wire-writer.ts";
 
-/** A message by the names of its fields. */
+/** A message as an object keyed by field name. */
 export type Fields = Record<string, unknown>;
 
-/** A single value of any type. */
+/** The codec for a single value of any type. */
 export interface ValueCodec extends Pick<ScalarCodec, "wireType" | "unset" | "write"> {
-  /** For a message that was sent in parts, `earlier` has the previous ones. */
+  /**
+   * Reads a value. If a message field occurs repeatedly on the wire, it is merged into `earlier`.
+   */
   readonly read: (reader: WireReader, earlier?: unknown) => unknown;
-  /** The value of a map entry that was sent without one. */
+  /** Creates the default value, for a map entry that has none. */
   readonly create: () => unknown;
-  /** Whether a value is the default, which only a member of a oneof writes. */
+  /** Whether a value is the default. Defaults are only written for oneof members. */
   readonly isUnset: (value: unknown) => boolean;
 }
 
-/** Reads the content after a field's tag into the message. */
+/** Reads the value that follows a field's tag into the message. */
 export type ReadField = (reader: WireReader, message: Fields) => void;
 
-/** A field of a message, as a single value, a list or a map. */
+/** The codec for a singular, repeated or map field. */
 export interface FieldCodec {
-  /** One for each possible tag of the field: a list of numbers can be packed or not. */
+  /**
+   * One reader per tag. A repeated numeric field has two, for its packed and unpacked encodings.
+   */
   readonly readers: readonly (readonly [tag: number, read: ReadField])[];
   /**
-   * Writes the field with its tags, unless it is unset. Throws TypeError for a value that should be a list or map and
-   * is not.
+   * Writes the field with its tags, unless it is unset. Throws TypeError if a repeated or map field
+   * has the wrong type.
    */
   readonly write: (writer: WireWriter, message: Fields) => void;
 }
 
 const lengthDelimited = 2;
-const tagOf = (fieldNumber: number, wireType: number) => fieldNumber * 8 + wireType;
+const makeTag = (fieldNumber: number, wireType: number) => fieldNumber * 8 + wireType;
 
-/** The codec of a field of the message `typeName`. */
+/** Creates the codec for a field of the message `typeName`. */
 export function fieldCodec(field: FieldSchema, value: ValueCodec, typeName: string): FieldCodec {
   const fullName = `.${typeName}.${field.name}`;
   if (field.label === "repeated") return listCodec(field, value, fullName);
@@ -42,7 +46,7 @@ export function fieldCodec(field: FieldSchema, value: ValueCodec, typeName: stri
 }
 
 function singleCodec({ name, number, oneof }: FieldSchema, value: ValueCodec): FieldCodec {
-  const tag = tagOf(number, value.wireType);
+  const tag = makeTag(number, value.wireType);
   return {
     readers: [
       [
@@ -55,26 +59,26 @@ function singleCodec({ name, number, oneof }: FieldSchema, value: ValueCodec): F
       ],
     ],
     write(writer, message) {
-      const given = message[name];
-      if (given === undefined || given === null) return;
-      if (oneof === undefined && value.isUnset(given)) return;
-      value.write(writer, given);
+      const fieldValue = message[name];
+      if (fieldValue === undefined || fieldValue === null) return;
+      if (oneof === undefined && value.isUnset(fieldValue)) return;
+      value.write(writer, fieldValue);
       writer.tag(tag);
     },
   };
 }
 
-/** Of a oneof the last field on the wire counts. */
+/** Clears the oneof's other member, because the last one on the wire wins. */
 function unsetOthers(message: Fields, oneof: string, name: string): void {
-  const chosen = message[oneof];
-  if (chosen === undefined || chosen === name) return;
-  delete message[chosen as string];
+  const current = message[oneof];
+  if (current === undefined || current === name) return;
+  delete message[current as string];
   delete message[oneof];
 }
 
 function listCodec({ name, number }: FieldSchema, value: ValueCodec, fullName: string): FieldCodec {
-  const tag = tagOf(number, value.wireType);
-  const packedTag = tagOf(number, lengthDelimited);
+  const tag = makeTag(number, value.wireType);
+  const packedTag = makeTag(number, lengthDelimited);
   const isPacked = tag !== packedTag;
   const readItem: ReadField = (reader, message) => {
     (message[name] as unknown[]).push(value.read(reader));
@@ -90,13 +94,13 @@ function listCodec({ name, number }: FieldSchema, value: ValueCodec, fullName: s
         ]
       : [[tag, readItem]],
     write(writer, message) {
-      const given = message[name];
-      if (given === undefined || given === null) return;
-      if (!Array.isArray(given)) throw new TypeError(`${fullName}: array expected`);
-      if (given.length === 0) return;
+      const fieldValue = message[name];
+      if (fieldValue === undefined || fieldValue === null) return;
+      if (!Array.isArray(fieldValue)) throw new TypeError(`${fullName}: array expected`);
+      if (fieldValue.length === 0) return;
       const before = writer.written;
-      for (let at = given.length - 1; at >= 0; at -= 1) {
-        value.write(writer, given[at]);
+      for (let at = fieldValue.length - 1; at >= 0; at -= 1) {
+        value.write(writer, fieldValue[at]);
         if (!isPacked) writer.tag(tag);
       }
       if (isPacked) writer.open(before, packedTag);
@@ -108,8 +112,8 @@ function mapCodec(field: FieldSchema, value: ValueCodec, fullName: string): Fiel
   const { name, number, keyType = "string" } = field;
   const key = scalarCodecs[keyType];
   if (key === undefined) throw new Error(`${fullName}: no codec for ${keyType}`);
-  const tag = tagOf(number, lengthDelimited);
-  const [keyTag, valueTag] = [tagOf(1, key.wireType), tagOf(2, value.wireType)];
+  const tag = makeTag(number, lengthDelimited);
+  const [keyTag, valueTag] = [makeTag(1, key.wireType), makeTag(2, value.wireType)];
   return {
     readers: [
       [
@@ -125,7 +129,7 @@ function mapCodec(field: FieldSchema, value: ValueCodec, fullName: string): Fiel
             else reader.skip(start, unnamed);
           }
           reader.close(outer);
-          // Defined, not assigned: a key can be `__proto__`.
+          // Use defineProperty, because the key may be `__proto__`.
           Object.defineProperty(message[name], String(entryKey), {
             value: entryValue ?? value.create(),
             configurable: true,
@@ -136,10 +140,10 @@ function mapCodec(field: FieldSchema, value: ValueCodec, fullName: string): Fiel
       ],
     ],
     write(writer, message) {
-      const given = message[name];
-      if (given === undefined || given === null) return;
-      if (typeof given !== "object") throw new TypeError(`${fullName}: object expected`);
-      for (const [entryKey, entryValue] of Object.entries(given).reverse()) {
+      const fieldValue = message[name];
+      if (fieldValue === undefined || fieldValue === null) return;
+      if (typeof fieldValue !== "object") throw new TypeError(`${fullName}: object expected`);
+      for (const [entryKey, entryValue] of Object.entries(fieldValue).reverse()) {
         const before = writer.written;
         value.write(writer, entryValue);
         writer.tag(valueTag);

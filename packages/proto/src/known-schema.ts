@@ -1,16 +1,16 @@
 import type { Schema } from "./schema.ts";
 
-const known = { enums: {}, messages: {}, services: {} };
+const registry = { enums: {}, messages: {}, services: {} };
 
 /**
- * The schema of all loaded families, by full names. etcd's is added by importing `@leaderlab/proto/etcd`, lnd's by
- * `@leaderlab/proto/lnd`, so that a program loads only the families it uses.
+ * The combined schema of all loaded APIs, keyed by full name. Importing `@leaderlab/proto/etcd` or
+ * `@leaderlab/proto/lnd` adds that API's types, so a program only loads what it uses.
  */
-export const schema: Schema = known;
+export const schema: Schema = registry;
 
-/** Adds a family's schema; called once for each, when it is loaded. */
-export function addSchema(family: Schema): void {
-  Object.assign(known.enums, family.enums);
-  Object.assign(known.messages, family.messages);
-  Object.assign(known.services, family.services);
+/** Adds an API's schema. Each API's module calls it once, when it loads. */
+export function addSchema(api: Schema): void {
+  Object.assign(registry.enums, api.enums);
+  Object.assign(registry.messages, api.messages);
+  Object.assign(registry.services, api.services);
 }

@@ -23,37 +23,39 @@ export type * as signrpc from "./gen/lnd-signer.ts";
 export type * as walletrpc from "./gen/lnd-walletkit.ts";
 
 addSchema(lndSchema);
-const serviceOf = createSchemaServices(lndSchema, lndMethods);
+const defineService = createSchemaServices(lndSchema, lndMethods);
 
-/** lnd's State service: answers in every wallet state. */
-export const state = serviceOf<gen.StateService>("lnrpc.State");
-/** lnd's WalletUnlocker service: creates and opens the wallet. */
-export const walletUnlocker = serviceOf<gen.WalletUnlockerService>("lnrpc.WalletUnlocker");
+/** lnd's State service, which is available in every wallet state. */
+export const state = defineService<gen.StateService>("lnrpc.State");
+/** lnd's WalletUnlocker service, which creates and unlocks the wallet. */
+export const walletUnlocker = defineService<gen.WalletUnlockerService>("lnrpc.WalletUnlocker");
 /** lnd's main service. */
-export const lightning = serviceOf<gen.LightningService>("lnrpc.Lightning");
-/** lnd's Versioner service: what `lncli version` asks. */
-export const versioner = serviceOf<gen.VersionerService>("verrpc.Versioner");
-/** lnd's Router service: payments. */
-export const router = serviceOf<routerGen.RouterService>("routerrpc.Router");
-/** lnd's Invoices service: hold invoices. */
-export const invoices = serviceOf<invoicesGen.InvoicesService>("invoicesrpc.Invoices");
-/** lnd's WalletKit service: the on-chain wallet. */
-export const walletKit = serviceOf<walletKitGen.WalletKitService>("walletrpc.WalletKit");
+export const lightning = defineService<gen.LightningService>("lnrpc.Lightning");
+/** lnd's Versioner service, which `lncli version` calls. */
+export const versioner = defineService<gen.VersionerService>("verrpc.Versioner");
+/** lnd's Router service, for payments. */
+export const router = defineService<routerGen.RouterService>("routerrpc.Router");
+/** lnd's Invoices service, for hold invoices. */
+export const invoices = defineService<invoicesGen.InvoicesService>("invoicesrpc.Invoices");
+/** lnd's WalletKit service, for the on-chain wallet. */
+export const walletKit = defineService<walletKitGen.WalletKitService>("walletrpc.WalletKit");
 /** lnd's Signer service. */
-export const signer = serviceOf<signerGen.SignerService>("signrpc.Signer");
-/** lnd's ChainKit service: blocks. */
-export const chainKit = serviceOf<chainGen.ChainKitService>("chainrpc.ChainKit");
-/** lnd's ChainNotifier service: news of the chain. */
-export const chainNotifier = serviceOf<chainGen.ChainNotifierService>("chainrpc.ChainNotifier");
-/** lnd's Peers service: the node's announcement. */
-export const peers = serviceOf<peersGen.PeersService>("peersrpc.Peers");
+export const signer = defineService<signerGen.SignerService>("signrpc.Signer");
+/** lnd's ChainKit service, for block queries. */
+export const chainKit = defineService<chainGen.ChainKitService>("chainrpc.ChainKit");
+/** lnd's ChainNotifier service, for block, confirmation and spend notifications. */
+export const chainNotifier = defineService<chainGen.ChainNotifierService>("chainrpc.ChainNotifier");
+/** lnd's Peers service, which updates the node announcement. */
+export const peers = defineService<peersGen.PeersService>("peersrpc.Peers");
 /** lnd's Autopilot service. */
-export const autopilot = serviceOf<autopilotGen.AutopilotService>("autopilotrpc.Autopilot");
-/** lnd's NeutrinoKit service: the light client's own calls. */
-export const neutrinoKit = serviceOf<neutrinoGen.NeutrinoKitService>("neutrinorpc.NeutrinoKit");
+export const autopilot = defineService<autopilotGen.AutopilotService>("autopilotrpc.Autopilot");
+/** lnd's NeutrinoKit service, for the light client. */
+export const neutrinoKit = defineService<neutrinoGen.NeutrinoKitService>("neutrinorpc.NeutrinoKit");
 /** lnd's Watchtower service. */
-export const watchtower = serviceOf<watchtowerGen.WatchtowerService>("watchtowerrpc.Watchtower");
+export const watchtower = defineService<watchtowerGen.WatchtowerService>(
+  "watchtowerrpc.Watchtower",
+);
 /** lnd's WatchtowerClient service. */
-export const watchtowerClient = serviceOf<wtclientGen.WatchtowerClientService>(
+export const watchtowerClient = defineService<wtclientGen.WatchtowerClientService>(
   "wtclientrpc.WatchtowerClient",
 );

@@ -5,29 +5,24 @@ import {
   loadSync,
   type PackageDefinition,
 } from "@grpc/proto-loader";
-import { withoutDefaults } from "./canonical.ts";
-import { withDecimalKeys } from "./decimal-keys.ts";
-import { bindingsOf } from "./http-bindings.ts";
 import { schema } from "./known-schema.ts";
+import { withoutDefaults } from "./loader/canonical.ts";
+import { withDecimalKeys } from "./loader/decimal-keys.ts";
+import { getMethodKind, parseBindings } from "./loader/method-options.ts";
 import "./etcd.ts";
 import "./lnd.ts";
-import { type ProtoFamily, protoFiles } from "./proto-files.ts";
-import type {
-  MethodDefinition,
-  MethodKind,
-  ServiceDefinition,
-  ServiceTypes,
-} from "./service-definition.ts";
+import { type ProtoFamily, protoFiles } from "./loader/proto-files.ts";
+import type { MethodDefinition, ServiceDefinition, ServiceTypes } from "./service-definition.ts";
 import { type Codec, describeMethod } from "./wire-codec.ts";
 
 const loaded = new Map<ProtoFamily, PackageDefinition>();
 
 /**
- * A service of a family by its full name, as proto-loader creates it from the .proto files, which are read once per
- * process. The codecs of `@leaderlab/proto/etcd` and `/lnd` are compared with it; it takes longer to load, generates
- * code at run time, and refuses invalid bytes with its own texts.
+ * Loads a service from the .proto files with proto-loader. The files are parsed once per process.
+ * Throws if the name is unknown.
  *
- * Throws for a name that no .proto file defines.
+ * Tests compare the codecs in `@leaderlab/proto/etcd` and `/lnd` against these. Prefer those: this
+ * is slower to load, generates code at runtime, and does not use Go's error messages.
  */
 export function loadService<S extends ServiceTypes<S>>(
   family: ProtoFamily,
@@ -46,23 +41,23 @@ export function loadService<S extends ServiceTypes<S>>(
       {
         name: method,
         path,
-        kind: kindOf(definition),
+        kind: getMethodKind(definition),
         requestType,
         responseType,
-        bindings: bindingsOf(options as unknown as Record<string, unknown>),
+        bindings: parseBindings(options),
       },
-      codecOf(requestType, requestSerialize, requestDeserialize),
-      codecOf(responseType, responseSerialize, responseDeserialize),
+      createCodec(requestType, requestSerialize, requestDeserialize),
+      createCodec(responseType, responseSerialize, responseDeserialize),
     );
   }
   return { name, methods } as unknown as ServiceDefinition<S>;
 }
 
-/** The codec of one message on its own. Throws for a name that no .proto file defines. */
+/** Loads the codec of one message. Throws if the name is unknown. */
 export function loadMessage(family: ProtoFamily, name: string): Codec<object, unknown> {
   const message = definition(family, name) as LoadedMessage<object, object> | undefined;
   if (message === undefined) throw new Error(`unknown message ${name}`);
-  return codecOf(name, message.serialize, message.deserialize);
+  return createCodec(name, message.serialize, message.deserialize);
 }
 
 function definition(family: ProtoFamily, name: string): PackageDefinition[string] | undefined {
@@ -82,7 +77,7 @@ function loadFamily(family: ProtoFamily): PackageDefinition {
   });
 }
 
-function codecOf(
+function createCodec(
   typeName: string,
   serialize: (message: object) => Buffer,
   deserialize: (bytes: Buffer) => object,
@@ -91,9 +86,4 @@ function codecOf(
     encode: (message) => serialize(withoutDefaults(message as object, typeName)),
     decode: (bytes) => withDecimalKeys(deserialize(bytes), typeName),
   };
-}
-
-function kindOf(method: LoadedMethod<object, object>): MethodKind {
-  if (method.requestStream) return method.responseStream ? "bidi" : "clientStream";
-  return method.responseStream ? "serverStream" : "unary";
 }

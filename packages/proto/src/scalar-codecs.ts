@@ -1,13 +1,13 @@
 import type { WireReader } from "./wire-reader.ts";
 import type { WireWriter } from "./wire-writer.ts";
 
-/** How the values of one protobuf type are read and written. */
+/** The codec for one protobuf scalar type. */
 export interface ScalarCodec {
   readonly wireType: 0 | 1 | 2 | 5;
-  /** The value of a field that was not sent. */
+  /** The default value. */
   readonly unset: unknown;
   readonly read: (reader: WireReader) => unknown;
-  /** Writes a value without its tag. Accepts what can be converted to the type, like protobufjs. */
+  /** Writes a value without its tag. Like protobufjs, it coerces values of other types. */
   readonly write: (writer: WireWriter, value: unknown) => void;
 }
 
@@ -16,7 +16,9 @@ const noBytes: Buffer = Buffer.alloc(0);
 const signed = { min: -(2 ** 63), max: 2n ** 63n - 1n };
 const unsigned = { min: 0, max: 2n ** 64n - 1n };
 
-/** All of protobuf's scalar types. Integers of 64 bits are decimal digits, so that none loses precision. */
+/**
+ * Codecs for all scalar types. 64-bit integers are decimal strings, so that they lose no precision.
+ */
 export const scalarCodecs: { readonly [type: string]: ScalarCodec } = {
   int32: {
     wireType: 0,
@@ -43,20 +45,20 @@ export const scalarCodecs: { readonly [type: string]: ScalarCodec } = {
     wireType: 0,
     unset: "0",
     read: (reader) => reader.int64(),
-    write: (writer, value) => writer.integerValue(wide(value, signed)),
+    write: (writer, value) => writer.integerValue(toInt64(value, signed)),
   },
   uint64: {
     wireType: 0,
     unset: "0",
     read: (reader) => reader.uint64(),
-    write: (writer, value) => writer.integerValue(wide(value, unsigned)),
+    write: (writer, value) => writer.integerValue(toInt64(value, unsigned)),
   },
   sint64: {
     wireType: 0,
     unset: "0",
     read: (reader) => reader.sint64(),
     write(writer, value) {
-      const number = BigInt(wide(value, signed));
+      const number = BigInt(toInt64(value, signed));
       writer.integerValue(String(BigInt.asUintN(64, (number << 1n) ^ (number >> 63n))));
     },
   },
@@ -82,13 +84,13 @@ export const scalarCodecs: { readonly [type: string]: ScalarCodec } = {
     wireType: 1,
     unset: "0",
     read: (reader) => reader.fixed64(),
-    write: (writer, value) => writer.fixed64Value(BigInt(wide(value, unsigned))),
+    write: (writer, value) => writer.fixed64Value(BigInt(toInt64(value, unsigned))),
   },
   sfixed64: {
     wireType: 1,
     unset: "0",
     read: (reader) => reader.sfixed64(),
-    write: (writer, value) => writer.fixed64Value(BigInt(wide(value, signed))),
+    write: (writer, value) => writer.fixed64Value(BigInt(toInt64(value, signed))),
   },
   float: {
     wireType: 5,
@@ -113,20 +115,18 @@ export const scalarCodecs: { readonly [type: string]: ScalarCodec } = {
     unset: noBytes,
     read: (reader) => reader.bytes(),
     write(writer, value) {
-      // A text is base64, as in JSON.
+      // A string is base64, as in JSON.
       const bytes = typeof value === "string" ? Buffer.from(value, "base64") : value;
       writer.bytesValue(bytes as Uint8Array);
     },
   },
 };
 
-/**
- * A 64-bit integer for `WireWriter`: a fraction is cut off, and a number out of range becomes the nearest valid one.
- */
-function wide(value: unknown, { min, max }: typeof signed): string | number {
+/** Coerces a value to a 64-bit integer, truncating fractions and clamping numbers to the range. */
+function toInt64(value: unknown, { min, max }: typeof signed): string | number {
   if (typeof value !== "number") {
     const digits = String(value);
-    return /^-?\d+$/.test(digits) ? digits : wide(Number.parseInt(digits, 10), { min, max });
+    return /^-?\d+$/.test(digits) ? digits : toInt64(Number.parseInt(digits, 10), { min, max });
   }
   if (Number.isNaN(value) || value <= min) return Number.isNaN(value) ? 0 : String(BigInt(min));
   if (Number.isSafeInteger(value)) return value;

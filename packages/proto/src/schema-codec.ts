@@ -6,23 +6,24 @@ import { unnamed, type WireReader } from "./wire-reader.ts";
 import type { WireWriter } from "./wire-writer.ts";
 
 /**
- * Codecs for the messages of a schema, by full names. They use tables, which are created when a message type is first
- * used; no code is generated, which a strict content security policy would forbid.
+ * Returns a function that looks up the codec of a message by its full name. The codecs are
+ * table-driven and built on first use. They generate no code, so they work under a strict content
+ * security policy.
  *
- * A decoded message has every field: 64-bit integers as digits, enums by name (a value without one stays its number),
- * null for a message that was not sent. Only members of a oneof can be absent; the oneof's own name says which one is
- * set. Invalid bytes are refused as by Go's own decoder. An encoder omits default values and orders fields by number,
- * like Go's.
+ * Decoded messages have every field: 64-bit integers as strings, enums by name (or by number if
+ * unknown), and null for absent messages. Only oneof members can be missing, and a property named
+ * after the oneof says which one is set. Decoding errors match Go's. Like Go, encoders omit default
+ * values and order fields by number.
  */
 export function createSchemaCodecs(schema: Schema): (typeName: string) => Codec<unknown, unknown> {
   const messages = new Map<string, MessageCodec>();
-  const codecOf = (typeName: string): MessageCodec => {
-    const codec = messages.get(typeName) ?? new MessageCodec(typeName, schema, codecOf);
+  const getCodec = (typeName: string): MessageCodec => {
+    const codec = messages.get(typeName) ?? new MessageCodec(typeName, schema, getCodec);
     messages.set(typeName, codec);
     return codec;
   };
   return (typeName) => {
-    const codec = codecOf(typeName);
+    const codec = getCodec(typeName);
     return standardCodec(
       (reader) => codec.readFields(reader),
       (writer, message) => codec.writeFields(writer, message as Fields),
@@ -31,28 +32,28 @@ export function createSchemaCodecs(schema: Schema): (typeName: string) => Codec<
 }
 
 interface MessageTable {
-  /** What a message holds of which nothing was sent. Its lists and maps are replaced in each message. */
+  /** The template for an empty message. Each new message gets fresh lists and maps. */
   readonly unset: Fields;
   readonly lists: readonly string[];
   readonly maps: readonly string[];
   readonly readers: ReadonlyMap<number, ReadField>;
-  /** From the last field to the first, as WireWriter wants them. */
+  /** In reverse field order, because WireWriter writes backwards. */
   readonly writers: readonly ((writer: WireWriter, message: Fields) => void)[];
 }
 
-/** The messages of one type, alone or as values of fields. */
+/** The codec for one message type, whether top-level or nested. */
 class MessageCodec implements ValueCodec {
   readonly wireType = 2;
   readonly unset = null;
   readonly #typeName: string;
   readonly #schema: Schema;
-  readonly #codecOf: (typeName: string) => MessageCodec;
-  #made: MessageTable | undefined;
+  readonly #getCodec: (typeName: string) => MessageCodec;
+  #cachedTable: MessageTable | undefined;
 
-  constructor(typeName: string, schema: Schema, codecOf: (typeName: string) => MessageCodec) {
+  constructor(typeName: string, schema: Schema, getCodec: (typeName: string) => MessageCodec) {
     this.#typeName = typeName;
     this.#schema = schema;
-    this.#codecOf = codecOf;
+    this.#getCodec = getCodec;
   }
 
   readFields(reader: WireReader, earlier?: Fields): Fields {
@@ -74,7 +75,7 @@ class MessageCodec implements ValueCodec {
     for (const write of this.#table.writers) write(writer, message);
   }
 
-  /** A message of which nothing was sent. */
+  /** Creates an empty message. */
   create(): Fields {
     const { unset, lists, maps } = this.#table;
     const message = { ...unset };
@@ -99,8 +100,8 @@ class MessageCodec implements ValueCodec {
   }
 
   get #table(): MessageTable {
-    this.#made ??= this.#makeTable();
-    return this.#made;
+    this.#cachedTable ??= this.#makeTable();
+    return this.#cachedTable;
   }
 
   #makeTable(): MessageTable {
@@ -110,11 +111,11 @@ class MessageCodec implements ValueCodec {
     const codecs = sorted.map((field) =>
       fieldCodec(field, this.#valueCodec(field), this.#typeName),
     );
-    const namesOf = (label: FieldSchema["label"]) =>
+    const namesWithLabel = (label: FieldSchema["label"]) =>
       sorted.filter((field) => field.label === label).map(({ name }) => name);
-    const [lists, maps] = [namesOf("repeated"), namesOf("map")];
+    const [lists, maps] = [namesWithLabel("repeated"), namesWithLabel("map")];
     const unset: Fields = {};
-    // The order of members is that of protobufjs.
+    // Add the properties in the same order as protobufjs.
     for (const name of [...lists, ...maps]) unset[name] = undefined;
     for (const field of sorted) {
       const isSingle = field.label === undefined && field.oneof === undefined;
@@ -130,7 +131,7 @@ class MessageCodec implements ValueCodec {
   }
 
   #valueCodec(field: FieldSchema): ValueCodec {
-    if (field.kind === "message") return this.#codecOf(field.type);
+    if (field.kind === "message") return this.#getCodec(field.type);
     if (field.kind === "enum") return enumCodec(this.#schema.enums[field.type] ?? {});
     const scalar = scalarCodecs[field.type];
     if (scalar === undefined) throw new Error(`${field.name}: no codec for ${field.type}`);
@@ -139,19 +140,25 @@ class MessageCodec implements ValueCodec {
   }
 }
 
-/** Whether a scalar is its type's default. The text "0" is not, the digits of a wide integer are. */
+/**
+ * Whether a scalar has its type's default value. "0" is the default of a 64-bit integer, but not of
+ * a string.
+ */
 function isUnset(value: unknown, unset: unknown): boolean {
   if (value === unset || value === 0 || value === false || value === "") return true;
   return value instanceof Uint8Array && value.length === 0;
 }
 
-/** An enum's values are names. Of several names for a number the first counts. */
+/**
+ * Creates a codec that represents enum values by name. If a number has aliases, the first name
+ * wins.
+ */
 function enumCodec(numbers: { readonly [name: string]: number }): ValueCodec {
   const names = new Map<number, string>();
   for (const [name, number] of Object.entries(numbers)) {
     if (!names.has(number)) names.set(number, name);
   }
-  const numberOf = (value: unknown) =>
+  const toNumber = (value: unknown) =>
     typeof value === "number" ? value : (numbers[String(value)] ?? 0);
   const unset = names.get(0);
   return {
@@ -162,7 +169,7 @@ function enumCodec(numbers: { readonly [name: string]: number }): ValueCodec {
       const number = reader.int32();
       return names.get(number) ?? number;
     },
-    write: (writer, value) => writer.integerValue(numberOf(value)),
-    isUnset: (value) => numberOf(value) === 0,
+    write: (writer, value) => writer.integerValue(toNumber(value)),
+    isUnset: (value) => toNumber(value) === 0,
   };
 }

@@ -9,7 +9,7 @@ import type {
 } from "./service-definition.ts";
 import { describeMethod } from "./wire-codec.ts";
 
-/** Per service and method what the schema does not say. */
+/** The streaming kind and HTTP bindings of each method, which the schema does not contain. */
 export interface MethodTable {
   readonly [service: string]: {
     readonly [method: string]: {
@@ -20,22 +20,22 @@ export interface MethodTable {
 }
 
 /**
- * Makes services of a family by their full names, ready to be served or called: their messages are read and written by
- * the tables of the schema. Throws for a name that the schema does not know.
+ * Returns a function that builds a service definition, with table-driven codecs, from its full
+ * name. That function throws if the name is unknown.
  */
 export function createSchemaServices(schema: Schema, table: MethodTable) {
-  const codecOf = createSchemaCodecs(schema);
+  const getCodec = createSchemaCodecs(schema);
   return <S extends ServiceTypes<S>>(service: string): ServiceDefinition<S> => {
     const types = schema.services[service];
     if (types === undefined) throw new Error(`unknown service ${service}`);
     const methods: Record<string, MethodDefinition> = {};
     for (const [name, [requestType, responseType]] of Object.entries(types)) {
-      const words = table[service]?.[name];
-      if (words === undefined) throw new Error(`unknown method ${name} of service ${service}`);
+      const info = table[service]?.[name];
+      if (info === undefined) throw new Error(`unknown method ${name} of service ${service}`);
       methods[name] = describeMethod(
-        { name, path: `/${service}/${name}`, ...words, requestType, responseType },
-        codecOf(requestType),
-        codecOf(responseType),
+        { name, path: `/${service}/${name}`, ...info, requestType, responseType },
+        getCodec(requestType),
+        getCodec(responseType),
       );
     }
     return { name: service, methods } as unknown as ServiceDefinition<S>;

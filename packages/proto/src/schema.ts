@@ -1,28 +1,31 @@
-/** One field of a message, in the order of declaration (which is the order of lnd's JSON). */
+/**
+ * Describes one field of a message. Fields are listed in declaration order, which lnd's JSON
+ * follows.
+ */
 export interface FieldSchema {
   readonly name: string;
-  /** On the wire. */
+  /** The field number. */
   readonly number: number;
   readonly kind: "scalar" | "enum" | "message";
-  /** A scalar's protobuf type (`int64`, `bytes` …), or the full name of the enum or message. */
+  /** A scalar type such as `int64` or `bytes`, or the full name of an enum or message. */
   readonly type: string;
-  /** A map's `type` is that of its values. */
+  /** Absent for singular fields. For a map, `type` is the value type. */
   readonly label?: "repeated" | "map";
   /** The protobuf type of a map's keys. */
   readonly keyType?: string;
-  /** A map's keys are `uint64`; as in JSON they are decimal digits. */
+  /** Set if the map's keys are `uint64`. They are represented as decimal strings, as in JSON. */
   readonly hasWideKeys?: true;
-  /** The oneof that the field is part of: such a field counts as set even when it holds its default. */
+  /**
+   * The oneof that contains the field. Such a field counts as set even if it has its default value.
+   */
   readonly oneof?: string;
 }
 
-/**
- * The messages of a family of .proto files, for all that reads and writes them: as bytes (`schema-codec`) or as JSON.
- */
+/** Describes the types in a set of .proto files, for the binary and JSON codecs. */
 export interface Schema {
   readonly enums: { readonly [fullName: string]: { readonly [value: string]: number } };
   readonly messages: { readonly [fullName: string]: readonly FieldSchema[] };
-  /** Per service and method: the full names of request and response. */
+  /** The full names of each method's request and response types, by service. */
   readonly services: {
     readonly [fullName: string]: { readonly [method: string]: readonly [string, string] };
   };

@@ -1,7 +1,10 @@
 /** Which side of a method streams. */
 export type MethodKind = "unary" | "clientStream" | "serverStream" | "bidi";
 
-/** The four message types of a method: as decoders return them, and as encoders accept them. */
+/**
+ * The message types of a method. Decoders return `request` and `response`, and encoders accept the
+ * `Input` variants.
+ */
 export interface MethodTypes {
   kind: MethodKind;
   request: unknown;
@@ -13,36 +16,36 @@ export interface MethodTypes {
 /** A service's methods by name, as generated. */
 export type ServiceTypes<S> = { [M in keyof S]: MethodTypes };
 
-/** One way to reach a method over HTTP (a `google.api.http` rule). */
+/** An HTTP route for a method, from a `google.api.http` rule. */
 export interface HttpBinding {
   readonly verb: "GET" | "POST" | "PUT" | "DELETE" | "PATCH";
-  /** As written in the rule; may contain `{field}` parts. */
+  /** The path template, which may contain `{field}` parameters. */
   readonly path: string;
   /** Whether the body is the whole request (`body: "*"`). */
   readonly hasBody: boolean;
 }
 
-/** Everything that serving or calling one method needs. */
+/** Everything needed to serve or call a method. */
 export interface MethodDefinition<T extends MethodTypes = MethodTypes> {
   readonly name: string;
-  /** `/etcdserverpb.KV/Range` */
+  /** The gRPC path, such as `/etcdserverpb.KV/Range`. */
   readonly path: string;
   readonly kind: T["kind"];
-  /** Full names, for the schema. */
+  /** The full name of the request message, for looking it up in the schema. */
   readonly requestType: string;
   readonly responseType: string;
   readonly bindings: readonly HttpBinding[];
-  /** Encoders write canonical proto3: fields with their default value are left out. */
+  /** Encoders omit fields that have their default value. */
   readonly encodeRequest: (request: T["requestInput"]) => Buffer;
   readonly encodeResponse: (response: T["responseInput"]) => Buffer;
-  /** Decoders fill every field. They throw an Error for bytes that are not such a message. */
+  /** Decoders fill in every field, and throw on malformed input. */
   readonly decodeRequest: (bytes: Buffer) => T["request"];
   readonly decodeResponse: (bytes: Buffer) => T["response"];
 }
 
-/** A service as it is on the wire. */
+/** A gRPC service and its methods. */
 export interface ServiceDefinition<S extends ServiceTypes<S> = Record<string, MethodTypes>> {
-  /** `etcdserverpb.KV` */
+  /** The full name, such as `etcdserverpb.KV`. */
   readonly name: string;
   readonly methods: { readonly [M in keyof S]-?: MethodDefinition<NonNullable<S[M]>> };
 }

@@ -2,20 +2,20 @@ import type { MethodDefinition, MethodTypes } from "./service-definition.ts";
 import { asStandard, WireReader } from "./wire-reader.ts";
 import { WireWriter } from "./wire-writer.ts";
 
-/** Reads and writes one type of message. */
+/** Encodes and decodes one message type. */
 export interface Codec<Message, Input> {
   readonly encode: (message: Input) => Buffer;
-  /** Throws WireError for bytes that are no such message. */
+  /** Throws WireError on malformed input. */
   readonly decode: (bytes: Buffer) => Message;
 }
 
 type Read<Message> = (reader: WireReader) => Message;
 type Write<Input> = (writer: WireWriter, message: Input) => void;
 
-/** One is enough: nothing that is written waits for anything. */
+/** All codecs share one writer, which is safe because encoding is synchronous. */
 const writer = new WireWriter();
 
-/** A codec of generated functions that reads as etcd's own messages are read, by gogo/protobuf. */
+/** Creates a codec that decodes like gogo/protobuf, which etcd uses. */
 export function wireCodec<Message, Input>(
   read: Read<Message>,
   write: Write<Input>,
@@ -30,7 +30,7 @@ export function wireCodec<Message, Input>(
   };
 }
 
-/** A codec of generated functions that reads as Go's own protobuf does. */
+/** Creates a codec that decodes like google.golang.org/protobuf. */
 export function standardCodec<Message, Input>(
   read: Read<Message>,
   write: Write<Input>,
@@ -39,16 +39,16 @@ export function standardCodec<Message, Input>(
   return { encode, decode: (bytes) => asStandard(() => read(new WireReader(bytes, true))) };
 }
 
-type Words = "name" | "path" | "kind" | "requestType" | "responseType" | "bindings";
+type MethodInfoKey = "name" | "path" | "kind" | "requestType" | "responseType" | "bindings";
 
-/** A method with the codecs of what it moves. */
+/** Combines a method's description with the codecs of its messages. */
 export function describeMethod<T extends MethodTypes>(
-  words: Pick<MethodDefinition<T>, Words>,
+  info: Pick<MethodDefinition<T>, MethodInfoKey>,
   request: Codec<T["request"], T["requestInput"]>,
   response: Codec<T["response"], T["responseInput"]>,
 ): MethodDefinition<T> {
   return {
-    ...words,
+    ...info,
     encodeRequest: request.encode,
     encodeResponse: response.encode,
     decodeRequest: request.decode,

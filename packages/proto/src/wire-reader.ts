@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 
-/** What cannot be read as a message, in the words of the Go code that would refuse it. */
+/** A malformed message. The error text matches Go's. */
 export class WireError extends Error {
   override readonly name = "WireError";
 }
@@ -11,7 +11,9 @@ const negativeLength = "proto: negative length found during unmarshaling";
 const unexpectedGroupEnd = "proto: unexpected end of group";
 const invalidUtf8 = "string field contains invalid UTF-8";
 const tooDeep = "maximum nesting depth exceeded";
-/** More than any transaction that etcd takes at its default bound; etcd itself has none here. */
+/**
+ * The nesting limit. etcd has none, but this exceeds any transaction that it accepts by default.
+ */
 const maxDepth = 1000;
 const wireTypes = { varint: 0, fixed64: 1, bytes: 2, groupStart: 3, groupEnd: 4, fixed32: 5 };
 const two32 = 2 ** 32;
@@ -20,30 +22,36 @@ const empty: Buffer = Buffer.alloc(0);
 const mapKeyTag = 10;
 const mapValueTag = 18;
 
-/** What a message is called, and its fields by number, in Go. */
+/** The Go names of a message and its fields, for error messages. */
 export interface GoNames {
   readonly message: string;
   readonly fields: { readonly [number: number]: string };
-  /** Whether a field of a wrong wire type is taken for an unknown one, as by Go's own decoder. */
+  /**
+   * Whether a field with the wrong wire type is skipped as unknown, as google.golang.org/protobuf
+   * does.
+   */
   readonly skipsMistyped?: true;
 }
 
-/** For messages that Go's own decoder reads: it skips what it does not expect, and names nothing that it refuses. */
+/**
+ * The names to use with google.golang.org/protobuf's behaviour, whose errors do not name fields.
+ */
 export const unnamed: GoNames = { message: "Message", fields: {}, skipsMistyped: true };
 
 /**
- * Reads the bytes of one message of protobuf. Throws WireError for bytes that are none. The texts, and the order in
- * which things are found to be wrong, are those of gogo/protobuf's generated decoders, which etcd has. Go's own decoder
- * (`isStandard`) refuses more: numbers beyond 64 bits, groups that end as another one, lists that run over their end.
+ * Reads a protobuf message, and throws WireError if it is malformed. The error messages and the
+ * order of checks match the gogo/protobuf decoders in etcd. With `isStandard` it imitates
+ * google.golang.org/protobuf, which also rejects varints over 64 bits, mismatched groups and packed
+ * lists that overrun their length.
  */
 export class WireReader {
   readonly #bytes: Buffer;
   readonly #isStandard: boolean;
   #at = 0;
-  /** Where the innermost open message ends. */
+  /** The end offset of the message being read. */
   #end: number;
   #depth = 0;
-  /** The varint that was read last, when it did not fit into 28 bits. */
+  /** The low and high 32 bits of the last varint read by `#varint`. */
   #low = 0;
   #high = 0;
 
@@ -53,12 +61,15 @@ export class WireReader {
     this.#end = bytes.length;
   }
 
-  /** Whether the open message continues. */
+  /** Whether the current message has more fields. */
   get hasMore(): boolean {
     return this.#at < this.#end;
   }
 
-  /** The next field's number and wire type; for numbers that are none, something that no field has. */
+  /**
+   * Reads a tag: the field number and wire type. An invalid tag returns a value that matches no
+   * field.
+   */
   tag(): number {
     const first = this.#bytes[this.#at] as number;
     if (first < 0x80) {
@@ -72,18 +83,18 @@ export class WireReader {
     return Number(BigInt.asIntN(32, wide >> 3n)) * 8 + (this.#low & 7);
   }
 
-  /** An int64 as decimal digits. */
+  /** Reads an int64 as a decimal string. */
   int64(): string {
-    if (this.#isShort()) return shortDigits[this.#bytes[this.#at++] as number] as string;
+    if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#at++] as number] as string;
     this.#varint();
     const [low, high] = [this.#low, this.#high];
     if (high < 0x20_0000) return String(high * two32 + low);
     return BigInt.asIntN(64, (BigInt(high) << 32n) | BigInt(low)).toString();
   }
 
-  /** A uint64 as decimal digits. */
+  /** Reads a uint64 as a decimal string. */
   uint64(): string {
-    if (this.#isShort()) return shortDigits[this.#bytes[this.#at++] as number] as string;
+    if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#at++] as number] as string;
     this.#varint();
     const [low, high] = [this.#low, this.#high];
     if (high < 0x20_0000) return String(high * two32 + low);
@@ -91,24 +102,24 @@ export class WireReader {
   }
 
   int32(): number {
-    if (this.#isShort()) return this.#bytes[this.#at++] as number;
+    if (this.#isSingleByte()) return this.#bytes[this.#at++] as number;
     this.#varint();
     return this.#low | 0;
   }
 
   uint32(): number {
-    if (this.#isShort()) return this.#bytes[this.#at++] as number;
+    if (this.#isSingleByte()) return this.#bytes[this.#at++] as number;
     this.#varint();
     return this.#low;
   }
 
   bool(): boolean {
-    if (this.#isShort()) return this.#bytes[this.#at++] !== 0;
+    if (this.#isSingleByte()) return this.#bytes[this.#at++] !== 0;
     this.#varint();
     return this.#low !== 0 || this.#high !== 0;
   }
 
-  /** An enum's value by its name; one without a name stays its number. */
+  /** Reads an enum value as its name, or as a number if it is unknown. */
   choice<T extends string>(names: { readonly [value: number]: T }): T {
     const value = this.int32();
     return names[value] ?? (value as never);
@@ -119,7 +130,7 @@ export class WireReader {
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** A sint64 as decimal digits. */
+  /** Reads a sint64 as a decimal string. */
   sint64(): string {
     const value = BigInt(this.uint64());
     return String((value >> 1n) ^ -(value & 1n));
@@ -133,12 +144,12 @@ export class WireReader {
     return this.#bytes.readInt32LE(this.#take(4));
   }
 
-  /** A fixed64 as decimal digits. */
+  /** Reads a fixed64 as a decimal string. */
   fixed64(): string {
     return String(this.#bytes.readBigUInt64LE(this.#take(8)));
   }
 
-  /** An sfixed64 as decimal digits. */
+  /** Reads an sfixed64 as a decimal string. */
   sfixed64(): string {
     return String(this.#bytes.readBigInt64LE(this.#take(8)));
   }
@@ -151,7 +162,7 @@ export class WireReader {
     return this.#bytes.readDoubleLE(this.#take(8));
   }
 
-  /** A view on the given bytes. */
+  /** Reads bytes as a view of the input, without copying. */
   bytes(): Buffer {
     const length = this.#length();
     if (length === 0) return empty;
@@ -167,14 +178,14 @@ export class WireReader {
     return this.#bytes.toString("utf8", from, this.#at);
   }
 
-  /** Text that must be UTF-8. */
+  /** Reads a string, and throws unless it is valid UTF-8. */
   utf8(): string {
     const bytes = this.bytes();
     if (!isUtf8(bytes)) throw new WireError(invalidUtf8);
     return bytes.toString("utf8");
   }
 
-  /** Enters a message inside the current one; returns what `close` needs. */
+  /** Enters a nested message. Pass the result to `close` after reading it. */
   open(): number {
     if (this.#depth >= maxDepth) throw new WireError(tooDeep);
     const outer = this.#end;
@@ -189,7 +200,10 @@ export class WireReader {
     this.#depth -= 1;
   }
 
-  /** Reads a packed list of small values. Mirrors: gogo/protobuf, which lets the last one exceed the end. */
+  /**
+   * Reads a packed repeated field. Like gogo/protobuf, it lets the last element overrun the length,
+   * unless `isStandard` is set.
+   */
   packed<T>(read: () => T, into: T[]): void {
     const outer = this.#end;
     const end = this.#length() + this.#at;
@@ -198,7 +212,7 @@ export class WireReader {
     this.#end = outer;
   }
 
-  /** Reads one entry of a map from texts to messages; `readValue` reads the current message. */
+  /** Reads one entry of a map from strings to messages. `readValue` decodes the value. */
   entry<T>(readValue: () => T, into: Record<string, T>): void {
     const outer = this.open();
     let key = "";
@@ -213,7 +227,7 @@ export class WireReader {
         this.close(entryEnd);
       } else this.skip(start, unnamed);
     }
-    // A missing value is the empty message.
+    // A missing value is an empty message.
     if (value === undefined) {
       const end = this.#end;
       this.#end = this.#at;
@@ -229,7 +243,7 @@ export class WireReader {
     });
   }
 
-  /** Skips the unknown field at `start`; refuses a known one with another wire type. */
+  /** Skips the unknown field at `start`. Throws if it is a known field with the wrong wire type. */
   skip(start: number, names: GoNames): void {
     this.#at = start;
     this.#varint();
@@ -251,7 +265,7 @@ export class WireReader {
     this.#skipField();
   }
 
-  /** Where the reader is, for `skip`. */
+  /** The current offset, to pass to `skip`. */
   get at(): number {
     return this.#at;
   }
@@ -295,20 +309,20 @@ export class WireReader {
     throw new WireError(unexpectedEnd);
   }
 
-  /** Skips some bytes; returns where they begin. */
+  /** Consumes `length` bytes and returns their offset. */
   #take(length: number): number {
     if (length > this.#end - this.#at) throw new WireError(unexpectedEnd);
     this.#at += length;
     return this.#at - length;
   }
 
-  #isShort(): boolean {
+  #isSingleByte(): boolean {
     return this.#at < this.#end && (this.#bytes[this.#at] as number) < 0x80;
   }
 
   #length(): number {
     let length: number;
-    if (this.#isShort()) length = this.#bytes[this.#at++] as number;
+    if (this.#isSingleByte()) length = this.#bytes[this.#at++] as number;
     else {
       this.#varint();
       length = this.#signedLength();
@@ -317,7 +331,10 @@ export class WireReader {
     return length;
   }
 
-  /** The last varint as a length: Go's int, which must not overflow when the offset is added. */
+  /**
+   * Interprets the last varint as a length. As in Go, it must not overflow an int when added to the
+   * offset.
+   */
   #signedLength(): number {
     const [low, high] = [this.#low, this.#high];
     if (high === 0) return low;
@@ -347,7 +364,10 @@ export class WireReader {
   }
 }
 
-/** The text of Go's own decoder for bytes that another one refuses with a longer text. */
+/**
+ * Runs `read`, and replaces gogo/protobuf's detailed errors with google.golang.org/protobuf's
+ * generic one.
+ */
 export function asStandard<T>(read: () => T): T {
   try {
     return read();
@@ -357,5 +377,5 @@ export function asStandard<T>(read: () => T): T {
   }
 }
 
-/** The digits of small numbers, which are nearly all. */
+/** Precomputed strings for single-byte varints, which are by far the most common. */
 const shortDigits: readonly string[] = Array.from({ length: 0x80 }, (_value, at) => String(at));

@@ -1,28 +1,30 @@
-/** A message that writes its own fields, for types of which a response has thousands. */
+/**
+ * A message with a hand-written encoder, for types that occur thousands of times in one response.
+ */
 export abstract class SelfWritingMessage {
-  /** Writes the fields, the last one first. */
+  /** Writes the fields in reverse order. */
   abstract writeTo(writer: WireWriter): void;
 }
 
 /**
- * Writes one protobuf message from its last byte to its first, like Go's generated encoders: the length of an inner
- * message is known when its header is written, so nothing is measured before and nothing is moved afterwards.
+ * Writes a protobuf message backwards, like Go's generated encoders. A nested message's length is
+ * then known by the time its header is written, so there is no sizing pass.
  *
- * A method writes one field with its tag in front (`number << 3 | wire type`) and omits a default value, unless
- * `always` is set (for a member of a oneof, an item of a list).
+ * Methods that take a `tag` (`number << 3 | wire type`) write a whole field. They omit default
+ * values unless `always` is set, as it is for oneof members and list elements.
  */
 export class WireWriter {
-  #bytes: Buffer = Buffer.allocUnsafeSlow(firstBytes);
-  #at = firstBytes;
-  /** How many messages since the last large one. */
+  #bytes: Buffer = Buffer.allocUnsafeSlow(initialBytes);
+  #at = initialBytes;
+  /** The number of small messages since the last large one. */
   #smallInARow = 0;
 
-  /** How many bytes were written so far. */
+  /** The number of bytes written so far. */
   get written(): number {
     return this.#bytes.length - this.#at;
   }
 
-  /** The written bytes, as a new Buffer; a large one has room for a header in front, see `withHeader`. */
+  /** Returns a copy of the written bytes. A large one has spare room in front for `withHeader`. */
   copy(): Buffer {
     const { written } = this;
     if (written < largeBytes) {
@@ -33,15 +35,15 @@ export class WireWriter {
     const whole = Buffer.allocUnsafe(headerBytes + written);
     this.#bytes.copy(whole, headerBytes, this.#at);
     const copy = whole.subarray(headerBytes);
-    roomInFront.set(copy, whole);
+    prefixedBuffers.set(copy, whole);
     return copy;
   }
 
-  /** Removes everything that was written. */
+  /** Discards everything written so far. */
   reset(): void {
-    this.#smallInARow = this.written > keptBytes ? 0 : this.#smallInARow + 1;
-    if (this.#bytes.length > keptBytes && this.#smallInARow > patience) {
-      this.#bytes = Buffer.allocUnsafeSlow(firstBytes);
+    this.#smallInARow = this.written > maxRetainedBytes ? 0 : this.#smallInARow + 1;
+    if (this.#bytes.length > maxRetainedBytes && this.#smallInARow > shrinkAfterMessages) {
+      this.#bytes = Buffer.allocUnsafeSlow(initialBytes);
     }
     this.#at = this.#bytes.length;
   }
@@ -49,10 +51,10 @@ export class WireWriter {
   bytes(value: Uint8Array | undefined | null, tag: number, always = false): void {
     if (value === undefined || value === null || (value.length === 0 && !always)) return;
     this.bytesValue(value);
-    this.#small(tag);
+    this.#shortVarint(tag);
   }
 
-  /** Bytes that are given as a text with one character per byte. */
+  /** Writes a bytes field from a latin1 string. */
   latin1(value: string, tag: number): void {
     const { length } = value;
     if (length === 0) return;
@@ -60,32 +62,32 @@ export class WireWriter {
     this.#at -= length;
     if (length > shortLength) this.#bytes.write(value, this.#at, length, "latin1");
     else for (let at = 0; at < length; at += 1) this.#bytes[this.#at + at] = value.charCodeAt(at);
-    this.#small(length);
-    this.#small(tag);
+    this.#shortVarint(length);
+    this.#shortVarint(tag);
   }
 
   text(value: string | undefined | null, tag: number, always = false): void {
     if (value === undefined || value === null || (value === "" && !always)) return;
     this.textValue(value);
-    this.#small(tag);
+    this.#shortVarint(tag);
   }
 
   bool(value: boolean | undefined | null, tag: number, always = false): void {
     if (value !== true && !(always && value === false)) return;
     this.#reserve(maxHeadBytes);
     this.#bytes[--this.#at] = value ? 1 : 0;
-    this.#small(tag);
+    this.#shortVarint(tag);
   }
 
-  /** An int32, uint32, int64 or uint64: a number, or its decimal digits. */
+  /** Writes an int32, uint32, int64 or uint64 field from a number or a decimal string. */
   integer(value: string | number | undefined | null, tag: number, always = false): void {
     if (value === undefined || value === null) return;
     if (!always && (value === 0 || value === "0" || value === "")) return;
     this.#integer(value);
-    this.#small(tag);
+    this.#shortVarint(tag);
   }
 
-  /** A list of integers in one field. */
+  /** Writes a packed list of integers. */
   packed(values: readonly (string | number)[] | undefined | null, tag: number): void {
     if (values === undefined || values === null || values.length === 0) return;
     const before = this.written;
@@ -93,7 +95,7 @@ export class WireWriter {
     this.open(before, tag);
   }
 
-  /** An enum's value by its name, or as its number when it has none. A name that is unknown is not written. */
+  /** Writes an enum field from a name or a number. An unknown name is omitted. */
   choice(
     value: string | number | undefined | null,
     numbers: { readonly [name: string]: number },
@@ -104,7 +106,7 @@ export class WireWriter {
     this.integer(typeof value === "number" ? value : numbers[value], tag, always);
   }
 
-  /** A map from texts to messages, each written by `write`. */
+  /** Writes a map from strings to messages, using `write` for each value. */
   entries<T>(
     map: Readonly<Record<string, T>> | undefined | null,
     write: (writer: WireWriter, message: T) => void,
@@ -119,42 +121,42 @@ export class WireWriter {
     }
   }
 
-  /** The tag of a value that one of the following methods wrote without one. */
+  /** Writes the tag for a value that one of the methods below has just written. */
   tag(tag: number): void {
     this.#reserve(maxHeadBytes);
-    this.#small(tag);
+    this.#shortVarint(tag);
   }
 
-  /** Bytes and their length. Like the other methods, this leaves room for a tag. */
+  /** Writes length-prefixed bytes. Like the other value methods, it reserves room for a tag. */
   bytesValue(value: ArrayLike<number>): void {
     this.#reserve(value.length + maxHeadBytes);
     this.#at -= value.length;
     this.#bytes.set(value, this.#at);
-    this.#small(value.length);
+    this.#shortVarint(value.length);
   }
 
-  /** A text and its length. */
+  /** Writes a length-prefixed string. */
   textValue(value: string): void {
     const length = Buffer.byteLength(value);
     this.#reserve(length + maxHeadBytes);
     this.#at -= length;
     this.#bytes.write(value, this.#at, length);
-    this.#small(length);
+    this.#shortVarint(length);
   }
 
-  /** An integer, or its decimal digits, as a varint. */
+  /** Writes a varint from a number or a decimal string. */
   integerValue(value: string | number): void {
     this.#integer(value);
   }
 
-  /** 32 bits, the lowest byte first. */
+  /** Writes 32 bits, little-endian. */
   fixed32Value(value: number): void {
     this.#reserve(maxHeadBytes);
     this.#at -= 4;
     this.#bytes.writeInt32LE(value | 0, this.#at);
   }
 
-  /** 64 bits, the lowest byte first. */
+  /** Writes 64 bits, little-endian. */
   fixed64Value(value: bigint): void {
     this.#reserve(maxHeadBytes);
     this.#at -= 8;
@@ -173,25 +175,25 @@ export class WireWriter {
     this.#bytes.writeDoubleLE(value, this.#at);
   }
 
-  /** The length of what was written since there were `before` bytes. */
+  /** Writes the length of everything written since `written` was `before`. */
   length(before: number): void {
     this.#reserve(maxHeadBytes);
-    this.#small(this.written - before);
+    this.#shortVarint(this.written - before);
   }
 
-  /** The length and tag of what was written since there were `before` bytes. */
+  /** Like `length`, but also writes the tag. */
   open(before: number, tag: number): void {
     this.#reserve(maxHeadBytes);
     this.#head(this.written - before, tag);
   }
 
   #head(length: number, tag: number): void {
-    this.#small(length);
-    this.#small(tag);
+    this.#shortVarint(length);
+    this.#shortVarint(tag);
   }
 
-  /** A varint up to the largest size of a message. */
-  #small(value: number): void {
+  /** Writes a tag or length as a varint, with a fast path for a single byte. */
+  #shortVarint(value: number): void {
     if (value < 0x80) this.#bytes[--this.#at] = value;
     else this.#varint(value);
   }
@@ -210,7 +212,7 @@ export class WireWriter {
     this.#bytes[at] = rest;
   }
 
-  /** Of a number that does not fit into the 32 bits of JavaScript's own operations on bits. */
+  /** Writes a varint that is too large for JavaScript's 32-bit bitwise operators. */
   #wideVarint(value: number): void {
     let length = 1;
     for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length += 1;
@@ -226,8 +228,8 @@ export class WireWriter {
 
   #integer(value: string | number): void {
     this.#reserve(2 * maxHeadBytes);
-    // Digits of a small number are quicker to read than to look up.
-    const number = typeof value === "string" && value.length <= shortDigits ? +value : value;
+    // Parsing a short string is faster than looking it up in the cache.
+    const number = typeof value === "string" && value.length <= maxExactDigits ? +value : value;
     if (typeof number === "number" && number >= 0 && number <= Number.MAX_SAFE_INTEGER) {
       this.#varint(number);
     } else {
@@ -236,9 +238,9 @@ export class WireWriter {
   }
 
   #digits(digits: string): void {
-    const known = wideVarints.get(digits) ?? learnWideVarint(digits);
-    this.#at -= known.length;
-    this.#bytes.set(known, this.#at);
+    const encoded = wideVarints.get(digits) ?? cacheWideVarint(digits);
+    this.#at -= encoded.length;
+    this.#bytes.set(encoded, this.#at);
   }
 
   #reserve(bytes: number): void {
@@ -251,37 +253,40 @@ export class WireWriter {
   }
 }
 
-/** A gRPC message has so many bytes in front. */
+/** The size of gRPC's message prefix. */
 const headerBytes = 5;
-/** Messages from this size on are not copied again for their header. */
+/** Messages of at least this size reserve room for the prefix, which saves a copy. */
 const largeBytes = 4 * 1024;
-const roomInFront = new WeakMap<Uint8Array, Buffer>();
+const prefixedBuffers = new WeakMap<Uint8Array, Buffer>();
 
-/** A large message of a WireWriter with room for gRPC's header in front, without a copy; undefined for others. */
+/**
+ * Returns a large encoded message together with the spare room for gRPC's prefix, without copying.
+ * Returns undefined for other buffers.
+ */
 export function withHeader(message: Uint8Array): Buffer | undefined {
-  return roomInFront.get(message);
+  return prefixedBuffers.get(message);
 }
 
-/** Up to this length a loop is quicker than a call out of JavaScript. */
+/** Up to this length, a loop is faster than a native call. */
 const shortLength = 24;
 
-/** Every number of so many digits is exact. */
-const shortDigits = 15;
+/** Integers with at most this many digits are exact as numbers. */
+const maxExactDigits = 15;
 
 const mapKeyTag = 10;
 const mapValueTag = 18;
-const firstBytes = 16 * 1024;
-/** A writer that has grown beyond this is made small again after so many smaller messages. */
-const keptBytes = 1024 * 1024;
-const patience = 16;
-/** A length and a tag, at most; or an integer, at most. */
+const initialBytes = 16 * 1024;
+/** A buffer larger than this is released after `shrinkAfterMessages` smaller messages in a row. */
+const maxRetainedBytes = 1024 * 1024;
+const shrinkAfterMessages = 16;
+/** The maximum size of a length plus a tag, or of one integer. */
 const maxHeadBytes = 10;
 
-/** The ids of the cluster, its members and its leases are repeated in every response. */
+/** Caches encoded 64-bit values, because cluster, member and lease IDs recur in every response. */
 const wideVarints = new Map<string, Uint8Array>();
 const maxWideVarints = 4096;
 
-function learnWideVarint(digits: string): Uint8Array {
+function cacheWideVarint(digits: string): Uint8Array {
   let rest = BigInt.asUintN(64, BigInt(digits));
   const bytes: number[] = [];
   for (; rest >= 0x80n; rest >>= 7n) bytes.push(Number(rest & 0x7fn) | 0x80);

@@ -2,11 +2,14 @@ import fc from "fast-check";
 import { schema } from "../known-schema.ts";
 import type { FieldSchema } from "../schema.ts";
 
-/** Deep enough for transactions in transactions. */
+/** Deep enough for nested transactions. */
 const maxDepth = 4;
 const maxLength = 3;
 
-/** Any message of a type, as an encoder takes it: some of its fields, at most one member of each oneof. */
+/**
+ * Generates encoder input for a message type, with a subset of its fields and at most one member of
+ * each oneof.
+ */
 export function arbitraryMessage(type: string, depth = 0): fc.Arbitrary<Record<string, unknown>> {
   const fields = schema.messages[type] ?? [];
   const choices = new Map<string, FieldSchema[]>();
@@ -30,12 +33,12 @@ export function arbitraryMessage(type: string, depth = 0): fc.Arbitrary<Record<s
 }
 
 function arbitraryField(field: FieldSchema, depth: number): fc.Arbitrary<unknown> {
-  const one = single(field, depth);
-  if (field.label === "repeated") return fc.array(one, { maxLength });
-  if (field.label !== "map") return one;
+  const element = single(field, depth);
+  if (field.label === "repeated") return fc.array(element, { maxLength });
+  if (field.label !== "map") return element;
   const keys = field.keyType === "string" ? fc.string() : scalars[field.keyType ?? ""]?.map(String);
   if (keys === undefined) throw new Error(`${field.name}: no keys of ${field.keyType}`);
-  return fc.dictionary(keys, one, { maxKeys: maxLength });
+  return fc.dictionary(keys, element, { maxKeys: maxLength });
 }
 
 function single(field: FieldSchema, depth: number): fc.Arbitrary<unknown> {
@@ -62,7 +65,10 @@ const int64 = wide({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
 const uint64 = wide({ min: 0n, max: 2n ** 64n - 1n });
 const uint32 = fc.nat({ max: 2 ** 32 - 1 });
 
-/** protobufjs knows these as it does; the text "0" is left out, which it took for a default. */
+/**
+ * Generators for scalars. The string "0" is excluded, because protobufjs mistakes it for a default
+ * value.
+ */
 const scalars: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   bytes: fc.oneof(
     { weight: 8, arbitrary: fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes)) },

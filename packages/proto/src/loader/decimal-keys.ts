@@ -1,11 +1,11 @@
-import { schema } from "./known-schema.ts";
-import type { FieldSchema } from "./schema.ts";
+import { schema } from "../known-schema.ts";
+import type { FieldSchema } from "../schema.ts";
 
 type Fields = Record<string, unknown>;
 
 /**
- * Converts the `uint64` keys of maps to decimal digits, in place: protobufjs returns each as eight characters, the
- * bytes of the number. A message whose type contains no such map is skipped.
+ * Converts `uint64` map keys to decimal strings, in place. protobufjs returns each key as eight
+ * characters that hold its bytes.
  */
 export function withDecimalKeys(message: object, typeName: string): object {
   for (const field of fieldsToVisit(typeName)) {
@@ -33,18 +33,18 @@ function decimal(key: string): string {
   return String(Buffer.from(key, "latin1").readBigUInt64LE());
 }
 
-const visited = new Map<string, readonly FieldSchema[]>();
+const cache = new Map<string, readonly FieldSchema[]>();
 
-/** The fields of a type that contain such a map at any depth. */
+/** Returns the fields of a type that contain such a map at any depth. */
 function fieldsToVisit(typeName: string): readonly FieldSchema[] {
-  const known = visited.get(typeName);
-  if (known !== undefined) return known;
-  visited.set(typeName, []); // no type within itself has such a map
+  const cached = cache.get(typeName);
+  if (cached !== undefined) return cached;
+  cache.set(typeName, []); // Ends the recursion. No recursive type has such a map.
   const found = (schema.messages[typeName] ?? []).filter(
     (field) =>
       field.hasWideKeys === true ||
       (field.kind === "message" && fieldsToVisit(field.type).length > 0),
   );
-  visited.set(typeName, found);
+  cache.set(typeName, found);
   return found;
 }

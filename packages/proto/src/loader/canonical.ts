@@ -1,31 +1,31 @@
-import { schema } from "./known-schema.ts";
-import type { FieldSchema } from "./schema.ts";
+import { schema } from "../known-schema.ts";
+import type { FieldSchema } from "../schema.ts";
 
 type Fields = Record<string, unknown>;
 
 /**
- * A message without the fields that have their default value.
+ * Returns the message without the fields that have their default value. It never modifies its
+ * argument.
  *
- * Go's encoders never write such a field, but protobufjs writes every field it is given. Clients can see the difference
- * (an empty lnd state must be a frame of no bytes), so these fields are removed before encoding. A field of a oneof
- * stays: that it is set is information too. The argument is not changed; it is returned as it is when nothing has to be
- * removed.
+ * Go's encoders omit such fields, but protobufjs writes every field it is given, and clients can
+ * tell: an empty lnd state must be a zero-length message. Oneof members are kept, because their
+ * presence carries information.
  */
 export function withoutDefaults(message: object, typeName: string): object {
   const fields = schema.messages[typeName];
   if (fields === undefined) return message;
-  const given = message as Fields;
-  let kept: Fields | undefined;
+  const original = message as Fields;
+  let copy: Fields | undefined;
   for (const field of fields) {
-    const value = given[field.name];
+    const value = original[field.name];
     if (value === undefined) continue;
     const canonical = canonicalValue(value, field);
     if (canonical === value) continue;
-    kept ??= { ...given };
-    if (canonical === undefined) delete kept[field.name];
-    else kept[field.name] = canonical;
+    copy ??= { ...original };
+    if (canonical === undefined) delete copy[field.name];
+    else copy[field.name] = canonical;
   }
-  return kept ?? message;
+  return copy ?? message;
 }
 
 function canonicalValue(value: unknown, field: FieldSchema): unknown {
@@ -40,14 +40,14 @@ function canonicalValue(value: unknown, field: FieldSchema): unknown {
 function canonicalList(list: readonly unknown[], field: FieldSchema): unknown {
   if (list.length === 0) return undefined;
   if (field.kind !== "message") return list;
-  let kept: unknown[] | undefined;
+  let copy: unknown[] | undefined;
   for (const [index, item] of list.entries()) {
     const canonical = withoutDefaults(item as object, field.type);
     if (canonical === item) continue;
-    kept ??= [...list];
-    kept[index] = canonical;
+    copy ??= [...list];
+    copy[index] = canonical;
   }
-  return kept ?? list;
+  return copy ?? list;
 }
 
 function canonicalMap(map: Readonly<Fields>, field: FieldSchema): unknown {
@@ -62,7 +62,7 @@ function canonicalMap(map: Readonly<Fields>, field: FieldSchema): unknown {
 function isDefault(value: unknown, field: FieldSchema): boolean {
   if (field.kind === "enum") return value === 0 || schema.enums[field.type]?.[String(value)] === 0;
   if (value === 0 || value === false || value === "") return true;
-  // The text "0" is not the default, but the digits of a wide integer are.
+  // "0" is the default of a 64-bit integer, but not of a string.
   if (value === "0") return field.type !== "string";
   return value instanceof Uint8Array && value.length === 0;
 }

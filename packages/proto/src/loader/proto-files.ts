@@ -1,4 +1,4 @@
-/** The .proto files of the package, by family and relative to protos/. A family is read as a whole. */
+/** The .proto files of each API ("family"), relative to protos/. */
 export const protoFiles = {
   etcd: [
     "etcd/kv.proto",
@@ -28,5 +28,5 @@ export const protoFiles = {
   ],
 } as const;
 
-/** A family of .proto files. */
+/** The name of an API: `etcd` or `lnd`. */
 export type ProtoFamily = keyof typeof protoFiles;
