@@ -1,8 +1,17 @@
-/** A lab's chain, coins and channels. */
+/**
+ * A simulated regtest chain and Lightning network, as a synchronous state machine.
+ *
+ * @example
+ * const ledger = new Ledger(() => clock.unixNow());
+ * ledger.fund(script, 100_000n);
+ * ledger.mine(6);
+ * @module
+ */
 
-export { bytesToHex, hexToBytes } from "./bytes.ts";
 export type { ChainBlock } from "./chain/block.ts";
+export { bytesToHex, hexToBytes } from "./chain/bytes.ts";
 export type { Chain, ChainTransaction, Coin } from "./chain/chain.ts";
+export { LedgerError } from "./chain/ledger-error.ts";
 export type { FundedPsbt, PsbtParts } from "./chain/psbt.ts";
 export type { CoinLock, OwnCoin, Selection, SpendOrder } from "./chain/spend.ts";
 export {
@@ -19,15 +28,7 @@ export type {
   CommitmentType,
   SideTerms,
 } from "./channels/channel-terms.ts";
-export { channelPoint } from "./channels/closings.ts";
-export type { OpenOrder } from "./channels/openings.ts";
-export type {
-  ChannelChange,
-  GraphChange,
-  HtlcAmount,
-  HtlcNotice,
-  LedgerEvent,
-} from "./events.ts";
+export { type ChannelPolicy, feeOf } from "./channels/policy.ts";
 export type {
   Arrived,
   ArrivedHtlc,
@@ -35,6 +36,7 @@ export type {
   ForwardChanges,
   Forwarder,
   HeldForward,
+  HtlcAmount,
   HtlcKey,
   HtlcProgress,
   SentPayment,
@@ -42,10 +44,16 @@ export type {
 } from "./htlcs/htlc-progress.ts";
 export type { HtlcRefusal, InvoiceRefusal, WireFailure } from "./htlcs/htlc-refusal.ts";
 export { Ledger } from "./ledger.ts";
-export { LedgerError } from "./ledger-error.ts";
-export type { LedgerNode } from "./ledger-node.ts";
-export type { AttemptChange, Forwarding } from "./payments.ts";
+export { channelPoint } from "./network/closings.ts";
+export type {
+  ChannelChange,
+  GraphChange,
+  HtlcNotice,
+  LedgerEvent,
+} from "./network/events.ts";
+export type { LedgerNode } from "./network/ledger-node.ts";
+export type { OpenOrder } from "./network/openings.ts";
+export type { AttemptChange, Forwarding } from "./network/payments.ts";
 export type { EdgeProbability, FoundRoute, RouteOrder } from "./routes/find-route.ts";
-export { type ChannelPolicy, feeOf } from "./routes/policy.ts";
 export { type CustomRecords, directionOf, type Route, type RouteHop } from "./routes/route.ts";
 export type { HintedChannel } from "./routes/route-graph.ts";

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { subsidyAt } from "./chain/block.ts";
 import type { Channel } from "./channels/channel.ts";
-import { channelPoint } from "./channels/closings.ts";
 import type { ArrivedHtlc } from "./htlcs/htlc-progress.ts";
 import { Ledger } from "./ledger.ts";
+import { channelPoint } from "./network/closings.ts";
 import type { Route } from "./routes/route.ts";
 import { TestNode } from "./testing/test-node.ts";
 

@@ -1,5 +1,8 @@
 import { type ChainBlock, encodeBlock } from "./chain/block.ts";
 import { Chain, type ChainTransaction } from "./chain/chain.ts";
+import { Faucet } from "./chain/faucet.ts";
+import { Leases } from "./chain/leases.ts";
+import { LedgerError } from "./chain/ledger-error.ts";
 import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./chain/psbt.ts";
 import { type SpendOrder, selectCoins, spend, spendInSteps } from "./chain/spend.ts";
 import {
@@ -13,30 +16,24 @@ import type { Channel } from "./channels/channel.ts";
 import { ChannelIndex } from "./channels/channel-index.ts";
 import { type CommitmentType, commitmentFormats, defaultLimits } from "./channels/channel-terms.ts";
 import { channelKeys } from "./channels/channel-transactions.ts";
-import { type CloseOrder, Closings } from "./channels/closings.ts";
-import { Openings, type OpenOrder } from "./channels/openings.ts";
-import { OutdatedChannels } from "./channels/outdated-channels.ts";
-import type { LedgerEvent } from "./events.ts";
-import { Faucet } from "./faucet.ts";
-import { Leases } from "./leases.ts";
-import { LedgerError } from "./ledger-error.ts";
-import type { LedgerNode } from "./ledger-node.ts";
-import { Payments } from "./payments.ts";
-import { Peers } from "./peers.ts";
+import type { ChannelPolicy } from "./channels/policy.ts";
+import { type CloseOrder, Closings } from "./network/closings.ts";
+import type { LedgerEvent } from "./network/events.ts";
+import type { LedgerNode } from "./network/ledger-node.ts";
+import { Openings, type OpenOrder } from "./network/openings.ts";
+import { OutdatedChannels } from "./network/outdated-channels.ts";
+import { Payments } from "./network/payments.ts";
+import { Peers } from "./network/peers.ts";
 import { buildRoute, type FixedRouteOrder } from "./routes/build-route.ts";
 import { type FoundRoute, findRoute, type RouteOrder } from "./routes/find-route.ts";
-import type { ChannelPolicy } from "./routes/policy.ts";
 
-const firstBlocks = 100;
+const initialBlocks = 100;
 const blockSeconds = 600;
 
 /**
- * A lab's chain and Lightning network: blocks, coins, peers, channels, payments. Synchronous and without I/O: all that
- * nodes answer is a view of it, and everything happens when a node or a user asks for it.
- *
- *     nodes ──► open, pay, close ──► channels ──► transactions ──► chain ◄── mine, fund ◄── users
- *       ▲                                │                           │
- *       └───────────── events ◄──────────┴───────────────────────────┘
+ * A lab's chain and Lightning network: blocks, coins, peers, channels and payments. It is
+ * synchronous, does no I/O, and only changes when a node or a user calls it. Nodes answer their
+ * RPCs from views of it.
  */
 export class Ledger {
   readonly chain: Chain;
@@ -54,13 +51,13 @@ export class Ledger {
   readonly #labels = new Map<string, string>();
   readonly #outdated = new OutdatedChannels();
 
-  /** Called with each channel that begins to close. */
+  /** Called when a channel starts to close. */
   onClosing: (channel: Channel) => void = () => {};
 
-  /** Called with each event for any node, online or not. */
+  /** Called with every event for any node, whether or not it is online. */
   onEvent: (event: LedgerEvent) => void = () => {};
 
-  /** `unixNow` is the lab's time in Unix milliseconds. */
+  /** `unixNow` returns the lab's time in Unix milliseconds. */
   constructor(unixNow: () => number) {
     this.#unixNow = unixNow;
     this.chain = new Chain(unixNow);
@@ -72,7 +69,7 @@ export class Ledger {
       emit,
       channels: this,
       height: () => this.chain.tip.height,
-      forwarderOf: (identity) => this.#online.get(identity)?.forwarder,
+      getForwarder: (identity) => this.#online.get(identity)?.forwarder,
     });
     this.#openings = new Openings({
       chain: this.chain,
@@ -89,13 +86,13 @@ export class Ledger {
       payments: this.payments,
       broadcast: (transaction) => this.broadcast(transaction),
       setLabel: (identity, txid, label) => this.setLabel(identity, txid, label),
-      payoutOf: (identity) => this.#known.get(identity)?.payoutScript ?? this.#faucet.script,
+      getPayoutScript: (identity) => this.#known.get(identity)?.payoutScript ?? this.#faucet.script,
       emitAll: (event) => this.#emitAll(event),
     });
-    this.chain.mine(firstBlocks, this.#faucet.script, blockSeconds);
+    this.chain.mine(initialBlocks, this.#faucet.script, blockSeconds);
   }
 
-  /** Everyone who was ever on the network. */
+  /** All nodes that have ever joined. */
   get nodes(): readonly LedgerNode[] {
     return [...this.#known.values()];
   }
@@ -116,7 +113,7 @@ export class Ledger {
     return this.#channels.of(identity);
   }
 
-  /** The channels that a transaction opens or closes. */
+  /** Returns the channels that a transaction opens or closes. */
   channelsIn(txid: string): readonly Channel[] {
     return this.#channels.in(txid);
   }
@@ -129,26 +126,30 @@ export class Ledger {
     return this.#channels.withId(id);
   }
 
-  /** Builds and signs a transaction from a wallet's coins. Throws a LedgerError when they do not suffice. */
+  /**
+   * Builds and signs a transaction from a wallet's coins. Throws a LedgerError if they are
+   * insufficient.
+   */
   spend(order: SpendOrder): Transaction {
     return spend(order);
   }
 
-  /** The same in steps, for a caller that does something else between two. */
+  /** Like `spend`, but as a generator, so that the caller can yield between steps. */
   readonly spendInSteps = spendInSteps;
 
-  // For nodes, which import only types from this package: it is loaded when a lab has a chain.
+  // Exposed here because nodes import only types from this package, which loads when a lab needs a
+  // chain.
   readonly selectCoins = selectCoins;
   readonly findUnsignedInput = findUnsignedInput;
   readonly defaultLimits = defaultLimits;
   readonly commitmentFormats = commitmentFormats;
 
-  /** Reads a transaction's bytes. Throws an Error when they are none. */
+  /** Parses a transaction. Throws if the bytes are invalid. */
   read(raw: Uint8Array): Transaction {
     return readTransaction(raw);
   }
 
-  /** Partially signed transactions. */
+  /** Functions for partially signed Bitcoin transactions (PSBTs). */
   readonly psbt = {
     create: createPsbt,
     fund: fundPsbt,
@@ -157,12 +158,12 @@ export class Ledger {
     finalize: finalizePsbt,
   };
 
-  /** A block's bytes. */
+  /** Serializes a block. */
   encode(block: ChainBlock): Uint8Array {
     return encodeBlock(block);
   }
 
-  /** What a node has written to a transaction; empty for nothing. */
+  /** Returns a node's label for a transaction, or an empty string. */
   labelOf(identity: string, txid: string): string {
     return this.#labels.get(`${identity} ${txid}`) ?? "";
   }
@@ -171,41 +172,46 @@ export class Ledger {
     this.#labels.set(`${identity} ${txid}`, label);
   }
 
-  /** The scripts that a node has imported into its wallet. */
+  /** Returns the watch-only scripts that a node has imported. */
   watchedBy(identity: string): Set<string> {
     const scripts = this.#watched.get(identity) ?? new Set<string>();
     this.#watched.set(identity, scripts);
     return scripts;
   }
 
-  /** Sends a node's announcement to all nodes. */
+  /** Broadcasts a node announcement. */
   announce(identity: string): void {
     this.#emitAll({ kind: "graph", change: { kind: "node", identity } });
   }
 
-  /** Whether this process has the connections to its peers, and not another one with the same key. */
+  /**
+   * Whether this process, and not another with the same key, is the one connected to the node's
+   * peers.
+   */
   isConnected(node: LedgerNode): boolean {
     return this.#online.get(node.identity) === node;
   }
 
   /**
-   * Brings a node onto the network, in place of one with the same key; the returned function takes it off again. Peers
-   * close the channels of which it has an old copy, as lnd does after a loss of data: because another process has used
-   * them meanwhile, or because its database was put back to an earlier state.
+   * Brings a node online, replacing any process with the same key. Returns a function that takes it
+   * offline.
+   *
+   * As with lnd's data loss protection, peers force close channels for which the node has a stale
+   * state. That happens if another process used them meanwhile, or if its database was rolled back.
    */
   join(node: LedgerNode): () => void {
     const { identity } = node;
     const replaced = this.#online.get(identity);
     if (replaced !== undefined) {
-      this.#outdated.noteReplaced(replaced, this.channelsOf(identity));
+      this.#outdated.recordReplaced(replaced, this.channelsOf(identity));
       this.#leave(identity);
     }
     const isNew = !this.#known.has(identity);
     this.#online.set(identity, node);
     this.#known.set(identity, node);
     if (isNew) this.announce(identity);
-    for (const peer of this.peers.comeBack(identity, (one) => this.#online.has(one))) {
-      this.#meet(identity, peer);
+    for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id))) {
+      this.#onConnected(identity, peer);
     }
     this.#closeOutdated(node);
     return () => {
@@ -213,24 +219,30 @@ export class Ledger {
     };
   }
 
-  /** Connects two nodes; returns false when they are connected. Throws a LedgerError when one is not there. */
+  /**
+   * Connects two nodes. Returns false if they are already connected. Throws a LedgerError if either
+   * is offline.
+   */
   connect(from: string, to: string): boolean {
     if (from === to) throw new LedgerError("samePeers");
-    for (const one of [from, to]) {
-      if (!this.#online.has(one)) throw new LedgerError("unknownNode", one);
+    for (const id of [from, to]) {
+      if (!this.#online.has(id)) throw new LedgerError("unknownNode", id);
     }
     if (!this.peers.connect(from, to)) return false;
-    this.#meet(from, to);
+    this.#onConnected(from, to);
     return true;
   }
 
   disconnect(from: string, to: string): void {
     this.peers.disconnect(from, to);
-    this.#part(from, to);
+    this.#onDisconnected(from, to);
     this.#emit(from, { kind: "peer", identity: to, isOnline: false });
   }
 
-  /** Takes a transaction, and tells everyone. Throws a LedgerError. */
+  /**
+   * Adds a transaction to the mempool and notifies all nodes. Throws a LedgerError if it is
+   * invalid.
+   */
   broadcast(transaction: Transaction): ChainTransaction {
     const known = this.chain.transaction(transaction.txid);
     if (known !== undefined) return known;
@@ -239,7 +251,7 @@ export class Ledger {
     return seen;
   }
 
-  /** Pays satoshis from the faucet to a script, and finds a block with them. */
+  /** Pays satoshis from the faucet to a script, and mines a block to confirm the payment. */
   fund(script: string, amount: bigint): ChainTransaction {
     const paid = this.#faucet.pay(script, amount);
     this.#emitAll({ kind: "transaction", transaction: paid });
@@ -247,42 +259,42 @@ export class Ledger {
     return paid;
   }
 
-  /** Finds blocks. Throws a LedgerError for a number that is not possible. */
+  /** Mines blocks. Throws a LedgerError if `count` is out of range. */
   mine(count: number): readonly ChainBlock[] {
     return [...this.mineInSteps(count)];
   }
 
-  /** The same, with a step for each block. */
+  /** Like `mine`, but yields after each block. */
   *mineInSteps(count: number): Generator<ChainBlock, void> {
     this.chain.check(count);
-    for (let found = 0; found < count; found += 1) {
+    for (let mined = 0; mined < count; mined += 1) {
       const [block] = this.chain.mine(1, this.#faucet.script);
       this.#confirm(block as ChainBlock);
       yield block as ChainBlock;
     }
   }
 
-  /** The output that funds a channel. */
+  /** Returns the funding output for a channel. */
   fundingOf(pendingId: string, capacity: bigint, commitment: CommitmentType = "ANCHORS"): TxOutput {
     return { amount: capacity, script: channelKeys({ pendingId, commitment }).fundingScript };
   }
 
-  /** Opens a channel: it can be used when its funding is confirmed. Throws a LedgerError. */
+  /** Opens a channel, which becomes usable once its funding confirms. Throws a LedgerError. */
   openChannel(order: OpenOrder): Channel {
     return this.#openings.open(order);
   }
 
-  /** Closes a channel, together with its other side or alone; returns the closing transaction. */
+  /** Closes a channel cooperatively or by force, and returns the closing transaction. */
   closeChannel(order: CloseOrder): Transaction {
     const { point } = order.channel.terms;
     if (!this.chain.outputOf(point)) throw new LedgerError("missingInput", pointText(point));
     const transaction = this.#closings.close(order);
-    this.#channels.noteClosing(order.channel, transaction.txid);
+    this.#channels.indexByClosingTx(order.channel, transaction.txid);
     this.onClosing(order.channel);
     return transaction;
   }
 
-  /** One side forgets a channel without closing it; the other side keeps it, inactive. */
+  /** Makes one side forget a channel without closing it. The other side keeps it as inactive. */
   abandonChannel(channel: Channel, by: string): void {
     this.#deactivate(channel, by);
     channel.lostBy.add(by);
@@ -292,7 +304,10 @@ export class Ledger {
     this.#emit(by, { kind: "backup" });
   }
 
-  /** Makes the peer force close a channel that a side has lost; returns false when it has not lost it. */
+  /**
+   * Restores a lost channel from a backup, which makes the peer force close it. Returns false if
+   * the side has not lost it.
+   */
   restoreChannel(channel: Channel, side: string): boolean {
     if (!channel.lostBy.delete(side)) return false;
     if (channel.abandonedAt.delete(side)) this.#channels.show(channel, side);
@@ -302,14 +317,14 @@ export class Ledger {
     return true;
   }
 
-  /** Brings a message from one peer to another; returns false when they are not connected. */
+  /** Delivers a custom message to a peer. Returns false if the two are not connected. */
   sendMessage(from: string, to: string, type: number, data: Uint8Array): boolean {
     if (!this.peers.has(from, to)) return false;
     this.#emit(to, { kind: "message", from, type, data });
     return true;
   }
 
-  /** A node has a channel's state in its database. */
+  /** Records that a node has persisted a channel's state. */
   noteSaved(identity: string, channel: Channel, updates: number): void {
     channel.saved.set(identity, Math.max(updates, channel.saved.get(identity) ?? 0));
   }
@@ -336,12 +351,12 @@ export class Ledger {
   }
 
   #leave(identity: string): void {
-    for (const peer of this.peers.leave(identity)) this.#part(identity, peer);
+    for (const peer of this.peers.leave(identity)) this.#onDisconnected(identity, peer);
     this.#online.delete(identity);
   }
 
-  /** Two nodes are connected: each learns of the other, and their channels can be used. */
-  #meet(from: string, to: string): void {
+  /** Notifies two newly connected peers and activates their channels. */
+  #onConnected(from: string, to: string): void {
     this.#emit(to, { kind: "peer", identity: from, isOnline: true });
     this.#emit(from, { kind: "peer", identity: to, isOnline: true });
     for (const channel of this.channelsOf(from)) {
@@ -349,10 +364,10 @@ export class Ledger {
     }
   }
 
-  #part(gone: string, peer: string): void {
-    this.#emit(peer, { kind: "peer", identity: gone, isOnline: false });
-    for (const channel of this.channelsOf(gone)) {
-      if (channel.has(peer)) this.#deactivate(channel, gone);
+  #onDisconnected(disconnected: string, peer: string): void {
+    this.#emit(peer, { kind: "peer", identity: disconnected, isOnline: false });
+    for (const channel of this.channelsOf(disconnected)) {
+      if (channel.has(peer)) this.#deactivate(channel, disconnected);
     }
   }
 
@@ -372,7 +387,7 @@ export class Ledger {
     }
   }
 
-  /** What a new block changes. */
+  /** Applies a new block. */
   #confirm(block: ChainBlock): void {
     this.#emitAll({ kind: "block", block });
     for (const { txid } of block.transactions) {
@@ -382,7 +397,7 @@ export class Ledger {
     for (const channel of this.#channels.unsettled) {
       this.#openings.confirm(channel, block);
       this.#closings.confirm(channel, block);
-      this.#channels.noteBlock(channel);
+      this.#channels.untrackIfSettled(channel);
     }
   }
 

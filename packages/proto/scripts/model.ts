@@ -1,5 +1,5 @@
 /** The generator's view of the .proto files, with all type references resolved. */
-import type { HttpBinding, MethodKind } from "../src/service-definition.ts";
+import type { HttpBinding, MethodKind } from "../src/codec/service-definition.ts";
 
 interface NamedType {
   /** The name with its package, such as `etcdserverpb.RangeRequest.SortOrder`. */

@@ -31,8 +31,8 @@ const standardPackages: ReadonlySet<string> = new Set(["grpc.health.v1"]);
 export function renderCodecs(model: ProtoModel, file: string): string {
   const enums = model.enums.map(renderEnum);
   const messages = model.messages.map((node) => renderMessage(node, usesStandardDecoder(node)));
-  return `${header}import type { GoNames, WireReader } from "../wire-reader.ts";
-import { SelfWritingMessage, type WireWriter } from "../wire-writer.ts";
+  return `${header}import type { GoNames, WireReader } from "../codec/wire-reader.ts";
+import { SelfWritingMessage, type WireWriter } from "../codec/wire-writer.ts";
 import type * as gen from "./${file}.ts";
 
 const none: Buffer = Buffer.alloc(0);

@@ -1,7 +1,7 @@
 import type { ProtoModel, ProtoService } from "./model.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.
-import type { MethodTable } from "../schema-service.ts";
+import type { MethodTable } from "../codec/schema-service.ts";
 
 `;
 

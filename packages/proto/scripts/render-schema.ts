@@ -1,7 +1,7 @@
 import type { ProtoField, ProtoMessage, ProtoModel, ProtoService } from "./model.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.
-import type { Schema } from "../schema.ts";
+import type { Schema } from "../codec/schema.ts";
 
 `;
 

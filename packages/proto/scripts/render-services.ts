@@ -6,8 +6,8 @@ const header = `// Written by \`npm run gen\` from protos/; do not edit.\n\n`;
 
 /** Renders ready-made service definitions, so that loading them parses nothing. */
 export function renderServices({ services }: ProtoModel, file: string): string {
-  return `${header}import type { ServiceDefinition } from "../service-definition.ts";
-import { describeMethod, standardCodec, wireCodec } from "../wire-codec.ts";
+  return `${header}import type { ServiceDefinition } from "../codec/service-definition.ts";
+import { describeMethod, standardCodec, wireCodec } from "../codec/wire-codec.ts";
 import type * as gen from "./${file}.ts";
 import * as codecs from "./${file}-codecs.ts";
 

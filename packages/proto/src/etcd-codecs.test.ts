@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import type { MethodDefinition, MethodTypes } from "./codec/service-definition.ts";
 import * as etcd from "./etcd.ts";
 import { loadService } from "./load.ts";
-import type { MethodDefinition, MethodTypes } from "./service-definition.ts";
 import { arbitraryMessage } from "./testing/arbitrary-messages.ts";
 
 const services = {

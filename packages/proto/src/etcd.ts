@@ -1,6 +1,6 @@
+import { addSchema } from "./codec/known-schema.ts";
 import { etcdSchema } from "./gen/etcd-schema.ts";
 import * as services from "./gen/etcd-services.ts";
-import { addSchema } from "./known-schema.ts";
 
 export type * from "./gen/etcd.ts";
 

@@ -1,7 +1,5 @@
-export * as etcd from "./etcd.ts";
-export { schema } from "./known-schema.ts";
-export * as lnd from "./lnd.ts";
-export type { FieldSchema, Schema } from "./schema.ts";
+export { schema } from "./codec/known-schema.ts";
+export type { FieldSchema, Schema } from "./codec/schema.ts";
 export type {
   HttpBinding,
   MethodDefinition,
@@ -9,4 +7,6 @@ export type {
   MethodTypes,
   ServiceDefinition,
   ServiceTypes,
-} from "./service-definition.ts";
+} from "./codec/service-definition.ts";
+export * as etcd from "./etcd.ts";
+export * as lnd from "./lnd.ts";

@@ -1,3 +1,5 @@
+import { addSchema } from "./codec/known-schema.ts";
+import { createSchemaServices } from "./codec/schema-service.ts";
 import type * as gen from "./gen/lnd.ts";
 import type * as autopilotGen from "./gen/lnd-autopilot.ts";
 import type * as chainGen from "./gen/lnd-chain.ts";
@@ -11,8 +13,6 @@ import type * as signerGen from "./gen/lnd-signer.ts";
 import type * as walletKitGen from "./gen/lnd-walletkit.ts";
 import type * as watchtowerGen from "./gen/lnd-watchtower.ts";
 import type * as wtclientGen from "./gen/lnd-wtclient.ts";
-import { addSchema } from "./known-schema.ts";
-import { createSchemaServices } from "./schema-service.ts";
 
 export type * from "./gen/lnd.ts";
 export type * as chainrpc from "./gen/lnd-chain.ts";

@@ -5,15 +5,19 @@ import {
   loadSync,
   type PackageDefinition,
 } from "@grpc/proto-loader";
-import { schema } from "./known-schema.ts";
+import { schema } from "./codec/known-schema.ts";
 import { withoutDefaults } from "./loader/canonical.ts";
 import { withDecimalKeys } from "./loader/decimal-keys.ts";
 import { getMethodKind, parseBindings } from "./loader/method-options.ts";
 import "./etcd.ts";
 import "./lnd.ts";
+import type {
+  MethodDefinition,
+  ServiceDefinition,
+  ServiceTypes,
+} from "./codec/service-definition.ts";
+import { type Codec, describeMethod } from "./codec/wire-codec.ts";
 import { type ProtoFamily, protoFiles } from "./loader/proto-files.ts";
-import type { MethodDefinition, ServiceDefinition, ServiceTypes } from "./service-definition.ts";
-import { type Codec, describeMethod } from "./wire-codec.ts";
 
 const loaded = new Map<ProtoFamily, PackageDefinition>();
 

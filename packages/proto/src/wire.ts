@@ -7,4 +7,4 @@
  * }
  * @module
  */
-export { SelfWritingMessage, type WireWriter, withHeader } from "./wire-writer.ts";
+export { SelfWritingMessage, type WireWriter, withHeader } from "./codec/wire-writer.ts";

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { RawTx } from "@scure/btc-signer";
-import { scriptOf, TestNetwork, unsigned } from "../testing/test-network.ts";
-import { coinbaseOf, encodeBlock, genesis, mineBlock, subsidyAt } from "./block.ts";
+import { namedScript, TestNetwork, unsigned } from "../testing/test-network.ts";
+import { buildCoinbase, encodeBlock, genesis, mineBlock, subsidyAt } from "./block.ts";
 import { Chain } from "./chain.ts";
 import { readTransaction } from "./transaction.ts";
 
-const [miner, alice, bob] = [scriptOf("miner"), scriptOf("alice"), scriptOf("bob")];
+const [miner, alice, bob] = [namedScript("miner"), namedScript("alice"), namedScript("bob")];
 const reward = 5_000_000_000n;
 const now = 1_766_000_000;
 
@@ -56,7 +56,7 @@ test("a header has Bitcoin's layout, and the first nonce that meets regtest's ta
 });
 
 test("the merkle root hashes pairs, and pairs an odd transaction with itself", () => {
-  const all = [1, 2, 3].map((height) => coinbaseOf(height, { amount: 1n, script: miner }));
+  const all = [1, 2, 3].map((height) => buildCoinbase(height, { amount: 1n, script: miner }));
   const [a, b, c] = all.map(({ raw }) => hashOf(raw));
   assert.ok(a && b && c);
   assert.deepEqual(
@@ -88,7 +88,7 @@ test("regtest's subsidy of 50 bitcoins halves every 150 blocks, down to nothing"
 });
 
 test("a coinbase spends the null outpoint, and pushes its height", () => {
-  const coinbase = coinbaseOf(0x01_86_9f, { amount: 7n, script: miner });
+  const coinbase = buildCoinbase(0x01_86_9f, { amount: 7n, script: miner });
   assert.deepEqual(readTransaction(coinbase.raw), coinbase);
   const { version, lockTime, inputs } = RawTx.decode(coinbase.raw);
   const [{ index, sequence, finalScriptSig } = assert.fail()] = inputs;
@@ -117,7 +117,7 @@ test("one call mines from 1 to 1000 blocks", () => {
   const { ledger } = new TestNetwork();
   ledger.chain.check(1000);
   for (const count of [0, 1.5, 1001]) {
-    const message = `${count} blocks; it is a whole number from 1 to 1000`;
+    const message = `cannot mine ${count} blocks: the count must be an integer from 1 to 1000`;
     const error = { name: "LedgerError", reason: "blockCount", code: "UNKNOWN", message };
     assert.throws(() => ledger.mine(count), error);
     assert.throws(() => ledger.chain.mine(count, miner), error);
@@ -155,9 +155,9 @@ test("a coin is spent once, even when it is spent before its block", () => {
     [payment.txid, child.txid],
   );
   assert.throws(() => chain.broadcast(unsigned([coin], [{ amount: 1n, script: bob }])), {
-    message: `the output ${payment.txid}:0 does not exist, or was spent`,
+    message: `the output ${payment.txid}:0 does not exist or is already spent`,
   });
-  assert.throws(() => chain.broadcast(coinbaseOf(9, { amount: 0n, script: bob })), {
+  assert.throws(() => chain.broadcast(buildCoinbase(9, { amount: 0n, script: bob })), {
     reason: "overspent",
   });
 });

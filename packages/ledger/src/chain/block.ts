@@ -1,5 +1,5 @@
 import { RawTx } from "@scure/btc-signer";
-import { doubleSha256, hexToBytes, readHash, showHash } from "../bytes.ts";
+import { doubleSha256, formatHash, hexToBytes, parseHash } from "./bytes.ts";
 import type { Transaction, TxOutput } from "./transaction.ts";
 
 /** A block of the chain. */
@@ -8,13 +8,13 @@ export interface ChainBlock {
   readonly hash: string;
   /** Unix seconds. */
   readonly timestamp: number;
-  /** Its 80 bytes. */
+  /** The 80-byte block header. */
   readonly header: Uint8Array;
-  /** The coinbase first. */
+  /** The block's transactions, starting with the coinbase. */
   readonly transactions: readonly Transaction[];
 }
 
-/** regtest's first block. Mirrors: btcd chaincfg. */
+/** The regtest genesis block. Mirrors: btcd chaincfg. */
 export const genesis: ChainBlock = {
   height: 0,
   hash: "0f9188f13cb7b2c71f2a335e3a4fc328bf5beb436012afca590b1a11466e2206",
@@ -25,11 +25,11 @@ export const genesis: ChainBlock = {
   transactions: [],
 };
 
-/** regtest's difficulty: every other hash is low enough. */
+/** The regtest difficulty target, which about half of all hashes meet. */
 const bits = 0x207fffff;
 const version = 0x20000000;
 
-/** Finds the block that follows another one. */
+/** Mines the block that follows `parent`. */
 export function mineBlock(
   parent: ChainBlock,
   timestamp: number,
@@ -38,15 +38,15 @@ export function mineBlock(
   const header = new Uint8Array(80);
   const view = new DataView(header.buffer);
   view.setUint32(0, version, true);
-  header.set(readHash(parent.hash), 4);
-  header.set(merkleRoot(transactions.map(({ txid }) => readHash(txid))), 36);
+  header.set(parseHash(parent.hash), 4);
+  header.set(merkleRoot(transactions.map(({ txid }) => parseHash(txid))), 36);
   view.setUint32(68, timestamp, true);
   view.setUint32(72, bits, true);
   for (let nonce = 0; ; nonce++) {
     view.setUint32(76, nonce, true);
     const hash = doubleSha256(header);
     if ((hash[31] ?? 0xff) > 0x7f) continue;
-    return { height: parent.height + 1, hash: showHash(hash), timestamp, header, transactions };
+    return { height: parent.height + 1, hash: formatHash(hash), timestamp, header, transactions };
   }
 }
 
@@ -65,16 +65,16 @@ function merkleRoot(hashes: readonly Uint8Array[]): Uint8Array {
 }
 
 const firstSubsidy = 5_000_000_000n;
-/** regtest halves its subsidy this often. */
+/** The regtest halving interval. */
 const halvingBlocks = 150;
 
-/** What a block creates. */
+/** Returns the block subsidy at a height, in satoshis. */
 export function subsidyAt(height: number): bigint {
   return firstSubsidy >> BigInt(Math.floor(height / halvingBlocks));
 }
 
-/** The transaction that pays a block's finder. */
-export function coinbaseOf(height: number, output: TxOutput): Transaction {
+/** Builds a coinbase transaction. */
+export function buildCoinbase(height: number, output: TxOutput): Transaction {
   const number = new Uint8Array([height & 0xff, (height >> 8) & 0xff, (height >> 16) & 0xff, 0]);
   const raw = RawTx.encode({
     version: 2,
@@ -83,7 +83,7 @@ export function coinbaseOf(height: number, output: TxOutput): Transaction {
       {
         txid: new Uint8Array(32),
         index: 0xffffffff,
-        // BIP 34: the height makes each coinbase another one.
+        // BIP 34: including the height makes each coinbase unique.
         finalScriptSig: new Uint8Array([number.length, ...number]),
         sequence: 0xffffffff,
       },
@@ -92,11 +92,11 @@ export function coinbaseOf(height: number, output: TxOutput): Transaction {
     witnesses: undefined,
     lockTime: 0,
   });
-  const txid = showHash(doubleSha256(raw));
+  const txid = formatHash(doubleSha256(raw));
   return { txid, raw, inputs: [], outputs: [output], weight: 4 * raw.length };
 }
 
-/** The bytes of a whole block. */
+/** Serializes a block. */
 export function encodeBlock({ header, transactions }: ChainBlock): Uint8Array {
   const count = transactions.length;
   const length = count < 0xfd ? [count] : [0xfd, count & 0xff, count >> 8];

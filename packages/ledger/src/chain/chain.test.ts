@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { Transaction as Builder, CompactSize, p2wpkh, RawTx, Script } from "@scure/btc-signer";
-import { bytesToHex, hexToBytes } from "../bytes.ts";
 import { channelKeys, sweepDelayed } from "../channels/channel-transactions.ts";
 import { Ledger } from "../ledger.ts";
-import { coinbaseOf, encodeBlock, genesis } from "./block.ts";
+import { buildCoinbase, encodeBlock, genesis } from "./block.ts";
+import { bytesToHex, hexToBytes } from "./bytes.ts";
 import { createPsbt, finalizePsbt, readPsbt, signPsbt } from "./psbt.ts";
 import { type OwnCoin, selectCoins, spend } from "./spend.ts";
 import { type Outpoint, readTransaction } from "./transaction.ts";
@@ -23,7 +23,7 @@ function withCoin() {
 }
 
 test("a block's number of transactions is a compact size", () => {
-  const transaction = coinbaseOf(1, { amount: 1n, script });
+  const transaction = buildCoinbase(1, { amount: 1n, script });
   for (const count of [1, 252, 253, 300]) {
     const bytes = encodeBlock({ ...genesis, transactions: Array(count).fill(transaction) });
     assert.deepEqual(
@@ -47,9 +47,9 @@ test("the faucet pays from 1000 satoshis to 1000 bitcoins", () => {
 test("a transaction cannot create coins, not even by naming an input twice", () => {
   const { ledger, coin } = withCoin();
   const send = (inputs: readonly Outpoint[], amount: bigint) =>
-    ledger.broadcast({ ...coinbaseOf(0, { amount, script }), inputs });
+    ledger.broadcast({ ...buildCoinbase(0, { amount, script }), inputs });
   assert.throws(() => send([coin], 10_001n), /the outputs are worth more than the inputs/);
-  assert.throws(() => send([coin, coin], 15_000n), /does not exist, or was spent/);
+  assert.throws(() => send([coin, coin], 15_000n), /does not exist or is already spent/);
   assert.equal(send([coin], 10_000n).height, undefined);
 });
 

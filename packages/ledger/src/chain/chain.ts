@@ -1,41 +1,43 @@
-import { LedgerError } from "../ledger-error.ts";
-import { type ChainBlock, coinbaseOf, genesis, mineBlock, subsidyAt } from "./block.ts";
+import { buildCoinbase, type ChainBlock, genesis, mineBlock, subsidyAt } from "./block.ts";
+import { LedgerError } from "./ledger-error.ts";
 import { type Outpoint, pointText, type Transaction, type TxOutput } from "./transaction.ts";
 
-/** An output that was not spent. */
+/** An unspent transaction output (UTXO). */
 export interface Coin extends Outpoint, TxOutput {
-  /** The block that has it; undefined while it waits for one. */
+  /** The height of its block, or undefined while it is unconfirmed. */
   readonly height: number | undefined;
 }
 
-/** A transaction with its place. */
+/** A transaction with its confirmation status. */
 export interface ChainTransaction extends Transaction {
   readonly height: number | undefined;
-  /** Unix seconds: its block's time, or when it was seen first. */
+  /** Its block's time, or when it was first seen, in Unix seconds. */
   readonly timestamp: number;
 }
 
-/** A chain of more blocks is not kept. */
+/** The maximum length of the chain. */
 const maxBlocks = 100_000;
-/** One call mines no more. */
+/** The maximum number of blocks that one call may mine. */
 const maxMined = 1000;
-/** A block takes no more, so that its transactions stay below a million bytes. */
+/** The maximum number of transactions per block, which keeps blocks below about 1 MB. */
 const maxPerBlock = 2000;
 
-/** A regtest chain: blocks, coins, and transactions that wait for a block. Coins can be spent at once. */
+/**
+ * A regtest chain with its blocks, UTXO set and mempool. Coinbase outputs can be spent immediately.
+ */
 export class Chain {
   readonly #unixNow: () => number;
   readonly #blocks: ChainBlock[] = [genesis];
   readonly #byHash = new Map<string, ChainBlock>([[genesis.hash, genesis]]);
   readonly #transactions = new Map<string, ChainTransaction>();
-  readonly #waiting: string[] = [];
+  readonly #mempool: string[] = [];
   readonly #coins = new Map<string, Coin>();
-  readonly #coinsOf = new Map<string, Set<string>>();
+  readonly #coinsByScript = new Map<string, Set<string>>();
   readonly #spentBy = new Map<string, string>();
-  /** The transactions that pay or spend a script's coins. */
-  readonly #historyOf = new Map<string, Set<string>>();
+  /** The IDs of the transactions that pay to or spend from each script. */
+  readonly #historyByScript = new Map<string, Set<string>>();
 
-  /** `unixNow` is the time in Unix milliseconds. */
+  /** `unixNow` returns the time in Unix milliseconds. */
   constructor(unixNow: () => number) {
     this.#unixNow = unixNow;
   }
@@ -48,7 +50,7 @@ export class Chain {
     return this.#blocks[height];
   }
 
-  /** Those above a height. */
+  /** Returns the blocks above a height. */
   blocksAfter(height: number): readonly ChainBlock[] {
     return this.#blocks.slice(Math.max(0, height + 1));
   }
@@ -61,46 +63,49 @@ export class Chain {
     return this.#transactions.get(txid);
   }
 
-  /** The transaction that spends an output. */
+  /** Returns the transaction that spends an output, if any. */
   spenderOf(outpoint: Outpoint): ChainTransaction | undefined {
     const txid = this.#spentBy.get(pointText(outpoint));
     return txid === undefined ? undefined : this.#transactions.get(txid);
   }
 
-  /** What a script can spend, the oldest coin first. */
+  /** Returns a script's unspent outputs, oldest first. */
   coinsOf(script: string): readonly Coin[] {
     return [...this.eachCoinOf(script)];
   }
 
-  /** The same, for a caller that does not need all of them. */
+  /** Like `coinsOf`, but lazy. */
   *eachCoinOf(script: string): Iterable<Coin> {
-    for (const point of this.#coinsOf.get(script) ?? []) yield this.#coins.get(point) as Coin;
+    for (const point of this.#coinsByScript.get(script) ?? []) yield this.#coins.get(point) as Coin;
   }
 
-  /** The transactions that pay a script or spend from it, the oldest first. */
+  /** Returns the transactions that pay to or spend from a script, oldest first. */
   historyOf(script: string): readonly ChainTransaction[] {
-    return [...(this.#historyOf.get(script) ?? [])].flatMap(
+    return [...(this.#historyByScript.get(script) ?? [])].flatMap(
       (txid) => this.#transactions.get(txid) ?? [],
     );
   }
 
-  /** The output that an input spends. */
+  /** Returns the output that an outpoint refers to. */
   outputOf({ txid, index }: Outpoint): TxOutput | undefined {
     return this.#transactions.get(txid)?.outputs[index];
   }
 
-  /** All coins, in satoshis. */
+  /** The total value of all unspent outputs, in satoshis. */
   get supply(): bigint {
     return [...this.#coins.values()].reduce((sum, { amount }) => sum + amount, 0n);
   }
 
-  /** Takes a transaction, which then waits for a block. Throws a LedgerError when it spends what is not there. */
+  /**
+   * Adds a transaction to the mempool. Throws a LedgerError if its inputs are missing or
+   * insufficient.
+   */
   broadcast(transaction: Transaction): ChainTransaction {
     const known = this.#transactions.get(transaction.txid);
     if (known !== undefined) return known;
     this.checkSpend(transaction);
     const timestamp = Math.floor(this.#unixNow() / 1000);
-    this.#waiting.push(transaction.txid);
+    this.#mempool.push(transaction.txid);
     for (const input of transaction.inputs) {
       this.#spend(this.#coins.get(pointText(input)) as Coin, transaction.txid);
     }
@@ -115,34 +120,37 @@ export class Chain {
       if (!this.#coins.has(point) || seen.has(point)) throw new LedgerError("missingInput", point);
       seen.add(point);
     }
-    if (seen.size === 0 || this.#feeOf(transaction) < 0n) throw new LedgerError("overspent");
+    if (seen.size === 0 || this.#calculateFee(transaction) < 0n) throw new LedgerError("overspent");
   }
 
-  /** Drops a waiting transaction so that it can be replaced; returns false when it is confirmed or has a child. */
+  /**
+   * Removes a transaction from the mempool so that it can be replaced. Returns false if it is
+   * confirmed or has a child.
+   */
   evict(txid: string): boolean {
-    const at = this.#waiting.indexOf(txid);
+    const at = this.#mempool.indexOf(txid);
     if (at < 0) return false;
     const { inputs, outputs } = this.#transactions.get(txid) as ChainTransaction;
     if (outputs.some((_output, index) => this.spenderOf({ txid, index }))) return false;
-    this.#waiting.splice(at, 1);
+    this.#mempool.splice(at, 1);
     this.#transactions.delete(txid);
     for (const [index, { script }] of outputs.entries()) {
       this.#coins.delete(pointText({ txid, index }));
-      this.#coinsOf.get(script)?.delete(pointText({ txid, index }));
+      this.#coinsByScript.get(script)?.delete(pointText({ txid, index }));
     }
     for (const input of inputs) {
       const output = this.outputOf(input) as TxOutput;
       const height = this.#transactions.get(input.txid)?.height;
       this.#spentBy.delete(pointText(input));
       this.#coins.set(pointText(input), { ...input, ...output, height });
-      this.#coinsOf.get(output.script)?.add(pointText(input));
+      this.#coinsByScript.get(output.script)?.add(pointText(input));
     }
     return true;
   }
 
   /**
-   * Finds blocks; each takes what waits, and pays its subsidy and the fees to a script. The last one is found now, and
-   * those before it are `spacingSeconds` apart.
+   * Mines blocks from the mempool, paying subsidy and fees to `script`. The last block has the
+   * current time, and earlier ones are `spacingSeconds` apart.
    */
   mine(count: number, script: string, spacingSeconds = 0): readonly ChainBlock[] {
     this.check(count);
@@ -152,7 +160,7 @@ export class Chain {
     );
   }
 
-  /** Throws a LedgerError when this many blocks cannot be found. */
+  /** Throws a LedgerError if `count` blocks cannot be mined. */
   check(count: number): void {
     if (!Number.isInteger(count) || count < 1 || count > maxMined) {
       throw new LedgerError("blockCount", count, maxMined);
@@ -160,57 +168,60 @@ export class Chain {
     if (this.#blocks.length + count > maxBlocks) throw new LedgerError("chainIsFull", maxBlocks);
   }
 
-  #mineOne(script: string, foundAt: number): ChainBlock {
+  #mineOne(script: string, minedAt: number): ChainBlock {
     const parent = this.tip;
     const height = parent.height + 1;
-    const taken = this.#waiting
+    const included = this.#mempool
       .splice(0, maxPerBlock)
       .map((txid) => this.#transactions.get(txid) as ChainTransaction);
-    const fees = taken.reduce((total, one) => total + this.#feeOf(one), 0n);
-    const coinbase = coinbaseOf(height, { amount: subsidyAt(height) + fees, script });
-    // A block is later than the one before it.
-    const timestamp = Math.max(foundAt, parent.timestamp + 1);
-    const block = mineBlock(parent, timestamp, [coinbase, ...taken]);
+    const fees = included.reduce(
+      (total, transaction) => total + this.#calculateFee(transaction),
+      0n,
+    );
+    const coinbase = buildCoinbase(height, { amount: subsidyAt(height) + fees, script });
+    // Block timestamps must increase.
+    const timestamp = Math.max(minedAt, parent.timestamp + 1);
+    const block = mineBlock(parent, timestamp, [coinbase, ...included]);
     this.#blocks.push(block);
     this.#byHash.set(block.hash, block);
     for (const transaction of block.transactions) this.#add({ ...transaction, height, timestamp });
     return block;
   }
 
-  #feeOf({ inputs, outputs }: Transaction): bigint {
+  #calculateFee({ inputs, outputs }: Transaction): bigint {
     const spent = inputs.map(
       ({ txid, index }) => this.#transactions.get(txid)?.outputs[index]?.amount ?? 0n,
     );
     return spent.reduce((total, amount) => total + amount, 0n) - sum(outputs);
   }
 
-  /** Its outputs are new coins, or get their height. */
+  /** Adds a transaction's outputs to the UTXO set, or updates their height on confirmation. */
   #add(transaction: ChainTransaction): ChainTransaction {
     const { txid, height, outputs } = transaction;
     const isNew = !this.#transactions.has(txid);
     this.#transactions.set(txid, transaction);
     for (const [index, output] of outputs.entries()) {
       const point = pointText({ txid, index });
-      // The subsidy ends after some thousand blocks.
+      // Skip zero-value outputs, which appear once the subsidy has halved to nothing.
       if (output.amount === 0n || (!isNew && !this.#coins.has(point))) continue;
       this.#coins.set(point, { ...output, txid, index, height });
-      const points = this.#coinsOf.get(output.script) ?? new Set();
-      this.#coinsOf.set(output.script, points.add(point));
-      this.#note(output.script, txid);
+      const points = this.#coinsByScript.get(output.script) ?? new Set();
+      this.#coinsByScript.set(output.script, points.add(point));
+      this.#addToHistory(output.script, txid);
     }
     return transaction;
   }
 
-  #spend(coin: Coin, by: string): void {
+  #spend(coin: Coin, spenderTxid: string): void {
     const point = pointText(coin);
     this.#coins.delete(point);
-    this.#coinsOf.get(coin.script)?.delete(point);
-    this.#spentBy.set(point, by);
-    this.#note(coin.script, by);
+    this.#coinsByScript.get(coin.script)?.delete(point);
+    this.#spentBy.set(point, spenderTxid);
+    this.#addToHistory(coin.script, spenderTxid);
   }
 
-  #note(script: string, txid: string): void {
-    this.#historyOf.set(script, (this.#historyOf.get(script) ?? new Set()).add(txid));
+  #addToHistory(script: string, txid: string): void {
+    this.#historyByScript.set(script, (this.#historyByScript.get(script) ?? new Set()).add(txid));
   }
 }
 

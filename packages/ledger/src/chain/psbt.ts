@@ -1,6 +1,6 @@
 import { SigHash, Transaction } from "@scure/btc-signer";
-import { bytesToHex, hexToBytes } from "../bytes.ts";
-import { inputOf, type OwnCoin, type SpendOrder, selectCoins } from "./spend.ts";
+import { bytesToHex, hexToBytes } from "./bytes.ts";
+import { type OwnCoin, type SpendOrder, selectCoins, toBuilderInput } from "./spend.ts";
 import {
   type Outpoint,
   pointText,
@@ -19,37 +19,37 @@ const options = {
   unknown: "ignore",
 } as const;
 
-/** A partially signed transaction that has its coins. */
+/** A partially signed Bitcoin transaction (PSBT) with the coins that fund it. */
 export interface FundedPsbt {
   readonly psbt: Uint8Array;
   readonly coins: readonly OwnCoin[];
-  /** The output for what is left over; -1: none. */
+  /** The index of the change output, or -1 if there is none. */
   readonly changeIndex: number;
 }
 
-/** What a partially signed transaction has so far. */
+/** The contents of a PSBT. */
 export interface PsbtParts {
   readonly inputs: readonly Outpoint[];
   readonly outputs: readonly TxOutput[];
-  /** What each input says that it spends. */
+  /** The previous output that each input claims to spend. */
   readonly spent?: readonly (TxOutput | undefined)[];
   readonly isFinal?: boolean;
-  /** The bytes of the transaction without signatures. */
+  /** The serialized unsigned transaction. */
   readonly unsigned?: Uint8Array;
 }
 
-/** What a wallet adds to a partially signed transaction. */
+/** An existing PSBT to fund, with the wallet lookups needed to describe its inputs. */
 export interface PsbtTemplate {
-  /** It has the order's outputs, and may have some of the order's coins. */
+  /** It contains the order's outputs, and may already spend some of the order's coins. */
   readonly psbt: Uint8Array;
-  /** Sorts inputs and outputs as BIP 69 says. */
+  /** Whether to sort inputs and outputs according to BIP 69. */
   readonly isSorted: boolean;
   readonly coinOf: (outpoint: Outpoint) => OwnCoin | undefined;
-  /** The bytes of an earlier transaction. */
+  /** Returns a previous transaction in serialized form. */
   readonly rawOf: (txid: string) => Uint8Array | undefined;
 }
 
-/** Throws an Error for bytes that are no partially signed transaction. */
+/** Parses a PSBT. Throws if it is invalid. */
 export function readPsbt(bytes: Uint8Array): Required<PsbtParts> {
   const transaction = Transaction.fromPSBT(bytes, options);
   return {
@@ -71,7 +71,7 @@ export function readPsbt(bytes: Uint8Array): Required<PsbtParts> {
   };
 }
 
-/** A new partially signed transaction, or a longer one. Throws an Error for a base that cannot be extended. */
+/** Creates a PSBT, or extends `base`. Throws if `base` cannot be extended. */
 export function createPsbt(
   { inputs, outputs }: Pick<PsbtParts, "inputs" | "outputs">,
   base: Uint8Array = new Uint8Array(),
@@ -85,7 +85,10 @@ export function createPsbt(
   return transaction.toPSBT(0);
 }
 
-/** Chooses coins for outputs, without signing. Throws a LedgerError when they do not suffice. */
+/**
+ * Selects coins to fund the outputs, without signing. Throws a LedgerError if they are
+ * insufficient.
+ */
 export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt {
   const selection = selectCoins(order);
   const bytes = template?.psbt ?? createPsbt({ inputs: [], outputs: order.outputs });
@@ -104,13 +107,8 @@ export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt
   ];
   const outputs = selection.outputs.map((output, at) => ({ ...output, at }));
   if (template?.isSorted) {
-    inputs.sort(
-      ({ point: one }, { point: other }) =>
-        compare(one.txid, other.txid) || one.index - other.index,
-    );
-    outputs.sort(
-      (one, other) => compare(one.amount, other.amount) || compare(one.script, other.script),
-    );
+    inputs.sort(({ point: a }, { point: b }) => compare(a.txid, b.txid) || a.index - b.index);
+    outputs.sort((a, b) => compare(a.amount, b.amount) || compare(a.script, b.script));
   }
   const funded = new Transaction({ ...options, version: base.version, lockTime: base.lockTime });
   for (const { amount, script, at } of outputs) {
@@ -127,18 +125,18 @@ export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt
   return { psbt: funded.toPSBT(0), coins: selection.coins, changeIndex };
 }
 
-/** What a signer needs to know of a coin. Mirrors: btcwallet DecorateInputs. */
+/** Returns the input fields that a signer needs for a coin. Mirrors: btcwallet DecorateInputs. */
 function describeInput(coin: OwnCoin, parent: Uint8Array | undefined): InputFields {
   const der = { fingerprint: 0, path: [...(coin.path ?? [])] };
-  const common: InputFields = { ...inputOf(coin), bip32Derivation: [[coin.publicKey, der]] };
+  const common: InputFields = { ...toBuilderInput(coin), bip32Derivation: [[coin.publicKey, der]] };
   return coin.lock === "taproot"
     ? { ...common, tapBip32Derivation: [[coin.publicKey.subarray(1), { hashes: [], der }]] }
     : { ...common, sighashType: SigHash.ALL, ...(parent && { nonWitnessUtxo: parent }) };
 }
 
 /**
- * Signs the inputs that spend known coins, or name the path of a known key, and returns which. Throws an Error for an
- * input that does not fit its key.
+ * Signs the inputs that spend known coins or give the derivation path of a known key, and returns
+ * their indexes. Throws if an input does not match its key.
  */
 export function signPsbt(
   bytes: Uint8Array,
@@ -146,12 +144,12 @@ export function signPsbt(
   secretOf?: (path: readonly number[], publicKey: Uint8Array) => Uint8Array | undefined,
 ): { readonly psbt: Uint8Array; readonly signed: readonly number[] } {
   const transaction = Transaction.fromPSBT(bytes, options);
-  // Taproot signatures cover what all inputs spend, so those are filled in first.
+  // Taproot signatures commit to all previous outputs, so fill those in first.
   const secrets = readPsbt(bytes).inputs.map((outpoint, at) => {
     if (isFinalInput(transaction, at)) return undefined;
     const coin = coinOf(outpoint);
     if (coin !== undefined) {
-      const { txid: _txid, index: _index, ...known } = inputOf(coin);
+      const { txid: _txid, index: _index, ...known } = toBuilderInput(coin);
       transaction.updateInput(at, known, true);
       return coin.privateKey();
     }
@@ -171,7 +169,7 @@ export function signPsbt(
   return { psbt: transaction.toPSBT(0), signed };
 }
 
-/** Makes a whole transaction of one that is signed. Throws an Error when signatures are missing. */
+/** Finalizes a signed PSBT and extracts the transaction. Throws if signatures are missing. */
 export function finalizePsbt(bytes: Uint8Array): {
   readonly psbt: Uint8Array;
   readonly transaction: Signed;
@@ -192,6 +190,6 @@ function indexes(length: number): readonly number[] {
   return Array.from({ length }, (_value, index) => index);
 }
 
-function compare<T extends string | bigint>(one: T, other: T): number {
-  return Number(one > other) - Number(one < other);
+function compare<T extends string | bigint>(a: T, b: T): number {
+  return Number(a > b) - Number(a < b);
 }

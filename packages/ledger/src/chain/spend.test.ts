@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import { Transaction as Builder, p2pkh, p2sh, p2tr, p2wpkh, RawTx } from "@scure/btc-signer";
-import { bytesToHex, hexToBytes } from "../bytes.ts";
-import { scriptOf, unsigned } from "../testing/test-network.ts";
+import { namedScript, unsigned } from "../testing/test-network.ts";
+import { bytesToHex, hexToBytes } from "./bytes.ts";
 import { createPsbt, finalizePsbt, fundPsbt, readPsbt, signPsbt } from "./psbt.ts";
 import { sighasherOf } from "./sighash.ts";
 import { type CoinLock, type OwnCoin, type SpendOrder, selectCoins, spend } from "./spend.ts";
@@ -17,7 +17,7 @@ const scripts = {
   taproot: p2tr(publicKey.subarray(1)).script,
 };
 const locks = ["witness", "nested", "taproot"] as const;
-const [payee, change] = [scriptOf("payee"), scriptOf("change")];
+const [payee, change] = [namedScript("payee"), namedScript("change")];
 const path = [84, 0, 7];
 /** A push that lacks its bytes: valid in an output, but not a script that can be parsed. */
 const brokenScript = "4c";
@@ -246,9 +246,9 @@ test("BIP 69 sorts inputs by txid and index, and outputs by amount and script", 
     coinOf(3000n, "witness", { txid: name.slice(0, 2).repeat(32), index: Number(name[2]) }),
   );
   const outputs = [
-    { amount: 3000n, script: scriptOf("b") },
-    { amount: 3000n, script: scriptOf("a") },
-    { amount: 500n, script: scriptOf("z") },
+    { amount: 3000n, script: namedScript("b") },
+    { amount: 3000n, script: namedScript("a") },
+    { amount: 500n, script: namedScript("z") },
   ];
   const { psbt, changeIndex } = fundPsbt(orderOf(coins, 0n, { outputs, satPerVbyte: 0n }), {
     psbt: createPsbt({ inputs: [], outputs }),

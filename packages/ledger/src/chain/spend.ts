@@ -1,13 +1,13 @@
 import { p2sh, p2tr, p2wpkh, Transaction } from "@scure/btc-signer";
-import { hexToBytes } from "../bytes.ts";
-import { LedgerError } from "../ledger-error.ts";
+import { hexToBytes } from "./bytes.ts";
 import type { Coin } from "./chain.ts";
+import { LedgerError } from "./ledger-error.ts";
 import { readTransaction, type Transaction as Signed, type TxOutput } from "./transaction.ts";
 
-/** How a key locks a coin: the address types of lnd. */
+/** lnd's address types: P2WPKH, P2WPKH nested in P2SH, and P2TR. */
 export type CoinLock = "witness" | "nested" | "taproot";
 
-/** A coin with what it takes to spend it. */
+/** A coin with the keys needed to spend it. */
 export interface OwnCoin extends Coin {
   readonly lock: CoinLock;
   readonly publicKey: Uint8Array;
@@ -16,41 +16,41 @@ export interface OwnCoin extends Coin {
   privateKey(): Uint8Array;
 }
 
-/** What is to be paid, from which coins. */
+/** A request to build a transaction. */
 export interface SpendOrder {
   readonly coins: readonly OwnCoin[];
   readonly outputs: readonly TxOutput[];
   readonly satPerVbyte: bigint;
-  /** The script for what is left over; everything goes there when `outputs` is empty. */
+  /** The change script. If `outputs` is empty, it receives everything. */
   readonly change: string;
-  /** Spends all coins to `change`, and nothing is left over. */
+  /** Sweeps all coins to `change`. */
   readonly isAll?: boolean;
-  /** A finer fee rate, in place of `satPerVbyte`: satoshis per thousand weight units. */
+  /** The fee rate in satoshis per 1000 weight units. Overrides `satPerVbyte`. */
   readonly satPerKw?: bigint;
-  /** Takes the coins in the given order, not the largest first. */
+  /** Selects coins in the given order instead of largest first. */
   readonly isOrdered?: boolean;
-  /** What the inputs that the transaction already has are spending. */
+  /** The outputs spent by inputs that the transaction already has. */
   readonly given?: readonly TxOutput[];
-  /** The output that gets what is left over, in place of a new one. */
+  /** An existing output to add the change to, instead of creating one. */
   readonly changeIndex?: number | undefined;
 }
 
-/** The coins and outputs of a transaction. */
+/** The result of coin selection. */
 export interface Selection {
   readonly coins: readonly OwnCoin[];
   readonly outputs: readonly TxOutput[];
-  /** The output with what is left over; -1: none. */
+  /** The index of the change output, or -1 if there is none. */
   readonly changeIndex: number;
   readonly fee: bigint;
 }
 
-/** An output that is worth less is not relayed. */
+/** Outputs below this many satoshis are not relayed. */
 export const dustLimit = 354n;
 
-/** Weight units of what every transaction has, and of each input. */
+/** The weight of an empty transaction and of each input type. */
 const weights = { base: 42n, witness: 272n, nested: 364n, taproot: 230n } as const;
 
-/** Builds and signs a transaction. Throws a LedgerError when the coins do not suffice. */
+/** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
 export function spend(order: SpendOrder): Signed {
   const steps = spendInSteps(order);
   for (;;) {
@@ -59,12 +59,15 @@ export function spend(order: SpendOrder): Signed {
   }
 }
 
-/** The same in steps: each input takes some milliseconds, and there may be hundreds. */
+/**
+ * Like `spend`, but yields after each step, because each of possibly hundreds of inputs takes
+ * milliseconds.
+ */
 export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
   const { coins, outputs } = selectCoins(order);
   const transaction = new Transaction({ allowUnknownOutputs: true, disableScriptCheck: true });
   for (const coin of coins) {
-    transaction.addInput(inputOf(coin));
+    transaction.addInput(toBuilderInput(coin));
     yield;
   }
   for (const { amount, script } of outputs) {
@@ -82,58 +85,61 @@ export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
 }
 
 /**
- * Chooses coins, the largest first as lnd does, and adds an output for what is left over; it is the last one. Throws a
- * LedgerError when the coins do not suffice.
+ * Selects coins, largest first as lnd does, and appends a change output. Throws a LedgerError if
+ * the coins are insufficient.
  */
 export function selectCoins(order: SpendOrder): Selection {
   const { outputs, change, given = [], isAll = false, changeIndex = outputs.length } = order;
   const { satPerKw = order.satPerVbyte * 250n } = order;
-  const wanted = worthOf(outputs);
+  const target = sumAmounts(outputs);
   const sorted = order.isOrdered
     ? order.coins
-    : order.coins.toSorted((one, other) => Number(other.amount - one.amount));
+    : order.coins.toSorted((a, b) => Number(b.amount - a.amount));
   const coins: OwnCoin[] = [];
-  let total = worthOf(given);
+  let total = sumAmounts(given);
   let weight: bigint = weights.base;
   for (const { script } of given) weight += inputWeight(script);
   for (const { script } of outputs) weight += outputWeight(script);
   const existing = outputs[changeIndex];
   const changeWeight = existing === undefined ? outputWeight(change) : 0n;
-  const feeWith = (more: bigint) => (((weight + more + 3n) / 4n) * satPerKw) / 250n;
+  const feeWith = (extraWeight: bigint) => (((weight + extraWeight + 3n) / 4n) * satPerKw) / 250n;
   for (const coin of sorted) {
-    if (!isAll && total >= wanted + feeWith(changeWeight)) break;
+    if (!isAll && total >= target + feeWith(changeWeight)) break;
     coins.push(coin);
     total += coin.amount;
     weight += weights[coin.lock];
   }
   const fee = feeWith(changeWeight);
-  const left = total - wanted - fee;
-  if (left > (existing === undefined ? dustLimit : 0n)) {
-    const rest = { amount: left + (existing?.amount ?? 0n), script: existing?.script ?? change };
-    return { coins, outputs: outputs.toSpliced(changeIndex, 1, rest), changeIndex, fee };
+  const remainder = total - target - fee;
+  if (remainder > (existing === undefined ? dustLimit : 0n)) {
+    const changeOutput = {
+      amount: remainder + (existing?.amount ?? 0n),
+      script: existing?.script ?? change,
+    };
+    return { coins, outputs: outputs.toSpliced(changeIndex, 1, changeOutput), changeIndex, fee };
   }
-  if (outputs.length === 0 || total === 0n || total < wanted + feeWith(0n)) {
-    throw new LedgerError("insufficientFunds", total, wanted + fee);
+  if (outputs.length === 0 || total === 0n || total < target + feeWith(0n)) {
+    throw new LedgerError("insufficientFunds", total, target + fee);
   }
-  return { coins, outputs, changeIndex: order.changeIndex ?? -1, fee: total - wanted };
+  return { coins, outputs, changeIndex: order.changeIndex ?? -1, fee: total - target };
 }
 
-function worthOf(outputs: readonly TxOutput[]): bigint {
+function sumAmounts(outputs: readonly TxOutput[]): bigint {
   return outputs.reduce((total, { amount }) => total + amount, 0n);
 }
 
-/** Eight bytes for the amount, one for the length, and the script. */
+/** Returns an output's weight: 8 bytes of amount, 1 of script length, and the script. */
 function outputWeight(script: string): bigint {
   return BigInt(4 * (9 + script.length / 2));
 }
 
-/** For an input that is spent with one key. */
+/** Returns the weight of a single-key input that spends this script. */
 function inputWeight(script: string): bigint {
   if (script.startsWith("5120")) return weights.taproot;
   return script.startsWith("a914") ? weights.nested : weights.witness;
 }
 
-/** An input as the builder of transactions wants it. */
+/** An input in the format of the transaction builder. */
 export interface SpentCoin {
   readonly txid: Uint8Array;
   readonly index: number;
@@ -142,8 +148,8 @@ export interface SpentCoin {
   readonly redeemScript?: Uint8Array;
 }
 
-/** What the builder needs to know of a coin. */
-export function inputOf({ txid, index, amount, lock, publicKey }: OwnCoin): SpentCoin {
+/** Converts a coin to an input for the transaction builder. */
+export function toBuilderInput({ txid, index, amount, lock, publicKey }: OwnCoin): SpentCoin {
   const base = { txid: hexToBytes(txid), index };
   if (lock === "taproot") {
     const internal = publicKey.subarray(1);

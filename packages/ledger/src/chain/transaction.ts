@@ -1,38 +1,38 @@
 import { RawTx } from "@scure/btc-signer";
-import { bytesToHex, doubleSha256, showHash } from "../bytes.ts";
+import { bytesToHex, doubleSha256, formatHash } from "./bytes.ts";
 
-/** An output of a transaction: what it is worth in satoshis, and the script that locks it, in hexadecimal. */
+/** A transaction output: its amount in satoshis and its hex-encoded script. */
 export interface TxOutput {
   readonly amount: bigint;
   readonly script: string;
 }
 
-/** Names an output. */
+/** A reference to a transaction output. */
 export interface Outpoint {
   readonly txid: string;
   readonly index: number;
 }
 
-/** A transaction that was read from its bytes. */
+/** A parsed transaction. */
 export interface Transaction {
   readonly txid: string;
   readonly raw: Uint8Array;
-  /** Empty for a coinbase, which has no earlier output. */
+  /** Empty for a coinbase transaction. */
   readonly inputs: readonly Outpoint[];
   readonly outputs: readonly TxOutput[];
-  /** As blocks count it: bytes of signatures count once, all others four times. */
+  /** The weight: witness bytes count once, and all other bytes four times. */
   readonly weight: number;
 }
 
 const noTxid = "00".repeat(32);
 
-/** Reads a transaction. Throws an Error when the bytes are none. */
+/** Parses a transaction. Throws if the bytes are invalid. */
 export function readTransaction(raw: Uint8Array): Transaction {
   const { version, inputs, outputs, lockTime } = RawTx.decode(raw);
   const bare = { version, inputs, outputs, lockTime, segwitFlag: undefined, witnesses: undefined };
   const stripped = RawTx.encode(bare);
   return {
-    txid: showHash(doubleSha256(stripped)),
+    txid: formatHash(doubleSha256(stripped)),
     raw,
     inputs: inputs
       .map(({ txid, index }) => ({ txid: bytesToHex(txid), index }))
@@ -42,12 +42,12 @@ export function readTransaction(raw: Uint8Array): Transaction {
   };
 }
 
-/** The text of an outpoint, as lnd writes a channel point. */
+/** Formats an outpoint as `txid:index`, like lnd's channel points. */
 export function pointText({ txid, index }: Outpoint): string {
   return `${txid}:${index}`;
 }
 
-/** The index of the first input with neither a witness nor a signature script; -1: none. */
+/** Returns the index of the first input with neither a witness nor a signature script, or -1. */
 export function findUnsignedInput({ raw }: Transaction): number {
   const { inputs, witnesses } = RawTx.decode(raw);
   return inputs.findIndex(

@@ -3,14 +3,17 @@ import type { Channel } from "./channel.ts";
 
 /** Mirrors: lnd aliasmgr.StartingAlias. */
 const firstAlias = 17_592_186_044_416_000_000n;
-/** Both sides of a zero-conf channel use one alias, from a range that no node reaches. */
+/**
+ * Both sides of a zero-conf channel share one alias, from a range that per-node aliases never
+ * reach.
+ */
 const firstSharedAlias = firstAlias + 65_536n;
 
-/** A ledger's channels, closed ones too, by everything that they are looked up by. */
+/** Indexes all channels, including closed ones, by channel point, ID, node and transaction. */
 export class ChannelIndex {
-  /** The oldest first. */
+  /** All channels, oldest first. */
   readonly all: Channel[] = [];
-  /** Those that a new block may change. */
+  /** The channels that a new block may still affect. */
   readonly unsettled: Set<Channel> = new Set();
   readonly #nextAlias = new Map<string, bigint>();
   readonly #byPoint = new Map<string, Channel>();
@@ -24,16 +27,16 @@ export class ChannelIndex {
     this.unsettled.add(channel);
     this.#byPoint.set(pointText(point), channel);
     for (const side of [funder, fundee]) {
-      const own = this.#nextAlias.get(side) ?? firstAlias;
-      this.#nextAlias.set(side, own + 1n);
-      const alias = confirmations === 0 ? firstSharedAlias + BigInt(this.all.length) : own;
+      const nodeAlias = this.#nextAlias.get(side) ?? firstAlias;
+      this.#nextAlias.set(side, nodeAlias + 1n);
+      const alias = confirmations === 0 ? firstSharedAlias + BigInt(this.all.length) : nodeAlias;
       channel.aliases.set(side, String(alias));
       this.show(channel, side);
     }
     append(this.#byTransaction, point.txid, channel);
   }
 
-  /** Lists a channel among those of a node. */
+  /** Adds a channel to a node's list. */
   show(channel: Channel, identity: string): void {
     append(this.#byNode, identity, channel);
   }
@@ -41,23 +44,23 @@ export class ChannelIndex {
   hide(channel: Channel, identity: string): void {
     this.#byNode.set(
       identity,
-      this.of(identity).filter((one) => one !== channel),
+      this.of(identity).filter((other) => other !== channel),
     );
   }
 
-  /** A channel has got an id. */
-  noteId(channel: Channel, id: string): void {
+  /** Indexes a channel under a newly assigned ID. */
+  indexById(channel: Channel, id: string): void {
     this.#byId.set(id, channel);
   }
 
-  /** A transaction closes a channel. */
-  noteClosing(channel: Channel, txid: string): void {
+  /** Indexes a channel under its closing transaction. */
+  indexByClosingTx(channel: Channel, txid: string): void {
     this.unsettled.add(channel);
     append(this.#byTransaction, txid, channel);
   }
 
-  /** A block has been applied to a channel. */
-  noteBlock(channel: Channel): void {
+  /** Stops tracking a channel if later blocks can no longer affect it. */
+  untrackIfSettled(channel: Channel): void {
     if (isSettled(channel)) this.unsettled.delete(channel);
   }
 
@@ -69,18 +72,20 @@ export class ChannelIndex {
     return this.#byId.get(id);
   }
 
-  /** A node's channels, the oldest first. */
+  /** Returns a node's channels, oldest first. */
   of(identity: string): readonly Channel[] {
     return this.#byNode.get(identity) ?? [];
   }
 
-  /** Those that a transaction opens or closes. */
+  /** Returns the channels that a transaction opens or closes. */
   in(txid: string): readonly Channel[] {
     return this.#byTransaction.get(txid) ?? [];
   }
 }
 
-/** Whether further blocks change nothing: a channel that all know who may know it, or one whose coins are paid out. */
+/**
+ * Whether a channel is unaffected by further blocks, because it is fully open or fully resolved.
+ */
 function isSettled({ status, isAnnounced, terms, closing, confirmedId }: Channel): boolean {
   if (status === "open") return isAnnounced || (terms.isPrivate && confirmedId !== "0");
   return status === "closed" && closing?.isSwept === true;

@@ -1,47 +1,49 @@
 import type { Outpoint } from "../chain/transaction.ts";
-import type { ChannelPolicy } from "../routes/policy.ts";
+import type { ChannelPolicy } from "./policy.ts";
 
-/** The kinds of commitments, by lnd's names. */
+/** Commitment types, with lnd's names. */
 export type CommitmentType = "ANCHORS" | "STATIC_REMOTE_KEY" | "SIMPLE_TAPROOT" | "TAPROOT";
 
-/** What one side of a channel demands of the other. */
+/** The constraints that one side of a channel imposes on the other. */
 export interface ChannelLimits {
-  /** The blocks that it waits for its coins after it has force closed. */
+  /**
+   * The CSV delay: how many blocks the constrained side waits for its funds after force closing.
+   */
   readonly delay: number;
-  /** The satoshis that it cannot spend. */
+  /** The channel reserve in satoshis, which the constrained side cannot spend. */
   readonly reserve: bigint;
   readonly maxInFlightMsat: bigint;
   readonly minHtlcMsat: bigint;
   readonly maxHtlcs: number;
 }
 
-/** What one side sets when a channel is opened. */
+/** The parameters that one side chooses when a channel is opened. */
 export interface SideTerms {
-  /** The limits of the other side. */
+  /** The constraints on the other side. */
   readonly demands: ChannelLimits;
-  /** The script that a cooperative close must pay it to, in hexadecimal. */
+  /** The hex-encoded upfront shutdown script, to which a cooperative close must pay this side. */
   readonly closeScript: string | undefined;
-  /** Where its first policy differs from the default. */
+  /** Overrides for this side's initial routing policy. */
   readonly policy: Partial<ChannelPolicy>;
 }
 
 /** What both sides of a channel have agreed on. */
 export interface ChannelTerms {
   readonly point: Outpoint;
-  /** In satoshis, as all amounts without a unit. */
+  /** The capacity in satoshis, the unit of all amounts whose name has none. */
   readonly capacity: bigint;
   readonly funder: string;
   readonly fundee: string;
   readonly pushed: bigint;
   readonly isPrivate: boolean;
   readonly memo: string;
-  /** The id that both sides use before the funding exists, in hexadecimal. */
+  /** The hex-encoded temporary channel ID, used before the funding transaction exists. */
   readonly pendingId: string;
-  /** The blocks that the fundee waits for; 0 for a zero-conf channel. */
+  /** The confirmations that the fundee requires, or 0 for a zero-conf channel. */
   readonly confirmations: number;
   /** Default: ANCHORS. */
   readonly commitment?: CommitmentType;
-  /** By identity. Default: lnd's defaults for the capacity. */
+  /** Each side's parameters, keyed by identity. Defaults to lnd's defaults for the capacity. */
   readonly sides?: ReadonlyMap<string, SideTerms>;
 }
 
@@ -59,28 +61,31 @@ export interface ChannelAcceptance extends SideTerms {
   readonly confirmations: number;
 }
 
-/** An output that is worth less is left out of a commitment. */
+/** Outputs below this many satoshis are trimmed from a commitment. */
 export const dustLimit = 354n;
 const largestChannel = 16_777_215n;
 
-/** A number that grows with an amount, and reaches its maximum at the largest ordinary channel. */
-export function scaleWithAmount(amount: bigint, least: number, most: number): number {
-  return Math.min(most, Math.max(least, Number((BigInt(most) * amount) / largestChannel)));
+/** Scales a value linearly with the amount, reaching `max` at the largest non-wumbo channel. */
+export function scaleWithAmount(amount: bigint, min: number, max: number): number {
+  return Math.min(max, Math.max(min, Number((BigInt(max) * amount) / largestChannel)));
 }
 
 /** Mirrors: lnd's RequiredRemoteDelay, RequiredRemoteChanReserve, RequiredRemoteMaxValue. */
 export function defaultLimits(capacity: bigint): ChannelLimits {
-  const share = capacity / 100n;
+  const onePercent = capacity / 100n;
   return {
     delay: scaleWithAmount(capacity, 144, 2016),
-    reserve: share > dustLimit ? share : dustLimit,
-    maxInFlightMsat: (capacity - share) * 1000n,
+    reserve: onePercent > dustLimit ? onePercent : dustLimit,
+    maxInFlightMsat: (capacity - onePercent) * 1000n,
     minHtlcMsat: 1n,
     maxHtlcs: 483,
   };
 }
 
-/** Each type's weight without HTLCs, and the satoshis in each of its two anchors. Mirrors: lnd input/size.go. */
+/**
+ * Each commitment type's weight without HTLCs, and the satoshis in each of its two anchors.
+ * Mirrors: lnd input/size.go.
+ */
 export const commitmentFormats = {
   ANCHORS: { weight: 1124n, anchor: 330n, isTaproot: false },
   STATIC_REMOTE_KEY: { weight: 724n, anchor: 0n, isTaproot: false },

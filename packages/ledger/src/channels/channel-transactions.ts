@@ -9,7 +9,7 @@ import {
   Script,
   Transaction as TransactionBuilder,
 } from "@scure/btc-signer";
-import { bytesToHex, hexToBytes } from "../bytes.ts";
+import { bytesToHex, hexToBytes } from "../chain/bytes.ts";
 import {
   type Outpoint,
   readTransaction,
@@ -20,15 +20,15 @@ import { type ChannelTerms, commitmentFormats } from "./channel-terms.ts";
 
 const sighashAll = 1;
 
-/** A channel's keys. The ledger has both sides', and so can sign for them. */
+/** A channel's funding keys. The ledger holds both sides' keys, so it can sign for them. */
 export interface ChannelKeys {
-  /** The output that funds it, in hexadecimal. */
+  /** The hex-encoded script of the funding output. */
   readonly fundingScript: string;
   readonly secrets: readonly [Uint8Array, Uint8Array];
   readonly isTaproot: boolean;
 }
 
-/** Keys from a channel's temporary id, which both sides know. */
+/** Derives a channel's keys from its temporary ID. */
 export function channelKeys({
   pendingId,
   commitment = "ANCHORS",
@@ -43,7 +43,10 @@ export function channelKeys({
   };
 }
 
-/** On the chain, one taproot key looks the same as the MuSig2 key of both sides. */
+/**
+ * Builds the funding script. For taproot a single key suffices, because on chain it looks like a
+ * MuSig2 key.
+ */
 function fundingPayment(secrets: ChannelKeys["secrets"], isTaproot: boolean) {
   if (isTaproot) {
     const { script, tapInternalKey } = p2tr(secp256k1.getPublicKey(secrets[0], true).subarray(1));
@@ -51,12 +54,12 @@ function fundingPayment(secrets: ChannelKeys["secrets"], isTaproot: boolean) {
   }
   const keys = secrets
     .map((secret) => secp256k1.getPublicKey(secret, true))
-    .sort((one, other) => (bytesToHex(one) < bytesToHex(other) ? -1 : 1));
+    .sort((a, b) => (bytesToHex(a) < bytesToHex(b) ? -1 : 1));
   const multisig = p2ms(2, keys);
   return { script: p2wsh(multisig).script, details: { witnessScript: multisig.script } };
 }
 
-/** Spends a channel's funding, signed by both. */
+/** Builds a fully signed transaction that spends a channel's funding output. */
 export function spendFunding(
   { secrets, isTaproot }: ChannelKeys,
   { txid, index }: Outpoint,
@@ -82,7 +85,10 @@ export function spendFunding(
   return readTransaction(transaction.extract());
 }
 
-/** The output that the one who breaks a channel can spend after some blocks. Mirrors: BOLT 3, to_local. */
+/**
+ * Builds the script of the output that the force-closing side can spend after the CSV delay.
+ * Mirrors: BOLT 3, to_local.
+ */
 export function delayedScript({ secrets }: ChannelKeys, delay: number): Uint8Array {
   const [own, other] = secrets.map((secret) => secp256k1.getPublicKey(secret, true));
   return Script.encode([
@@ -98,12 +104,15 @@ export function delayedScript({ secrets }: ChannelKeys, delay: number): Uint8Arr
   ]);
 }
 
-/** The output script for a witness script. */
+/** Returns the P2WSH output script for a witness script. */
 export function lockScript(witnessScript: Uint8Array): string {
   return `0020${bytesToHex(sha256(witnessScript))}`;
 }
 
-/** The outputs with which a side can raise the fee of a commitment. Mirrors: BOLT 3, to_local_anchor. */
+/**
+ * Builds the anchor outputs, with which either side can bump the commitment's fee. Mirrors: BOLT 3,
+ * to_local_anchor.
+ */
 export function anchorOutputs({ secrets }: ChannelKeys, amount: bigint): readonly TxOutput[] {
   if (amount === 0n) return [];
   return secrets.map((secret) => {
@@ -121,7 +130,7 @@ export function anchorOutputs({ secrets }: ChannelKeys, amount: bigint): readonl
   });
 }
 
-/** Brings the delayed output of a broken channel into a wallet, once its blocks are over. */
+/** Builds the transaction that sweeps a force close's delayed output to a wallet. */
 export function sweepDelayed(
   keys: ChannelKeys,
   delay: number,
@@ -136,7 +145,7 @@ export function sweepDelayed(
     witnessUtxo: { script: hexToBytes(lockScript(script)), amount: coin.amount },
   });
   const outputs = [{ amount: output.amount, script: hexToBytes(output.script) }];
-  for (const one of outputs) builder.addOutput(one);
+  for (const sweepOutput of outputs) builder.addOutput(sweepOutput);
   const digest = builder.preimageWitnessV0(0, script, sighashAll, coin.amount);
   const signature = secp256k1.sign(digest, keys.secrets[0], { prehash: false, format: "der" });
   const witness = [new Uint8Array([...signature, sighashAll]), new Uint8Array(), script];

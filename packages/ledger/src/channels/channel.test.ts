@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Ledger } from "../ledger.ts";
-import { defaultPolicy } from "../routes/policy.ts";
-import { demanding } from "../testing/test-network.ts";
+import { termsWithLimits } from "../testing/test-network.ts";
 import { TestNode } from "../testing/test-node.ts";
 import { Channel } from "./channel.ts";
 import { type ChannelTerms, defaultLimits } from "./channel-terms.ts";
+import { defaultPolicy } from "./policy.ts";
 
 function twoNodes() {
   const ledger = new Ledger(() => 1_766_000_000_000);
@@ -144,7 +144,7 @@ test("a balance or an HTLC below 354 satoshis has no output, and goes to the min
 });
 
 test("a side can spend all but its reserve, and the funder keeps the fee of one more HTLC", () => {
-  const channel = channelWith({ sides: new Map([["bob", demanding({ reserve: 50_000n })]]) });
+  const channel = channelWith({ sides: new Map([["bob", termsWithLimits({ reserve: 50_000n })]]) });
   assert.equal(channel.reserve, 50_000n);
   assert.equal(channel.spendableOf("alice"), (798_778n - 50_000n - 86n) * 1000n);
   assert.equal(channel.spendableOf("bob"), 190_000_000n);

@@ -1,4 +1,3 @@
-import type { ChannelPolicy } from "../routes/policy.ts";
 import {
   type ChannelLimits,
   type ChannelTerms,
@@ -8,45 +7,46 @@ import {
   dustLimit,
   scaleWithAmount,
 } from "./channel-terms.ts";
+import type { ChannelPolicy } from "./policy.ts";
 
-/** A payment that is locked in a channel until its result is known. */
+/** An HTLC: an amount locked in a channel until the payment settles or fails. */
 export interface Htlc {
-  /** From 0 on, for each side that offers. */
+  /** The HTLC index. Each side numbers the HTLCs that it offers from 0. */
   readonly index: number;
   /** The side that offers it. */
   readonly from: string;
   readonly amountMsat: bigint;
   readonly hash: string;
-  /** The block height at which it ends. */
+  /** The block height at which it expires. */
   readonly expiry: number;
-  /** Where the offering side got it from; undefined when it pays itself. */
+  /** The incoming HTLC that this one forwards. Undefined if the offering side is the payer. */
   readonly origin: { readonly channelId: string; readonly index: number } | undefined;
 }
 
-/** How a channel ends. */
+/** The state of a channel close. */
 export interface Closing {
   readonly txid: string;
-  /** The side that closes it. */
+  /** The side that initiated it. */
   readonly by: string;
   readonly isForced: boolean;
-  /** The block with the closing transaction. */
+  /** The height at which the closing transaction confirmed. */
   height: number | undefined;
   /** What each side gets, in satoshis, by identity. */
   readonly payouts: ReadonlyMap<string, bigint>;
-  /** For a forced close: when the closing side can have its coins. */
+  /** For a force close, the height at which the initiator can sweep its funds. */
   maturity: number | undefined;
-  /** Whether the closing side's coins are in its wallet. */
+  /** Whether the initiator's funds have reached its wallet. */
   isSwept: boolean;
 }
 
-/** `pending` until its funding is confirmed, `closing` until that is final. */
+/** A channel is `pending` until its funding confirms, and `closing` until its close is final. */
 export type ChannelStatus = "pending" | "open" | "closing" | "closed";
 
-/** The fee of commitments: satoshis per thousand weight units. */
+/** The commitment fee rate, in satoshis per 1000 weight units. */
 export const feePerKw = 500n;
 /** Mirrors: lnd input.HTLCWeight. */
 const weights = { htlc: 172n, empty: 428n, output: 172n } as const;
-/** No close is final after fewer blocks. */
+/** The minimum number of confirmations for a close to be final. */
 export const finalAfter = 3;
 
 /** One side's view of a channel. */
@@ -58,37 +58,40 @@ export interface ChannelView {
   readonly commitWeight: bigint;
 }
 
-/** A channel between two nodes. Its capacity is always the sum of what both have, what is locked, and the fee. */
+/**
+ * A channel between two nodes. Its capacity always equals both balances plus pending HTLCs plus the
+ * commitment fee.
+ */
 export class Channel {
   readonly terms: ChannelTerms;
   status: ChannelStatus = "pending";
-  /** Height, place in the block and output, as one number; `0` before the funding is confirmed. */
+  /** The short channel ID, or `0` before the funding is confirmed. */
   confirmedId = "0";
-  /** Its number in routes: the confirmed id, or the alias of a zero-conf channel. */
+  /** The ID used in routes: the short channel ID, or the alias of a zero-conf channel. */
   id = "0";
-  /** The block with the funding. */
+  /** The height at which the funding transaction confirmed. */
   fundingHeight: number | undefined;
-  /** Whether all nodes know of it. */
+  /** Whether it has been announced to the network. */
   isAnnounced = false;
-  /** Whether both sides are there. */
+  /** Whether both sides are online and connected. */
   isActive = false;
   readonly htlcs: Htlc[] = [];
   readonly policies: Map<string, ChannelPolicy> = new Map();
-  /** The number that each side has given to it beside its id. */
+  /** Each side's alias for the short channel ID. */
   readonly aliases: Map<string, string> = new Map();
-  /** The sides whose database does not have it any more, until they restore it from a backup. */
+  /** The sides that have lost it from their database and not yet restored it from a backup. */
   readonly lostBy: Set<string> = new Set();
-  /** The height at which a side has abandoned it. */
+  /** The height at which each side abandoned it, if it did. */
   readonly abandonedAt: Map<string, number> = new Map();
-  /** Whether it takes no new HTLCs, because it closes when the last one ends. */
+  /** Whether it rejects new HTLCs because it closes once the pending ones resolve. */
   isDraining = false;
   closing: Closing | undefined;
   updates = 0;
-  /** The newest state, by `updates`, that each side has reported to be in its database. */
+  /** The highest value of `updates` that each side has persisted. */
   readonly saved: Map<string, number> = new Map();
-  /** Unix milliseconds. */
+  /** When it opened, in Unix milliseconds. */
   openedAt = 0;
-  /** What each side has sent, in thousandths of a satoshi. */
+  /** The total that each side has sent, in millisatoshis. */
   readonly sentMsat: Map<string, bigint> = new Map();
   readonly #nextIndex = new Map<string, number>();
   #fundeeMsat: bigint;
@@ -98,12 +101,12 @@ export class Channel {
     this.#fundeeMsat = terms.pushed * 1000n;
   }
 
-  /** The funder's; see `limitsOf`. */
+  /** The funder's CSV delay. See `limitsOf`. */
   get delay(): number {
     return this.limitsOf(this.terms.funder).delay;
   }
 
-  /** The funder's; see `limitsOf`. */
+  /** The funder's reserve. See `limitsOf`. */
   get reserve(): bigint {
     return this.limitsOf(this.terms.funder).reserve;
   }
@@ -112,7 +115,7 @@ export class Channel {
     return this.terms.commitment ?? "ANCHORS";
   }
 
-  /** The satoshis in each anchor; 0 when it has none. */
+  /** The satoshis in each anchor output, or 0 if there are none. */
   get anchor(): bigint {
     return commitmentFormats[this.commitment].anchor;
   }
@@ -122,7 +125,7 @@ export class Channel {
     return scaleWithAmount(this.terms.capacity, finalAfter, 6);
   }
 
-  /** What a side has to keep to. */
+  /** Returns the constraints that apply to a side. */
   limitsOf(identity: string): ChannelLimits {
     const { sides, capacity } = this.terms;
     return sides?.get(this.peerOf(identity))?.demands ?? defaultLimits(capacity);
@@ -132,7 +135,7 @@ export class Channel {
     return identity === this.terms.funder || identity === this.terms.fundee;
   }
 
-  /** The other side. */
+  /** Returns the identity of the other side. */
   peerOf(identity: string): string {
     return identity === this.terms.funder ? this.terms.fundee : this.terms.funder;
   }
@@ -146,16 +149,16 @@ export class Channel {
     return (feePerKw * (weight + weights.htlc * BigInt(count))) / 1000n;
   }
 
-  #visibleHtlcs(): readonly Htlc[] {
+  #nonDustHtlcs(): readonly Htlc[] {
     return this.htlcs.filter(({ amountMsat }) => amountMsat / 1000n >= dustLimit);
   }
 
-  /** The fee of a commitment, without what was rounded off or too small for an output. */
+  /** The commitment fee, excluding rounding remainders and dust. */
   get commitmentFee(): bigint {
-    return this.#feeWith(this.#visibleHtlcs().length);
+    return this.#feeWith(this.#nonDustHtlcs().length);
   }
 
-  /** What a side has, in thousandths of a satoshi; the funder pays the commitment's fee. */
+  /** Returns a side's balance in millisatoshis. The funder pays the commitment fee. */
   balanceOf(identity: string): bigint {
     if (identity === this.terms.fundee) return this.#fundeeMsat;
     const fee = this.commitmentFee + 2n * this.anchor;
@@ -163,7 +166,7 @@ export class Channel {
     return left > 0n ? left : 0n;
   }
 
-  /** What a side can send at once. */
+  /** Returns the largest HTLC that a side can offer now, in millisatoshis. */
   spendableOf(identity: string): bigint {
     const fee = identity === this.terms.funder ? (feePerKw * weights.htlc) / 1000n : 0n;
     const { reserve, maxHtlcs, maxInFlightMsat } = this.limitsOf(identity);
@@ -180,22 +183,22 @@ export class Channel {
       this.balanceOf(identity),
       this.balanceOf(this.peerOf(identity)),
     ];
-    const visible = this.#visibleHtlcs();
+    const nonDust = this.#nonDustHtlcs();
     const outputs = [localMsat / 1000n, remoteMsat / 1000n].filter((sat) => sat >= dustLimit);
-    const anchors = visible.length > 0 ? 2n : BigInt(outputs.length);
-    const parts = outputs.reduce((total, sat) => total + sat, 0n);
-    const locked = visible.reduce((total, { amountMsat }) => total + amountMsat / 1000n, 0n);
-    const count = BigInt(outputs.length + visible.length) + (this.anchor > 0n ? anchors : 0n);
+    const anchors = nonDust.length > 0 ? 2n : BigInt(outputs.length);
+    const balances = outputs.reduce((total, sat) => total + sat, 0n);
+    const locked = nonDust.reduce((total, { amountMsat }) => total + amountMsat / 1000n, 0n);
+    const count = BigInt(outputs.length + nonDust.length) + (this.anchor > 0n ? anchors : 0n);
     return {
       localMsat,
       remoteMsat,
       unsettledMsat: this.#lockedMsat(),
-      commitFee: this.terms.capacity - parts - locked - anchors * this.anchor,
+      commitFee: this.terms.capacity - balances - locked - anchors * this.anchor,
       commitWeight: weights.empty + weights.output * count,
     };
   }
 
-  /** Locks an amount of one side. */
+  /** Adds an HTLC, which locks its amount. */
   addHtlc(htlc: Omit<Htlc, "index">): Htlc {
     const index = this.#nextIndex.get(htlc.from) ?? 0;
     this.#nextIndex.set(htlc.from, index + 1);
@@ -206,7 +209,7 @@ export class Channel {
     return added;
   }
 
-  /** Gives a locked amount to the other side, or back to the one that offered it. */
+  /** Removes an HTLC, crediting the receiver if it settled and the sender if it failed. */
   removeHtlc(htlc: Htlc, isSettled: boolean): void {
     const at = this.htlcs.indexOf(htlc);
     if (at < 0) return;

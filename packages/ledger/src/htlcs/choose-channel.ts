@@ -1,8 +1,7 @@
 import type { Channel } from "../channels/channel.ts";
-import type { HtlcAmount } from "../events.ts";
 import { forwardingFee } from "../routes/route.ts";
 import type { ChannelLookup } from "../routes/route-graph.ts";
-import type { Forwarder } from "./htlc-progress.ts";
+import type { Forwarder, HtlcAmount } from "./htlc-progress.ts";
 import { type HtlcRefusal, linkRefusals, plainRefusal } from "./htlc-refusal.ts";
 
 /** An HTLC that a node is about to offer. */
@@ -10,18 +9,21 @@ export interface HtlcOffer {
   readonly node: string;
   readonly channelId: string;
   readonly outgoing: HtlcAmount;
-  /** Undefined for the payer. */
+  /** The incoming HTLC, or undefined if the node is the payer. */
   readonly incoming: (HtlcAmount & { readonly channel: Channel }) | undefined;
   readonly forwarder: Forwarder | undefined;
   readonly height: number;
 }
 
-/** An outgoing HTLC must expire after more than `least` and at most `most` blocks: lnd's defaults. */
-const expiryBlocks = { least: 3, most: 2016 } as const;
+/**
+ * lnd's default bounds on how many blocks away an outgoing HTLC's expiry may be. `min` is
+ * exclusive.
+ */
+const expiryBlocks = { min: 3, max: 2016 } as const;
 
 /**
- * The channel that takes an HTLC, or why none does. A forwarding node falls back on its other channels to the same
- * peer. Mirrors: lnd htlcswitch.Switch.
+ * Returns the channel that will carry an HTLC, or the reason it is rejected. A forwarding node
+ * falls back to its other channels with the same peer. Mirrors: lnd htlcswitch.Switch.
  */
 export function chooseChannel(lookup: ChannelLookup, offer: HtlcOffer): Channel | HtlcRefusal {
   const { node, incoming, forwarder } = offer;
@@ -31,11 +33,15 @@ export function chooseChannel(lookup: ChannelLookup, offer: HtlcOffer): Channel 
   const isCircular = (channel: Channel) =>
     channel === incoming?.channel && !forwarder?.allowsCircularRoutes;
   if (isCircular(requested)) return linkRefusals.circular;
-  const refusal = refusalOf(requested, offer);
+  const refusal = checkChannel(requested, offer);
   if (refusal === undefined) return requested;
   if (incoming === undefined) return refusal;
-  const parallel = lookup.channelsOf(node).filter((one) => one.has(requested.peerOf(node)));
-  return parallel.find((one) => isUp(one) && !isCircular(one) && !refusalOf(one, offer)) ?? refusal;
+  const parallel = lookup.channelsOf(node).filter((channel) => channel.has(requested.peerOf(node)));
+  return (
+    parallel.find(
+      (channel) => isUp(channel) && !isCircular(channel) && !checkChannel(channel, offer),
+    ) ?? refusal
+  );
 }
 
 function isUp(channel: Channel): boolean {
@@ -43,7 +49,7 @@ function isUp(channel: Channel): boolean {
 }
 
 /** Checks the channel's policy and balance, in lnd's order. */
-function refusalOf(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefined {
+function checkChannel(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefined {
   const { node, incoming, height } = offer;
   const { amountMsat, timeLock } = offer.outgoing;
   const policy = channel.policies.get(node);
@@ -56,8 +62,8 @@ function refusalOf(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefined 
     return plainRefusal("AMOUNT_BELOW_MINIMUM");
   }
   if (amountMsat > policy.maxHtlcMsat) return linkRefusals.exceedsMax;
-  if (timeLock <= height + expiryBlocks.least) return plainRefusal("EXPIRY_TOO_SOON");
-  if (timeLock > height + expiryBlocks.most) return plainRefusal("EXPIRY_TOO_FAR");
+  if (timeLock <= height + expiryBlocks.min) return plainRefusal("EXPIRY_TOO_SOON");
+  if (timeLock > height + expiryBlocks.max) return plainRefusal("EXPIRY_TOO_FAR");
   if (amountMsat > channel.spendableOf(node)) return linkRefusals.noBandwidth;
   const isTooClose = incoming !== undefined && incoming.timeLock < timeLock + policy.timeLockDelta;
   return isTooClose ? plainRefusal("INCORRECT_CLTV_EXPIRY") : undefined;

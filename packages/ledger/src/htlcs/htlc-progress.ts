@@ -1,50 +1,58 @@
-import type { HtlcAmount } from "../events.ts";
 import type { CustomRecords, Route, RouteHop } from "../routes/route.ts";
 import type { WireFailure } from "./htlc-refusal.ts";
 
-/** A payment, or one part of it, that is sent over a route. */
+/** An HTLC's amount and expiry height, or zeros if there is no HTLC. */
+export interface HtlcAmount {
+  readonly amountMsat: bigint;
+  readonly timeLock: number;
+}
+
+/** A payment attempt: a payment, or one part of it, sent over one route. */
 export interface SentPayment {
-  /** The payer's name for this attempt: the same one is sent only once. */
+  /** The payer's ID for this attempt. Sending the same ID again has no effect. */
   readonly id: string;
   readonly from: string;
   readonly hash: string;
   readonly route: Route;
-  /** The payment that this is a part of; default: it is the whole payment. */
+  /** The multi-part payment that this belongs to, if any. */
   readonly whole?: { readonly hash: string; readonly amountMsat: bigint };
-  /** For the first peer, outside the onion. */
+  /** Custom records for the first hop, sent outside the onion. */
   readonly wireRecords?: CustomRecords;
 }
 
-/** Names an HTLC that a node has received. Each side of a channel numbers its own, so the node is part of the name. */
+/**
+ * Identifies an incoming HTLC. Each side of a channel numbers its own, so the key includes the
+ * node.
+ */
 export interface HtlcKey {
-  /** The receiving node. Default: the side of the channel where such an HTLC is waiting. */
+  /** The receiving node. Defaults to whichever side has such an HTLC pending. */
   readonly node?: string;
   readonly channelId: string;
   readonly htlcIndex: number;
 }
 
-/** An HTLC that waits for its payee's answer. */
+/** An HTLC that has reached the payee and is waiting to be settled or failed. */
 export interface ArrivedHtlc extends Required<HtlcKey>, HtlcAmount {
   readonly status: "arrived";
   readonly wireRecords: CustomRecords;
 }
 
-/** An HTLC that waits for the interceptor of a forwarding node. */
+/** An HTLC held by a forwarding node's interceptor. */
 export interface HeldForward extends Omit<ArrivedHtlc, "status"> {
   readonly status: "held";
   readonly hash: string;
-  /** The node's part of the onion. */
+  /** The node's onion payload. */
   readonly hop: RouteHop;
   readonly nextChannel: string;
 }
 
-/** An attempt that has failed. */
+/** A failed attempt. */
 export interface FailedHtlc {
   readonly status: "failed";
   readonly code: WireFailure;
-  /** The position of the node that reported it; 0 is the payer. */
+  /** The position in the route of the node that reported the failure. The payer is 0. */
   readonly sourceIndex: number;
-  /** The channel that this node was to use: see `directionOf`. */
+  /** The outgoing channel of that node, in the format of `directionOf`. */
   readonly direction: string;
 }
 
@@ -54,26 +62,26 @@ export type Arrived = HtlcKey & Partial<ArrivedHtlc>;
 /** A `FailedHtlc` of which only the position is required. */
 export type Stopped = Pick<FailedHtlc, "direction" | "sourceIndex"> & Partial<FailedHtlc>;
 
-/** How far an attempt has come. */
+/** The state of an attempt. */
 export type HtlcProgress =
   | HeldForward
   | ArrivedHtlc
   | FailedHtlc
   | { readonly status: "settled"; readonly preimage: string };
 
-/** What an interceptor changes when it resumes an HTLC. */
+/** Modifications that an interceptor makes when it resumes an HTLC. */
 export interface ForwardChanges {
-  /** Counts in place of the incoming amount when the fee is checked. */
+  /** Overrides the incoming amount in the fee check. */
   readonly incomingMsat?: bigint | undefined;
   readonly outgoingMsat?: bigint | undefined;
   readonly wireRecords?: CustomRecords;
 }
 
-/** How a node forwards. */
+/** A node's forwarding behaviour. */
 export interface Forwarder {
   readonly rejectsForwards: boolean;
-  /** Whether an HTLC may leave over the channel that it came from. */
+  /** Whether an HTLC may be forwarded over the channel that it arrived on. */
   readonly allowsCircularRoutes: boolean;
-  /** Decides about each HTLC before it is forwarded. */
+  /** Decides whether to forward, hold or fail an HTLC. */
   intercept(forward: HeldForward): "resume" | "hold" | WireFailure;
 }

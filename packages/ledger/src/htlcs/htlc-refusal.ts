@@ -1,4 +1,4 @@
-/** What a payer learns of a failure (BOLT 4), by lnd's names. */
+/** BOLT 4 failure codes, with lnd's names. */
 export type WireFailure =
   | "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS"
   | "FINAL_INCORRECT_CLTV_EXPIRY"
@@ -18,7 +18,7 @@ export type WireFailure =
   | "INVALID_ONION_KEY"
   | "INVALID_ONION_BLINDING";
 
-/** Why a payee refuses an HTLC, by lnd's names. */
+/** The reasons for which a payee rejects an HTLC, with lnd's names. */
 export type InvoiceRefusal =
   | "UNKNOWN_INVOICE"
   | "INVOICE_CANCELED"
@@ -36,7 +36,7 @@ export type InvoiceRefusal =
   | "AMP_RECONSTRUCTION"
   | "EXTERNAL_VALIDATION_FAILED";
 
-/** Why a node refuses an HTLC. Only the code reaches the payer. */
+/** The reason that a node rejects an HTLC. Only the code reaches the payer. */
 export interface HtlcRefusal {
   /** Default: INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS. */
   readonly code?: WireFailure;
@@ -50,13 +50,16 @@ export interface HtlcRefusal {
   readonly text: string;
 }
 
-/** A refusal that has only a code; its text is the code in Go's spelling, `UnknownNextPeer`. */
+/**
+ * Creates a rejection without a detail. Its text is the code in Go's spelling, such as
+ * `UnknownNextPeer`.
+ */
 export function plainRefusal(code: WireFailure): HtlcRefusal {
   const words = code.split("_").map((word) => word[0] + word.slice(1).toLowerCase());
   return { code, detail: "NO_DETAIL", text: words.join("") };
 }
 
-/** The refusals of a sending or forwarding node that have a detail. */
+/** Link failures for which lnd reports a detail. */
 export const linkRefusals = {
   exceedsMax: {
     code: "TEMPORARY_CHANNEL_FAILURE",

@@ -1,17 +1,19 @@
-import { feeOf } from "./policy.ts";
+import { feeOf } from "../channels/policy.ts";
 import { canCarry, prepend, type Route, type RouteEdge, type RouteTail } from "./route.ts";
 import { type ChannelLookup, edgesTo, type GraphScope } from "./route-graph.ts";
 
-/** A route whose nodes are given. */
+/** A request for a route through given nodes. */
 export interface FixedRouteOrder extends Pick<GraphScope, "from" | "firstChannels"> {
-  /** Without the payer. A node may appear twice. */
+  /** The nodes after the payer. A node may appear twice. */
   readonly nodes: readonly string[];
-  /** 0: the least that every channel accepts. */
+  /** The amount to deliver. 0 means the minimum that every channel accepts. */
   readonly amountMsat: bigint;
   readonly finalExpiry: number;
 }
 
-/** The route through these nodes, or the index of a hop for which no channel fits. */
+/**
+ * Builds the route through these nodes, or returns the index of a hop that has no usable channel.
+ */
 export function buildRoute(lookup: ChannelLookup, order: FixedRouteOrder): Route | number {
   const { from, nodes } = order;
   const scope = { ...order, to: nodes.at(-1) ?? from };
@@ -20,22 +22,22 @@ export function buildRoute(lookup: ChannelLookup, order: FixedRouteOrder): Route
   );
   const missing = choices.findLastIndex((edges) => edges.length === 0);
   if (missing >= 0) return missing;
-  const totalMsat = order.amountMsat || leastAmount(choices);
+  const totalMsat = order.amountMsat || minimumAmount(choices);
   let tail: RouteTail = { hops: [], totalMsat, totalTimeLock: order.finalExpiry };
   for (const [index, edges] of [...choices.entries()].toReversed()) {
     const fitting = edges.filter((edge) => canCarry(edge, prepend(edge, tail).totalMsat));
-    // A forwarding node may use any of its channels to the next one, so lnd pays for the most expensive.
+    // A forwarding node may use any of its channels to the next hop, so lnd pays the highest fee.
     const fee = (edge: RouteEdge) => (index === 0 ? 0 : Number(feeOf(edge.policy, tail.totalMsat)));
-    const [chosen] = fitting.sort((one, other) => fee(other) - fee(one));
+    const [chosen] = fitting.sort((a, b) => fee(b) - fee(a));
     if (chosen === undefined) return index;
     tail = prepend(chosen, tail);
   }
   return tail;
 }
 
-function leastAmount(choices: readonly (readonly RouteEdge[])[]): bigint {
+function minimumAmount(choices: readonly (readonly RouteEdge[])[]): bigint {
   return choices
     .map((edges) => edges.map(({ policy }) => policy.minHtlcMsat))
-    .map((amounts) => amounts.reduce((least, one) => (one < least ? one : least)))
-    .reduce((most, one) => (one > most ? one : most), 1n);
+    .map((amounts) => amounts.reduce((min, amount) => (amount < min ? amount : min)))
+    .reduce((max, amount) => (amount > max ? amount : max), 1n);
 }

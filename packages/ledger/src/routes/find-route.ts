@@ -1,4 +1,4 @@
-import { feeOf } from "./policy.ts";
+import { feeOf } from "../channels/policy.ts";
 import {
   canCarry,
   directionOf,
@@ -7,15 +7,15 @@ import {
   type RouteEdge,
   type RouteTail,
 } from "./route.ts";
-import { type ChannelLookup, edgeOf, edgesTo, type GraphScope } from "./route-graph.ts";
+import { type ChannelLookup, edgesTo, type GraphScope, toEdge } from "./route-graph.ts";
 
-/** The chance, from 0 to 1, that an amount gets from one node to the next. */
+/** Estimates the probability, from 0 to 1, that an edge can carry an amount. */
 export type EdgeProbability = (
   edge: Pick<RouteEdge, "from" | "to" | "capacityMsat">,
   amountMsat: bigint,
 ) => number;
 
-/** The route that is wanted. `from` and `to` may be the same node. */
+/** A pathfinding request. `from` and `to` may be the same node. */
 export interface RouteOrder extends GraphScope {
   readonly amountMsat: bigint;
   /** The height at which the payee's HTLC expires. */
@@ -25,23 +25,23 @@ export interface RouteOrder extends GraphScope {
   readonly feeLimitMsat: bigint;
   readonly maxHops?: number;
   readonly lastHop?: string | undefined;
-  /** Directions of channels that must not be used: see `directionOf`. */
+  /** Channel directions to avoid, in the format of `directionOf`. */
   readonly excluded?: ReadonlySet<string>;
   /** @deprecated Use `buildRoute`. The nodes of the route, the payer first. */
   readonly through?: readonly string[];
-  /** Default: always 1. An edge with 0 is not used. */
+  /** Defaults to 1 for every edge. Edges with probability 0 are not used. */
   readonly probability?: EdgeProbability | undefined;
-  /** From -1 (cheap) to 1 (reliable). */
+  /** From -1, which optimizes for fees, to 1, which optimizes for reliability. */
   readonly timePreference?: number | undefined;
 }
 
-/** A route with its chance of success, or why there is none. */
+/** A route with its success probability, or the reason that there is none. */
 export type FoundRoute =
   | (Route & { readonly probability: number })
   | "insufficientBalance"
   | "noRoute";
 
-/** What it costs to lock one millisatoshi for one block. Mirrors: lnd RiskFactorBillionths. */
+/** The cost of locking one millisatoshi for one block. Mirrors: lnd RiskFactorBillionths. */
 const riskFactor = 15e-9;
 
 interface Candidate {
@@ -51,35 +51,38 @@ interface Candidate {
   readonly cost: number;
 }
 
-/** Finds the route with the best mix of fee, time lock and chance, by Dijkstra's algorithm from the payee back. */
+/**
+ * Finds the best route by fee, time lock and probability, running Dijkstra's algorithm backwards
+ * from the payee.
+ */
 export function findRoute(lookup: ChannelLookup, order: RouteOrder): FoundRoute {
   const { from, to, amountMsat, finalExpiry } = order;
   if (lacksBalance(lookup, order)) return "insufficientBalance";
   const visited = new Set(from === to ? [] : [to]);
-  const waiting = new Map<string, Candidate>();
+  const frontier = new Map<string, Candidate>();
   const tail = { hops: [], totalMsat: amountMsat, totalTimeLock: finalExpiry };
   let best: Candidate = { node: to, tail, probability: 1, cost: 0 };
   do {
     for (const edge of edgesTo(lookup, best.node, order)) {
       const next =
         visited.has(edge.from) || !isAllowed(edge, order) ? undefined : extend(best, edge, order);
-      const known = waiting.get(edge.from);
-      if (next && (known === undefined || next.cost < known.cost)) waiting.set(edge.from, next);
+      const known = frontier.get(edge.from);
+      if (next && (known === undefined || next.cost < known.cost)) frontier.set(edge.from, next);
     }
-    if (waiting.size === 0) return "noRoute";
-    best = [...waiting.values()].reduce((one, other) => (other.cost < one.cost ? other : one));
-    waiting.delete(best.node);
+    if (frontier.size === 0) return "noRoute";
+    best = [...frontier.values()].reduce((a, b) => (b.cost < a.cost ? b : a));
+    frontier.delete(best.node);
     visited.add(best.node);
   } while (best.node !== from);
   const { hops, totalMsat, totalTimeLock } = best.tail;
   return { hops, totalMsat, totalTimeLock, probability: best.probability };
 }
 
-/** Whether the payer's channels together have too little, so that splitting would not help. */
+/** Whether the payer's total balance is too low, so that splitting the payment would not help. */
 function lacksBalance(lookup: ChannelLookup, order: RouteOrder): boolean {
   const { from, viewer = from } = order;
   if (from !== viewer) return false;
-  const own = lookup.channelsOf(from).map((channel) => edgeOf(channel, from, order));
+  const own = lookup.channelsOf(from).map((channel) => toEdge(channel, from, order));
   return own.reduce((sum, edge) => sum + (edge?.bandwidthMsat ?? 0n), 0n) < order.amountMsat;
 }
 
@@ -88,7 +91,7 @@ function isAllowed({ channelId, from, to }: RouteEdge, { excluded, through }: Ro
   return through === undefined || through[through.lastIndexOf(to) - 1] === from;
 }
 
-/** Undefined when the longer route would break a limit. */
+/** Extends a candidate by one edge, or returns undefined if that would violate a limit. */
 function extend(reached: Candidate, edge: RouteEdge, order: RouteOrder): Candidate | undefined {
   const { amountMsat, lastHop = edge.from, maxHops = 20, maxExpiry = Infinity } = order;
   if (reached.tail.hops.length === 0 && edge.from !== lastHop) return undefined;
@@ -107,7 +110,10 @@ function extend(reached: Candidate, edge: RouteEdge, order: RouteOrder): Candida
   return { node: edge.from, tail, probability, cost };
 }
 
-/** What the payer would pay to avoid a failed attempt: lnd's 100 sat plus 0.1 %, scaled by the time preference. */
+/**
+ * Returns the virtual cost of a failed attempt: lnd's 100 sat plus 0.1%, scaled by the time
+ * preference.
+ */
 function attemptCostMsat({ amountMsat, timePreference = 0 }: RouteOrder): number {
   const preference = 0.9 * timePreference;
   return ((100_000 + Number(amountMsat) / 1000) * (1 + preference)) / (1 - preference);

@@ -1,8 +1,8 @@
 import type { Channel } from "../channels/channel.ts";
-import { type ChannelPolicy, defaultPolicy } from "./policy.ts";
+import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
 import type { RouteEdge } from "./route.ts";
 
-/** Where routes and payments look channels up. */
+/** Channel lookups for routing and payments. */
 export interface ChannelLookup {
   channelOf(id: string): Channel | undefined;
   channelsOf(identity: string): readonly Channel[];
@@ -13,13 +13,13 @@ export interface HintedChannel extends Pick<RouteEdge, "channelId" | "from" | "t
   readonly policy: Pick<ChannelPolicy, "baseFeeMsat" | "feeRate" | "timeLockDelta">;
 }
 
-/** What decides which channels a route may take. */
+/** Determines which channels a route may use. */
 export interface GraphScope {
   readonly from: string;
   readonly to: string;
-  /** The node that looks for the route; default: `from`. */
+  /** The node whose view of the graph is used. Defaults to `from`. */
   readonly viewer?: string;
-  /** Of the viewer's channels only these may send; default: all. */
+  /** Restricts the viewer's outgoing channels. Default: all of them. */
   readonly firstChannels?: readonly string[] | undefined;
   readonly hints?: readonly HintedChannel[] | undefined;
 }
@@ -27,7 +27,7 @@ export interface GraphScope {
 /** lnd assumes 10 BTC for a hinted channel. */
 const hintedCapacity = 1_000_000_000n;
 
-/** The edges that lead to a node. Of the viewer's own channels, those with the most room come first. */
+/** Returns the edges into a node. The viewer's own channels come first, by descending balance. */
 export function edgesTo(lookup: ChannelLookup, node: string, scope: GraphScope): RouteEdge[] {
   const { viewer = scope.from, hints = [] } = scope;
   const hintsHere = hints.filter(({ from, to }) => to === node && from !== viewer);
@@ -37,13 +37,13 @@ export function edgesTo(lookup: ChannelLookup, node: string, scope: GraphScope):
     channel.has(viewer) ||
     hinted.includes(channel) ||
     (node === scope.to && !channel.terms.isPrivate);
-  const roomOf = (channel: Channel) =>
+  const balance = (channel: Channel) =>
     channel.has(viewer) ? Number(channel.balanceOf(channel.peerOf(node))) : 0;
   const known = lookup
     .channelsOf(node)
     .filter(isVisible)
-    .sort((one, other) => roomOf(other) - roomOf(one))
-    .flatMap((channel) => edgeOf(channel, channel.peerOf(node), scope) ?? []);
+    .sort((a, b) => balance(b) - balance(a))
+    .flatMap((channel) => toEdge(channel, channel.peerOf(node), scope) ?? []);
   const unknown = hintsHere
     .filter((_hint, index) => hinted[index]?.has(node) !== true)
     .map((hint) => ({
@@ -56,8 +56,8 @@ export function edgesTo(lookup: ChannelLookup, node: string, scope: GraphScope):
   return [...known, ...unknown];
 }
 
-/** A channel in the direction away from a node; undefined when a route cannot take it. */
-export function edgeOf(channel: Channel, from: string, scope: GraphScope): RouteEdge | undefined {
+/** Returns the edge that leaves `from` over a channel, or undefined if it is unusable. */
+export function toEdge(channel: Channel, from: string, scope: GraphScope): RouteEdge | undefined {
   const policy = channel.policies.get(from);
   if (channel.status !== "open" || !channel.isActive || policy === undefined) return undefined;
   const isOwn = from === (scope.viewer ?? scope.from);

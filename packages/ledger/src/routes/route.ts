@@ -1,32 +1,32 @@
-import { type ChannelPolicy, feeOf, inboundFeeOf } from "./policy.ts";
+import { type ChannelPolicy, feeOf, inboundFee } from "../channels/policy.ts";
 
-/** Custom records by type, in hexadecimal. */
+/** Hex-encoded custom TLV records, keyed by type. */
 export type CustomRecords = Readonly<Record<string, string>>;
 
-/** One channel of a route, and the node at its end. */
+/** One channel of a route, and the node that it leads to. */
 export interface RouteHop {
   readonly channelId: string;
   readonly to: string;
-  /** What the node forwards, or keeps when it is the payee. */
+  /** The amount that the node forwards, or receives if it is the payee. */
   readonly forwardMsat: bigint;
-  /** What the node keeps for forwarding. */
+  /** The node's forwarding fee. */
   readonly feeMsat: bigint;
-  /** The block height at which the next HTLC expires; the payee's own for the last hop. */
+  /** The expiry height of the outgoing HTLC, or of the incoming one at the last hop. */
   readonly expiry: number;
-  /** For this node, inside the onion. */
+  /** Custom records in this node's onion payload. */
   readonly records?: CustomRecords | undefined;
 }
 
-/** The channels that a payment takes. */
+/** The path of a payment. */
 export interface Route {
   readonly hops: readonly RouteHop[];
-  /** With all fees. */
+  /** The amount sent, including all fees. */
   readonly totalMsat: bigint;
   /** The block height at which the first HTLC expires. */
   readonly totalTimeLock: number;
 }
 
-/** One direction of a channel, as a payer knows it. */
+/** One direction of a channel, as the payer sees it. */
 export interface RouteEdge {
   readonly channelId: string;
   readonly from: string;
@@ -35,17 +35,20 @@ export interface RouteEdge {
   /** The policy of `to`, for its inbound fee. */
   readonly inbound: ChannelPolicy | undefined;
   readonly capacityMsat: bigint;
-  /** What can be sent now; known only for the payer's own channels. */
+  /** The amount that can be sent now. Only known for the payer's own channels. */
   readonly bandwidthMsat: bigint | undefined;
 }
 
-/** The end of a route. Routes grow from the payee backwards, because fees depend on what is forwarded. */
+/**
+ * A partial route that ends at the payee. Routes are built backwards, because fees depend on the
+ * amount forwarded.
+ */
 export interface RouteTail extends Route {
   /** Undefined while it has no hops. */
   readonly firstEdge?: RouteEdge;
 }
 
-/** The tail with one more channel in front, whether or not that can carry the amount. */
+/** Adds an edge to the front of a partial route, without checking that it can carry the amount. */
 export function prepend(edge: RouteEdge, tail: RouteTail): RouteTail {
   const { totalMsat: forwardMsat, totalTimeLock: expiry, firstEdge: next } = tail;
   const feeMsat = next === undefined ? 0n : forwardingFee(edge.inbound, next.policy, forwardMsat);
@@ -57,24 +60,27 @@ export function prepend(edge: RouteEdge, tail: RouteTail): RouteTail {
   };
 }
 
-/** What a node charges between two of its channels. An inbound discount never makes it negative. */
+/**
+ * Returns a node's total fee for forwarding between two channels. An inbound discount never makes
+ * it negative.
+ */
 export function forwardingFee(
   inbound: ChannelPolicy | undefined,
   outbound: ChannelPolicy,
   forwardMsat: bigint,
 ): bigint {
   const outboundMsat = feeOf(outbound, forwardMsat);
-  const total = outboundMsat + (inbound ? inboundFeeOf(inbound, forwardMsat + outboundMsat) : 0n);
+  const total = outboundMsat + (inbound ? inboundFee(inbound, forwardMsat + outboundMsat) : 0n);
   return total > 0n ? total : 0n;
 }
 
-/** Whether an HTLC fits, as far as the payer can know. */
+/** Whether an edge can carry an amount, as far as the payer can tell. */
 export function canCarry({ policy, bandwidthMsat }: RouteEdge, amountMsat: bigint): boolean {
   if (amountMsat < policy.minHtlcMsat || amountMsat > policy.maxHtlcMsat) return false;
   return bandwidthMsat === undefined ? !policy.isDisabled : amountMsat <= bandwidthMsat;
 }
 
-/** Names one direction of a channel. */
+/** Returns a key for one direction of a channel. */
 export function directionOf(channelId: string, from: string): string {
   return `${channelId}:${from}`;
 }

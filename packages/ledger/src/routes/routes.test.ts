@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Channel } from "../channels/channel.ts";
+import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
 import { buildRoute, type FixedRouteOrder } from "./build-route.ts";
 import { findRoute, type RouteOrder } from "./find-route.ts";
-import { type ChannelPolicy, defaultPolicy } from "./policy.ts";
 import { directionOf, forwardingFee } from "./route.ts";
 import { type ChannelLookup, edgesTo } from "./route-graph.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { RawTx } from "@scure/btc-signer";
-import { bytesToHex, hexToBytes } from "../bytes.ts";
+import { bytesToHex, hexToBytes } from "../chain/bytes.ts";
 import {
   type Outpoint,
   readTransaction,
@@ -9,18 +9,18 @@ import {
 } from "../chain/transaction.ts";
 import type { Channel } from "../channels/channel.ts";
 import { type ChannelLimits, defaultLimits, type SideTerms } from "../channels/channel-terms.ts";
-import type { OpenOrder } from "../channels/openings.ts";
-import type { LedgerEvent } from "../events.ts";
+import type { ChannelPolicy } from "../channels/policy.ts";
 import { Ledger } from "../ledger.ts";
-import type { LedgerNode } from "../ledger-node.ts";
-import type { ChannelPolicy } from "../routes/policy.ts";
+import type { LedgerEvent } from "../network/events.ts";
+import type { LedgerNode } from "../network/ledger-node.ts";
+import type { OpenOrder } from "../network/openings.ts";
 
-/** A P2WPKH script that spells a name. */
-export function scriptOf(name: string): string {
+/** Returns a P2WPKH script with `name` in place of the key hash. */
+export function namedScript(name: string): string {
   return `0014${bytesToHex(new TextEncoder().encode(name.padEnd(20)))}`;
 }
 
-/** A transaction without signatures, which the chain does not check. */
+/** Builds an unsigned transaction. The chain does not verify signatures. */
 export function unsigned(inputs: readonly Outpoint[], outputs: readonly TxOutput[]): Transaction {
   return readTransaction(
     RawTx.encode({
@@ -39,13 +39,18 @@ export function unsigned(inputs: readonly Outpoint[], outputs: readonly TxOutput
   );
 }
 
-/** The terms of a side that demands these limits of its peer. */
-export function demanding(limits: Partial<ChannelLimits>, terms?: Partial<SideTerms>): SideTerms {
+/** Returns the terms of a side that imposes these constraints on its peer. */
+export function termsWithLimits(
+  limits: Partial<ChannelLimits>,
+  terms?: Partial<SideTerms>,
+): SideTerms {
   const demands = { ...defaultLimits(1_000_000n), ...limits };
   return { demands, closeScript: undefined, policy: {}, ...terms };
 }
 
-/** A ledger whose nodes have names in place of keys, and whose channels are funded without signing. */
+/**
+ * A ledger whose nodes use names instead of keys, and whose channels are funded without signing.
+ */
 export class TestNetwork {
   nowMs = 1_766_000_000_500;
   readonly ledger: Ledger = new Ledger(() => this.nowMs);
@@ -56,15 +61,15 @@ export class TestNetwork {
     for (const name of names) this.join(name);
   }
 
-  join(name: string, more: Partial<LedgerNode> = {}): LedgerNode {
+  join(name: string, overrides: Partial<LedgerNode> = {}): LedgerNode {
     const node: LedgerNode = {
       identity: name,
       alias: name,
       color: "#3399ff",
       address: "127.0.0.1:9735",
-      payoutScript: scriptOf(name),
+      payoutScript: namedScript(name),
       onEvent: (event) => this.events.push({ to: name, event }),
-      ...more,
+      ...overrides,
     };
     this.#leave.set(name, this.ledger.join(node));
     return node;
@@ -74,7 +79,7 @@ export class TestNetwork {
     this.#leave.get(name)?.();
   }
 
-  /** Spends the reward of a block of its own for each channel. */
+  /** Funds each channel from the coinbase of a different block. */
   readonly fund = (...outputs: readonly TxOutput[]): Transaction => {
     const block = this.ledger.chain.blockAt(this.ledger.channels.length + 1);
     return unsigned([{ txid: block?.transactions[0]?.txid ?? assert.fail(), index: 0 }], outputs);
@@ -103,20 +108,22 @@ export class TestNetwork {
     this.ledger.setPolicy(channel, from, { ...policy, ...changes });
   }
 
-  /** The amounts of a node's coins. */
+  /** Returns the amounts of a node's coins. */
   coinsOf(name: string): readonly bigint[] {
-    return this.ledger.chain.coinsOf(scriptOf(name)).map(({ amount }) => amount);
+    return this.ledger.chain.coinsOf(namedScript(name)).map(({ amount }) => amount);
   }
 
-  /** The events that an action causes, as `receiver event`, without those of the chain. */
+  /** Runs `action` and returns its events as `receiver event` strings, omitting chain events. */
   during(action: () => unknown): readonly string[] {
     this.events.length = 0;
     action();
-    return this.events.flatMap(({ to, event }) => wordsOf(event).map((words) => `${to} ${words}`));
+    return this.events.flatMap(({ to, event }) =>
+      describeEvent(event).map((text) => `${to} ${text}`),
+    );
   }
 }
 
-function wordsOf(event: LedgerEvent): readonly string[] {
+function describeEvent(event: LedgerEvent): readonly string[] {
   switch (event.kind) {
     case "block":
     case "transaction":

@@ -2,14 +2,14 @@ import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { p2wpkh } from "@scure/btc-signer";
-import { bytesToHex } from "../bytes.ts";
+import { bytesToHex } from "../chain/bytes.ts";
 import { spend } from "../chain/spend.ts";
 import type { Channel } from "../channels/channel.ts";
-import type { LedgerEvent } from "../events.ts";
 import type { Ledger } from "../ledger.ts";
-import type { LedgerNode } from "../ledger-node.ts";
+import type { LedgerEvent } from "../network/events.ts";
+import type { LedgerNode } from "../network/ledger-node.ts";
 
-/** A node for tests: one key, and everything that it learns. */
+/** A test node with one key, which records every event that it receives. */
 export class TestNode {
   readonly identity: string;
   readonly script: string;
@@ -27,7 +27,7 @@ export class TestNode {
     this.join();
   }
 
-  /** Starts a new process of this node, which takes the place of the last one; returns it. */
+  /** Starts and returns a new process of this node, replacing the previous one. */
   join(stored?: LedgerNode["stored"]): LedgerNode {
     const node: LedgerNode = {
       identity: this.identity,
@@ -63,7 +63,7 @@ export class TestNode {
     });
   }
 
-  /** The channel's changes and HTLC events so far, in order. */
+  /** Returns the channel and HTLC events so far, in order. */
   reported(): readonly string[] {
     return this.events.flatMap((event) => {
       if (event.kind === "channel") return [event.change];

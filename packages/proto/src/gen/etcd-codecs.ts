@@ -1,7 +1,7 @@
 // Written by `npm run gen` from protos/; do not edit.
 
-import type { GoNames, WireReader } from "../wire-reader.ts";
-import { SelfWritingMessage, type WireWriter } from "../wire-writer.ts";
+import type { GoNames, WireReader } from "../codec/wire-reader.ts";
+import { SelfWritingMessage, type WireWriter } from "../codec/wire-writer.ts";
 import type * as gen from "./etcd.ts";
 
 const none: Buffer = Buffer.alloc(0);

@@ -1,5 +1,5 @@
 // Written by `npm run gen` from protos/; do not edit.
-import type { Schema } from "../schema.ts";
+import type { Schema } from "../codec/schema.ts";
 
 export const etcdSchema: Schema = {
   enums: {

@@ -1,7 +1,7 @@
 // Written by `npm run gen` from protos/; do not edit.
 
-import type { ServiceDefinition } from "../service-definition.ts";
-import { describeMethod, standardCodec, wireCodec } from "../wire-codec.ts";
+import type { ServiceDefinition } from "../codec/service-definition.ts";
+import { describeMethod, standardCodec, wireCodec } from "../codec/wire-codec.ts";
 import type * as gen from "./etcd.ts";
 import * as codecs from "./etcd-codecs.ts";
 

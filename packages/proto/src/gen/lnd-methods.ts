@@ -1,5 +1,5 @@
 // Written by `npm run gen` from protos/; do not edit.
-import type { MethodTable } from "../schema-service.ts";
+import type { MethodTable } from "../codec/schema-service.ts";
 
 export const lndMethods: MethodTable = {
   "lnrpc.State": {

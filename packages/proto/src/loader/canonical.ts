@@ -1,5 +1,5 @@
-import { schema } from "../known-schema.ts";
-import type { FieldSchema } from "../schema.ts";
+import { schema } from "../codec/known-schema.ts";
+import type { FieldSchema } from "../codec/schema.ts";
 
 type Fields = Record<string, unknown>;
 

@@ -1,4 +1,4 @@
-import type { HttpBinding, MethodKind } from "../service-definition.ts";
+import type { HttpBinding, MethodKind } from "../codec/service-definition.ts";
 
 type HttpRule = Record<string, unknown>;
 

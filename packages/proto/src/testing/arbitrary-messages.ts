@@ -1,6 +1,6 @@
 import fc from "fast-check";
-import { schema } from "../known-schema.ts";
-import type { FieldSchema } from "../schema.ts";
+import { schema } from "../codec/known-schema.ts";
+import type { FieldSchema } from "../codec/schema.ts";
 
 /** Deep enough for nested transactions. */
 const maxDepth = 4;

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import fc from "fast-check";
-import { lndSchema } from "./gen/lnd-schema.ts";
-import * as lnd from "./lnd.ts";
-import { loadMessage, loadService } from "./load.ts";
+import { lndSchema } from "../gen/lnd-schema.ts";
+import * as lnd from "../lnd.ts";
+import { loadMessage, loadService } from "../load.ts";
+import { arbitraryMessage } from "../testing/arbitrary-messages.ts";
 import { createSchemaCodecs } from "./schema-codec.ts";
 import type { MethodDefinition, MethodTypes } from "./service-definition.ts";
-import { arbitraryMessage } from "./testing/arbitrary-messages.ts";
 
 const codecOf = createSchemaCodecs(lndSchema);
 const invalid = "proto: cannot parse invalid wire-format data";
@@ -117,7 +117,7 @@ test("a value that should be a list, map or message and is not is refused with t
 
 test("messages are encoded and decoded where no code may be generated at run time", () => {
   const script = `
-    const { state } = await import(${JSON.stringify(new URL("./lnd.ts", import.meta.url).href)});
+    const { state } = await import(${JSON.stringify(new URL("../lnd.ts", import.meta.url).href)});
     const { encodeResponse, decodeResponse } = state.methods.GetState;
     console.log(decodeResponse(encodeResponse({ state: "LOCKED" })).state);
   `;

@@ -1,27 +1,27 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import * as noble from "@noble/hashes/utils.js";
 
-/** In lower case. */
+/** Encodes bytes as lower-case hex. */
 export function bytesToHex(bytes: Uint8Array): string {
   return noble.bytesToHex(bytes);
 }
 
-/** Throws an Error for a text that is not hexadecimal. */
+/** Decodes hex. Throws if it is invalid. */
 export function hexToBytes(text: string): Uint8Array {
   return noble.hexToBytes(text);
 }
 
-/** Bitcoin's hash of blocks and transactions. */
+/** Computes SHA-256 twice, as Bitcoin does for blocks and transactions. */
 export function doubleSha256(bytes: Uint8Array): Uint8Array {
   return sha256(sha256(bytes));
 }
 
-/** Hashes are shown with their last byte first. */
-export function showHash(hash: Uint8Array): string {
+/** Formats a hash the way Bitcoin displays it, as byte-reversed hex. */
+export function formatHash(hash: Uint8Array): string {
   return bytesToHex(hash.toReversed());
 }
 
-/** The reverse of `showHash`. */
-export function readHash(text: string): Uint8Array {
+/** The inverse of `formatHash`. */
+export function parseHash(text: string): Uint8Array {
   return hexToBytes(text).toReversed();
 }

@@ -1,30 +1,30 @@
 import type { ChainBlock } from "../chain/block.ts";
 import type { Chain } from "../chain/chain.ts";
+import { LedgerError } from "../chain/ledger-error.ts";
 import type { Transaction, TxOutput } from "../chain/transaction.ts";
-import type { LedgerEvent } from "../events.ts";
-import { LedgerError } from "../ledger-error.ts";
-import type { Peers } from "../peers.ts";
-import { type ChannelPolicy, defaultPolicy } from "../routes/policy.ts";
-import { Channel } from "./channel.ts";
-import type { ChannelIndex } from "./channel-index.ts";
-import type { ChannelTerms } from "./channel-terms.ts";
-import { channelKeys } from "./channel-transactions.ts";
-import { shortChannelId } from "./short-channel-id.ts";
+import { Channel } from "../channels/channel.ts";
+import type { ChannelIndex } from "../channels/channel-index.ts";
+import type { ChannelTerms } from "../channels/channel-terms.ts";
+import { channelKeys } from "../channels/channel-transactions.ts";
+import { type ChannelPolicy, defaultPolicy } from "../channels/policy.ts";
+import { shortChannelId } from "../channels/short-channel-id.ts";
+import type { LedgerEvent } from "./events.ts";
+import type { Peers } from "./peers.ts";
 
-/** What a new channel needs. */
+/** A request to open a channel. */
 export interface OpenOrder extends Omit<ChannelTerms, "point"> {
-  /** The caller broadcasts the funding transaction later, or never. */
+  /** Leaves broadcasting the funding transaction to the caller. */
   readonly isWithheld?: boolean;
-  /** Builds and signs the transaction with this output. */
+  /** Builds and signs a transaction with this funding output. */
   readonly fund: (output: TxOutput) => Transaction;
 }
 
 const maxChannels = 10_000;
-/** From this many blocks on a channel is announced to all nodes. */
+/** The confirmations after which a public channel is announced. */
 const announcedAfter = 6;
 
-/** What opening needs of the ledger. */
-export interface OpeningsParts {
+/** The ledger state and functions that `Openings` needs. */
+export interface OpeningsDeps {
   readonly chain: Chain;
   readonly channels: ChannelIndex;
   readonly peers: Peers;
@@ -37,30 +37,30 @@ export interface OpeningsParts {
 
 /** Takes channels from their funding to their announcement. */
 export class Openings {
-  readonly #parts: OpeningsParts;
+  readonly #deps: OpeningsDeps;
 
-  constructor(parts: OpeningsParts) {
-    this.#parts = parts;
+  constructor(deps: OpeningsDeps) {
+    this.#deps = deps;
   }
 
   open({ fund, isWithheld = false, ...terms }: OpenOrder): Channel {
-    if (this.#parts.channels.all.length >= maxChannels)
+    if (this.#deps.channels.all.length >= maxChannels)
       throw new LedgerError("tooManyChannels", maxChannels);
     const { fundingScript: script } = channelKeys(terms);
     const transaction = fund({ amount: terms.capacity, script });
-    if (!isWithheld) this.#parts.chain.checkSpend(transaction);
+    if (!isWithheld) this.#deps.chain.checkSpend(transaction);
     const index = transaction.outputs.findIndex(
       (output) => output.script === script && output.amount === terms.capacity,
     );
     const channel = new Channel({ ...terms, point: { txid: transaction.txid, index } });
-    this.#parts.channels.add(channel);
+    this.#deps.channels.add(channel);
     const { funder, fundee } = terms;
     const pending = { kind: "channel", change: "PENDING_OPEN_CHANNEL", channel } as const;
-    this.#parts.emit(fundee, pending);
-    if (!isWithheld) this.#parts.broadcast(transaction);
-    this.#parts.emit(fundee, { kind: "backup" });
-    this.#parts.emit(funder, pending);
-    this.#parts.emit(funder, { kind: "backup" });
+    this.#deps.emit(fundee, pending);
+    if (!isWithheld) this.#deps.broadcast(transaction);
+    this.#deps.emit(fundee, { kind: "backup" });
+    this.#deps.emit(funder, pending);
+    this.#deps.emit(funder, { kind: "backup" });
     if (terms.confirmations === 0) this.#start(channel, channel.aliases.get(funder) ?? "0");
     return channel;
   }
@@ -74,12 +74,12 @@ export class Openings {
 
   #confirmFunding(channel: Channel, { height }: ChainBlock): void {
     const { point, confirmations } = channel.terms;
-    const funding = this.#parts.chain.transaction(point.txid);
+    const funding = this.#deps.chain.transaction(point.txid);
     if (funding?.height === undefined) return;
     channel.fundingHeight = funding.height;
     if (height - funding.height + 1 < confirmations) return;
-    channel.confirmedId = shortChannelId(this.#parts.chain, point, funding.height);
-    this.#parts.channels.noteId(channel, channel.confirmedId);
+    channel.confirmedId = shortChannelId(this.#deps.chain, point, funding.height);
+    this.#deps.channels.indexById(channel, channel.confirmedId);
     if (channel.status === "pending") this.#start(channel, channel.confirmedId);
   }
 
@@ -87,17 +87,17 @@ export class Openings {
   #start(channel: Channel, id: string): void {
     const { funder, fundee } = channel.terms;
     channel.id = id;
-    this.#parts.channels.noteId(channel, id);
+    this.#deps.channels.indexById(channel, id);
     channel.status = "open";
-    channel.openedAt = this.#parts.unixNow();
-    for (const side of [funder, fundee]) channel.policies.set(side, firstPolicy(channel, side));
+    channel.openedAt = this.#deps.unixNow();
+    for (const side of [funder, fundee]) channel.policies.set(side, initialPolicy(channel, side));
     for (const side of [fundee, funder]) {
-      this.#parts.emit(side, { kind: "channel", change: "OPEN_CHANNEL", channel });
-      this.#parts.emit(side, { kind: "backup" });
+      this.#deps.emit(side, { kind: "channel", change: "OPEN_CHANNEL", channel });
+      this.#deps.emit(side, { kind: "backup" });
     }
-    if (this.#parts.peers.has(funder, fundee)) this.#parts.activate(channel);
+    if (this.#deps.peers.has(funder, fundee)) this.#deps.activate(channel);
     for (const side of [funder, fundee]) {
-      this.#parts.emit(side, { kind: "graph", change: { kind: "policy", channel, from: side } });
+      this.#deps.emit(side, { kind: "graph", change: { kind: "policy", channel, from: side } });
     }
   }
 
@@ -106,13 +106,13 @@ export class Openings {
     if (isPrivate || height - (channel.fundingHeight ?? height) + 1 < announcedAfter) return;
     channel.isAnnounced = true;
     for (const from of [funder, fundee]) {
-      this.#parts.emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
+      this.#deps.emitAll({ kind: "graph", change: { kind: "policy", channel, from } });
     }
   }
 }
 
-/** A side's policy, within what its peer accepts. */
-function firstPolicy(channel: Channel, side: string): ChannelPolicy {
+/** Returns a side's initial policy, clamped to its peer's constraints. */
+function initialPolicy(channel: Channel, side: string): ChannelPolicy {
   const { capacity, sides } = channel.terms;
   const policy = {
     ...defaultPolicy(capacity, Math.floor(channel.openedAt / 1000)),

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Forwarder, HtlcProgress, SentPayment } from "../htlcs/htlc-progress.ts";
+import type { Route, RouteHop } from "../routes/route.ts";
+import { TestNetwork } from "../testing/test-network.ts";
 import type { HtlcNotice } from "./events.ts";
-import type { Forwarder, HtlcProgress, SentPayment } from "./htlcs/htlc-progress.ts";
-import type { Route, RouteHop } from "./routes/route.ts";
-import { TestNetwork } from "./testing/test-network.ts";
 
 const height = 106;
 

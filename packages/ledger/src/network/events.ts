@@ -1,10 +1,11 @@
-import type { ChainBlock } from "./chain/block.ts";
-import type { ChainTransaction } from "./chain/chain.ts";
-import type { Outpoint } from "./chain/transaction.ts";
-import type { Channel } from "./channels/channel.ts";
-import type { HtlcRefusal } from "./htlcs/htlc-refusal.ts";
+import type { ChainBlock } from "../chain/block.ts";
+import type { ChainTransaction } from "../chain/chain.ts";
+import type { Outpoint } from "../chain/transaction.ts";
+import type { Channel } from "../channels/channel.ts";
+import type { HtlcAmount } from "../htlcs/htlc-progress.ts";
+import type { HtlcRefusal } from "../htlcs/htlc-refusal.ts";
 
-/** What happens to a channel, in lnd's words. */
+/** Channel event types, with lnd's names. */
 export type ChannelChange =
   | "PENDING_OPEN_CHANNEL"
   | "OPEN_CHANNEL"
@@ -14,7 +15,7 @@ export type ChannelChange =
   | "CLOSED_CHANNEL"
   | "FULLY_RESOLVED_CHANNEL";
 
-/** A payment on its way through a node. Ids of channels and HTLCs are 0 where there is none. */
+/** An HTLC event at one node. Channel IDs and indexes are 0 where they do not apply. */
 export interface HtlcNotice {
   readonly incomingChannel: string;
   readonly outgoingChannel: string;
@@ -38,24 +39,18 @@ export interface HtlcNotice {
     | { readonly kind: "final"; readonly isSettled: boolean };
 }
 
-/** What a lock is worth, and when it ends; zeros where there is none. */
-export interface HtlcAmount {
-  readonly amountMsat: bigint;
-  readonly timeLock: number;
-}
-
-/** What a node learns. Everything is as it was when the event was sent: read it at once. */
+/** An event delivered to a node. It refers to mutable ledger objects, so read it synchronously. */
 export type LedgerEvent =
   | { readonly kind: "block"; readonly block: ChainBlock }
-  /** A transaction was seen, or confirmed. */
+  /** A transaction entered the mempool or confirmed. */
   | { readonly kind: "transaction"; readonly transaction: ChainTransaction }
   | { readonly kind: "peer"; readonly identity: string; readonly isOnline: boolean }
   | { readonly kind: "channel"; readonly change: ChannelChange; readonly channel: Channel }
   | { readonly kind: "htlc"; readonly htlc: HtlcNotice }
-  /** The channels of which there is a backup have changed. */
+  /** The set of channels in the node's backup changed. */
   | { readonly kind: "backup" }
   | { readonly kind: "graph"; readonly change: GraphChange }
-  /** A peer has sent something that is not part of the protocol. */
+  /** A peer sent a custom message. */
   | {
       readonly kind: "message";
       readonly from: string;
@@ -63,7 +58,7 @@ export type LedgerEvent =
       readonly data: Uint8Array;
     };
 
-/** What all nodes learn of the network. */
+/** A change to the channel graph, as spread by gossip. */
 export type GraphChange =
   | { readonly kind: "node"; readonly identity: string }
   | { readonly kind: "policy"; readonly channel: Channel; readonly from: string }

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import protobuf from "protobufjs";
+import { withoutDefaults } from "../loader/canonical.ts";
+import { arbitraryMessage } from "../testing/arbitrary-messages.ts";
 import { addSchema } from "./known-schema.ts";
-import { withoutDefaults } from "./loader/canonical.ts";
 import { scalarCodecs } from "./scalar-codecs.ts";
 import type { FieldSchema, Schema } from "./schema.ts";
 import { createSchemaCodecs } from "./schema-codec.ts";
-import { arbitraryMessage } from "./testing/arbitrary-messages.ts";
 
 const types = Object.keys(scalarCodecs);
 

@@ -1,20 +1,23 @@
-/** What a node asks for payments that it forwards over a channel. */
+/** A node's routing policy for one channel. */
 export interface ChannelPolicy {
   readonly baseFeeMsat: bigint;
-  /** Millionths of the amount. */
+  /** The proportional fee, in parts per million. */
   readonly feeRate: bigint;
-  /** Added for payments that come in over the channel; usually a discount. Default 0. */
+  /**
+   * The inbound base fee, charged on HTLCs that arrive over the channel. Usually negative. Default:
+   * 0.
+   */
   readonly inboundBaseFeeMsat?: bigint;
   readonly inboundFeeRate?: bigint;
   readonly timeLockDelta: number;
   readonly minHtlcMsat: bigint;
   readonly maxHtlcMsat: bigint;
   readonly isDisabled: boolean;
-  /** Unix seconds. */
+  /** When it was last updated, in Unix seconds. */
   readonly updatedAt: number;
 }
 
-/** lnd's defaults. */
+/** Returns lnd's default policy. */
 export function defaultPolicy(capacity: bigint, updatedAt: number): ChannelPolicy {
   return {
     baseFeeMsat: 1000n,
@@ -29,13 +32,13 @@ export function defaultPolicy(capacity: bigint, updatedAt: number): ChannelPolic
   };
 }
 
-/** The fee for an amount. */
+/** Returns the outbound fee for forwarding an amount. */
 export function feeOf({ baseFeeMsat, feeRate }: ChannelPolicy, amountMsat: bigint): bigint {
   return baseFeeMsat + (amountMsat * feeRate) / 1_000_000n;
 }
 
-/** The inbound fee for an amount that includes the outbound fee; negative for a discount. */
-export function inboundFeeOf(policy: ChannelPolicy, amountMsat: bigint): bigint {
+/** Returns the inbound fee for an amount that includes the outbound fee. A discount is negative. */
+export function inboundFee(policy: ChannelPolicy, amountMsat: bigint): bigint {
   const { inboundBaseFeeMsat = 0n, inboundFeeRate = 0n } = policy;
   return inboundBaseFeeMsat + (amountMsat * inboundFeeRate) / 1_000_000n;
 }

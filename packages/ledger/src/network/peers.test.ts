@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { scriptOf, TestNetwork } from "./testing/test-network.ts";
+import { namedScript, TestNetwork } from "../testing/test-network.ts";
 
 test("a node is announced when it first joins, and stays known after it has left", () => {
   const network = new TestNetwork("alice");
@@ -44,7 +44,7 @@ test("two nodes connect once, and both learn of it and of the disconnection", ()
 
 test("a node connects neither to itself nor to one that is offline", () => {
   const { ledger } = new TestNetwork("alice");
-  assert.throws(() => ledger.connect("alice", "alice"), { message: "a node is not its own peer" });
+  assert.throws(() => ledger.connect("alice", "alice"), { message: "a node cannot connect to itself" });
   const message = "no node bob is on this network";
   assert.throws(() => ledger.connect("alice", "bob"), { message });
   assert.throws(() => ledger.connect("bob", "alice"), { message });
@@ -119,10 +119,10 @@ test("nodes learn of a transaction once when it is seen, and again after its blo
   const network = new TestNetwork("alice");
   const { ledger, events } = network;
   events.length = 0;
-  const transaction = network.fund({ amount: 1n, script: scriptOf("alice") });
+  const transaction = network.fund({ amount: 1n, script: namedScript("alice") });
   assert.equal(ledger.broadcast(transaction), ledger.broadcast(transaction));
   ledger.mine(1);
-  ledger.fund(scriptOf("alice"), 1000n);
+  ledger.fund(namedScript("alice"), 1000n);
   assert.deepEqual(
     events.map(({ event }) =>
       event.kind === "transaction" ? (event.transaction.height ?? "seen") : event.kind,

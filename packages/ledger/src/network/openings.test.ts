@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Chain } from "../chain/chain.ts";
-import { Peers } from "../peers.ts";
-import { demanding, scriptOf, TestNetwork, unsigned } from "../testing/test-network.ts";
-import { Channel } from "./channel.ts";
-import { ChannelIndex } from "./channel-index.ts";
+import { Channel } from "../channels/channel.ts";
+import { ChannelIndex } from "../channels/channel-index.ts";
+import { namedScript, TestNetwork, termsWithLimits, unsigned } from "../testing/test-network.ts";
 import { channelPoint } from "./closings.ts";
 import { Openings } from "./openings.ts";
+import { Peers } from "./peers.ts";
 
 const idOf = (height: number, place: number, output: number) =>
   String(BigInt(height) * 2n ** 40n + BigInt(place * 2 ** 16 + output));
@@ -45,7 +45,7 @@ test("a channel's id names the block, the transaction and the output of its fund
   const channel = network.open("alice", "carol", {
     confirmations: 3,
     fund: (output) =>
-      network.fund({ ...output, amount: 5n }, { ...output, script: scriptOf("alice") }, output),
+      network.fund({ ...output, amount: 5n }, { ...output, script: namedScript("alice") }, output),
   });
   ledger.mine(2);
   assert.deepEqual([channel.status, channel.fundingHeight], ["pending", 101]);
@@ -103,7 +103,7 @@ test("a funding of coins that do not exist leaves no channel, unless it is withh
   assert.equal(channel.status, "pending");
   assert.throws(
     () => network.ledger.closeChannel({ channel, by: "alice", isForced: true, satPerVbyte: 1n }),
-    { message: `the output ${channelPoint(channel)} does not exist, or was spent` },
+    { message: `the output ${channelPoint(channel)} does not exist or is already spent` },
   );
   assert.equal(channel.closing, undefined);
 });
@@ -123,8 +123,8 @@ test("a channel that confirms while a side is offline becomes active when it is 
 test("a side's first policy is lnd's default with its own changes, within its peer's limits", () => {
   const network = new TestNetwork();
   const sides = new Map([
-    ["alice", demanding({ maxInFlightMsat: 2n ** 60n }, { policy: { feeRate: 9n } })],
-    ["bob", demanding({ minHtlcMsat: 5000n, maxInFlightMsat: 70_000n })],
+    ["alice", termsWithLimits({ maxInFlightMsat: 2n ** 60n }, { policy: { feeRate: 9n } })],
+    ["bob", termsWithLimits({ minHtlcMsat: 5000n, maxInFlightMsat: 70_000n })],
   ]);
   const { policies } = network.open("alice", "bob", { confirmations: 0, sides });
   const usual = {
@@ -156,7 +156,7 @@ test("a lab takes 10,000 channels", () => {
   const open = () =>
     openings.open({ ...terms, isWithheld: true, fund: (one) => unsigned([terms.point], [one]) });
   open();
-  assert.throws(open, { message: "the lab has 10000 channels; it takes no more" });
+  assert.throws(open, { message: "the lab has 10000 channels, which is the limit" });
 });
 
 test("blocks are applied only to the channels that they can still change", () => {
@@ -175,7 +175,7 @@ test("blocks are applied only to the channels that they can still change", () =>
     const index = new ChannelIndex();
     const channel = Object.assign(new Channel(terms), changes);
     index.add(channel);
-    index.noteBlock(channel);
+    index.untrackIfSettled(channel);
     assert.equal(index.unsettled.has(channel), isWatched, `case ${at}`);
   }
 });

@@ -1,15 +1,15 @@
-import { type Outpoint, pointText } from "./chain/transaction.ts";
+import { type Outpoint, pointText } from "./transaction.ts";
 
-/** A coin that its owner has set aside for a while. */
+/** A lock on a UTXO, as created by lnd's LeaseOutput. */
 export interface CoinLease {
   readonly outpoint: Outpoint;
-  /** Who has leased it, in hexadecimal. */
+  /** The hex-encoded lease ID. */
   readonly id: string;
-  /** Unix milliseconds. */
+  /** The expiry, in Unix milliseconds. */
   readonly untilMs: number;
 }
 
-/** The leased coins of all wallets: they are not chosen for other transactions. */
+/** The leased coins of all wallets. Coin selection skips them. */
 export class Leases {
   readonly #unixNow: () => number;
   readonly #leases = new Map<string, CoinLease>();
@@ -18,7 +18,7 @@ export class Leases {
     this.#unixNow = unixNow;
   }
 
-  /** The lease of a coin; undefined when it has none, or when that has run out. */
+  /** Returns a coin's lease, unless it has none or the lease has expired. */
   of(outpoint: Outpoint): CoinLease | undefined {
     const lease = this.#leases.get(pointText(outpoint));
     if (lease === undefined || lease.untilMs > this.#unixNow()) return lease;

@@ -3,11 +3,16 @@ import { createHash } from "node:crypto";
 import { test } from "node:test";
 import { schnorr, secp256k1 } from "@noble/curves/secp256k1.js";
 import { RawTx } from "@scure/btc-signer";
-import { bytesToHex, hexToBytes } from "../bytes.ts";
+import { bytesToHex, hexToBytes } from "../chain/bytes.ts";
 import { sighasherOf } from "../chain/sighash.ts";
-import { demanding, scriptOf, TestNetwork } from "../testing/test-network.ts";
-import type { Channel } from "./channel.ts";
-import { anchorOutputs, channelKeys, spendFunding, sweepDelayed } from "./channel-transactions.ts";
+import type { Channel } from "../channels/channel.ts";
+import {
+  anchorOutputs,
+  channelKeys,
+  spendFunding,
+  sweepDelayed,
+} from "../channels/channel-transactions.ts";
+import { namedScript, TestNetwork, termsWithLimits } from "../testing/test-network.ts";
 import { type CloseOrder, channelPoint } from "./closings.ts";
 import type { OpenOrder } from "./openings.ts";
 
@@ -16,8 +21,8 @@ function opened(order: Partial<OpenOrder> = {}) {
   const network = new TestNetwork();
   const { ledger } = network;
   const sides = new Map([
-    ["alice", demanding({ delay: 4 })],
-    ["bob", demanding({ delay: 5 })],
+    ["alice", termsWithLimits({ delay: 4 })],
+    ["bob", termsWithLimits({ delay: 5 })],
   ]);
   const channel = network.open("alice", "bob", { pushed: 200_000n, sides, ...order });
   ledger.mine(6);
@@ -66,11 +71,11 @@ test("a close whose transaction is not in a block has no confirmations", () => {
 test("a cooperative close pays to an upfront script, else where the closing side asks", () => {
   const paidTo = (by: string, order: Partial<OpenOrder> = {}) =>
     opened(order)
-      .close(by, { deliverTo: scriptOf("asked") })
+      .close(by, { deliverTo: namedScript("asked") })
       .outputs.map(({ script }) => script);
-  const sides = new Map([["bob", demanding({}, { closeScript: scriptOf("upfront") })]]);
-  assert.deepEqual(paidTo("alice"), ["asked", "bob"].map(scriptOf));
-  assert.deepEqual(paidTo("bob", { sides }), ["alice", "upfront"].map(scriptOf));
+  const sides = new Map([["bob", termsWithLimits({}, { closeScript: namedScript("upfront") })]]);
+  assert.deepEqual(paidTo("alice"), ["asked", "bob"].map(namedScript));
+  assert.deepEqual(paidTo("bob", { sides }), ["alice", "upfront"].map(namedScript));
 });
 
 test("a part below 354 satoshis is not paid out", () => {
@@ -91,7 +96,7 @@ test("the fee of a cooperative close may take all that the funder has, but no mo
   });
   assert.deepEqual([short.channel.status, short.channel.isActive], ["open", true]);
   const { outputs } = opened({ pushed: 998_320n }).close("bob", { satPerVbyte: 10n });
-  assert.deepEqual(outputs, [{ amount: 998_320n, script: scriptOf("bob") }]);
+  assert.deepEqual(outputs, [{ amount: 998_320n, script: namedScript("bob") }]);
 });
 
 test("a force close pays the peer at once, and the closing side after its own delay", () => {
@@ -121,7 +126,7 @@ test("a delayed output is swept only when the close is final, and when it is wor
     [475n, []],
     [476n, [354n]],
   ] as const) {
-    const sides = new Map([["alice", demanding({ delay: 1 })]]);
+    const sides = new Map([["alice", termsWithLimits({ delay: 1 })]]);
     const { network, close, mine } = opened({ pushed, sides });
     close("bob", { isForced: true });
     assert.deepEqual(
@@ -167,7 +172,7 @@ test("only taproot channels are funded to a taproot key, whose spend has one sig
   for (const commitment of ["SIMPLE_TAPROOT", "TAPROOT"] as const) {
     const keys = channelKeys({ pendingId: "01", commitment });
     const script = hexToBytes(keys.fundingScript);
-    const { raw } = spendFunding(keys, point, 5000n, [{ amount: 1n, script: scriptOf("bob") }]);
+    const { raw } = spendFunding(keys, point, 5000n, [{ amount: 1n, script: namedScript("bob") }]);
     const [signature = assert.fail(), ...rest] = RawTx.decode(raw).witnesses?.[0] ?? [];
     const digest = sighasherOf(raw).preimageWitnessV1(0, [script], 0, [5000n]);
     assert.deepEqual([keys.fundingScript.slice(0, 4), rest], ["5120", []]);

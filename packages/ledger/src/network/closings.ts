@@ -1,10 +1,8 @@
 import type { ChainBlock } from "../chain/block.ts";
+import { LedgerError } from "../chain/ledger-error.ts";
 import { pointText, type Transaction, type TxOutput } from "../chain/transaction.ts";
-import type { LedgerEvent } from "../events.ts";
-import { LedgerError } from "../ledger-error.ts";
-import type { Payments } from "../payments.ts";
-import type { Channel } from "./channel.ts";
-import { dustLimit } from "./channel-terms.ts";
+import type { Channel } from "../channels/channel.ts";
+import { dustLimit } from "../channels/channel-terms.ts";
 import {
   anchorOutputs,
   channelKeys,
@@ -12,63 +10,72 @@ import {
   lockScript,
   spendFunding,
   sweepDelayed,
-} from "./channel-transactions.ts";
+} from "../channels/channel-transactions.ts";
+import type { LedgerEvent } from "./events.ts";
+import type { Payments } from "./payments.ts";
 
-/** Who closes which channel, and how. */
+/** A request to close a channel. */
 export interface CloseOrder {
   readonly channel: Channel;
   readonly by: string;
-  /** Alone, with the last commitment: its own part comes later. */
+  /**
+   * Whether to close unilaterally with the latest commitment, which delays the initiator's funds.
+   */
   readonly isForced: boolean;
   readonly satPerVbyte: bigint;
-  /** The script that a cooperative close pays the closing side to. Default: its wallet. */
+  /** The script to which a cooperative close pays the initiator. Defaults to its wallet. */
   readonly deliverTo?: string | undefined;
 }
 
-/** What closing needs of the ledger. */
-export interface ClosingsParts {
+/** The ledger functions that `Closings` needs. */
+export interface ClosingsDeps {
   readonly emit: (to: string, event: LedgerEvent) => void;
   readonly emitAll: (event: LedgerEvent) => void;
   readonly broadcast: (transaction: Transaction) => void;
-  readonly payoutOf: (identity: string) => string;
+  readonly getPayoutScript: (identity: string) => string;
   readonly setLabel: (identity: string, txid: string, label: string) => void;
   readonly payments: Payments;
 }
 
-/** The size of a transaction that closes a channel together, and of one that sweeps an output. */
+/** The virtual sizes of a cooperative close and of a sweep. */
 const vbytes = { close: 168n, sweep: 122n } as const;
 
-/** Ends channels: together at once, or alone with a wait. */
+/** Runs cooperative and force closes. */
 export class Closings {
-  readonly #parts: ClosingsParts;
+  readonly #deps: ClosingsDeps;
 
-  constructor(parts: ClosingsParts) {
-    this.#parts = parts;
+  constructor(deps: ClosingsDeps) {
+    this.#deps = deps;
   }
 
   close(order: CloseOrder): Transaction {
     const { channel, by, isForced } = order;
     const { point, capacity } = channel.terms;
-    // What is locked goes back first: the simulated commitments have no outputs for it.
-    this.#parts.payments.failThrough(channel);
+    // Fail pending HTLCs first, because simulated commitments have no HTLC outputs.
+    this.#deps.payments.failThrough(channel);
     const { outputs, payouts } = isForced
       ? this.#forcedOutputs(channel, by)
-      : this.#sharedOutputs(order);
+      : this.#cooperativeOutputs(order);
     const transaction = spendFunding(channelKeys(channel.terms), point, capacity, outputs);
     const { txid } = transaction;
     const wasActive = channel.isActive;
     channel.isActive = false;
     channel.status = "closing";
     channel.closing = {
-      ...{ txid, by, isForced, payouts },
-      ...{ height: undefined, maturity: undefined, isSwept: !isForced },
+      txid,
+      by,
+      isForced,
+      payouts,
+      height: undefined,
+      maturity: undefined,
+      isSwept: !isForced,
     };
     if (wasActive) this.#notifyBoth(channel, "INACTIVE_CHANNEL");
-    this.#parts.broadcast(transaction);
+    this.#deps.broadcast(transaction);
     return transaction;
   }
 
-  /** Goes on with a close when a block was found. */
+  /** Advances a channel's close after a new block. */
   confirm(channel: Channel, { height, transactions }: ChainBlock): void {
     const { closing } = channel;
     if (closing === undefined) return;
@@ -77,13 +84,13 @@ export class Closings {
       closing.height = height;
       closing.maturity = closing.isForced ? height + channel.limitsOf(closing.by).delay : undefined;
       const point = channel.terms.point;
-      this.#parts.emitAll({ kind: "graph", change: { kind: "closed", point, channel, height } });
+      this.#deps.emitAll({ kind: "graph", change: { kind: "closed", point, channel, height } });
       if (!closing.isForced) this.#notifyClosed(channel);
     }
     if (channel.status === "closing" && height - closing.height + 1 >= channel.closeConfirmations) {
       channel.status = "closed";
       if (closing.isForced) this.#notifyClosed(channel);
-      const resolved = closing.isForced ? [channel.peerOf(closing.by)] : sidesOf(channel);
+      const resolved = closing.isForced ? [channel.peerOf(closing.by)] : bothSides(channel);
       for (const side of resolved) this.#notifyResolved(channel, side);
     }
     if (
@@ -96,38 +103,38 @@ export class Closings {
     }
   }
 
-  /** Both get their part at once; the funder pays the fee. */
-  #sharedOutputs({ channel, by, satPerVbyte, deliverTo }: CloseOrder) {
+  /** Returns the outputs of a cooperative close. The funder pays the fee. */
+  #cooperativeOutputs({ channel, by, satPerVbyte, deliverTo }: CloseOrder) {
     const fee = satPerVbyte * vbytes.close;
     const { funder, fundee, capacity, sides } = channel.terms;
     const other = channel.balanceOf(fundee) / 1000n;
     const own = capacity - other - fee;
     if (own < 0n) throw new LedgerError("insufficientFunds", capacity - other, fee);
-    const parts = [
+    const shares = [
       [funder, own],
       [fundee, other],
     ] as const;
     return this.#payOut(
-      parts,
+      shares,
       (side) => sides?.get(side)?.closeScript ?? (side === by ? deliverTo : undefined),
     );
   }
 
   #payOut(
-    parts: readonly (readonly [identity: string, amount: bigint])[],
-    scriptOf?: (identity: string) => string | undefined,
+    shares: readonly (readonly [identity: string, amount: bigint])[],
+    getScript?: (identity: string) => string | undefined,
   ) {
-    const paid = parts.filter(([, amount]) => amount >= dustLimit);
+    const paid = shares.filter(([, amount]) => amount >= dustLimit);
     const outputs = paid.map(
       ([identity, amount]): TxOutput => ({
         amount,
-        script: scriptOf?.(identity) ?? this.#parts.payoutOf(identity),
+        script: getScript?.(identity) ?? this.#deps.getPayoutScript(identity),
       }),
     );
     return { outputs, payouts: new Map(paid) };
   }
 
-  /** The other side is paid at once, the one who breaks the channel after its delay. */
+  /** Returns the outputs of a force close. The initiator's output is delayed. */
   #forcedOutputs(channel: Channel, by: string) {
     const keys = channelKeys(channel.terms);
     const own = channel.balanceOf(by) / 1000n;
@@ -146,43 +153,46 @@ export class Closings {
     return { outputs, payouts: new Map([...other.payouts, [by, own]]) };
   }
 
-  /** The delayed part comes into the wallet of the one who broke the channel. */
+  /** Sweeps the delayed output to the initiator's wallet. */
   #sweep(channel: Channel): void {
     const { closing, terms } = channel;
     if (closing === undefined) return;
     closing.isSwept = true;
     const amount = closing.payouts.get(closing.by) ?? 0n;
     if (amount >= dustLimit + vbytes.sweep) {
-      const output = { amount: amount - vbytes.sweep, script: this.#parts.payoutOf(closing.by) };
+      const output = {
+        amount: amount - vbytes.sweep,
+        script: this.#deps.getPayoutScript(closing.by),
+      };
       const coin = { txid: closing.txid, index: 0, amount };
       const { delay } = channel.limitsOf(closing.by);
       const sweep = sweepDelayed(channelKeys(terms), delay, coin, output);
-      this.#parts.setLabel(closing.by, sweep.txid, "0:sweep");
-      this.#parts.broadcast(sweep);
+      this.#deps.setLabel(closing.by, sweep.txid, "0:sweep");
+      this.#deps.broadcast(sweep);
     }
     this.#notifyResolved(channel, closing.by);
   }
 
   #notifyClosed(channel: Channel): void {
     this.#notifyBoth(channel, "CLOSED_CHANNEL");
-    for (const side of sidesOf(channel)) this.#parts.emit(side, { kind: "backup" });
+    for (const side of bothSides(channel)) this.#deps.emit(side, { kind: "backup" });
   }
 
   #notifyResolved(channel: Channel, side: string): void {
-    this.#parts.emit(side, { kind: "channel", change: "FULLY_RESOLVED_CHANNEL", channel });
+    this.#deps.emit(side, { kind: "channel", change: "FULLY_RESOLVED_CHANNEL", channel });
   }
 
   #notifyBoth(channel: Channel, change: "INACTIVE_CHANNEL" | "CLOSED_CHANNEL"): void {
-    for (const side of sidesOf(channel))
-      this.#parts.emit(side, { kind: "channel", change, channel });
+    for (const side of bothSides(channel))
+      this.#deps.emit(side, { kind: "channel", change, channel });
   }
 }
 
-function sidesOf({ terms }: Channel): readonly string[] {
+function bothSides({ terms }: Channel): readonly string[] {
   return [terms.fundee, terms.funder];
 }
 
-/** The text of a channel's point. */
+/** Returns a channel's funding outpoint as `txid:index`. */
 export function channelPoint({ terms }: Channel): string {
   return pointText(terms.point);
 }

@@ -1,0 +1,30 @@
+const texts = {
+  missingInput: (point: string) => `the output ${point} does not exist or is already spent`,
+  overspent: () => "the outputs are worth more than the inputs",
+  blockCount: (count: number, max: number) =>
+    `cannot mine ${count} blocks: the count must be an integer from 1 to ${max}`,
+  chainIsFull: (max: number) => `the chain has reached its limit of ${max} blocks; restart the lab to mine more`,
+  insufficientFunds: (available: bigint, needed: bigint) =>
+    `the coins are worth ${available} satoshis, and ${needed} are needed`,
+  faucetAmount: () => "the faucet pays from 1000 satoshis to 1000 bitcoins",
+  unknownNode: (identity: string) => `no node ${identity} is on this network`,
+  samePeers: () => "a node cannot connect to itself",
+  tooManyChannels: (max: number) => `the lab has ${max} channels, which is the limit`,
+} as const;
+
+type Texts = typeof texts;
+
+/** An operation that the ledger rejects. */
+export class LedgerError extends Error {
+  override readonly name = "LedgerError";
+  readonly reason: keyof Texts;
+  /** The gRPC status to report. lnd uses UNKNOWN for errors without a specific code. */
+  readonly code = "UNKNOWN";
+
+  constructor(
+    ...[reason, ...args]: { [R in keyof Texts]: [R, ...Parameters<Texts[R]>] }[keyof Texts]
+  ) {
+    super((texts[reason] as (...args: readonly unknown[]) => string)(...args));
+    this.reason = reason;
+  }
+}

@@ -1,0 +1,29 @@
+import type { ChannelAcceptance, ChannelProposal } from "../channels/channel-terms.ts";
+import type { Forwarder } from "../htlcs/htlc-progress.ts";
+import type { LedgerEvent } from "./events.ts";
+
+/** A node as the rest of the network sees it. */
+export interface LedgerNode {
+  /** Its hex-encoded public key. */
+  readonly identity: string;
+  readonly alias: string;
+  readonly color: string;
+  /** The feature bits of its announcement. */
+  readonly features?: readonly number[];
+  /** Its peer address, such as `127.0.0.1:9735`. */
+  readonly address: string;
+  /** The hex-encoded script that receives its share of closed channels. */
+  readonly payoutScript: string;
+  /** The addresses that it announces. */
+  readonly addresses?: readonly string[];
+  /** Responds to a request to open a channel. Rejects if the node declines. */
+  negotiate?(proposal: ChannelProposal): Promise<ChannelAcceptance>;
+  /**
+   * The update count of each channel, keyed by channel point, in the node's database at startup.
+   */
+  readonly stored?: ReadonlyMap<string, number>;
+  /** Its forwarding behaviour. By default it forwards whatever its policies allow. */
+  readonly forwarder?: Forwarder;
+  /** Called synchronously in the middle of ledger updates, so it must not throw. */
+  onEvent(event: LedgerEvent): void;
+}

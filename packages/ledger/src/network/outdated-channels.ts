@@ -1,0 +1,33 @@
+import { pointText } from "../chain/transaction.ts";
+import type { Channel } from "../channels/channel.ts";
+import type { LedgerNode } from "./ledger-node.ts";
+
+/** Detects channels for which a process holds a stale state. */
+export class OutdatedChannels {
+  /** The channel states that a process knew when another process with the same key replaced it. */
+  readonly #snapshots = new WeakMap<LedgerNode, ReadonlyMap<Channel, number>>();
+
+  recordReplaced(node: LedgerNode, channels: readonly Channel[]): void {
+    this.#snapshots.set(node, new Map(channels.map((channel) => [channel, channel.updates])));
+  }
+
+  /**
+   * Returns the open channels that are stale for a joining process. Also marks those missing from
+   * its database as lost.
+   */
+  find(node: LedgerNode, channels: readonly Channel[]): readonly Channel[] {
+    const { identity, stored } = node;
+    const snapshot = this.#snapshots.get(node);
+    this.#snapshots.delete(node);
+    return channels.filter((channel) => {
+      const point = pointText(channel.terms.point);
+      const isMissing = snapshot === undefined && stored?.has(point) === false;
+      if (isMissing && channel.saved.has(identity)) channel.lostBy.add(identity);
+      const isCurrent =
+        snapshot === undefined
+          ? (stored?.get(point) ?? 0) >= (channel.saved.get(identity) ?? 0)
+          : (snapshot.get(channel) ?? channel.updates) === channel.updates;
+      return !isCurrent && channel.status === "open";
+    });
+  }
+}
