@@ -62,7 +62,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
   ],
   "lnd-lightning": ["clock", "files", "golang", "ledger", "lnd-node", "proto", "rpc"],
   "lnd-sim": ["clock", "golang", "ledger", "lnd-lightning", "lnd-node", "options", "proto", "rpc"],
-  lncli: ["clock", "golang", "proto", "rpc", "lnd-sim"],
+  lncli: ["clock", "files", "golang", "proto", "rpc", "lnd-sim"],
   "leader-proxy": ["clock", "golang", "proto", "rpc", "election", "lnd-timing", "options"],
   cluster: [
     "clock",

@@ -126,10 +126,7 @@ export class Ledger {
     return this.#channels.withId(id);
   }
 
-  /**
-   * Builds and signs a transaction from a wallet's coins. Throws a LedgerError if they are
-   * insufficient.
-   */
+  /** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
   spend(order: SpendOrder): Transaction {
     return spend(order);
   }
@@ -137,8 +134,7 @@ export class Ledger {
   /** Like `spend`, but as a generator, so that the caller can yield between steps. */
   readonly spendInSteps = spendInSteps;
 
-  // Exposed here because nodes import only types from this package, which loads when a lab needs a
-  // chain.
+  // Nodes import only types from this lazily loaded package, so they reach these here.
   readonly selectCoins = selectCoins;
   readonly findUnsignedInput = findUnsignedInput;
   readonly defaultLimits = defaultLimits;
@@ -184,10 +180,7 @@ export class Ledger {
     this.#emitAll({ kind: "graph", change: { kind: "node", identity } });
   }
 
-  /**
-   * Whether this process, and not another with the same key, is the one connected to the node's
-   * peers.
-   */
+  /** Whether this process, and not another with the same key, holds the peer connections. */
   isConnected(node: LedgerNode): boolean {
     return this.#online.get(node.identity) === node;
   }
@@ -219,10 +212,7 @@ export class Ledger {
     };
   }
 
-  /**
-   * Connects two nodes. Returns false if they are already connected. Throws a LedgerError if either
-   * is offline.
-   */
+  /** Connects two nodes, or returns false if they already are. Throws if either is offline. */
   connect(from: string, to: string): boolean {
     if (from === to) throw new LedgerError("samePeers");
     for (const id of [from, to]) {
@@ -239,10 +229,7 @@ export class Ledger {
     this.#emit(from, { kind: "peer", identity: to, isOnline: false });
   }
 
-  /**
-   * Adds a transaction to the mempool and notifies all nodes. Throws a LedgerError if it is
-   * invalid.
-   */
+  /** Adds a transaction to the mempool and notifies all nodes. Throws if it is invalid. */
   broadcast(transaction: Transaction): ChainTransaction {
     const known = this.chain.transaction(transaction.txid);
     if (known !== undefined) return known;
@@ -304,10 +291,7 @@ export class Ledger {
     this.#emit(by, { kind: "backup" });
   }
 
-  /**
-   * Restores a lost channel from a backup, which makes the peer force close it. Returns false if
-   * the side has not lost it.
-   */
+  /** Makes the peer force close a channel that `side` has lost. Returns false if it has not. */
   restoreChannel(channel: Channel, side: string): boolean {
     if (!channel.lostBy.delete(side)) return false;
     if (channel.abandonedAt.delete(side)) this.#channels.show(channel, side);

@@ -5,8 +5,8 @@ import * as lnd from "@leaderlab/proto/lnd";
 import type { Call, Router } from "@leaderlab/rpc";
 import { RpcError } from "@leaderlab/rpc/client";
 import { connectInMemory, type NodeInMemory, type PortInMemory } from "./connect-in-memory.ts";
-import type { ConnectionOptions } from "./connection.ts";
-import { parseRpcServer } from "./rpc-server.ts";
+import type { ConnectionOptions } from "./core/connection.ts";
+import { parseRpcServer } from "./core/rpc-server.ts";
 
 const { GetState, SubscribeState } = lnd.state.methods;
 const ca = Buffer.from("the node's certificate");

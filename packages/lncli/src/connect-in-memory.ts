@@ -2,29 +2,32 @@ import type { Clock } from "@leaderlab/clock";
 import { goDialError, goQuote } from "@leaderlab/golang";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
 import { type Call, type Router, RpcError } from "@leaderlab/rpc";
-import type { Connection, ConnectionOptions } from "./connection.ts";
-import { lncliTexts } from "./lncli-texts.ts";
+import type { Connection, ConnectionOptions } from "./core/connection.ts";
+import { lncliTexts } from "./core/lncli-texts.ts";
 
-/** What a client finds at a port: lnd's gRPC or REST, nothing, no answer, or something that is not TLS. */
+/**
+ * What a client finds at a port: lnd's gRPC or REST server, a refused connection, no response, or a
+ * non-TLS server.
+ */
 export type PortInMemory = "grpc" | "rest" | "closed" | "silent" | "garbage";
 
-/** A node without sockets. */
+/** A node in this process, reachable without sockets. */
 export interface NodeInMemory {
   readonly router: Router;
-  /** Its name in its certificate. */
+  /** The name in its TLS certificate. */
   readonly name: string;
-  /** Whether these certificates include the one that it has loaded. */
+  /** Whether this PEM bundle contains the node's current certificate. */
   isTrustedBy(pem: Buffer): boolean;
   portAt(port: number): PortInMemory;
-  /** Lets time pass for the node until the work is done. */
+  /** Advances the node's clock until `work` settles. */
   during<T>(work: Promise<T>): Promise<T>;
 }
 
-/** How long grpc-go waits for a handshake. */
+/** grpc-go's connection timeout. */
 const dialTimeoutMs = 20_000;
 const timedOut = lncliTexts.handshake("context deadline exceeded");
 
-/** Connects lncli to a node in this process. Every host name means its machine. */
+/** Connects lncli to a node in this process. Every host name resolves to that node. */
 export function connectInMemory(
   options: ConnectionOptions,
   node: NodeInMemory,
@@ -35,12 +38,14 @@ export function connectInMemory(
     method: MethodDefinition<T>,
     request: T["requestInput"],
   ) => {
-    const problem = dialProblem(options, node);
-    if (problem === timedOut) await node.during(clock.sleep(dialTimeoutMs));
-    if (problem !== undefined) {
-      throw new RpcError("UNAVAILABLE", lncliTexts.connectionError(goQuote(problem)));
+    const dialError = findDialError(options, node);
+    if (dialError === timedOut) await node.during(clock.sleep(dialTimeoutMs));
+    if (dialError !== undefined) {
+      throw new RpcError("UNAVAILABLE", lncliTexts.connectionError(goQuote(dialError)));
     }
-    const endpoint = node.router.endpoints.find((one) => one.method.path === method.path);
+    const endpoint = node.router.endpoints.find(
+      (candidate) => candidate.method.path === method.path,
+    );
     if (endpoint === undefined) throw node.router.refuseUnknown(method.path);
     const call: Call = {
       method: endpoint.method,
@@ -75,17 +80,17 @@ export function connectInMemory(
   };
 }
 
-/** Why there is no connection, in grpc-go's words. */
-function dialProblem({ server, tls }: ConnectionOptions, node: NodeInMemory): string | undefined {
+/** Returns grpc-go's error if the connection would fail. */
+function findDialError({ server, tls }: ConnectionOptions, node: NodeInMemory): string | undefined {
   if (server.kind === "none") return lncliTexts.dialing(server.reason);
-  const place = server.kind === "tcp" ? `tcp 127.0.0.1:${server.port}` : `unix ${server.path}`;
+  const address = server.kind === "tcp" ? `tcp 127.0.0.1:${server.port}` : `unix ${server.path}`;
   const port = server.kind === "tcp" ? node.portAt(server.port) : "closed";
   if (port === "closed") {
     const refused = Object.assign(new Error(), { code: "ECONNREFUSED" });
-    return lncliTexts.dialing(goDialError(place, refused));
+    return lncliTexts.dialing(goDialError(address, refused));
   }
   if (port === "silent") return timedOut;
-  if (tls === undefined) return lncliTexts.notPlain;
+  if (tls === undefined) return lncliTexts.plaintextOnTlsPort;
   if (port === "garbage") return lncliTexts.handshake(lncliTexts.notTls);
   if (tls.ca === undefined || !node.isTrustedBy(tls.ca)) {
     const reason =

@@ -270,12 +270,12 @@ async function startLocked(folder: string) {
 test("a password is only read from a terminal, unless --stdin is given", async () => {
   using folder = temporaryFolder();
   await using node = await startLocked(folder.path);
-  for (const [verb, question] of [
+  for (const [command, question] of [
     ["create", "Input wallet password: "],
     ["unlock", "Input wallet password: "],
     ["changepassword", "Input current wallet password: "],
   ] as const) {
-    const { stdout, stderr, ending } = await node.lncli([verb], {
+    const { stdout, stderr, ending } = await node.lncli([command], {
       typed: [password],
       isPipe: true,
     });

@@ -1,18 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Flag } from "./flag.ts";
-import { appHelp, verbHelp } from "./help-text.ts";
-import type { Verb } from "./verb.ts";
-import { verbs, verbsNotSimulated } from "./verbs.ts";
+import { commands, unsupportedCommands } from "./commands/index.ts";
+import type { Command } from "./core/command.ts";
+import type { Flag } from "./core/flag.ts";
+import { appHelp, commandHelp } from "./help-text.ts";
 
-const load: Verb["load"] = async () => async () => {};
+const load: Command["load"] = async () => async () => {};
 
 const flags: readonly Flag[] = [
   {
     names: ["network", "n"],
     kind: "string",
     usage: "Net.",
-    initial: "mainnet",
+    defaultValue: "mainnet",
     variable: "LNCLI_N",
   },
   { names: ["window"], kind: "integer", usage: "Win." },
@@ -22,13 +22,13 @@ const flags: readonly Flag[] = [
 ];
 
 test("the help has lncli's layout: columns by category, defaults and variables after the flags", () => {
-  const some: readonly Verb[] = [
+  const some: readonly Command[] = [
     { name: "unlock", category: "Startup", usage: "Unlocks.", needsMacaroon: false, load },
     { name: "getinfo", usage: "Informs.", needsMacaroon: true, load },
     { name: "addinvoice", category: "Invoices", usage: "Adds.", needsMacaroon: true, load },
     { name: "state", category: "Startup", usage: "States.", needsMacaroon: false, load },
   ];
-  const help = appHelp({ version: "1 commit=", verbs: some, flags });
+  const help = appHelp({ version: "1 commit=", commands: some, flags });
   assert.equal(
     help.slice(help.indexOf("USAGE:")),
     `USAGE:
@@ -57,8 +57,8 @@ GLOBAL OPTIONS:
   );
 });
 
-test("the help of a verb has its category, its description and its flags", () => {
-  const verb: Verb = {
+test("the help of a command has its category, its description and its flags", () => {
+  const command: Command = {
     name: "unlock",
     category: "Startup",
     usage: "Unlocks.",
@@ -68,7 +68,7 @@ test("the help of a verb has its category, its description and its flags", () =>
     load,
   };
   assert.equal(
-    verbHelp(verb),
+    commandHelp(command),
     `NAME:
    lncli unlock - Unlocks.
 
@@ -91,14 +91,14 @@ OPTIONS:
 `,
   );
   assert.equal(
-    verbHelp({ name: "stop", usage: "Stops.", needsMacaroon: true, load }),
+    commandHelp({ name: "stop", usage: "Stops.", needsMacaroon: true, load }),
     "NAME:\n   lncli stop - Stops.\n\nUSAGE:\n   lncli stop [arguments...]\n",
   );
 });
 
 test("every command is either in the table and loads, or in the list of those that are not simulated", async () => {
-  for (const verb of verbs) {
-    assert.ok(!verbsNotSimulated.has(verb.name), verb.name);
-    assert.equal(typeof (await verb.load()), "function");
+  for (const command of commands) {
+    assert.ok(!unsupportedCommands.has(command.name), command.name);
+    assert.equal(typeof (await command.load()), "function");
   }
 });

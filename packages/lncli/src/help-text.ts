@@ -1,41 +1,42 @@
 import { formatGoDuration } from "@leaderlab/golang";
-import type { Flag } from "./flag.ts";
-import type { Verb } from "./verb.ts";
+import type { Command } from "./core/command.ts";
+import type { Flag } from "./core/flag.ts";
 
-/** What lncli calls itself, and the verb that shows help. */
-const title = "lncli - asks and steers an lnd, a simulated or a real one";
+/** The first line of the help. */
+const title = "lncli - command-line client for a simulated or real lnd";
 const helpUsage = "Shows a list of commands or help for one command";
 
 export interface AppHelpOptions {
   readonly version: string;
-  readonly verbs: readonly Verb[];
+  readonly commands: readonly Command[];
   readonly flags: readonly Flag[];
 }
 
-/** The output of `lncli --help`. Mirrors: the layout of urfave/cli v1; the texts are our own. */
-export function appHelp({ version, verbs, flags }: AppHelpOptions): string {
-  const categories = [...new Set(verbs.flatMap(({ category }) => category ?? []))].sort();
-  const withoutCategory = verbs.filter(({ category }) => category === undefined);
-  const rows = (some: readonly Verb[]) => some.map(({ name, usage }) => [name, usage] as const);
+/** Renders `lncli --help`. The layout mirrors urfave/cli v1, but the wording is our own. */
+export function appHelp({ version, commands, flags }: AppHelpOptions): string {
+  const categories = [...new Set(commands.flatMap(({ category }) => category ?? []))].sort();
+  const withoutCategory = commands.filter(({ category }) => category === undefined);
+  const rows = (group: readonly Command[]) =>
+    group.map(({ name, usage }) => [name, usage] as const);
   return [
     `NAME:\n   ${title}`,
     "USAGE:\n   lncli [global options] command [command options] [arguments...]",
     `VERSION:\n   ${version}`,
     ["COMMANDS:", ...columns([...rows(withoutCategory), ["help, h", helpUsage]], "   ")].join("\n"),
     ...categories.map((name) => {
-      const ofCategory = verbs.filter(({ category }) => category === name);
-      return [`   ${name}:`, ...columns(rows(ofCategory), "     ")].join("\n");
+      const inCategory = commands.filter(({ category }) => category === name);
+      return [`   ${name}:`, ...columns(rows(inCategory), "     ")].join("\n");
     }),
     `${["GLOBAL OPTIONS:", ...flagLines(flags)].join("\n")}\n`,
   ].join("\n\n");
 }
 
-/** The help of `lncli help VERB`. */
-export function verbHelp(verb: Verb): string {
-  const { name, usage, category, description, takes = "[arguments...]", flags = [] } = verb;
+/** Renders `lncli help COMMAND`. */
+export function commandHelp(command: Command): string {
+  const { name, usage, category, description, argsUsage = "[arguments...]", flags = [] } = command;
   const parts = [
     `NAME:\n   lncli ${name} - ${usage}`,
-    `USAGE:\n   lncli ${name}${flags.length > 0 ? " [command options]" : ""} ${takes}`,
+    `USAGE:\n   lncli ${name}${flags.length > 0 ? " [command options]" : ""} ${argsUsage}`,
   ];
   if (category !== undefined) parts.push(`CATEGORY:\n   ${category}`);
   if (description !== undefined) {
@@ -46,8 +47,8 @@ export function verbHelp(verb: Verb): string {
   return `${parts.join("\n\n")}\n`;
 }
 
-/** The help of `lncli help help`, in which the real one leaves out its own name. */
-export const helpHelp = `NAME:\n    - ${helpUsage}\n\nUSAGE:\n    [command]\n`;
+/** The output of `lncli help help`, in which the real lncli omits its own name. */
+export const helpCommandHelp = `NAME:\n    - ${helpUsage}\n\nUSAGE:\n    [command]\n`;
 
 function flagLines(flags: readonly Flag[]): readonly string[] {
   const visible = flags.filter(({ isHidden }) => isHidden !== true);
@@ -62,20 +63,24 @@ function flagNames({ names, kind }: Flag): string {
   return names.map((name) => `${name.length === 1 ? "-" : "--"}${name}${value}`).join(", ");
 }
 
-function flagUsage({ usage, kind, initial, variable }: Flag): string {
-  const shown = shownInitial(kind, initial);
+function flagUsage({ usage, kind, defaultValue, variable }: Flag): string {
+  const shown = formatDefault(kind, defaultValue);
   const end = shown === "" ? "" : ` (default: ${shown})`;
   return `${usage}${end}${variable === undefined ? "" : ` [$${variable}]`}`;
 }
 
-/** Numbers and durations are shown even when they are 0. */
-function shownInitial(kind: Flag["kind"], initial: Flag["initial"]): string {
-  if (kind === "integer" || kind === "unsigned" || kind === "float") return String(initial ?? 0);
-  if (kind === "duration") return formatGoDuration(BigInt(initial ?? 0));
-  return initial === undefined ? "" : `"${initial}"`;
+/** Formats a flag's default. Numbers and durations are shown even if they are 0. */
+function formatDefault(kind: Flag["kind"], defaultValue: Flag["defaultValue"]): string {
+  if (kind === "integer" || kind === "unsigned" || kind === "float")
+    return String(defaultValue ?? 0);
+  if (kind === "duration") return formatGoDuration(BigInt(defaultValue ?? 0));
+  return defaultValue === undefined ? "" : `"${defaultValue}"`;
 }
 
-/** Two columns, the second two spaces after the widest cell of the first. Mirrors: Go text/tabwriter. */
+/**
+ * Aligns two columns, with two spaces after the widest cell of the first. Mirrors: Go
+ * text/tabwriter.
+ */
 function columns(rows: readonly (readonly [string, string])[], indent: string): readonly string[] {
   const width = Math.max(...rows.map(([left]) => left.length)) + 2;
   return rows.map(([left, right]) => `${indent}${left.padEnd(width)}${right}`);

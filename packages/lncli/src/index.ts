@@ -1,6 +1,13 @@
+/**
+ * A reimplementation of lncli, for real and simulated nodes.
+ *
+ * @example
+ * const exitCode = await runLncli(["--network=regtest", "state"], { ...terminal, machine: thisMachine });
+ * @module
+ */
 export { connectInMemory, type NodeInMemory, type PortInMemory } from "./connect-in-memory.ts";
-export type { Connection, ConnectionOptions } from "./connection.ts";
-export { networks } from "./global-flags.ts";
-export type { LncliMachine, LncliTerminal } from "./lncli-terminal.ts";
+export type { Connection, ConnectionOptions } from "./core/connection.ts";
+export { networks } from "./core/global-flags.ts";
+export type { LncliMachine, LncliTerminal } from "./core/lncli-terminal.ts";
 export { withOneSpace } from "./one-space.ts";
 export { runLncli } from "./run-lncli.ts";

@@ -1,4 +1,6 @@
-/** The output of an lncli build that prints one space after a colon, not two. */
+/**
+ * Converts lncli's JSON to the variant with one space after each colon, which some builds print.
+ */
 export function withOneSpace(text: string): string {
-  return text.replace(/^(\s*"(?:[^"\\]|\\.)*"): {2}/gm, "$1: ");
+  return text.replace(/^(\s*"[^"\\]*(?:\\.[^"\\]*)*"): {2}/gm, "$1: ");
 }

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createRealClock } from "@leaderlab/clock/real";
 import type * as lnd from "@leaderlab/proto/lnd";
+import { paymentTable } from "./handlers/payment-table.ts";
 import { runAt } from "./testing/fake-terminal.ts";
 import { startSimulatedNode, temporaryFolder } from "./testing/simulated-node.ts";
-import { paymentTable } from "./verbs/payment-table.ts";
 
 const clock = createRealClock();
 

@@ -1,26 +1,26 @@
 import { lndVersion } from "@leaderlab/lnd-sim/lnd-version";
-import type { Connection } from "./connection.ts";
-import { connectionOptions } from "./connection-options.ts";
-import { helpFlag } from "./flag.ts";
-import { globalFlags } from "./global-flags.ts";
-import { appHelp, helpHelp, verbHelp } from "./help-text.ts";
-import type { LncliTerminal } from "./lncli-terminal.ts";
-import { LncliError, lncliTexts } from "./lncli-texts.ts";
-import { FlagError, flagsFirst, type ParsedFlags, parseFlags } from "./parse-flags.ts";
-import type { Verb } from "./verb.ts";
-import { verbs, verbsNotSimulated } from "./verbs.ts";
+import { commands, unsupportedCommands } from "./commands/index.ts";
+import type { Command } from "./core/command.ts";
+import type { Connection } from "./core/connection.ts";
+import { connectionOptions } from "./core/connection-options.ts";
+import { helpFlag } from "./core/flag.ts";
+import { globalFlags } from "./core/global-flags.ts";
+import type { LncliTerminal } from "./core/lncli-terminal.ts";
+import { LncliError, lncliTexts } from "./core/lncli-texts.ts";
+import { FlagError, flagsFirst, type ParsedFlags, parseFlags } from "./core/parse-flags.ts";
+import { appHelp, commandHelp, helpCommandHelp } from "./help-text.ts";
 
-const done = 0;
-/** For an unknown command. */
-const noTopicCode = 3;
+const successCode = 0;
+/** The exit code for an unknown command. */
+const unknownCommandCode = 3;
 
 /**
- * Does what lncli does, with its flags, output, error texts and exit codes, for simulated nodes and real ones; resolves
- * with the exit code. Mirrors: lnd cmd/commands, urfave/cli v1.
+ * Runs an lncli command line against a simulated or real node, with lncli's flags, output and error
+ * messages. Resolves to the exit code. Mirrors: lnd cmd/commands, urfave/cli v1.
  */
 export async function runLncli(argv: readonly string[], terminal: LncliTerminal): Promise<number> {
   const flags = globalFlags(terminal);
-  const help = () => terminal.out(appHelp({ version: lndVersion, verbs, flags }));
+  const help = () => terminal.out(appHelp({ version: lndVersion, commands, flags }));
   let parsed: ParsedFlags;
   try {
     parsed = parseFlags(flags, argv, terminal.env);
@@ -31,20 +31,20 @@ export async function runLncli(argv: readonly string[], terminal: LncliTerminal)
     if (error.source !== "environment") help();
     return fail(terminal, error.message);
   }
-  const [name = "", ...rest] = parsed.rest;
+  const [name = "", ...args] = parsed.args;
   if (parsed.flags.boolean("version") && !parsed.flags.boolean("help")) {
     terminal.out(`lncli version ${lndVersion}\n`);
-    return done;
+    return successCode;
   }
   if (parsed.flags.boolean("help") || name === "") {
     help();
-    return done;
+    return successCode;
   }
-  if (name === "help" || name === "h") return runHelp(rest, terminal, help);
-  const verb = findVerb(parsed.rest);
-  return verb === undefined
-    ? noSuchVerb(name, terminal)
-    : runVerb(verb, parsed.rest.slice(verb.name.split(" ").length), { parsed, terminal });
+  if (name === "help" || name === "h") return runHelp(args, terminal, help);
+  const command = findCommand(parsed.args);
+  return command === undefined
+    ? failUnknownCommand(name, terminal)
+    : runCommand(command, parsed.args.slice(command.name.split(" ").length), { parsed, terminal });
 }
 
 function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => void): number {
@@ -53,29 +53,35 @@ function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => v
     parsed = parseFlags([helpFlag], flagsFirst([helpFlag], argv), {});
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    terminal.out(`Incorrect Usage: ${error.message}\n\n${helpHelp}`);
+    terminal.out(`Incorrect Usage: ${error.message}\n\n${helpCommandHelp}`);
     return fail(terminal, error.message);
   }
-  const [topic] = parsed.rest;
-  const verb = findVerb(parsed.rest);
-  if (parsed.flags.boolean("help") || topic === "help" || topic === "h") terminal.out(helpHelp);
+  const [topic] = parsed.args;
+  const command = findCommand(parsed.args);
+  if (parsed.flags.boolean("help") || topic === "help" || topic === "h")
+    terminal.out(helpCommandHelp);
   else if (topic === undefined) help();
-  else if (verb === undefined) return noSuchVerb(topic, terminal);
-  else terminal.out(verbHelp(verb));
-  return done;
+  else if (command === undefined) return failUnknownCommand(topic, terminal);
+  else terminal.out(commandHelp(command));
+  return successCode;
 }
 
-/** The name of a subcommand has several words: `wallet psbt fund`. */
-function findVerb(words: readonly string[]): Verb | undefined {
-  return verbs.find(({ name }) => name.split(" ").every((word, at) => word === words[at]));
+/**
+ * Finds the command that the arguments start with. Subcommand names have several words, such as
+ * `wallet psbt fund`.
+ */
+function findCommand(words: readonly string[]): Command | undefined {
+  return commands.find(({ name }) => name.split(" ").every((word, at) => word === words[at]));
 }
 
-function noSuchVerb(name: string, terminal: LncliTerminal): number {
-  const known = verbs.map((verb) => verb.name).filter((one) => one.startsWith(`${name} `));
+function failUnknownCommand(name: string, terminal: LncliTerminal): number {
+  const known = commands
+    .map((command) => command.name)
+    .filter((other) => other.startsWith(`${name} `));
   if (known.length > 0) return fail(terminal, lncliTexts.subcommands(name, known));
-  if (verbsNotSimulated.has(name)) return fail(terminal, lncliTexts.notSimulated(name));
+  if (unsupportedCommands.has(name)) return fail(terminal, lncliTexts.notSimulated(name));
   terminal.err(`${lncliTexts.noHelpTopic(name)}\n`);
-  return noTopicCode;
+  return unknownCommandCode;
 }
 
 function fail(terminal: LncliTerminal, message: string): number {
@@ -88,68 +94,68 @@ interface Invocation {
   readonly terminal: LncliTerminal;
 }
 
-async function runVerb(
-  verb: Verb,
+async function runCommand(
+  command: Command,
   argv: readonly string[],
   { parsed, terminal }: Invocation,
 ): Promise<number> {
-  const flags = [...(verb.flags ?? []), helpFlag];
-  let own: ParsedFlags;
+  const flags = [...(command.flags ?? []), helpFlag];
+  let commandArgs: ParsedFlags;
   try {
-    own = parseFlags(flags, flagsFirst(flags, argv), terminal.env);
+    commandArgs = parseFlags(flags, flagsFirst(flags, argv), terminal.env);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    terminal.out(`Incorrect Usage: ${error.message}\n\n${verbHelp(verb)}`);
+    terminal.out(`Incorrect Usage: ${error.message}\n\n${commandHelp(command)}`);
     return fail(terminal, error.message);
   }
-  if (own.flags.boolean("help")) {
-    terminal.out(verbHelp(verb));
-    return done;
+  if (commandArgs.flags.boolean("help")) {
+    terminal.out(commandHelp(command));
+    return successCode;
   }
   try {
-    await callVerb(verb, own, { parsed, terminal });
-    return done;
+    await executeCommand(command, commandArgs, { parsed, terminal });
+    return successCode;
   } catch (error) {
     if (error instanceof LncliError) return fail(terminal, error.message);
-    const { endingError } = await import("./rpc-status.ts");
-    const ending = endingError(error, verb);
-    if (ending instanceof LncliError) return fail(terminal, ending.message);
-    throw ending;
+    const { toExitError } = await import("./core/rpc-status.ts");
+    const exitError = toExitError(error, command);
+    if (exitError instanceof LncliError) return fail(terminal, exitError.message);
+    throw exitError;
   }
 }
 
-async function callVerb(
-  verb: Verb,
-  { flags, rest }: ParsedFlags,
+async function executeCommand(
+  command: Command,
+  { flags, args }: ParsedFlags,
   { parsed, terminal }: Invocation,
 ): Promise<void> {
   const { clock, env, machine } = terminal;
-  const { readMacaroon } = verb.needsMacaroon
-    ? await import("./bound-macaroon.ts")
+  const { readMacaroon } = command.needsMacaroon
+    ? await import("./core/bound-macaroon.ts")
     : { readMacaroon: undefined };
   const connect = await machine.loadConnect();
-  let made: Connection | undefined;
+  let opened: Connection | undefined;
   const connection = () => {
-    const given = { env, clock, machine, readMacaroon };
-    made ??= connect(connectionOptions(parsed.flags, given), clock);
-    return made;
+    const deps = { env, clock, machine, readMacaroon };
+    opened ??= connect(connectionOptions(parsed.flags, deps), clock);
+    return opened;
   };
-  if (verb.connectsLate !== true) connection();
-  const run = await verb.load();
+  if (command.connectsLate !== true) connection();
+  const run = await command.load();
   try {
     await run({
       terminal,
       flags,
-      rest,
+      args,
       get connection() {
         return connection();
       },
       showHelp() {
-        terminal.out(verbHelp(verb));
+        terminal.out(commandHelp(command));
         return undefined;
       },
     });
   } finally {
-    made?.close();
+    opened?.close();
   }
 }

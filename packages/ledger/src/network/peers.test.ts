@@ -44,7 +44,9 @@ test("two nodes connect once, and both learn of it and of the disconnection", ()
 
 test("a node connects neither to itself nor to one that is offline", () => {
   const { ledger } = new TestNetwork("alice");
-  assert.throws(() => ledger.connect("alice", "alice"), { message: "a node cannot connect to itself" });
+  assert.throws(() => ledger.connect("alice", "alice"), {
+    message: "a node cannot connect to itself",
+  });
   const message = "no node bob is on this network";
   assert.throws(() => ledger.connect("alice", "bob"), { message });
   assert.throws(() => ledger.connect("bob", "alice"), { message });

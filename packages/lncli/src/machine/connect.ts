@@ -1,44 +1,44 @@
 import type { Clock } from "@leaderlab/clock";
 import { goQuote } from "@leaderlab/golang";
 import { createRpcClient, RpcError } from "@leaderlab/rpc/client";
-import type { Connection, ConnectionOptions } from "../connection.ts";
-import { lncliTexts } from "../lncli-texts.ts";
-import type { RpcServer } from "../rpc-server.ts";
+import type { Connection, ConnectionOptions } from "../core/connection.ts";
+import { lncliTexts } from "../core/lncli-texts.ts";
+import type { RpcServer } from "../core/rpc-server.ts";
 import { dialFailure } from "./dial-failure.ts";
 
-/** Makes a connection. Nothing is dialled before the first call. */
+/** Creates a connection that dials on its first call. */
 export function connect(options: ConnectionOptions, clock: Clock): Connection {
   const { server, tls, metadata } = options;
   const client = createRpcClient(grpcTarget(server), tls);
-  const problem = metadataProblem(metadata);
+  const metadataError = validateMetadata(metadata);
   const settings = (signal: AbortSignal | undefined) => {
     if (signal?.aborted) throw new RpcError("CANCELLED", lncliTexts.canceled);
-    if (problem !== undefined) throw new RpcError("INTERNAL", problem);
+    if (metadataError !== undefined) throw new RpcError("INTERNAL", metadataError);
     return { metadata, ...(signal !== undefined && { signal }) };
   };
-  const clarify = (error: unknown, signal: AbortSignal | undefined) =>
+  const translate = (error: unknown, signal: AbortSignal | undefined) =>
     withDialReason(error, signal, () => dialFailure(options, clock));
   return {
     async unary(method, request, signal) {
       try {
         return await client.unary(method, request, settings(signal));
       } catch (error) {
-        throw await clarify(error, signal);
+        throw await translate(error, signal);
       }
     },
     async *serverStream(method, request, signal) {
       try {
         yield* client.serverStream(method, request, settings(signal));
       } catch (error) {
-        throw await clarify(error, signal);
+        throw await translate(error, signal);
       }
     },
     close: () => client.close(),
   };
 }
 
-/** Why grpc-go would refuse the keys or values from `--metadata`. */
-function metadataProblem(metadata: ConnectionOptions["metadata"]): string | undefined {
+/** Returns grpc-go's error for invalid `--metadata` keys or values, if any. */
+function validateMetadata(metadata: ConnectionOptions["metadata"]): string | undefined {
   for (const [key, value] of Object.entries(metadata)) {
     if (key === "") return lncliTexts.emptyMetadataKey;
     if (!/^:?[0-9a-z_.-]+$/i.test(key)) return lncliTexts.invalidMetadataKey(goQuote(key));
@@ -48,20 +48,23 @@ function metadataProblem(metadata: ConnectionOptions["metadata"]): string | unde
   return undefined;
 }
 
-/** A server's address in grpc-js' form. `none` resolves to nothing, and dialling again then finds the reason. */
+/**
+ * Formats a server address for grpc-js. An invalid address becomes port 0, and `dialFailure` then
+ * reports the real reason.
+ */
 function grpcTarget(server: RpcServer): string {
   if (server.kind === "unix") return `unix:${server.path}`;
   if (server.kind === "none") return "127.0.0.1:0";
   return `${server.host.includes(":") ? `[${server.host}]` : server.host}:${server.port}`;
 }
 
-/** Texts that come from grpc-js itself, not from the server, when a call did not get through. */
-const ownWords = {
+/** Matches transport errors that come from grpc-js itself, as opposed to the server. */
+const transportErrors = {
   notConnected: /^(No connection established|Name resolution failed)/,
   lost: /^(Connection dropped|Call cancelled|Stream closed|Received RST_STREAM|Stream refused|read ECONNRESET)/,
 } as const;
 
-/** Replaces grpc-js' error of a failed call with that of grpc-go. */
+/** Translates a grpc-js transport error into grpc-go's. */
 async function withDialReason(
   error: unknown,
   signal: AbortSignal | undefined,
@@ -69,9 +72,10 @@ async function withDialReason(
 ): Promise<unknown> {
   if (signal?.aborted) return new RpcError("CANCELLED", lncliTexts.canceled);
   if (!(error instanceof RpcError)) return error;
-  if (ownWords.lost.test(error.message)) {
+  if (transportErrors.lost.test(error.message)) {
     return new RpcError("UNAVAILABLE", lncliTexts.connectionLost);
   }
-  if (error.code !== "UNAVAILABLE" || !ownWords.notConnected.test(error.message)) return error;
+  if (error.code !== "UNAVAILABLE" || !transportErrors.notConnected.test(error.message))
+    return error;
   return new RpcError("UNAVAILABLE", (await explain()) ?? lncliTexts.connectionLost);
 }

@@ -4,18 +4,19 @@ import { connect as connectTcp, isIP, type Socket } from "node:net";
 import { connect as connectTls, type TLSSocket } from "node:tls";
 import type { Clock } from "@leaderlab/clock";
 import { goDialError, goErrorReason, goQuote, goTexts } from "@leaderlab/golang";
-import type { ConnectionOptions } from "../connection.ts";
-import { lncliTexts } from "../lncli-texts.ts";
-import type { RpcServer } from "../rpc-server.ts";
-import { certificateProblem } from "./certificate-problem.ts";
+import type { ConnectionOptions } from "../core/connection.ts";
+import { lncliTexts } from "../core/lncli-texts.ts";
+import type { RpcServer } from "../core/rpc-server.ts";
 import { pemCertificates } from "./pem-certificates.ts";
+import { verifyCertificate } from "./verify-certificate.ts";
 
-/** The timeout of each step of dialling. */
+/** The timeout for the TCP connection and for the TLS handshake. */
 const stepTimeoutMs = 5000;
 
 /**
- * Why grpc-js could not connect, in grpc-go's wording; undefined when connecting works now. It dials again step by
- * step, because grpc-js' own messages are worded differently and leave out half of the cause.
+ * Diagnoses a failed connection and returns grpc-go's error message, or undefined if connecting now
+ * succeeds. It redials step by step, because grpc-js words its errors differently and omits part of
+ * the cause.
  */
 export async function dialFailure(
   { server, tls }: Pick<ConnectionOptions, "server" | "tls">,
@@ -24,14 +25,15 @@ export async function dialFailure(
   const sockets: Socket[] = [];
   try {
     const socket = await dial(server, clock, sockets);
-    if (tls === undefined) throw new DialError(lncliTexts.notPlain);
-    await shakeHands(socket, { server, tls, clock, sockets });
+    if (tls === undefined) throw new DialError(lncliTexts.plaintextOnTlsPort);
+    await tlsHandshake(socket, { server, tls, clock, sockets });
     return undefined;
   } catch (error) {
     if (error instanceof DialError) return lncliTexts.connectionError(goQuote(error.message));
     throw error;
   } finally {
-    // Only the outermost socket, which closes the one below it; the other order crashes Node 20.
+    // Destroy only the outermost socket, which closes the one beneath it. The reverse order crashes
+    // Node 20.
     sockets.at(-1)?.destroy();
   }
 }
@@ -41,26 +43,26 @@ class DialError extends Error {
 }
 
 async function dial(server: RpcServer, clock: Clock, sockets: Socket[]): Promise<Socket> {
-  const refuse = (reason: string) => new DialError(lncliTexts.dialing(reason));
-  if (server.kind === "none") throw refuse(server.reason);
+  const dialError = (reason: string) => new DialError(lncliTexts.dialing(reason));
+  if (server.kind === "none") throw dialError(server.reason);
   const isUnix = server.kind === "unix";
-  const address = isUnix ? "" : await addressOf(server.host);
+  const address = isUnix ? "" : await resolveHost(server.host);
   const socket = isUnix ? connectTcp(server.path) : connectTcp(server.port, address);
   sockets.push(socket);
-  const place = isUnix ? `unix ${server.path}` : `tcp ${shownAddress(server, address)}`;
+  const target = isUnix ? `unix ${server.path}` : `tcp ${formatAddress(server, address)}`;
   try {
     await connected(socket, "connect", clock);
     return socket;
   } catch (error) {
-    const isLate = error === timedOut;
-    throw refuse(
-      isLate ? goTexts.socket("dial", place, goTexts.ioTimeout) : goDialError(place, error),
+    const isTimeout = error === timedOut;
+    throw dialError(
+      isTimeout ? goTexts.socket("dial", target, goTexts.ioTimeout) : goDialError(target, error),
     );
   }
 }
 
-/** The address that Go dials of those that a name has: an IPv4 address, if there is one. */
-async function addressOf(host: string): Promise<string> {
+/** Resolves a host name to the address that Go would dial, preferring IPv4. */
+async function resolveHost(host: string): Promise<string> {
   if (isIP(host) !== 0) return host;
   try {
     const found = await lookup(host, { all: true });
@@ -68,9 +70,10 @@ async function addressOf(host: string): Promise<string> {
   } catch (error) {
     const isUnknown = (error as NodeJS.ErrnoException).code === "ENOTFOUND";
     const [server] = getServers();
-    const asked = server !== undefined && /^[\w.-]+$/.test(host) ? ` on ${withPort(server)}` : "";
+    const serverSuffix =
+      server !== undefined && /^[\w.-]+$/.test(host) ? ` on ${withPort(server)}` : "";
     const reason = isUnknown ? goTexts.noSuchHost : goTexts.serverMisbehaving;
-    throw new DialError(lncliTexts.dialing(goTexts.lookup(`${host}${asked}`, reason)));
+    throw new DialError(lncliTexts.dialing(goTexts.lookup(`${host}${serverSuffix}`, reason)));
   }
 }
 
@@ -78,7 +81,7 @@ function withPort(server: string): string {
   return isIP(server) === 0 ? server : server.includes(":") ? `[${server}]:53` : `${server}:53`;
 }
 
-function shownAddress(server: RpcServer & { readonly kind: "tcp" }, address: string): string {
+function formatAddress(server: RpcServer & { readonly kind: "tcp" }, address: string): string {
   if (server.shown.startsWith(":")) return server.shown;
   return `${address.includes(":") ? `[${address}]` : address}:${server.port}`;
 }
@@ -90,7 +93,7 @@ interface Handshake {
   readonly sockets: Socket[];
 }
 
-async function shakeHands(socket: Socket, { server, tls, clock, sockets }: Handshake) {
+async function tlsHandshake(socket: Socket, { server, tls, clock, sockets }: Handshake) {
   const host = server.kind === "tcp" ? server.host : "localhost";
   const secure = connectTls({
     socket,
@@ -106,14 +109,16 @@ async function shakeHands(socket: Socket, { server, tls, clock, sockets }: Hands
   } catch (error) {
     throw new DialError(lncliTexts.handshake(handshakeReason(error)));
   }
-  const problem = problemOf(secure, { host, tls, clock });
-  if (problem !== undefined) {
-    throw new DialError(lncliTexts.handshake(`${lncliTexts.unverifiedCertificate}${problem}`));
+  const certificateError = verifyPeer(secure, { host, tls, clock });
+  if (certificateError !== undefined) {
+    throw new DialError(
+      lncliTexts.handshake(`${lncliTexts.unverifiedCertificate}${certificateError}`),
+    );
   }
   if (secure.alpnProtocol !== "h2") throw new DialError(lncliTexts.noHttp2);
 }
 
-function problemOf(
+function verifyPeer(
   secure: TLSSocket,
   {
     host,
@@ -123,7 +128,7 @@ function problemOf(
 ): string | undefined {
   const certificate = secure.getPeerX509Certificate();
   if (certificate === undefined) return undefined;
-  return certificateProblem(certificate, {
+  return verifyCertificate(certificate, {
     trusted: tls.ca === undefined ? [] : pemCertificates(tls.ca),
     isAuthorized: secure.authorized,
     host,
@@ -140,7 +145,7 @@ function handshakeReason(error: unknown): string {
 
 const timedOut = new Error("timed out");
 
-/** Waits for a socket's event. Rejects with the socket's error, or with `timedOut`. */
+/** Waits for a socket event. Rejects with the socket's error or with `timedOut`. */
 function connected(
   socket: Socket,
   event: "connect" | "secureConnect",
@@ -152,7 +157,8 @@ function connected(
       timer.cancel();
       resolve();
     });
-    socket.once("error", (error) => {
+    // The listener stays attached, so that a later error cannot crash the process.
+    socket.on("error", (error) => {
       timer.cancel();
       reject(error);
     });

@@ -1,12 +1,16 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
+import { readFile } from "@leaderlab/files";
 import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
-import type { LncliMachine } from "../lncli-terminal.ts";
+import type { LncliMachine } from "../core/lncli-terminal.ts";
 import { pemCertificates } from "./pem-certificates.ts";
 
-/** This machine's files, and gRPC over its sockets. */
+/** The limit for certificates, macaroons and channel backups. It also stops endless devices. */
+const maxFileBytes = 64 * 1024 * 1024;
+
+/** The real file system and network. */
 export const thisMachine: LncliMachine = {
   files: {
-    read: (path) => readFileSync(path),
+    read: (path) => readFile(path, maxFileBytes),
     write: (path, content, mode) => writeFileSync(path, content, { mode }),
     remove: (path) => rmSync(path),
   },

@@ -1,19 +1,19 @@
 import { type Clock, createSeededRandom, createVirtualClock } from "@leaderlab/clock";
-import type { LncliTerminal } from "../lncli-terminal.ts";
+import type { LncliTerminal } from "../core/lncli-terminal.ts";
 import { thisMachine } from "../machine/this-machine.ts";
 import { runLncli } from "../run-lncli.ts";
 
 type EndSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
-type Ending = { readonly code: number } | { readonly signal: EndSignal };
+type ProcessExit = { readonly code: number } | { readonly signal: EndSignal };
 
 export interface FakeTerminalOptions {
   readonly clock?: Clock;
   readonly env?: LncliTerminal["env"];
-  /** The typed lines, one for each question; after the last one the input ends. */
+  /** The lines that the user types, one per prompt. Input ends after the last one. */
   readonly typed?: readonly string[];
-  /** The input stays open after the last line. */
+  /** Keeps the input open after the last line. */
   readonly waits?: boolean;
-  /** A pipe instead of a terminal. */
+  /** Makes the input a pipe instead of a terminal. */
   readonly isPipe?: boolean;
 }
 
@@ -21,28 +21,28 @@ export interface FakeTerminalOptions {
 export interface FakeTerminal extends LncliTerminal {
   readonly startedMs: number;
   readonly hasColor: false;
-  /** What was written to standard output and standard error. */
+  /** Everything written to standard output. */
   readonly stdout: string;
   readonly stderr: string;
-  /** What a person at the terminal sees: both, and the answers that are not hidden. */
+  /** What a user would see: both output streams, plus echoed input. */
   readonly seen: string;
   onSignal(listener: (signal: EndSignal) => void): void;
   onExit(): void;
-  end(ending: Ending): void;
-  /** How the process was ended before its command finished; undefined otherwise. */
-  readonly forced: Ending | undefined;
-  /** Asks the process to end. */
+  end(ending: ProcessExit): void;
+  /** How the process was forced to exit before its command finished, if it was. */
+  readonly forced: ProcessExit | undefined;
+  /** Sends the process a signal. */
   signal(signal: EndSignal): void;
-  /** Resolves when standard output holds this text. */
+  /** Resolves when standard output contains this text. */
   shows(text: string): Promise<void>;
 }
 
-/** A terminal for tests. */
+/** Creates a fake terminal. */
 export function createFakeTerminal(options: FakeTerminalOptions = {}): FakeTerminal {
   const written = { stdout: "", stderr: "", seen: "" };
   const signalListeners: ((signal: EndSignal) => void)[] = [];
   const watchers = new Set<() => void>();
-  let forced: Ending | undefined;
+  let forced: ProcessExit | undefined;
   const write = (stream: "stdout" | "stderr", text: string) => {
     written[stream] += text;
     written.seen += text;
@@ -125,7 +125,7 @@ function fakeInput(
   };
 }
 
-/** How lncli ended, and what it wrote. */
+/** lncli's exit code and output. */
 export interface Outcome {
   readonly ending: { readonly code: number };
   readonly stdout: string;
@@ -133,7 +133,7 @@ export interface Outcome {
   readonly seen: string;
 }
 
-/** Runs lncli at a fake terminal. */
+/** Runs lncli in a fake terminal. */
 export async function runAt(
   argv: readonly string[],
   options: FakeTerminalOptions = {},

@@ -2,25 +2,25 @@ import assert from "node:assert/strict";
 import { createSeededRandom } from "@leaderlab/clock";
 import { bakeMacaroon } from "@leaderlab/lnd-sim/macaroon";
 import type { MethodDefinition, MethodTypes } from "@leaderlab/proto";
-import type { Connection, ConnectionOptions } from "../connection.ts";
-import type { LncliMachine } from "../lncli-terminal.ts";
+import type { Connection, ConnectionOptions } from "../core/connection.ts";
+import type { LncliMachine } from "../core/lncli-terminal.ts";
 import { runLncli } from "../run-lncli.ts";
 import { createFakeTerminal, type FakeTerminalOptions } from "./fake-terminal.ts";
 
-/** A call with its request as the node decodes it: every field is filled. */
+/** A call as the node receives it, with default values filled in. */
 export interface ReceivedCall {
   readonly path: string;
   readonly request: unknown;
 }
 
-/** The messages with which a node answers one call, or the error that ends it. */
+/** The node's responses to one call, which may end with an error. */
 export interface ScriptedReply {
   readonly path: string;
   readonly messages: readonly unknown[];
 }
 
 export interface ScriptOptions extends FakeTerminalOptions {
-  /** Each is used once. Any other call gets an empty message, or a stream that ends at once. */
+  /** Each reply is used once. Other calls get an empty message or an empty stream. */
   readonly replies?: readonly ScriptedReply[];
   readonly files?: Readonly<Record<string, Buffer>>;
 }
@@ -32,7 +32,7 @@ export const adminMacaroon = bakeMacaroon({
   random: createSeededRandom(1),
 });
 
-/** A reply to the next call of this method. */
+/** Scripts the reply to the next call of a method. */
 export function reply<T extends MethodTypes>(
   { path }: MethodDefinition<T>,
   ...messages: readonly (T["responseInput"] | Error)[]
@@ -40,7 +40,7 @@ export function reply<T extends MethodTypes>(
   return { path, messages };
 }
 
-/** The call that a node receives for this request. */
+/** Returns the call that a node would receive for this request. */
 export function call<T extends MethodTypes>(
   method: MethodDefinition<T>,
   request: T["requestInput"],
@@ -48,7 +48,7 @@ export function call<T extends MethodTypes>(
   return { path: method.path, request: method.decodeRequest(method.encodeRequest(request)) };
 }
 
-/** Runs a command line, split at spaces, on a machine in memory whose node answers from a script. */
+/** Runs a space-separated command line on an in-memory machine whose node replies from a script. */
 export async function runScripted(line: string, options: ScriptOptions = {}) {
   const terminal = createFakeTerminal(options);
   const files = new Map(Object.entries({ "/lnd/admin": adminMacaroon, ...options.files }));
@@ -70,7 +70,10 @@ export async function runScripted(line: string, options: ScriptOptions = {}) {
     loadConnect: async () => (connectionOptions) => {
       dialled.push(connectionOptions);
       openConnections += 1;
-      return { ...answering(options.replies ?? [], calls), close: () => void openConnections-- };
+      return {
+        ...scriptedConnection(options.replies ?? [], calls),
+        close: () => void openConnections--,
+      };
     },
   };
   const argv = ["--insecure", "--macaroonpath=/lnd/admin", ...line.split(" ")];
@@ -84,15 +87,15 @@ function fail(code: string): never {
   throw Object.assign(new Error(code), { code });
 }
 
-function answering(
+function scriptedConnection(
   replies: readonly ScriptedReply[],
   calls: ReceivedCall[],
 ): Omit<Connection, "close"> {
-  const left = [...replies];
+  const remaining = [...replies];
   function* answer<T extends MethodTypes>(method: MethodDefinition<T>, request: T["requestInput"]) {
     calls.push(call(method, request));
-    const index = left.findIndex(({ path }) => path === method.path);
-    for (const message of index < 0 ? [] : (left.splice(index, 1)[0]?.messages ?? [])) {
+    const index = remaining.findIndex(({ path }) => path === method.path);
+    for (const message of index < 0 ? [] : (remaining.splice(index, 1)[0]?.messages ?? [])) {
       if (message instanceof Error) throw message;
       yield method.decodeResponse(method.encodeResponse(message as T["responseInput"]));
     }

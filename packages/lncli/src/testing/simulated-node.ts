@@ -10,23 +10,26 @@ import {
   type WalletState,
 } from "@leaderlab/lnd-sim";
 
-/** A folder that is removed at the end of its scope. */
+/** Creates a folder that is removed when it is disposed. */
 export function temporaryFolder(): Disposable & { readonly path: string } {
   const path = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   return { path, [Symbol.dispose]: () => rmSync(path, { recursive: true, force: true }) };
 }
 
-/** A simulated lnd with its own database, in this process; it is killed at the end of its scope. */
+/** An in-process simulated lnd with its own database. Disposing of it kills it. */
 export interface SimulatedNode extends AsyncDisposable {
   readonly lnd: LndNode;
   readonly folder: string;
   /** lncli's global flags for this node. */
   readonly lncliFlags: readonly string[];
-  /** Resolves when the node is in this state. */
+  /** Resolves when the node reaches this state. */
   reaches(state: WalletState): Promise<void>;
 }
 
-/** Starts a node on free ports; `folder` has its files and is kept. Nodes with the same seed have the same identity. */
+/**
+ * Starts a node on free ports with its files in `folder`, which is not removed afterwards. The seed
+ * determines its identity.
+ */
 export async function startSimulatedNode(
   folder: string,
   clock: Clock,
@@ -36,7 +39,7 @@ export async function startSimulatedNode(
   const outcome = parseLndConfig([
     `--lnddir=${folder}`,
     "--bitcoin.regtest",
-    // As the recorded node, a test build.
+    // Match the node in the recordings, which was a test build.
     "--protocol.no-anchors",
     "--bitcoin.node=nochainbackend",
     "--rpclisten=127.0.0.1:0",

@@ -74,27 +74,25 @@ type Response = MethodTypes["responseInput"];
 type Answer<T> = (interceptors: CallInterceptors | undefined) => (() => T) | Promise<() => T>;
 
 /** Creates a router. Each service and method path may appear only once. */
-export function createRouter(routerOptions: RouterOptions): Router {
-  const { gates, taps, guards = gates, interceptors = taps } = routerOptions;
-  const options = {
-    ...routerOptions,
-    ...(guards && { guards }),
-    ...(interceptors && { interceptors }),
-  };
-  const { implementations } = options;
+export function createRouter(options: RouterOptions): Router {
+  const { implementations, gates = [], taps = [] } = options;
+  const { guards = gates, interceptors: factories = taps } = options;
   const endpoints = implementations.flatMap((implementation) => implementation.endpoints);
   const services = new Set(implementations.map((implementation) => implementation.service));
-  const { single, stream, refusalOf, admit, guard } = createPipeline(options);
+  const { single, stream, refusalOf, admit, guard } = createPipeline({
+    ...options,
+    guards,
+    interceptors: factories,
+  });
   const unimplemented = (path: string) => refuseUnknown(services, path);
   const getHandler = <H>(endpoint: Endpoint): H => {
     if (endpoint.handler === undefined) throw unimplemented(endpoint.method.path);
     return endpoint.handler as H;
   };
-  const { interceptors: factories = [] } = options;
 
   return {
     endpoints,
-    view: routerOptions.view,
+    view: options.view,
     answerUnary(endpoint, request, call) {
       const interceptors = CallInterceptors.open(factories, call);
       const fail = (thrown: unknown): never => {

@@ -1,0 +1,206 @@
+import type { Command } from "../core/command.ts";
+import { booleanFlag, integerFlag, listFlag, stringFlag } from "../core/flag.ts";
+import { feeFlags, minConfsFlag, strategyFlag, utxoFlag } from "./spending-flags.ts";
+
+const needsMacaroon = true;
+const loadOpening = () => import("../handlers/open-channel.ts");
+const loadManaging = () => import("../handlers/manage-channels.ts");
+const loadBackups = () => import("../handlers/backups.ts");
+
+const pointFlags = [
+  stringFlag("funding_txid", "the transaction that funds the channel"),
+  integerFlag("integer", "output_index", "the index of the funding output"),
+  stringFlag("chan_point", "the channel point, as txid:output_index"),
+];
+const backupFlags = [
+  stringFlag("single_backup", "the backup of one channel, in hexadecimal"),
+  stringFlag("multi_backup", "the backup of all channels, in hexadecimal"),
+  stringFlag("single_file", "a file with the backup of one channel"),
+  stringFlag("multi_file", "a file such as channel.backup"),
+];
+
+/** Commands that open, update, close and back up channels. */
+export const channelManagementCommands: readonly Command[] = [
+  {
+    name: "openchannel",
+    category: "Channels",
+    usage: "Opens a channel to a node.",
+    argsUsage: "node-key local-amt push-amt",
+    flags: [
+      stringFlag("node_key", "the node's public key"),
+      stringFlag("connect", "connect to this host first"),
+      integerFlag("integer", "local_amt", "the channel's size in satoshis"),
+      booleanFlag("fundmax", "make the channel as large as the wallet allows"),
+      utxoFlag,
+      integerFlag("integer", "push_amt", "the satoshis to push to the peer"),
+      integerFlag("unsigned", "base_fee_msat", "the channel's base fee"),
+      integerFlag("unsigned", "fee_rate_ppm", "the channel's fee rate, in parts per million"),
+      booleanFlag("block", "wait until the channel is open"),
+      ...feeFlags,
+      minConfsFlag,
+      booleanFlag("private", "do not announce it"),
+      integerFlag("integer", "min_htlc_msat", "the smallest incoming HTLC"),
+      integerFlag(
+        "unsigned",
+        "remote_csv_delay",
+        "the peer's CSV delay after a force close, in blocks",
+      ),
+      integerFlag("unsigned", "max_local_csv", "the longest CSV delay that this node accepts"),
+      integerFlag(
+        "unsigned",
+        "remote_max_value_in_flight_msat",
+        "the maximum value of the peer's pending HTLCs",
+      ),
+      integerFlag("unsigned", "remote_reserve_sats", "the peer's channel reserve, in satoshis"),
+      stringFlag("close_address", "the address that a cooperative close must pay to"),
+      booleanFlag("psbt", "ask for a PSBT that funds the channel"),
+      stringFlag("base_psbt", "a PSBT to add the channel to, in base64"),
+      booleanFlag("no_publish", "do not publish the PSBT's transaction"),
+      stringFlag("channel_type", "tweakless, anchors, taproot or taproot-final"),
+      booleanFlag("zero_conf", "use it before it is confirmed"),
+      booleanFlag("scid_alias", "the scid-alias channel type"),
+      stringFlag("memo", "a note to store with the channel"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadOpening()).runOpenChannel,
+  },
+  {
+    name: "batchopenchannel",
+    category: "Channels",
+    usage: "Opens several channels with one transaction.",
+    argsUsage: "channels-json",
+    flags: [
+      ...feeFlags,
+      minConfsFlag,
+      strategyFlag,
+      stringFlag("label", "a label for the transaction"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadOpening()).runBatchOpen,
+  },
+  {
+    name: "closechannel",
+    category: "Channels",
+    usage: "Closes a channel, cooperatively or by force.",
+    argsUsage: "funding_txid output_index",
+    flags: [
+      ...pointFlags,
+      booleanFlag("force", "close unilaterally"),
+      booleanFlag("block", "wait until it is closed"),
+      ...feeFlags,
+      stringFlag("delivery_addr", "the address that receives this node's balance"),
+      integerFlag("unsigned", "max_fee_rate", "the highest fee rate, in sat/vbyte"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runCloseChannel,
+  },
+  {
+    name: "abandonchannel",
+    category: "Channels",
+    usage: "Forgets a channel without closing it.",
+    argsUsage: "funding_txid output_index",
+    flags: [
+      ...pointFlags,
+      booleanFlag("i_know_what_i_am_doing", "required; only a backup can recover the funds"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runAbandon,
+  },
+  {
+    name: "closedchannels",
+    category: "Channels",
+    usage: "Lists closed channels.",
+    flags: [
+      "cooperative",
+      "local_force",
+      "remote_force",
+      "breach",
+      "funding_canceled",
+      "abandoned",
+    ].map((name) => booleanFlag(name, `list channels with the close type ${name}`)),
+    needsMacaroon,
+    load: async () => (await loadManaging()).runClosedChannels,
+  },
+  {
+    name: "updatechanpolicy",
+    category: "Channels",
+    usage: "Changes the fees of one channel, or of all.",
+    argsUsage: "base_fee_msat fee_rate time_lock_delta [chan_point]",
+    flags: [
+      integerFlag("integer", "base_fee_msat", "the base fee per forwarded payment"),
+      stringFlag("fee_rate", "the proportional fee, such as 0.000001"),
+      integerFlag("unsigned", "fee_rate_ppm", "the proportional fee, in parts per million"),
+      integerFlag(
+        "integer",
+        "inbound_base_fee_msat",
+        "the inbound base fee; must be 0 or negative",
+      ),
+      integerFlag("integer", "inbound_fee_rate_ppm", "the inbound fee rate, in parts per million"),
+      integerFlag("integer", "time_lock_delta", "the CLTV delta for forwarded HTLCs, in blocks"),
+      integerFlag("unsigned", "min_htlc_msat", "the smallest HTLC to forward"),
+      integerFlag("unsigned", "max_htlc_msat", "the largest HTLC to forward"),
+      stringFlag("chan_point", "only this channel: txid:output_index"),
+      booleanFlag("create_missing_edge", "add the channel to the graph if it is missing"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runUpdatePolicy,
+  },
+  {
+    name: "updatechanstatus",
+    category: "Channels",
+    usage: "Enables or disables a channel in the graph.",
+    argsUsage: "funding_txid output_index",
+    flags: [...pointFlags, stringFlag("action", "enable, disable or auto")],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runUpdateStatus,
+  },
+  {
+    name: "exportchanbackup",
+    category: "Channels",
+    usage: "Exports the backup of one channel, or of all.",
+    argsUsage: "[chan_point]",
+    flags: [
+      stringFlag("chan_point", "the channel: txid:output_index"),
+      booleanFlag("all", "all channels"),
+      stringFlag("output_file", "write it to this file"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadBackups()).runExport,
+  },
+  {
+    name: "verifychanbackup",
+    category: "Channels",
+    usage: "Checks a backup, and lists its channels.",
+    flags: backupFlags,
+    needsMacaroon,
+    load: async () => (await loadBackups()).runVerify,
+  },
+  {
+    name: "restorechanbackup",
+    category: "Channels",
+    usage: "Asks peers to close the lost channels in a backup.",
+    flags: backupFlags,
+    needsMacaroon,
+    load: async () => (await loadBackups()).runRestore,
+  },
+  {
+    name: "getnodemetrics",
+    category: "Graph",
+    usage: "Shows each node's betweenness centrality.",
+    needsMacaroon,
+    load: async () => (await loadManaging()).runNodeMetrics,
+  },
+  {
+    name: "peers updatenodeannouncement",
+    category: "Peers",
+    usage: "Updates the node announcement.",
+    flags: [
+      listFlag("address_add", "an address to add"),
+      listFlag("address_remove", "an address to remove"),
+      stringFlag("alias", "the new alias"),
+      stringFlag("color", "the new color, as #RRGGBB"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadManaging()).runUpdateAnnouncement,
+  },
+];

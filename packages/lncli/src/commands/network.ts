@@ -1,0 +1,68 @@
+import type { Command } from "../core/command.ts";
+import { booleanFlag, stringFlag } from "../core/flag.ts";
+import { simpleCall } from "./simple-call.ts";
+
+const needsMacaroon = true;
+const channels = "Channels";
+const peers = "Peers";
+const loadPeers = () => import("../handlers/peers.ts");
+const loadRoutes = () => import("../handlers/routes.ts");
+
+/** Commands for peers and graph lookups. */
+export const networkCommands: readonly Command[] = [
+  {
+    name: "connect",
+    category: peers,
+    usage: "Connects to a node.",
+    argsUsage: "<pubkey>@host",
+    flags: [
+      booleanFlag("perm", "keep the connection permanently, and reconnect after restarts"),
+      { names: ["timeout"], kind: "duration", usage: "the connection timeout", defaultValue: 0n },
+    ],
+    needsMacaroon,
+    load: async () => (await loadPeers()).runConnect,
+  },
+  {
+    name: "disconnect",
+    category: peers,
+    usage: "Disconnects from a peer.",
+    argsUsage: "<pubkey>",
+    flags: [stringFlag("node_key", "the node's public key")],
+    needsMacaroon,
+    load: async () => (await loadPeers()).runDisconnect,
+  },
+  {
+    name: "getnodeinfo",
+    category: "Graph",
+    usage: "Looks up a node in the graph.",
+    flags: [
+      stringFlag("pub_key, node_key", "the node's public key"),
+      booleanFlag("include_channels", "include the node's channels"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadRoutes()).runGetNode,
+  },
+  {
+    name: "getchaninfo",
+    category: "Graph",
+    usage: "Looks up a channel in the graph.",
+    argsUsage: "chan_id",
+    flags: [
+      stringFlag("chan_id", "the short channel ID"),
+      stringFlag("chan_point", "the channel point, as txid:output_index"),
+    ],
+    needsMacaroon,
+    load: async () => (await loadRoutes()).runGetChannel,
+  },
+  {
+    name: "listaliases",
+    category: channels,
+    usage: "Lists short channel ID aliases.",
+    ...simpleCall(({ lightning }) => lightning.methods.ListAliases),
+  },
+  {
+    name: "getdebuginfo",
+    usage: "Shows the node's flags.",
+    ...simpleCall(({ lightning }) => lightning.methods.GetDebugInfo),
+  },
+];

@@ -1,0 +1,180 @@
+/**
+ * lncli's error messages, which probes and scripts match on. Those from Go's standard library are
+ * in @leaderlab/golang. They were observed on v0.20.1 unless a comment says otherwise.
+ */
+export const lncliTexts = {
+  // Command-line errors from urfave/cli.
+  invalidVariable: (value: string, name: string, reason: string) =>
+    `could not parse ${value} as int value for flag ${name}: ${reason}`,
+  twoForms: (name: string, other: string) =>
+    `Cannot use two forms of the same flag: ${name} ${other}`,
+  noHelpTopic: (name: string) => `No help topic for '${name}'`,
+
+  // Global options.
+  globalOptions: (reason: string) => `could not load global options: ${reason}`,
+  unknownNetwork: (name: string) => `unknown network: ${name}`,
+  unreadableCertificate: (reason: string) => `could not load TLS cert file: ${reason}`,
+  invalidCertificate: "could not create cert pool: credentials: failed to append certificate",
+  invalidMetadata: 'invalid format for metadata flag; expected "key:value"',
+  unreadableMacaroon: (reason: string) =>
+    `unable to read macaroon path (check the network setting!): ${reason}`,
+  undecodableMacaroon: (reason: string) => `unable to decode macaroon: ${reason}`,
+  macaroonNotInJar: (name: string) => `macaroon with name '${name}' not found in profile`,
+  invalidMacaroonIp: "incorrect macaroon IP-lock address",
+
+  // Calls.
+  status: (code: string, message: string) => `rpc error: code = ${code} desc = ${message}`,
+  emptyMetadataKey: "there is an empty key in the header",
+  invalidMetadataKey: (quotedKey: string) =>
+    `header key ${quotedKey} contains illegal characters not in [0-9a-z-_.]`,
+  invalidMetadataValue: (quotedKey: string) =>
+    `header key ${quotedKey} contains value with non-printable ASCII characters`,
+  connectionError: (quotedReason: string) => `connection error: desc = ${quotedReason}`,
+  dialing: (reason: string) => `transport: Error while dialing: ${reason}`,
+  handshake: (reason: string) => `transport: authentication handshake failed: ${reason}`,
+  unverifiedCertificate: "tls: failed to verify certificate: ",
+  unknownAuthority: "x509: certificate signed by unknown authority",
+  /**
+   * A trusted certificate has the right name but a different key. Usually it belongs to another
+   * node.
+   */
+  otherAuthority: (quotedReason: string, quotedName: string) =>
+    `x509: certificate signed by unknown authority (possibly because of ${quotedReason} while trying to verify ` +
+    `candidate authority certificate ${quotedName})`,
+  ecdsaMismatch: "x509: ECDSA verification failure",
+  notTls: "tls: first record does not look like a TLS handshake",
+  noHttp2:
+    "error reading server preface: http2: failed reading the frame payload: http2: frame too large, note that the " +
+    "frame header looked like an HTTP/1.1 header",
+  /** Reported when --insecure is used on a TLS port. */
+  plaintextOnTlsPort: "error reading server preface: http2: frame too large",
+  connectionLost: "error reading from server: EOF",
+  canceled: "context canceled",
+  walletEncrypted:
+    "wallet is encrypted - please unlock using 'lncli unlock', or set password using 'lncli create' if this is the " +
+    "first time starting lnd",
+  alreadyUnlocked: "wallet is already unlocked",
+
+  // Peers. Taken from lnd's source.
+  peerAddress: "target address expected in format: pubkey@host:port",
+
+  // Interactive prompts.
+  endOfInput: "EOF",
+  noTerminal: "inappropriate ioctl for device",
+  passwordTooShort: "password must have at least 8 characters",
+  passwordMismatch: "Passwords don't match, please try again",
+  newPasswordMismatch: "passwords don't match",
+  saveToAlone: "cannot set save_to parameter without stateless_init",
+  wrongSeedLength: (words: number) =>
+    `wrong cipher seed mnemonic length: got ${words} words, expecting 24 words`,
+  invalidRecoveryWindow: (reason: string) => `Unable to parse recovery window: ${reason}`,
+  invalidBirthday: (reason: string) => `Unable to parse birthday timestamp: ${reason}`,
+  invalidRootKey: (reason: string) => `unable to parse macaroon root key: ${reason}`,
+  rootKeyLength: (bytes: number) => `macaroon root key must be exactly 32 bytes, got ${bytes}`,
+  noSeed: "unable to generate seed",
+  noVersion: "unable fetch version from lnd",
+
+  // `unlock` since lnd 0.21. Taken from the tests on lnd's master.
+  notInitialized: "wallet is not initialized - please run 'lncli create'",
+  shutDownEarly: "lnd shut down before reaching expected wallet state",
+
+  // Command arguments. Taken from lnd 0.21's source and compared with its lncli.
+  missing: (what: string) => `${what} argument missing`,
+  undecodableAmount: (reason: string) => `unable to decode amt argument: ${reason}`,
+  unparsablePreimage: (reason: string) => `unable to parse preimage: ${reason}`,
+  unparsableHash: (reason: string) => `unable to parse hash: ${reason}`,
+  unparsableDescriptionHash: (reason: string) => `unable to parse description_hash: ${reason}`,
+  undecodableRhash: (reason: string) => `unable to decode rhash argument: ${reason}`,
+  hintsAndBlindedPaths: "cannot include both route hints and blinded paths in the same invoice",
+  unparsableBlindedPaths: (reason: string) => `could not parse blinded path config: ${reason}`,
+  blindedOptionsAlone: "blinded path options are only used if the `--blind` options is set",
+  invalidPeer: (reason: string) => `invalid --peer pubkey: ${reason}`,
+  vertexLength: (digits: number) => `invalid vertex string length of ${digits}, want 66`,
+  invalidAddressType: (type: string) =>
+    `invalid address type ${type}, support address type are: p2wkh, np2wkh, and p2tr`,
+
+  // Payments.
+  bothFeeLimits: "either fee_limit or fee_limit_percent can be set, but not both",
+  notConfirmed: "payment not confirmed",
+  paymentAddrLength: (bytes: number) =>
+    `payment addr must be exactly 32 bytes, is instead ${bytes}`,
+  destinationMissing: "destination txid argument missing",
+  destinationLength: (bytes: number) =>
+    `dest node pubkey must be exactly 33 bytes, is instead: ${bytes}`,
+  undecodablePaymentAmount: (reason: string) => `unable to decode payment amount: ${reason}`,
+  keysendAndAmp: "either keysend or amp may be set, but not both",
+  keysendWithHash: "cannot set payment hash when using keysend",
+  paymentHashMissing: "payment hash argument missing",
+  paymentHashLength: (bytes: number) =>
+    `payment hash must be exactly 32 bytes, is instead ${bytes}`,
+  undecodableChannels: (reason: string) => `unable to decode outgoing_chan_ids: ${reason}`,
+  timeoutNotPositive: "payment timeout must be greater than zero",
+  bothShardSizes: "only --max_split_size_msat or --max_split_size_sat should be set, but not both",
+  tooManyEqualSigns: "invalid data format: multiple equal signs in record",
+  invalidData: (reason: string) => `invalid data format: ${reason}`,
+  invalidRouteHints: (reason: string) => `error unmarshaling route_hints json: ${reason}`,
+  noRouteHints: (kind: string) =>
+    `json: cannot unmarshal ${kind} into Go value of type []*lnrpc.RouteHint`,
+
+  // Macaroons.
+  unparsablePermission: (text: string) => `unable to parse permission tuple: ${text}`,
+  emptyEntity: (text: string) => `invalid permission [${text}]. entity cannot be empty`,
+  emptyAction: (text: string) => `invalid permission [${text}]. action cannot be empty`,
+  bakingFailed: (reason: string) => `unable to bake macaroon: ${reason}`,
+  bakedRootKeyLength: (wanted: number, bytes: number) =>
+    `root key must be ${wanted} bytes, is ${bytes}`,
+  notPositiveTimeout: "timeout must be greater than 0",
+  unparsableIp: (text: string) => `unable to parse ip_address: ${text}`,
+  spaceInCaveatName: "unexpected white space found in custom caveat name",
+  invalidCaveatName: "invalid custom caveat name",
+  spaceInCaveatCondition: "unexpected white space found in custom caveat condition",
+  invalidCaveatCondition: "invalid custom caveat condition",
+  rootKeyIdNotPositive: "root key ID must be a positive integer",
+  defaultRootKeyId: "deleting the default root key ID 0 is not allowed",
+  unreadableMacaroonFile: (path: string, reason: string) =>
+    `unable to read macaroon path ${path}: ${reason}`,
+  invalidMacaroonHex: (reason: string) => `unable to hex decode macaroon: ${reason}`,
+  macaroonMissing: "macaroon parameter missing",
+  invalidMacaroonVersion: (hex: string) => `invalid macaroon version: ${hex}`,
+  undecodableMacaroonId: (reason: string) => `unable to decode macaroon version: ${reason}`,
+  unreadableSource: (path: string, reason: string) =>
+    `error trying to read source macaroon file ${path}: ${reason}`,
+  undecodableSource: (path: string, reason: string) =>
+    `error unmarshalling source macaroon file ${path}: ${reason}`,
+  unwritableMacaroon: (path: string, reason: string) =>
+    `error writing destination macaroon file ${path}: ${reason}`,
+
+  // Channels and coins, followed by our own messages for what is not simulated.
+  noLocalAmount: "either local_amt or fundmax must be specified",
+  notWithFundMax: (what: string) =>
+    `${what} cannot be set if attempting to commit the maximum amount out of the wallet`,
+  amountWithSweep: "amount cannot be set if attempting to sweep all coins out of the wallet",
+  channelType: (type: string) => `unsupported channel type ${type}`,
+  noPublishAlone: "the --no_publish flag can only be used in combination with the --psbt flag",
+  outpointForm: "outpoint should be of the form txid:index",
+  coinStrategy: (name: string) => `unknown coin selection strategy ${name}`,
+  channelAction: 'action must be one of "enable", "disable", or "auto"',
+  inboundFeePair: "inbound_base_fee_msat and inbound_fee_rate_ppm must be set together",
+  noBackupChannel: "must specify chan_point if --all isn't set",
+  unreadableBackup: (reason: string) => `unable to decode packed backup: ${reason}`,
+  invalidJson: (example: string) => `expected JSON such as ${example}`,
+  psbtFee: "either conf_target or sat_per_vbyte should be set, but not both",
+  subcommands: (name: string, known: readonly string[]) =>
+    `of lncli's ${name} commands, leaderlab simulates: ${known.join(", ")}`,
+  deleteTargetMissing: "either --all or --payment_hash must be set, not both",
+  hopsRequired: "hops required",
+  estimateMissing: "fee estimation arguments missing",
+  destAndRequest: "either dest or pay_req can be set",
+  notSimulated: (what: string) => `leaderlab does not simulate lncli's ${what}`,
+} as const;
+
+/** Errors from lnd that lncli rewords. A test checks that they match lnd-sim's. */
+export const lndTexts = {
+  walletLocked: "wallet locked, unlock it to enable full RPC access",
+  walletUnlocked: "wallet already unlocked, WalletUnlocker service is no longer available",
+} as const;
+
+/** An error that makes lncli print `[lncli] ` and the message to stderr, and exit with code 1. */
+export class LncliError extends Error {
+  override readonly name = "LncliError";
+}

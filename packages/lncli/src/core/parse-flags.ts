@@ -1,0 +1,178 @@
+import {
+  goFlagReason,
+  goQuote,
+  goTexts,
+  parseGoBool,
+  parseGoDuration,
+  parseGoFloat,
+  parseGoInteger,
+} from "@leaderlab/golang";
+import { type Flag, type FlagKind, type FlagValue, FlagValues } from "./flag.ts";
+import type { LncliTerminal } from "./lncli-terminal.ts";
+import { lncliTexts } from "./lncli-texts.ts";
+
+/** An invalid command line. */
+export class FlagError extends Error {
+  override readonly name = "FlagError";
+  /** The kind of error, which determines how lncli prints the usage. */
+  readonly source: "argument" | "twoForms" | "environment";
+
+  constructor(message: string, source: FlagError["source"]) {
+    super(message);
+    this.source = source;
+  }
+}
+
+/** Parsed flags, and the positional arguments that follow them. */
+export interface ParsedFlags {
+  readonly flags: FlagValues;
+  readonly args: readonly string[];
+}
+
+/**
+ * Parses flags up to the first positional argument or `--`. Throws a FlagError with the message
+ * from Go's flag package or urfave/cli. Mirrors: flag.FlagSet.Parse; urfave/cli v1 normalizeFlags,
+ * Flag.ApplyWithError.
+ */
+export function parseFlags(
+  flags: readonly Flag[],
+  argv: readonly string[],
+  variables: LncliTerminal["env"],
+): ParsedFlags {
+  const reader = new FlagReader(flags, variables);
+  let at = 0;
+  for (; at < argv.length; at++) {
+    const argument = argv[at] ?? "";
+    if (argument.length < 2 || !argument.startsWith("-")) break;
+    if (argument === "--") {
+      at += 1;
+      break;
+    }
+    if (reader.take(argument, argv[at + 1])) at += 1;
+  }
+  return { flags: reader.values(), args: argv.slice(at) };
+}
+
+class FlagReader {
+  readonly #flags: readonly Flag[];
+  readonly #values = new Map<string, FlagValue>();
+  /** The spellings used on the command line for each flag, keyed by long name. */
+  readonly #used = new Map<string, Set<string>>();
+  readonly #set = new Set<string>();
+
+  constructor(flags: readonly Flag[], variables: LncliTerminal["env"]) {
+    this.#flags = flags;
+    for (const flag of flags) {
+      const text = flag.variable === undefined ? undefined : variables[flag.variable];
+      if (text === undefined) continue;
+      this.#values.set(flag.names[0], variableValue(flag, text));
+      this.#set.add(flag.names[0]);
+    }
+  }
+
+  /** Parses one flag, and returns true if it consumed the next argument as its value. */
+  take(argument: string, next: string | undefined): boolean {
+    const [, name = "", inlineValue] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(argument) ?? [];
+    if (name === "") throw new FlagError(goTexts.badFlagSyntax(argument), "argument");
+    const flag = this.#flags.find(({ names }) => names.includes(name));
+    if (flag === undefined) throw new FlagError(goTexts.unknownFlag(name), "argument");
+    if (flag.kind === "boolean") {
+      this.#store(flag, name, booleanValue(inlineValue ?? "true", name));
+      return false;
+    }
+    const text = inlineValue ?? next;
+    if (text === undefined) throw new FlagError(goTexts.flagNeedsArgument(name), "argument");
+    this.#store(flag, name, this.#parseValue(flag, name, text));
+    return inlineValue === undefined;
+  }
+
+  #parseValue(flag: Flag, name: string, text: string): FlagValue {
+    if (flag.kind === "string") return text;
+    if (flag.kind !== "list") return numberValue(flag.kind, text, name);
+    return [...((this.#values.get(flag.names[0]) ?? []) as readonly string[]), text];
+  }
+
+  #store(flag: Flag, name: string, value: FlagValue): void {
+    const [longName] = flag.names;
+    this.#values.set(longName, value);
+    this.#set.add(longName);
+    const used = this.#used.get(longName) ?? new Set();
+    this.#used.set(longName, used.add(name));
+  }
+
+  values(): FlagValues {
+    for (const { names } of this.#flags) {
+      const [first, second] = names.filter((name) => this.#used.get(names[0])?.has(name));
+      if (first !== undefined && second !== undefined) {
+        throw new FlagError(lncliTexts.twoForms(second, first), "twoForms");
+      }
+    }
+    return new FlagValues(this.#flags, this.#values, this.#set);
+  }
+}
+
+const integer = { isSigned: true, bits: 64, anyBase: true } as const;
+
+function variableValue(flag: Flag, text: string): FlagValue {
+  if (flag.kind !== "integer") return text;
+  try {
+    return parseGoInteger(text, integer);
+  } catch (error) {
+    const reason = (error as Error).message;
+    throw new FlagError(lncliTexts.invalidVariable(text, flag.names[0], reason), "environment");
+  }
+}
+
+/**
+ * Parses a number or duration. Like Go's flag package, it gives no reason for an invalid duration.
+ */
+function numberValue(kind: FlagKind, text: string, name: string): FlagValue {
+  try {
+    if (kind === "duration") return parseGoDuration(text);
+    if (kind === "float") return parseGoFloat(text);
+    return parseGoInteger(text, kind === "unsigned" ? { ...integer, isSigned: false } : integer);
+  } catch (error) {
+    const reason = kind === "duration" ? goTexts.parseError : goFlagReason(error);
+    throw new FlagError(goTexts.invalidFlag(goQuote(text), name, reason), "argument");
+  }
+}
+
+function booleanValue(text: string, name: string): boolean {
+  try {
+    return parseGoBool(text);
+  } catch (error) {
+    const message = goTexts.invalidBooleanFlag(goQuote(text), name, goFlagReason(error));
+    throw new FlagError(message, "argument");
+  }
+}
+
+/**
+ * Moves a command's flags in front of its positional arguments, so that users can give them in any
+ * order. Other arguments, and everything after `--`, keep their order. Mirrors: urfave/cli v1
+ * reorderArgs.
+ */
+export function flagsFirst(flags: readonly Flag[], argv: readonly string[]): string[] {
+  const first: string[] = [];
+  let args: string[] = [];
+  let mayBeValue = false;
+  for (const [index, argument] of argv.entries()) {
+    if (mayBeValue && !isKnownFlag(flags, argument)) {
+      mayBeValue = false;
+      first.push(argument);
+    } else if (argument === "--") {
+      args = ["--", ...args, ...argv.slice(index + 1)];
+      break;
+    } else if (isKnownFlag(flags, argument)) {
+      first.push(argument);
+      mayBeValue = !argument.includes("=");
+    } else {
+      args.push(argument);
+    }
+  }
+  return [...first, ...args];
+}
+
+function isKnownFlag(flags: readonly Flag[], argument: string): boolean {
+  const [, name] = /^--?([^=]+)/.exec(argument) ?? [];
+  return name !== undefined && flags.some(({ names }) => names.includes(name));
+}
