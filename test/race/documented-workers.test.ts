@@ -7,7 +7,7 @@ import { needs, parts } from "../harness/required-part.ts";
 import { root } from "../tidy/source-files.ts";
 import { tryProgram } from "./try-seeds.ts";
 
-// Beside the workspace's packages, so that imports find them.
+// Inside the workspace, so that the examples can import its packages.
 mkdirSync(join(root, ".cache"), { recursive: true });
 const folder = mkdtempSync(join(root, ".cache", "race-page-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -25,12 +25,12 @@ describe("docs/race.md", { concurrency: 2 }, () => {
     assert.equal(found?.moment.kind, "two");
   });
 
-  test("its repaired worker is not", { timeout }, async () => {
+  test("its repaired worker passes", { timeout }, async () => {
     const tried = await tryProgram([process.execPath, join(folder, "repaired.mjs")], 1);
     assert.deepEqual(tried, { found: undefined, error: undefined });
   });
 
-  test("its worker in Python is not", { ...needs(parts.anyPython), timeout }, async () => {
+  test("its Python worker passes", { ...needs(parts.anyPython), timeout }, async () => {
     const tried = await tryProgram(["python3", join(folder, "worker.py")], 1);
     assert.deepEqual(tried, { found: undefined, error: undefined });
   });

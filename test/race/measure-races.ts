@@ -1,8 +1,8 @@
-// Prints how many seeds find the mistake of each worker: node --import tsx --conditions=source test/race/measure-races.ts
-// SEEDS AT_ONCE WORKER…
+// Prints how many seeds find each worker's bug.
+// Usage: node --import tsx --conditions=source test/race/measure-races.ts SEEDS CONCURRENCY WORKER…
 import { tryRace } from "./try-seeds.ts";
 
-const [seeds = "20", atOnce = "4", ...programs] = process.argv.slice(2);
+const [seeds = "20", concurrency = "4", ...programs] = process.argv.slice(2);
 const waiting = programs.flatMap((program) =>
   Array.from({ length: Number(seeds) }, (_, index) => ({ program, seed: index + 1 })),
 );
@@ -22,8 +22,8 @@ const work = async () => {
     console.error(`${program} ${seed}: ${kind} ${copies} ${Math.round(found?.afterMs ?? 0)}`);
   }
 };
-await Promise.all(Array.from({ length: Number(atOnce) }, work));
+await Promise.all(Array.from({ length: Number(concurrency) }, work));
 for (const [program, { caught, latestMs, missed }] of results) {
   const late = (latestMs / 1000).toFixed(1);
-  console.log(`${program}: ${caught} of ${seeds}, at the latest after ${late} s; not: ${missed}`);
+  console.log(`${program}: ${caught} of ${seeds}, within ${late} s; missed: ${missed}`);
 }

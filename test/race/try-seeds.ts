@@ -2,37 +2,41 @@ import { fileURLToPath } from "node:url";
 import { createRealClock } from "@leaderlab/clock/real";
 import { type Moment, runRace, usualLines } from "@leaderlab/race/run";
 
-/** What a race with one seed showed. */
+/** The outcome of a race with one seed. */
 export interface TriedRace {
-  /** The first moment that must not happen, and when it was noticed since the race began. */
+  /** The first violation, and when it was detected. */
   readonly found: { readonly moment: Moment; readonly afterMs: number } | undefined;
+  /** Why the race could not run or was inconclusive. */
   readonly error: string | undefined;
 }
 
-/** Runs a race of one of the workers beside this file, `wrong/no_lease.py`, or of a program at an absolute path. */
+/** Races one of the workers next to this file, such as `wrong/no_lease.py`, or a program at an absolute path. */
 export function tryRace(program: string, seed: number): Promise<TriedRace> {
   const path = fileURLToPath(new URL(program, new URL("workers/", import.meta.url)));
   if (program.endsWith(".py")) return tryProgram(["python3", path], seed);
   return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed);
 }
 
-/** Runs a race with default settings, until its first finding. */
+/** Races a program with default settings until its first violation. */
 export async function tryProgram(command: readonly string[], seed: number): Promise<TriedRace> {
   const clock = createRealClock();
   const startMs = clock.now();
   let found: TriedRace["found"];
-  const options = { copies: 3, etcdMembers: 1, sign: { lines: usualLines }, seed };
+  const onMoment = (moment: Moment) => {
+    found ??= { moment, afterMs: clock.now() - startMs };
+    return false;
+  };
+  const options = {
+    program: { command },
+    copies: 3,
+    etcdMembers: 1,
+    sign: { lines: usualLines },
+    seed,
+  };
   try {
-    await runRace(
-      { ...options, program: { command } },
-      {
-        onMoment(moment) {
-          found ??= { moment, afterMs: clock.now() - startMs };
-          return false;
-        },
-      },
-    );
-    return { found, error: undefined };
+    const { moments, evidence } = await runRace(options, { onMoment });
+    if (moments[0] !== undefined) onMoment(moments[0]);
+    return { found, error: found === undefined ? evidence.missing[0] : undefined };
   } catch (error) {
     return { found, error: (error as Error).message };
   }

@@ -10,13 +10,13 @@ const wrong = readdirSync(folder).filter((name) => /\.(py|mjs)$/.test(name));
 const right = ["repaired.mjs", "repaired.py"];
 const { seeds } = seedsOf("test/race/usual-mistakes.test.ts", {}, 1);
 
-// They mostly wait.
+// Races mostly wait, so several can run at once.
 describe("races", { concurrency: 4 }, () => {
   for (const program of [...wrong.map((name) => `wrong/${name}`), ...right]) {
     const options = program.endsWith(".py") ? needs(parts.anyPython) : {};
     for (const seed of seeds) {
       const isWrong = program.startsWith("wrong/");
-      const name = isWrong ? "is caught" : "has no moment with two workers or none";
+      const name = isWrong ? "is caught" : "passes";
       test(`${program} ${name}, seed ${seed}`, { ...options, timeout: 180_000 }, async () => {
         const { found, error } = await tryRace(program, seed);
         assert.equal(error, undefined);

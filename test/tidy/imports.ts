@@ -90,7 +90,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "leader-proxy",
     "cluster",
   ],
-  race: ["clock", "cluster", "options"],
+  race: ["clock", "cluster", "etcd-core", "files", "options"],
   "playground-page": ["cluster", "check", "lnd-timing"],
   playground: ["clock", "golang", "cluster", "ledger"],
   cli: [

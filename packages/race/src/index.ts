@@ -1,4 +1,4 @@
-export { RaceError } from "./race-error.ts";
+export { RaceError } from "./model/race-error.ts";
 export {
   type AwaitLineOptions,
   type Race,

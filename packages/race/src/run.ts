@@ -1,19 +1,21 @@
-export { placeholders } from "./copies/placeholders.ts";
-export { killAllGroups, ProcessGroup } from "./copies/process-group.ts";
-export type { RacedProgram } from "./copies/program-copy.ts";
-export { describeMoment } from "./evidence/describe-moment.ts";
-export { type LineSign, usualLines } from "./evidence/line-sign.ts";
-export type { Moment } from "./evidence/moments.ts";
-export { causeOf } from "./faults/cause-of.ts";
+export { followOnTimeline } from "./live/follow-on-timeline.ts";
+export { placeholders } from "./live/placeholders.ts";
+export { killAllGroups, ProcessGroup } from "./live/process-group.ts";
+export type { RacedProgram } from "./live/program-copy.ts";
+export { RaceError } from "./model/race-error.ts";
 export {
   describeFault,
+  type FaultEffect,
   type PlannedFault,
   type PlayedFault,
   type RaceFaultKind,
   raceFaultKinds,
-} from "./faults/race-fault.ts";
-export { followOnTimeline } from "./follow-on-timeline.ts";
-export { RaceError } from "./race-error.ts";
-export type { RaceHooks } from "./race-hooks.ts";
-export { type RaceOptions, type RaceResult, runRace, type WorkSign } from "./run-race.ts";
-export { type ShrinkRaceOptions, type SmallestRace, shrinkRace } from "./shrink-race.ts";
+} from "./model/race-fault.ts";
+export { type LineSign, usualLines } from "./model/work-lines.ts";
+export { type RaceHooks, type RaceOptions, runRace, type WorkSign } from "./run-race.ts";
+export type { RaceResult } from "./schedule/race-options.ts";
+export type { SmallestRace } from "./schedule/shrink-plan.ts";
+export { type ShrinkRaceOptions, shrinkRace } from "./shrink-race.ts";
+export { causeOf, describeMoment } from "./verdict/describe-violation.ts";
+export type { RaceEvidence, RaceVerdict } from "./verdict/judge-race.ts";
+export type { Violation as Moment } from "./verdict/violations.ts";

@@ -1,90 +1,101 @@
-import { type Clock, createSystemRandom } from "@leaderlab/clock";
+import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import type { Cluster } from "@leaderlab/cluster";
 import { checkOptions, type OptionTable } from "@leaderlab/options";
-import { killAllGroups } from "./copies/process-group.ts";
-import type { ProgramCopy } from "./copies/program-copy.ts";
-import { describeMoment } from "./evidence/describe-moment.ts";
-import type { LineSign } from "./evidence/line-sign.ts";
-import { usualLines } from "./evidence/line-sign.ts";
-import { findMoments } from "./evidence/moments.ts";
-import { workOfLines } from "./evidence/work-of-lines.ts";
-import { openStage, type Stage } from "./open-stage.ts";
-import { RaceError } from "./race-error.ts";
+import { killAllGroups } from "./live/process-group.ts";
+import { type ProgramCopy, toWorkEvent } from "./live/program-copy.ts";
+import { openStage, type Stage } from "./live/stage.ts";
+import { RaceError } from "./model/race-error.ts";
+import { type LineSign, quoteLastLines, usualLines } from "./model/work-lines.ts";
+import { assertNeverTwo } from "./verdict/never-two.ts";
 
 /** Options of `startRace`. */
 export interface StartRaceOptions {
-  /** How many members etcd has. Default 1. */
+  /** The number of etcd members. Default: 1. */
   readonly etcdMembers?: number;
-  /** Further variables for the programs; they can contain `{etcd}`, `{name}`, `{port}` and `{work}`. */
+  /** Extra environment variables for the copies. Values can contain `{etcd}`, `{name}`, `{port}` and `{work}`. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** How long to wait for a line. */
+/** Options of `awaitLine`. */
 export interface AwaitLineOptions {
-  /** Default 30,000 milliseconds. */
+  /** The timeout in milliseconds. Default: 30,000. */
   readonly limitMs?: number;
 }
 
-/** One copy of a program, with a link to etcd of its own. */
+/** One copy of a program, with its own link to etcd. */
 export interface RaceCopy {
-  /** `copy-1` */
+  /** `copy-1`, `copy-2` and so on. */
   readonly name: string;
-  /** Its newest lines, of standard output and standard error. */
+  /** Its most recent lines of stdout and stderr. */
   readonly output: readonly string[];
   readonly isRunning: boolean;
   /**
-   * Waits for a line with this text, or that matches this expression, after the one that it returned last. Rejects with
-   * a RaceError when the time is over or the process ends.
+   * Waits for a line that contains this text or matches this regular expression, starting after the line that the
+   * previous call returned. Rejects with a RaceError on timeout, or if the process exits without printing it.
    */
   awaitLine(pattern: string | RegExp, options?: AwaitLineOptions): Promise<string>;
-  /** Cuts it off from etcd: nothing passes, and no connection is closed. */
+  /** Partitions the copy from etcd. Its connections stay open, but nothing gets through. */
   cut(): Promise<void>;
-  /** Connects it again. */
+  /** Ends the partition. */
   heal(): Promise<void>;
-  /** Stops all of its threads, as SIGSTOP does. */
+  /** Pauses the process with SIGSTOP. */
   freeze(): void;
-  /** Lets it run again. */
+  /** Resumes the process with SIGCONT. */
   wake(): void;
-  /** Ends it as `kill -9` does. */
+  /** Sends SIGKILL and waits for the exit. */
   kill(): Promise<void>;
-  /** Asks it to end, with SIGTERM, and waits until it has. */
+  /** Sends SIGTERM and waits for the exit. After 30 s it sends SIGKILL. */
   terminate(): Promise<void>;
-  /** Starts its process again after its end. */
+  /** Restarts the process after it has exited. */
   start(): Promise<void>;
 }
 
 /** An etcd, and copies of programs that elect a leader through it. */
 export interface Race extends AsyncDisposable {
-  /** The etcd with everything that can happen to it: `cluster.etcd.stop()`, `cluster.link("copy-1", "etcd").latency(…)`. */
+  /** Gives access to other faults, such as `cluster.etcd.stop()` and `cluster.link("copy-1", "etcd").latency(…)`. */
   readonly cluster: Cluster;
+  /** What the last successful `neverTwo` covered, such as `copies: 2, partitions: 1, handovers: 1`. */
+  readonly evidence?: string | undefined;
   /**
-   * Starts one more copy. It finds its etcd in ETCD_ENDPOINTS, or in its arguments at `{etcd}`. Rejects with a RaceError
-   * when there is no such program.
+   * Starts another copy. It gets etcd's address in ETCD_ENDPOINTS, and in place of `{etcd}` in its arguments. Rejects
+   * with a RaceError if the program does not exist.
    */
   run(program: string, ...args: string[]): Promise<RaceCopy>;
   /**
-   * Throws a RaceError when two copies ever worked at once: from a line with `begins` to one with `ends`, or to the end
-   * of the process; requests to LAB_WORK count, too. Default: `working=true` and `working=false`.
+   * Throws a RaceError if two copies have ever worked at once. A copy works from a line with `begins` (default
+   * `working=true`) until a line with `ends` (default `working=false`) or its exit, and whenever it reports to LAB_WORK.
+   *
+   * It also throws, with a message that starts with `inconclusive:`, if the test could not have shown an overlap: for
+   * example, no line matched, only one copy ran, or a partitioned copy never used its link.
    */
   neverTwo(begins?: string | RegExp, ends?: string | RegExp): void;
-  /** Ends every copy, then etcd. */
+  /** Kills every copy, then stops etcd. */
   stop(): Promise<void>;
 }
 
 const optionTable: OptionTable<StartRaceOptions> = { etcdMembers: true, env: true } as never;
-const usualLimitMs = 30_000;
-const shownLines = 10;
-let endsWithProcess = false;
+const defaultLineTimeoutMs = 30_000;
 
-/** Starts an etcd in this process, on a free port, for programs that a test runs. */
+/**
+ * Starts an etcd in this process, so that a test can run copies of a program against it and inject faults by hand.
+ *
+ * @example
+ * await using race = await startRace();
+ * const first = await race.run("./worker");
+ * await first.awaitLine("working=true");
+ * const second = await race.run("./worker");
+ * await first.cut();
+ * await second.awaitLine("working=true");
+ * race.neverTwo();
+ */
 export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
   checkOptions("startRace", options, optionTable);
   const clock = createRealClock();
   const { etcdMembers = 1, env = {} } = options;
-  if (!endsWithProcess) process.once("exit", killAllGroups);
-  endsWithProcess = true;
-  const stage = await openStage({ etcdMembers, clock, random: createSystemRandom() });
+  if (!process.listeners("exit").includes(killAllGroups)) process.on("exit", killAllGroups);
+  const stage = await openStage({ etcdMembers, clock });
+  let evidence: string | undefined;
   let stopped: Promise<void> | undefined;
   const stop = () => {
     stopped ??= stage.close();
@@ -92,35 +103,46 @@ export async function startRace(options: StartRaceOptions = {}): Promise<Race> {
   };
   return {
     cluster: stage.cluster,
+    get evidence() {
+      return evidence;
+    },
     async run(...command) {
       const copy = await stage.addCopy({ command, env });
       await copy.start();
-      return copyForTests(copy, clock);
+      return createRaceCopy(copy, clock);
     },
-    neverTwo: (begins = usualLines.begins, ends = usualLines.ends) =>
-      refuseTwo(stage, { begins, ends }),
+    neverTwo(begins = usualLines.begins, ends = usualLines.ends) {
+      evidence = checkNeverTwo(stage, { begins, ends });
+    },
     stop,
     [Symbol.asyncDispose]: stop,
   };
 }
 
-function refuseTwo({ copies, record }: Stage, sign: LineSign): void {
-  const events = [...record.events, ...copies.flatMap((copy) => workOfLines(copy, sign))];
-  if (!events.some(({ kind }) => kind === "begins" || kind === "seen")) {
-    throw new RaceError(`no copy has ever worked: none printed ${sign.begins}`);
-  }
-  const limits = { longestGapMs: Number.POSITIVE_INFINITY, lags: record.lags };
-  const moments = findMoments(events, record.nowMs, limits);
-  if (moments.length === 0) return;
-  const lines = moments.map((moment) => {
-    const lastsMs = moment.toMs - moment.fromMs;
-    return `${describeMoment(moment)} for ${(lastsMs / 1000).toFixed(2)} s, from ${(moment.fromMs / 1000).toFixed(1)} s on`;
+function checkNeverTwo({ copies, record }: Stage, sign: LineSign): string {
+  const { lags, isTruncated, rejectedReport, nowMs } = record;
+  const lineEvents = copies.flatMap(({ name, lines }) =>
+    lines.flatMap((line) => toWorkEvent(name, line, sign) ?? []),
+  );
+  return assertNeverTwo({
+    // A copy's last lines have the same timestamp as its exit, and must sort before it.
+    events: [...lineEvents, ...record.events],
+    lags,
+    isTruncated,
+    rejectedReport,
+    nowMs,
+    begins: sign.begins,
+    copies: copies.map(({ name, isRunning, traffic, droppedLines }) => ({
+      name,
+      isRunning,
+      droppedLines,
+      usedLink: traffic.acceptedConnections > 0,
+    })),
   });
-  throw new RaceError(lines.join("\n"));
 }
 
-function copyForTests(copy: ProgramCopy, clock: Clock): RaceCopy {
-  let read = 0;
+function createRaceCopy(copy: ProgramCopy, clock: Clock): RaceCopy {
+  let nextLine = 0;
   return {
     name: copy.name,
     get output() {
@@ -129,26 +151,33 @@ function copyForTests(copy: ProgramCopy, clock: Clock): RaceCopy {
     get isRunning() {
       return copy.isRunning;
     },
-    awaitLine: (pattern, { limitMs = usualLimitMs } = {}) =>
+    awaitLine: (pattern, { limitMs = defaultLineTimeoutMs } = {}) =>
       new Promise((resolve, reject) => {
-        const look = () => {
-          const found = copy.findLine(pattern, read);
-          if (found === undefined && copy.isRunning) return;
-          end();
-          if (found === undefined) return reject(missing(copy, pattern, "ended"));
-          read = found + 1;
-          resolve(copy.lines[found - copy.droppedLines]?.text ?? "");
-        };
-        const timer = clock.setTimer(limitMs, () => {
-          end();
-          reject(missing(copy, pattern, `ran for ${limitMs / 1000} s`));
-        });
-        const stopListening = copy.onChange(look);
-        const end = () => {
+        let searched = nextLine;
+        const cleanUp = () => {
           timer.cancel();
-          stopListening();
+          unsubscribe();
         };
-        look();
+        const fail = (what: string) => {
+          cleanUp();
+          const output =
+            copy.lines.length === 0
+              ? "it printed nothing"
+              : `its last lines:\n${quoteLastLines(copy.lines)}`;
+          reject(new RaceError(`${copy.name} ${what} without another line ${pattern}; ${output}`));
+        };
+        const search = () => {
+          const found = copy.findLine(pattern, Math.max(searched, nextLine));
+          searched = copy.droppedLines + copy.lines.length;
+          if (found !== undefined) {
+            cleanUp();
+            nextLine = found + 1;
+            resolve(copy.lines[found - copy.droppedLines]?.text ?? "");
+          } else if (!copy.isRunning) fail("ended");
+        };
+        const timer = clock.setTimer(limitMs, () => fail(`ran for ${formatSeconds(limitMs)}`));
+        const unsubscribe = copy.onChange(search);
+        search();
       }),
     cut: () => copy.cut(),
     heal: () => copy.heal(),
@@ -158,10 +187,4 @@ function copyForTests(copy: ProgramCopy, clock: Clock): RaceCopy {
     terminate: () => copy.terminate(),
     start: () => copy.start(),
   };
-}
-
-function missing(copy: ProgramCopy, pattern: string | RegExp, what: string): RaceError {
-  const lines = copy.lines.slice(-shownLines).map(({ text }) => `  ${text}`);
-  const said = lines.length === 0 ? "it printed nothing" : `its last lines:\n${lines.join("\n")}`;
-  return new RaceError(`${copy.name} ${what} without another line ${pattern}; ${said}`);
 }

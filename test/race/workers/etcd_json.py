@@ -28,12 +28,12 @@ def revoke(lease):
 
 
 def keep_alive(lease, timeout=1.0):
-    """The lease's time to live in seconds; 0 when it is gone."""
+    """Renew a lease and return its TTL in seconds, or 0 if it has expired."""
     return int(call("lease/keepalive", {"ID": lease}, timeout)["result"].get("TTL", 0))
 
 
 def put_if_absent(key, lease=0):
-    """The revision of the key if this put it there, None if there was one."""
+    """Create the key and return its revision, or return None if it already exists."""
     answer = call(
         "kv/txn",
         {
@@ -45,7 +45,7 @@ def put_if_absent(key, lease=0):
 
 
 def get(key):
-    """The key's value, None without one."""
+    """Return the key's value, or None if it does not exist."""
     found = call("kv/range", {"key": text(key)}).get("kvs")
     return base64.b64decode(found[0].get("value", "")).decode() if found else None
 
@@ -59,7 +59,7 @@ def delete(key):
 
 
 def report(token=None):
-    """Tells the lab that this copy works at this moment."""
+    """Report to LAB_WORK that this copy is working."""
     body = json.dumps({"name": NAME, "token": token}).encode()
     try:
         urllib.request.urlopen(urllib.request.Request(os.environ["LAB_WORK"], body), timeout=1).close()

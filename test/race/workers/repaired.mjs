@@ -1,36 +1,36 @@
-// Stops before its lease can have run out, by its own clock: nobody has to tell it.
+// Stops before its lease can have expired, by its own clock, without having to be told.
 import { Etcd3 } from "etcd3";
 
 const ttlSeconds = 3;
-/** For a clock that runs a little slower than etcd's, and for work that has just begun. */
+/** Allows for clock drift and for work that has only just started. */
 const marginMs = 700;
 const key = "worker/leader";
 const client = new Etcd3({ hosts: process.env.ETCD_ENDPOINTS.split(","), faultHandling: {} });
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-let isEnding = false;
-/** Ends the present term of work. */
+let isShuttingDown = false;
+/** Ends the current term. */
 let stopWork = () => {};
 process.on("SIGTERM", () => {
-  isEnding = true;
+  isShuttingDown = true;
   stopWork();
 });
 
-while (!isEnding) await lead().catch((error) => console.error(error.message));
+while (!isShuttingDown) await lead().catch((error) => console.error(error.message));
 process.exit(0);
 
 async function lead() {
   let sentMs = performance.now();
   const lease = client.lease(ttlSeconds, { autoKeepAlive: false });
-  const id = await within(lease.grant());
+  const id = await withTimeout(lease.grant());
   let untilMs = sentMs + ttlSeconds * 1000 - marginMs;
   try {
-    while (!(await isOurs(id))) {
+    while (!(await tryLock(id))) {
       await sleep(200);
       sentMs = performance.now();
-      await within(lease.keepaliveOnce());
+      await withTimeout(lease.keepaliveOnce());
       untilMs = sentMs + ttlSeconds * 1000 - marginMs;
-      if (isEnding) return;
+      if (isShuttingDown) return;
     }
     if (performance.now() >= untilMs) return;
     console.log("working=true");
@@ -41,7 +41,7 @@ async function lead() {
         const askedMs = performance.now();
         if (askedMs >= untilMs) return resolve();
         try {
-          await within(lease.keepaliveOnce());
+          await withTimeout(lease.keepaliveOnce());
         } catch {
           return;
         }
@@ -59,13 +59,13 @@ async function lead() {
     stopWork();
     console.log("working=false");
   } finally {
-    await within(lease.revoke()).catch(() => {});
+    await withTimeout(lease.revoke()).catch(() => {});
   }
 }
 
 /** Takes the key if nobody has it. */
-async function isOurs(id) {
-  const { succeeded } = await within(
+async function tryLock(id) {
+  const { succeeded } = await withTimeout(
     client
       .if(key, "Create", "==", 0)
       .then(client.put(key).value(process.env.LAB_NAME).lease(id))
@@ -74,8 +74,8 @@ async function isOurs(id) {
   return succeeded;
 }
 
-/** A connection that was cut does not answer, and does not fail. */
-function within(promise) {
+/** Adds a timeout, because a partitioned connection neither responds nor fails. */
+function withTimeout(promise) {
   return Promise.race([
     promise,
     sleep(1000).then(() => Promise.reject(new Error("etcd does not answer"))),

@@ -1,4 +1,4 @@
-"""Stops before its lease can have run out, by its own clock, and does not work in between."""
+"""Stops before its lease can have expired, by its own clock, without having to be told."""
 
 import signal
 import sys
@@ -7,7 +7,7 @@ import time
 import etcd_json as etcd
 
 TTL = 3
-# For a clock that runs a little slower than etcd's, and for work that has just begun.
+# Allows for clock drift and for work that has only just started.
 MARGIN = 0.7
 
 

@@ -1,7 +1,7 @@
 import { defineCommand } from "../command-line/command-line.ts";
 import { raceLine } from "../race/race-options.ts";
 
-/** `leaderlab race`. Exits with 1 when two copies worked at once, or none did; with 2 when the program never worked. */
+/** Runs `leaderlab race`. Exits with 0 for a pass, 1 for a violation and 2 if the race is inconclusive. */
 export const runRace = defineCommand(raceLine, async (options, terminal) => {
   const { runRaces } = await import("../race/run-races.ts");
   return runRaces(options, terminal);

@@ -1,7 +1,6 @@
 import {
   type LineSign,
   placeholders,
-  type RaceFaultKind,
   type RaceOptions,
   raceFaultKinds,
   usualLines,
@@ -22,23 +21,23 @@ import { lndCommand, lndLines } from "./real-lnd.ts";
 
 /** The options of `leaderlab race`. */
 export interface RaceCommandOptions {
-  /** The seed is drawn if none is given. */
   readonly race: Omit<RaceOptions, "seed">;
+  /** Undefined for a random seed. */
   readonly seed: number | undefined;
-  /** How long a failing run may be made smaller. */
+  /** The time limit for rerunning a failed race with fewer faults. */
   readonly shrinkMs: number;
   readonly timelinePath: string | undefined;
   readonly showsOutput: boolean;
   readonly isJson: boolean;
 }
 
-const shortestMs = 1000;
-const longestMs = 3_600_000;
+const minDurationMs = 1000;
+const maxDurationMs = 3_600_000;
 
 const flags = {
   copies: flag({
     placeholder: "N",
-    help: "How many copies run.",
+    help: "The number of copies to run.",
     initial: "3",
     read: integerBetween(2, 20),
   }),
@@ -54,12 +53,12 @@ const flags = {
   }),
   ends: flag({
     placeholder: "TEXT",
-    help: "It stops working when it prints a line with this text. Default: working=false; with --begins alone, until the process ends.",
+    help: "A copy stops working when it prints a line with this text. Default: working=false; with --begins alone, until the process ends.",
     read: readPattern,
   }),
   http: flag({
     placeholder: "PATH",
-    help: "A copy works while this path of its port, which it gets as PORT, answers 200.",
+    help: "A copy works while this path responds with 200 on its port, which it gets as PORT. Redirects are not followed.",
     read: readPath,
   }),
   key: flag({
@@ -79,7 +78,7 @@ const flags = {
   }),
   faults: flag({
     placeholder: "KINDS",
-    help: `The faults to use, separated by commas: ${raceFaultKinds.join(", ")}.`,
+    help: `The faults to inject, separated by commas: ${raceFaultKinds.join(", ")}. A pass needs each of them to take effect.`,
     read: (text, name) => text.split(",").map((kind) => oneOf(raceFaultKinds)(kind, name)),
   }),
   seed: flag({
@@ -89,18 +88,29 @@ const flags = {
   }),
   "etcd-members": flag({
     placeholder: "N",
-    help: "How many members etcd has; with several, one of them dies, too.",
+    help: "The number of etcd members. With several, one of them is killed too.",
     initial: "1",
     read: integerBetween(1, 7),
   }),
   gap: flag({
     placeholder: "D",
-    help: "How long all copies may be idle while one could work. Default: the TTL of the program's leases plus 5 s.",
+    help: "How long all copies may be idle while one could work. Default: the TTL, plus the interval of a periodic job, plus 5 s.",
+    read: duration,
+  }),
+  ttl: flag({
+    placeholder: "D",
+    help: "The timeout of the program's lock, which the faults must outlast. Default: the longest TTL of its leases, or 3s if it has none.",
+    read: duration,
+  }),
+  "start-timeout": flag({
+    placeholder: "D",
+    help: "How long the first copy may take to start working.",
+    initial: "30s",
     read: duration,
   }),
   shrink: flag({
     placeholder: "D",
-    help: "How long to look for the fewest faults after a failing run; 0s: not at all.",
+    help: "How long to rerun a failed race in search of the fewest faults; 0s skips that.",
     initial: "30s",
     read: duration,
   }),
@@ -117,14 +127,13 @@ const flags = {
 export const raceLine: CommandLine<typeof flags, RaceCommandOptions> = {
   name: "race",
   forms: ["[flags] -- PROGRAM [ARG ...]", "--real-lnd PATH [flags] [-- LNDFLAG ...]"],
-  about: `Runs copies of any program that elects a leader through etcd, breaks things, and reports each moment in which two copies work, or none does although it could. Each copy gets an etcd address of its own in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}.\nBesides the lines below, each POST to the address in LAB_WORK means that a copy works at that moment. It can have a fencing token: {"token": 17}; work with an older one is reported.`,
+  about: `Runs copies of any program that elects a leader through etcd, injects faults, and reports whenever two copies work at once, or none works although one could. Each copy gets its own etcd address in ETCD_ENDPOINTS. Its arguments can contain ${placeholders.join(", ")}.\nA POST to the URL in LAB_WORK also counts as work. Its body can name the run of a job and carry a fencing token, {"job": "backup-12:00", "token": 17}, so that duplicate runs and stale tokens are reported.`,
   flags,
   examples: [
     "-- ./worker",
     "--begins 'became leader' --ends 'lost leadership' -- python3 worker.py",
   ],
-  notes:
-    "Exit code 0: there was no such moment, which does not prove that there is none; 1: there was one; 2: bad input, or the program never worked.",
+  notes: "Exit code 0: pass, which is not a proof; 1: fail; 2: inconclusive, or bad input.",
   hasWords: true,
   read(values, words) {
     const lnd = values["real-lnd"];
@@ -133,45 +142,65 @@ export const raceLine: CommandLine<typeof flags, RaceCommandOptions> = {
     }
     const command = lnd === undefined ? words : lndCommand(lnd, words);
     const { for: durationMs, shrink: shrinkMs, gap: longestGapMs } = values;
-    if (durationMs !== undefined && (durationMs < shortestMs || durationMs > longestMs)) {
-      throw new UsageError("--for takes a duration from 1s to 1h");
+    for (const name of ["for", "ttl", "start-timeout"] as const) {
+      const ms = values[name];
+      if (ms !== undefined && (ms < minDurationMs || ms > maxDurationMs)) {
+        throw new UsageError(`--${name} takes a duration from 1s to 1h`);
+      }
+    }
+    if (values["etcd-members"] === 1 && values.faults?.every((kind) => kind === "memberAway")) {
+      throw new UsageError(
+        "--faults memberAway needs several etcd members. Pass --etcd-members 3.",
+      );
     }
     if (values.ends !== undefined && values.begins === undefined) {
-      throw new UsageError("--ends needs --begins: the line with which work begins");
+      throw new UsageError("--ends needs --begins: the line that marks the start of work");
     }
     return {
       race: {
         program: { command, env: Object.fromEntries(values.env) },
-        ...{ copies: values.copies, etcdMembers: values["etcd-members"], durationMs, longestGapMs },
+        copies: values.copies,
+        etcdMembers: values["etcd-members"],
+        durationMs,
+        longestGapMs,
+        ttlMs: values.ttl,
+        startTimeoutMs: values["start-timeout"],
         sign: {
-          lines: linesOf(values, lnd === undefined ? usualLines : lndLines),
+          lines: selectLines(values, lnd === undefined ? usualLines : lndLines),
           httpPath: values.http,
           key: values.key,
         },
         kinds: values.faults,
       },
-      ...{ seed: values.seed, shrinkMs, timelinePath: values.timeline },
-      ...{ showsOutput: values.output, isJson: values.json },
+      seed: values.seed,
+      shrinkMs,
+      timelinePath: values.timeline,
+      showsOutput: values.output,
+      isJson: values.json,
     };
   },
 };
 
-interface SignFlags {
+interface SignalFlags {
   readonly begins: string | RegExp | undefined;
   readonly ends: string | RegExp | undefined;
   readonly http: string | undefined;
   readonly key: string | undefined;
 }
 
-/** The usual lines count unless another sign was named. */
-function linesOf({ begins, ends, http, key }: SignFlags, usual: LineSign): LineSign | undefined {
+/** Returns the line markers. The default ones apply only if no flag selects another signal. */
+function selectLines(
+  { begins, ends, http, key }: SignalFlags,
+  defaults: LineSign,
+): LineSign | undefined {
   if (begins !== undefined) return { begins, ends };
-  return http === undefined && key === undefined ? usual : undefined;
+  return http === undefined && key === undefined ? defaults : undefined;
 }
 
 function readPattern(text: string, name: string): string | RegExp {
   const [, source] = /^\/(.+)\/$/.exec(text) ?? [];
-  if (text === "") throw new UsageError(`--${name} takes a part of a line, not an empty string`);
+  if (text === "")
+    throw new UsageError(`--${name} takes a substring of a line, not an empty string`);
   if (source === undefined) return text;
   try {
     return new RegExp(source);
@@ -192,9 +221,4 @@ function readKey(text: string, name: string): string {
   throw new UsageError(
     `--${name} takes a key with the copy's name, such as working/{name}, not "${text}"; the program gets it as LAB_NAME`,
   );
-}
-
-/** The flags that run the same race again with other faults. */
-export function repeatFlags(seed: number, kinds: readonly RaceFaultKind[]): string {
-  return `--seed ${seed}${kinds.length === 0 ? "" : ` --faults ${[...new Set(kinds)].join(",")}`}`;
 }

@@ -1,70 +1,147 @@
+import { formatSeconds } from "@leaderlab/clock";
 import {
   causeOf,
   describeFault,
   describeMoment,
-  type Moment,
-  type PlayedFault,
   type RaceResult,
   type SmallestRace,
 } from "@leaderlab/race/run";
-import { repeatFlags } from "./race-options.ts";
 
-/** A race with its seed, and what it was made smaller to. */
+/** Everything that a race's report shows. */
 export interface FinishedRace {
   readonly seed: number;
   readonly copies: number;
-  readonly result: RaceResult;
+  readonly result: Required<RaceResult>;
+  /** Undefined unless the race failed and was rerun with fewer faults. */
   readonly smallest: SmallestRace | undefined;
+  /** Warnings that do not come from the result itself. */
+  readonly warnings: readonly string[];
 }
 
-const seconds = (ms: number, digits = 1) => `${(ms / 1000).toFixed(digits)} s`;
+/** The machine counts as busy if the event loop lagged for at least this share of the race. */
+const busyShare = 1 / 20;
+const maxListedViolations = 50;
 
-function momentLine(moment: Moment, faults: readonly PlayedFault[], width: number): string {
-  const { fromMs, toMs } = moment;
-  const cause = causeOf(moment, faults);
-  const what = `${describeMoment(moment)}, for ${seconds(toMs - fromMs, 2)}`;
-  const why = cause === undefined ? "no fault before it" : describeFault(cause, cause.fromMs);
-  return `${seconds(fromMs).padStart(7)}  ${what.padEnd(width)}  ${why}`;
+const caveat =
+  "A pass is not a proof. A race cannot show other timings, clock drift, or a pause between a check and the write after it. Only fencing tokens protect against those.";
+
+const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? "" : "s"}`;
+
+const isBusy = ({ lateMs, ranMs }: RaceResult) => lateMs >= ranMs * busyShare;
+
+/** Renders the report as text. */
+export function renderRace(race: FinishedRace): string {
+  const { seed, copies, result } = race;
+  const { faults, ranMs, ttlMs } = result;
+  const ttl = ttlMs === undefined ? "no leases" : `TTL ${formatSeconds(ttlMs)}`;
+  return [
+    `${copies} copies for ${formatSeconds(ranMs, 1)}, ${count(faults.length, "fault")}, ${ttl}, seed ${seed}`,
+    ...renderVerdict(race),
+    ...listWarnings(race).map((warning) => `Warning: ${warning}`),
+    "",
+  ].join("\n");
 }
 
-const noProof = `No run can prove that it never happens. This one cannot show what needs other moments than these, clocks that run at different speeds, or a pause between a check and the write after it: only a database that refuses old fencing tokens is safe from that.`;
-
-/** The report for people. */
-export function renderRace({ seed, copies, result, smallest }: FinishedRace): string {
-  const { moments, faults, ranMs, ttlMs, lateMs } = result;
-  const leases = ttlMs === undefined ? "no leases" : `leases of ${seconds(ttlMs, 0)}`;
-  const head = `${copies} copies for ${seconds(ranMs)}, ${faults.length} fault${faults.length === 1 ? "" : "s"}, ${leases}, seed ${seed}`;
-  const busy =
-    lateMs < ranMs / 20
-      ? ""
-      : "\nThis machine was busy, so short moments did not count: run it again on a quiet one.";
-  if (moments.length === 0) {
-    return `${head}${busy}\nTwo copies never worked at once, and one always worked again.\n${noProof}\n`;
-  }
-  const width = Math.max(...moments.map((moment) => describeMoment(moment).length)) + 12;
-  return `${[
-    head,
-    ...moments.map((moment) => momentLine(moment, faults, width)),
-    ...(smallest === undefined ? [] : smallestLines(smallest, seed)),
-  ].join("\n")}\n`;
-}
-
-function smallestLines({ plan, isTried }: SmallestRace, seed: number): readonly string[] {
-  if (plan.length === 0) return ["It takes no fault at all."];
-  const kinds = plan.map(({ kind }) => kind);
-  const again = `Again: leaderlab race ${repeatFlags(seed, kinds)} …`;
-  const few = kinds.length === 1 ? "One fault is enough" : `${kinds.length} faults are enough`;
-  return [`${isTried ? few : "The faults before it"}: ${kinds.join(", ")}`, again];
-}
-
-/** The same for programs. */
-export function raceJson({ seed, copies, result, smallest }: FinishedRace): string {
-  const { moments, faults, ranMs, ttlMs } = result;
+/** Renders the report as JSON. Fields are only ever added to version 1. */
+export function renderRaceJson(race: FinishedRace): string {
+  const { seed, copies, result, smallest } = race;
+  const { verdict, evidence, moments, faults, ranMs, ttlMs } = result;
   return JSON.stringify({
     version: 1,
-    ...{ seed, copies, ranMs: Math.round(ranMs), ttlMs: ttlMs ?? null },
+    verdict,
+    seed,
+    copies,
+    ranMs: Math.round(ranMs),
+    ttlMs: ttlMs ?? null,
     moments: moments.map((moment) => ({ ...moment, cause: causeOf(moment, faults) ?? null })),
     faults,
-    fewestFaults: smallest?.plan.map(({ kind }) => kind) ?? null,
+    fewestFaults: smallest?.isTried ? smallest.plan.map(({ kind }) => kind) : null,
+    evidence,
+    machineBusy: isBusy(result),
+    warnings: listWarnings(race),
   });
+}
+
+/** Renders the JSON report of a race that never got as far as injecting faults. */
+export function renderAbortedRaceJson(seed: number, copies: number, reason: string): string {
+  return JSON.stringify({
+    version: 1,
+    verdict: "inconclusive",
+    seed,
+    copies,
+    ranMs: 0,
+    ttlMs: null,
+    moments: [],
+    faults: [],
+    fewestFaults: null,
+    evidence: {
+      confirmedFaults: 0,
+      handovers: 0,
+      namedJobs: 0,
+      untestedFaults: [],
+      missing: [reason],
+    },
+    machineBusy: false,
+    warnings: [],
+  });
+}
+
+function renderVerdict({ result, smallest, seed }: FinishedRace): readonly string[] {
+  const { verdict, evidence, faults, longestGapMs } = result;
+  if (verdict === "fail") return [...renderViolations(result), ...renderSmallest(smallest, seed)];
+  if (verdict === "inconclusive")
+    return evidence.missing.map((reason) => `Inconclusive: ${reason}`);
+  const { confirmedFaults, handovers, namedJobs, untestedFaults } = evidence;
+  const kinds = new Set(
+    faults.filter(({ effect }) => effect === "confirmed").map(({ kind }) => kind),
+  );
+  const exercised = [
+    confirmedFaults === faults.length
+      ? `${count(faults.length, "fault")}, each seen to take effect`
+      : `${confirmedFaults} of ${count(faults.length, "fault")} seen to take effect`,
+    count(handovers, "handover"),
+    ...(namedJobs > 0 ? [`${count(namedJobs, "named job")}, each run once`] : []),
+  ];
+  return [
+    `Pass: ${exercised.join("; ")}.`,
+    `Two copies never worked at once, and work never stopped for more than ${formatSeconds(longestGapMs, 1)} while a copy could reach etcd.`,
+    `Tested: ${[...kinds].filter((kind) => !untestedFaults.includes(kind)).join(", ")}.${untestedFaults.length > 0 ? ` Not tested: ${untestedFaults.join(", ")}.` : ""}`,
+    caveat,
+  ];
+}
+
+function renderViolations({ moments, faults }: RaceResult): readonly string[] {
+  const rows = moments.slice(0, maxListedViolations).map((moment) => {
+    const cause = causeOf(moment, faults);
+    return {
+      when: formatSeconds(moment.fromMs, 1).padStart(7),
+      what: `${describeMoment(moment)}, for ${formatSeconds(moment.toMs - moment.fromMs, 2)}`,
+      why: cause === undefined ? "no fault before it" : describeFault(cause, cause.fromMs),
+    };
+  });
+  const width = Math.max(...rows.map(({ what }) => what.length));
+  const omitted = moments.length - rows.length;
+  return [
+    ...rows.map(({ when, what, why }) => `${when}  ${what.padEnd(width)}  ${why}`),
+    ...(omitted > 0 ? [`… and ${omitted} more. --json lists them all.`] : []),
+  ];
+}
+
+function renderSmallest(smallest: SmallestRace | undefined, seed: number): readonly string[] {
+  if (smallest === undefined) return [];
+  const kinds = smallest.plan.map(({ kind }) => kind);
+  if (kinds.length === 0) return ["It takes no fault at all."];
+  const enough = kinds.length === 1 ? "One fault is enough" : `${kinds.length} faults are enough`;
+  // Only the full schedule is known to lead to a violation that no rerun has reproduced.
+  const faultsFlag = smallest.isTried ? ` --faults ${[...new Set(kinds)].join(",")}` : "";
+  return [
+    `${smallest.isTried ? enough : "The faults before it (not confirmed by a rerun)"}: ${kinds.join(", ")}`,
+    `To repeat: leaderlab race --seed ${seed}${faultsFlag} …`,
+  ];
+}
+
+function listWarnings({ result, warnings }: FinishedRace): readonly string[] {
+  const busy =
+    "This machine was busy, so short violations were not counted. Run the race again on an idle one.";
+  return isBusy(result) ? [busy, ...warnings] : warnings;
 }

@@ -1,9 +1,9 @@
 import type { LineSign } from "@leaderlab/race/run";
 
-/** How long the lease of each lnd lives, in seconds: short, so that a race is. lnd's own default is 90. */
+/** Lease TTL in seconds. Kept short so that races finish quickly; lnd's default is 90. */
 const sessionTtlSeconds = 5;
 
-/** The command line of an lnd that competes for leadership in a race; further flags of the user come last. */
+/** Returns the command line of an lnd that joins the race's election. The user's flags come last, so they win. */
 export function lndCommand(program: string, flags: readonly string[]): readonly string[] {
   return [
     program,
@@ -26,5 +26,5 @@ export function lndCommand(program: string, flags: readonly string[]): readonly 
   ];
 }
 
-/** An lnd works from its election until its process ends: it serves for that long, whoever has been elected since. */
+/** lnd serves from its election until it exits, even if another node has been elected since. */
 export const lndLines: LineSign = { begins: "Elected as leader", ends: undefined };

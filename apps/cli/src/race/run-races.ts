@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { type Timeline, writeTimeline } from "@leaderlab/cluster";
 import { writeOutput } from "@leaderlab/files";
 import {
@@ -6,6 +7,8 @@ import {
   followOnTimeline,
   killAllGroups,
   RaceError,
+  type RaceHooks,
+  type RaceOptions,
   runRace,
   type SmallestRace,
   shrinkRace,
@@ -14,74 +17,100 @@ import { InputError } from "../command-line/usage-error.ts";
 import { checkTimelineFile } from "../files/record-timeline.ts";
 import { bySignal, type Ending, type EndSignal, type Terminal } from "../terminal/terminal.ts";
 import type { RaceCommandOptions } from "./race-options.ts";
-import { raceJson, renderRace } from "./race-report.ts";
+import { renderAbortedRaceJson, renderRace, renderRaceJson } from "./race-report.ts";
 
-/** With longer leases, one round of faults takes minutes. */
+/** With a longer TTL, one round of faults takes minutes. */
 const longTtlMs = 15_000;
+const exitCodes = { pass: 0, fail: 1, inconclusive: 2 } as const;
 
-/** Runs the race, makes a failing one smaller, and prints what it showed. */
+/** Runs the race, reruns a failed one with fewer faults, and prints the report. */
 export async function runRaces(options: RaceCommandOptions, terminal: Terminal): Promise<Ending> {
-  const { timelinePath, isJson } = options;
+  const { timelinePath, isJson, shrinkMs } = options;
   const problem = timelinePath === undefined ? undefined : checkTimelineFile(timelinePath);
   if (problem !== undefined) throw new InputError(problem);
   const { clock, random } = terminal;
   const seed = options.seed ?? random.nextUint32() % 100_000;
   const race = { ...options.race, seed };
-  const ending = new AbortController();
-  let signalled: EndSignal | undefined;
+  const stopped = new AbortController();
+  let received: EndSignal | undefined;
   terminal.onExit(killAllGroups);
   terminal.onSignal((signal) => {
-    if (signalled !== undefined) terminal.end({ signal });
-    signalled = signal;
-    ending.abort();
+    if (received !== undefined) terminal.end({ signal });
+    received = signal;
+    stopped.abort();
   });
-  const say = (line: string) => terminal.err(`${line}\n`);
+  const log = (line: string) => terminal.err(`${line}\n`);
   let timeline: Timeline | undefined;
   try {
     const result = await runRace(race, {
-      ...{ clock, signal: ending.signal },
+      ...createProgressHooks(seed, options.showsOutput, log),
+      clock,
+      signal: stopped.signal,
       onStage(stage) {
         if (timelinePath !== undefined) followOnTimeline(stage, clock);
         timeline = stage.cluster.timeline;
       },
-      onWork(ttlMs = 0) {
-        say(`A copy works; now things break (seed ${seed}).`);
-        if (ttlMs > longTtlMs) {
-          const ttl = `${Math.round(ttlMs / 1000)} s`;
-          say(
-            `Its leases live for ${ttl}, and faults last longer: with leases of 3 s a race is short.`,
-          );
-        }
-      },
-      onFault: (fault) => say(`  ${describeFault(fault, fault.fromMs)}`),
-      onMoment(moment) {
-        say(`  ${describeMoment(moment)}, from ${(moment.fromMs / 1000).toFixed(1)} s on`);
-        return undefined;
-      },
-      ...(options.showsOutput && {
-        onLine: (copy: string, line: string) => say(`${copy} | ${line}`),
-      }),
     });
+    const warnings = listOptionWarnings(race);
     if (timelinePath !== undefined && timeline !== undefined) {
-      await writeOutput(timelinePath, writeTimeline(timeline.events), clock);
+      await writeOutput(timelinePath, writeTimeline(timeline.events), clock).catch(
+        (error: Error) => {
+          warnings.push(`The timeline was not saved: ${error.message}`);
+          log(`--timeline: ${error.message}`);
+        },
+      );
     }
-    const hasFailed = result.moments.length > 0;
-    const mayShrink = hasFailed && options.shrinkMs > 0 && signalled === undefined;
+    const failed = result.verdict === "fail";
     let smallest: SmallestRace | undefined;
-    if (mayShrink) {
-      say(`Looking for the fewest faults, for up to ${options.shrinkMs / 1000} s …`);
-      const limit = clock.setTimer(options.shrinkMs, () => ending.abort());
-      smallest = await shrinkRace(race, result, { clock, signal: ending.signal });
-      limit.cancel();
+    if (failed && shrinkMs > 0 && received === undefined) {
+      log(`Looking for the fewest faults, for up to ${formatSeconds(shrinkMs)} …`);
+      const timer = clock.setTimer(shrinkMs, () => stopped.abort());
+      smallest = await shrinkRace(race, result, { clock, signal: stopped.signal });
+      timer.cancel();
     }
-    const finished = { seed, copies: race.copies, result, smallest };
-    if (signalled !== undefined) say(`The race ended early, by ${signalled}.`);
-    terminal.out(isJson ? `${raceJson(finished)}\n` : renderRace(finished));
-    if (signalled !== undefined && !hasFailed) return bySignal(signalled);
-    return { code: hasFailed ? 1 : 0 };
+    const finished = { seed, copies: race.copies, result, smallest, warnings };
+    if (received !== undefined) log(`The race was stopped early by ${received}.`);
+    terminal.out(isJson ? `${renderRaceJson(finished)}\n` : renderRace(finished));
+    return received !== undefined && !failed
+      ? bySignal(received)
+      : { code: exitCodes[result.verdict] };
   } catch (error) {
-    if (signalled !== undefined) return bySignal(signalled);
-    if (error instanceof RaceError) throw new InputError(error.message);
-    throw error;
+    if (received !== undefined) return bySignal(received);
+    if (!(error instanceof RaceError)) throw error;
+    if (isJson) terminal.out(`${renderAbortedRaceJson(seed, race.copies, error.message)}\n`);
+    throw new InputError(error.message);
   }
+}
+
+function createProgressHooks(
+  seed: number,
+  showsOutput: boolean,
+  log: (line: string) => void,
+): RaceHooks {
+  return {
+    onWork(ttlMs = 0) {
+      log(`A copy is working. Injecting faults with seed ${seed}.`);
+      if (ttlMs > longTtlMs) {
+        log(
+          `The TTL is ${formatSeconds(ttlMs)}, and a round of faults takes about ten times that. A TTL of 3 s keeps a race short.`,
+        );
+      }
+    },
+    onFault: (fault) => log(`  ${describeFault(fault, fault.fromMs)}`),
+    onMoment: (moment) =>
+      void log(`  ${describeMoment(moment)}, from ${formatSeconds(moment.fromMs, 1)} on`),
+    onLine(copy, line) {
+      if (showsOutput) log(`${copy} | ${line}`);
+    },
+  };
+}
+
+function listOptionWarnings({ sign, kinds, etcdMembers }: RaceOptions): string[] {
+  return [
+    sign.key !== undefined &&
+      "--key shows only what etcd knows. If the key expires with the copy's lease, a partitioned copy that keeps working goes unnoticed. Report the work to LAB_WORK as well.",
+    kinds?.includes("memberAway") === true &&
+      etcdMembers === 1 &&
+      "memberAway was skipped. It needs --etcd-members 3.",
+  ].filter((warning) => typeof warning === "string");
 }

@@ -1,4 +1,4 @@
-// As people use etcd3's elections: at an error it is no longer the leader, and tries again a moment later.
+// Follows etcd3's election example: on an error it stops working and campaigns again a second later.
 import { Etcd3 } from "etcd3";
 
 const client = new Etcd3({ hosts: process.env.ETCD_ENDPOINTS.split(",") });

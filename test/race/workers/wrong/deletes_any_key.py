@@ -1,4 +1,4 @@
-"""Deletes the key when its time is over, whoever has it by then."""
+"""Deletes the key when its term ends, even if another copy holds it by then."""
 
 import os
 import sys

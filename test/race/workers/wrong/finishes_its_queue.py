@@ -1,4 +1,4 @@
-"""Says that it stopped, and finishes what is in its queue."""
+"""Announces that it has stopped, then finishes the jobs in its queue."""
 
 import threading
 import os

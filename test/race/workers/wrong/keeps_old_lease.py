@@ -1,4 +1,4 @@
-"""Goes on with the lease that it lost: no key can be put with it any more."""
+"""Keeps using its expired lease, so it can never take the lock again."""
 
 import os
 import sys

@@ -1,4 +1,4 @@
-"""Looks whether somebody leads, and then takes the key: two can do so at the same time."""
+"""Checks that there is no leader and then puts the key, which two copies can do at the same time."""
 
 import os
 import sys

@@ -1,4 +1,4 @@
-// Once elected, it works for ever.
+// Once elected, it works forever.
 import { Etcd3 } from "etcd3";
 
 const client = new Etcd3({ hosts: process.env.ETCD_ENDPOINTS.split(",") });

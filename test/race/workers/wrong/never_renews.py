@@ -1,4 +1,4 @@
-"""Locks with a lease that nobody renews: work takes longer than the lease."""
+"""Never renews its lease, although the work takes longer than the TTL."""
 
 import os
 import sys

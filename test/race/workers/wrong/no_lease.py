@@ -1,4 +1,4 @@
-"""Takes a key without a lease, and deletes it when it ends: after kill -9 nobody does."""
+"""Takes a key without a lease and deletes it on exit, so after SIGKILL the lock is held forever."""
 
 import signal
 import os

@@ -1,4 +1,4 @@
-// At SIGTERM it resigns, so that another copy takes over quickly, and then finishes its job.
+// On SIGTERM it resigns first, for a quick handover, and then finishes its job.
 import { Etcd3 } from "etcd3";
 
 const client = new Etcd3({ hosts: process.env.ETCD_ENDPOINTS.split(",") });

@@ -1,4 +1,4 @@
-// Leads when the leader has its name: the name of the machine, on which several copies run.
+// Works whenever the leader has its host name, which all copies on one machine share.
 import { hostname } from "node:os";
 import { Etcd3 } from "etcd3";
 

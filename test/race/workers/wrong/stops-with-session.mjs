@@ -1,4 +1,4 @@
-// Stops when its client says that the lease is lost: by then another copy can have worked for a while.
+// Stops only when its client reports the lease as lost. By then another copy may already be working.
 import { Etcd3 } from "etcd3";
 
 const client = new Etcd3({ hosts: process.env.ETCD_ENDPOINTS.split(",") });

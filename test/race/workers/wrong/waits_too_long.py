@@ -1,4 +1,4 @@
-"""Waits for an answer longer than its lease lives: a connection that was cut gives none."""
+"""Waits for a renewal longer than the TTL, and a partitioned connection never responds."""
 
 import os
 import sys

@@ -1,0 +1,127 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  type FinishedRace,
+  renderAbortedRaceJson,
+  renderRace,
+  renderRaceJson,
+} from "./race-report.ts";
+
+const cut = { kind: "cut", target: "a", fromMs: 2000, toMs: 8000, effect: "confirmed" } as const;
+const overlap = { kind: "two", copies: ["a", "b"], fromMs: 3000, toMs: 13_250 } as const;
+const evidence = {
+  confirmedFaults: 1,
+  handovers: 3,
+  namedJobs: 0,
+  untestedFaults: [],
+  missing: [],
+};
+
+function finished(
+  result: Partial<FinishedRace["result"]>,
+  smallest?: FinishedRace["smallest"],
+): FinishedRace {
+  const times = { ranMs: 200_000, ttlMs: 3000, lateMs: 9999, longestGapMs: 8000 };
+  const passed = {
+    verdict: "pass" as const,
+    evidence,
+    moments: [],
+    faults: [cut],
+    plan: [],
+    events: [],
+  };
+  return { seed: 7, copies: 2, result: { ...times, ...passed, ...result }, smallest, warnings: [] };
+}
+
+const lines = (race: FinishedRace) => renderRace(race).trimEnd().split("\n");
+
+test("a pass states what was exercised and what was not", () => {
+  const [head, exercised, , tested, ...rest] = lines(finished({}));
+  assert.deepEqual(
+    [head, exercised, tested, rest.length],
+    [
+      "2 copies for 200.0 s, 1 fault, TTL 3 s, seed 7",
+      "Pass: 1 fault, each seen to take effect; 3 handovers.",
+      "Tested: cut.",
+      1,
+    ],
+  );
+  const partial = lines(
+    finished({
+      faults: [cut, { ...cut, kind: "kill", effect: "unfinished" }],
+      evidence: { ...evidence, namedJobs: 2, untestedFaults: ["kill"] },
+    }),
+  );
+  assert.equal(
+    partial[1],
+    "Pass: 1 of 2 faults seen to take effect; 3 handovers; 2 named jobs, each run once.",
+  );
+  assert.equal(partial[3], "Tested: cut. Not tested: kill.");
+});
+
+test("an inconclusive race says what was missing, and a busy machine is reported in both formats", () => {
+  const race = finished({
+    verdict: "inconclusive",
+    evidence: { ...evidence, missing: ["Wait."] },
+    lateMs: 10_000,
+  });
+  assert.match(
+    renderRace(race),
+    /seed 7\nInconclusive: Wait\.\nWarning: This machine was busy.*\n$/,
+  );
+  const json = JSON.parse(renderRaceJson(race));
+  assert.deepEqual(
+    [json.verdict, json.evidence.missing, json.machineBusy],
+    ["inconclusive", ["Wait."], true],
+  );
+  assert.match(json.warnings[0], /busy/);
+  assert.deepEqual(
+    Object.keys(JSON.parse(renderAbortedRaceJson(7, 2, "Wait."))),
+    Object.keys(json),
+  );
+});
+
+test("each violation is listed with its cause", () => {
+  const moments = [{ ...overlap, fromMs: 1000, toMs: 1500 }, overlap];
+  assert.deepEqual(lines(finished({ verdict: "fail", moments })).slice(1), [
+    "  1.0 s  a and b both work, for 0.50 s   no fault before it",
+    "  3.0 s  a and b both work, for 10.25 s  a was partitioned from etcd at 2.0 s",
+  ]);
+  assert.match(
+    lines(finished({ verdict: "fail", moments: Array(51).fill(overlap) })).at(-1) ?? "",
+    /and 1 more/,
+  );
+});
+
+test("the JSON keeps every field of version 1", () => {
+  const json = JSON.parse(renderRaceJson(finished({ verdict: "fail", moments: [overlap] })));
+  const { verdict, evidence, machineBusy, warnings, ...original } = json;
+  assert.deepEqual(original, {
+    version: 1,
+    seed: 7,
+    copies: 2,
+    ranMs: 200_000,
+    ttlMs: 3000,
+    moments: [{ ...overlap, cause: cut }],
+    faults: [cut],
+    fewestFaults: null,
+  });
+});
+
+test("faults are called sufficient only after a rerun", () => {
+  const repeat = "\nTo repeat: leaderlab race --seed 7";
+  for (const [count, isTried, end] of [
+    [0, true, "It takes no fault at all."],
+    [1, true, `One fault is enough: cut${repeat} --faults cut …`],
+    [2, true, `2 faults are enough: cut, cut${repeat} --faults cut …`],
+    [1, false, `The faults before it (not confirmed by a rerun): cut${repeat} …`],
+  ] as const) {
+    const plan = Array(count).fill({ kind: "cut", afterMs: 0, lastsMs: 1 });
+    const race = finished({ verdict: "fail", moments: [overlap] }, { plan, isTried });
+    assert.ok(renderRace(race).endsWith(`s\n${end}\n`), renderRace(race));
+    assert.deepEqual(
+      JSON.parse(renderRaceJson(race)).fewestFaults,
+      isTried ? Array(count).fill("cut") : null,
+    );
+  }
+});

@@ -1,0 +1,39 @@
+import type { Clock, Timer } from "@leaderlab/clock";
+import { continuousWorkMs } from "../verdict/spans.ts";
+import type { Stage } from "./stage.ts";
+
+/** Mirrors the copies' events onto the cluster's timeline, where a working copy appears as a serving node. */
+export function followOnTimeline(
+  { cluster, record, copies }: Pick<Stage, "cluster" | "record" | "copies">,
+  clock: Clock,
+): void {
+  const { timeline } = cluster;
+  const working = new Set<string>();
+  const idleTimers = new Map<string, Timer>();
+  const setWorking = (node: string, works: boolean) => {
+    if (working.has(node) === works) return;
+    if (works) working.add(node);
+    else working.delete(node);
+    timeline.append({ kind: "state", node, state: works ? "SERVER_ACTIVE" : "WAITING_TO_START" });
+  };
+  record.onEvent(({ kind, copy: node }) => {
+    if (kind === "started") timeline.append({ kind: "nodeStarted", node });
+    if (kind === "frozen") timeline.append({ kind: "paused", node });
+    if (kind === "woken") timeline.append({ kind: "resumed", node });
+    if (kind === "begins") setWorking(node, true);
+    if (kind === "rests") setWorking(node, false);
+    if (kind === "seen") {
+      setWorking(node, true);
+      idleTimers.get(node)?.cancel();
+      idleTimers.set(
+        node,
+        clock.setTimer(continuousWorkMs, () => setWorking(node, false)),
+      );
+    }
+    if (kind !== "ended") return;
+    idleTimers.get(node)?.cancel();
+    working.delete(node);
+    const code = copies.find(({ name }) => name === node)?.lastEnd?.code ?? null;
+    timeline.append(code === null ? { kind: "killed", node } : { kind: "exited", node, code });
+  });
+}

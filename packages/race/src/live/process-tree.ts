@@ -1,0 +1,67 @@
+import { readdirSync, readFileSync } from "node:fs";
+import type { Clock } from "@leaderlab/clock";
+
+const reapTimeoutMs = 3000;
+const pollIntervalMs = 20;
+
+/** A process, identified by its start time as well because process IDs are reused. */
+export interface ProcessInfo {
+  readonly pid: number;
+  readonly parentPid: number;
+  readonly groupId: number;
+  readonly startTime: string;
+}
+
+/**
+ * Returns the descendants of a process group's leader that have left the group, for example with `setsid`. It needs
+ * /proc, so it returns nothing on macOS.
+ */
+export function findDetachedDescendants(groupId: number): readonly ProcessInfo[] {
+  const all = listPids().flatMap((pid) => readProcess(pid) ?? []);
+  const tree = new Set(all.filter((info) => info.groupId === groupId));
+  // A Set's iterator also visits the members that are added along the way.
+  for (const parent of tree) {
+    for (const info of all) if (info.parentPid === parent.pid) tree.add(info);
+  }
+  return [...tree].filter((info) => info.groupId !== groupId);
+}
+
+/** Returns true if the process ID still belongs to the same process. */
+export function stillExists({ pid, startTime }: ProcessInfo): boolean {
+  return readProcess(pid)?.startTime === startTime;
+}
+
+/** Waits up to 3 s for killed processes to disappear. Orphans remain as zombies until init reaps them. */
+export async function waitUntilGone(
+  processes: readonly ProcessInfo[],
+  clock: Clock,
+): Promise<void> {
+  const deadlineMs = clock.now() + reapTimeoutMs;
+  while (processes.some(stillExists) && clock.now() < deadlineMs) await clock.sleep(pollIntervalMs);
+}
+
+function listPids(): readonly number[] {
+  try {
+    return readdirSync("/proc").map(Number).filter(Number.isInteger);
+  } catch {
+    return [];
+  }
+}
+
+function readProcess(pid: number): ProcessInfo | undefined {
+  try {
+    // The fields follow the command name, which is in parentheses and may contain anything. See proc_pid_stat(5).
+    const fields = readFileSync(`/proc/${pid}/stat`, "latin1")
+      .replace(/^.*\) /s, "")
+      .split(" ");
+    const [, parentPid, groupId] = fields;
+    return {
+      pid,
+      parentPid: Number(parentPid),
+      groupId: Number(groupId),
+      startTime: fields[19] ?? "",
+    };
+  } catch {
+    return undefined;
+  }
+}

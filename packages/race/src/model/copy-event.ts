@@ -1,0 +1,66 @@
+/** An event in the life of one copy. `atMs` counts from the start of the race. */
+export type CopyEvent = CopyEventBody & {
+  readonly copy: string;
+  readonly atMs: number;
+};
+
+/** An event without its copy and timestamp. */
+export type CopyEventBody =
+  /** The process started. */
+  | { readonly kind: "started" }
+  /** The process exited, and its children were killed. */
+  | { readonly kind: "ended" }
+  /** The process received SIGSTOP or SIGCONT. */
+  | { readonly kind: "frozen" }
+  | { readonly kind: "woken" }
+  /** The copy lost or regained access to etcd, through a partition or an etcd restart. These pairs can nest. */
+  | { readonly kind: "isolated" }
+  | { readonly kind: "connected" }
+  /** The copy announced that it started working. */
+  | { readonly kind: "begins"; readonly etcd?: EtcdVersion }
+  /** The copy announced that it stopped working. */
+  | { readonly kind: "rests" }
+  /** The copy was working at this instant, according to a report to LAB_WORK or a poll. */
+  | {
+      readonly kind: "seen";
+      /** The report's fencing token. */
+      readonly token?: number;
+      /** The report's name for this run of a job. */
+      readonly job?: string;
+      /** Absent for polls. */
+      readonly etcd?: EtcdVersion;
+    };
+
+/** etcd's state when a work signal arrived. Comparing two of these shows whether a handover fits between them. */
+export interface EtcdVersion {
+  readonly revision: number;
+  /** Increases whenever a lock may have changed owner, such as when a key with a lease is created or deleted. */
+  readonly lockVersion: number;
+  /** Whether any key has had a lease so far. If not, any write could be a handover. */
+  readonly usesLeases: boolean;
+}
+
+/** Returns true if the event shows that its copy is working. */
+export function isWorkSignal({ kind }: CopyEvent): boolean {
+  return kind === "begins" || kind === "seen";
+}
+
+/** Returns the events in time order. Events with equal timestamps keep their order. */
+export function sortEvents(events: readonly CopyEvent[]): readonly CopyEvent[] {
+  return events.toSorted((a, b) => a.atMs - b.atMs);
+}
+
+/** Groups items by key, keeping their order. (`Map.groupBy` needs Node 21.) */
+export function groupBy<Item, Key>(
+  items: readonly Item[],
+  getKey: (item: Item) => Key,
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = getKey(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}

@@ -1,0 +1,97 @@
+import { type Clock, formatSeconds } from "@leaderlab/clock";
+import { isWorkSignal } from "../model/copy-event.ts";
+import { RaceError } from "../model/race-error.ts";
+import { quoteLastLines } from "../model/work-lines.ts";
+import { describeMoment } from "../verdict/describe-violation.ts";
+import { continuousWorkMs, findGaps, findWorkSpans } from "../verdict/spans.ts";
+import type { Harness } from "./harness.ts";
+import type { ScheduleOptions } from "./race-options.ts";
+
+const defaultStartTimeoutMs = 30_000;
+/** How long after it starts working a program may first write to etcd. */
+const firstWriteTimeoutMs = 10_000;
+/** A program may crash a few times while its link is slow. One that keeps crashing will never work. */
+const maxFailures = 3;
+const pollIntervalMs = 50;
+
+/** What a program's first seconds show about it. */
+export interface ProgramProfile {
+  readonly firstWorkMs: number;
+  /** The longest TTL of its leases; undefined if it has none. */
+  readonly ttlMs: number | undefined;
+  /** The pause between two runs of a periodic job, or 0 if it works continuously. */
+  readonly periodMs: number;
+}
+
+/** Waits until a copy works, and profiles the program. Rejects with a RaceError if none works, or none uses etcd. */
+export async function awaitStartup(
+  harness: Harness,
+  options: Pick<ScheduleOptions, "startTimeoutMs" | "durationMs">,
+  { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
+): Promise<ProgramProfile> {
+  const { copies, record, etcd } = harness;
+  const { startTimeoutMs = defaultStartTimeoutMs, durationMs = Number.POSITIVE_INFINITY } = options;
+  let ttlMs: number | undefined;
+  const sampleLeases = () => {
+    for (const leaseTtlMs of etcd.listLeaseTtls())
+      ttlMs = Math.max(ttlMs ?? leaseTtlMs, leaseTtlMs);
+  };
+  const waitUntil = async (isDone: () => boolean, deadlineMs: number) => {
+    for (sampleLeases(); !isDone() && record.nowMs < deadlineMs; sampleLeases()) {
+      if (signal.aborted) return;
+      await clock.sleep(pollIntervalMs);
+    }
+  };
+  // A lock that is held only during a job would be missed by polling.
+  const unsubscribe = record.onEvent(sampleLeases);
+  try {
+    const findFirstWork = () => record.events.find(isWorkSignal);
+    const keepsCrashing = () => copies.every(({ failures }) => failures >= maxFailures);
+    await waitUntil(() => findFirstWork() !== undefined || keepsCrashing(), startTimeoutMs);
+    const firstWorkMs = findFirstWork()?.atMs;
+    if (firstWorkMs === undefined) {
+      if (signal.aborted) throw new RaceError("the race was stopped before any copy worked");
+      throw new RaceError(explainNoWork(harness, keepsCrashing() ? undefined : startTimeoutMs));
+    }
+    const deadline = (timeoutMs: number) => firstWorkMs + Math.min(timeoutMs, durationMs);
+    const usesEtcd = () => ttlMs !== undefined || etcd.hasWrites;
+    await waitUntil(usesEtcd, deadline(firstWriteTimeoutMs));
+    if (!usesEtcd()) requireOverlapOnEtcd(harness);
+    const listWork = () => findWorkSpans(record.events, record.nowMs);
+    const workedAgain = () => listWork().some(({ toMs }) => toMs >= firstWorkMs + continuousWorkMs);
+    await waitUntil(workedAgain, deadline(startTimeoutMs));
+    const pauses = findGaps(listWork(), record.nowMs).slice(0, -1);
+    const periodMs = Math.round(Math.max(0, ...pauses.map(({ fromMs, toMs }) => toMs - fromMs)));
+    return { firstWorkMs, ttlMs, periodMs };
+  } finally {
+    unsubscribe();
+  }
+}
+
+/** Lets a race without writes continue only if the copies do connect to its etcd and have already failed it. */
+function requireOverlapOnEtcd({ copies, record }: Harness): void {
+  const [violation] = record.moments({ longestGapMs: Number.POSITIVE_INFINITY });
+  if (violation !== undefined && copies.some(({ traffic }) => traffic.bytes > 0)) return;
+  const what = violation === undefined ? "a copy works" : describeMoment(violation);
+  throw new RaceError(
+    `${what}, but none has written to the etcd of this race. The program must hold its election at the address in ETCD_ENDPOINTS, or {etcd} in its arguments.`,
+  );
+}
+
+function explainNoWork({ copies, record }: Harness, timeoutMs: number | undefined): string {
+  const [copy] = copies.toSorted((a, b) => b.lines.length - a.lines.length);
+  const { code, signal } = copy?.lastEnd ?? {};
+  const reason =
+    timeoutMs === undefined
+      ? `every copy ended before it worked, with ${signal ?? `exit code ${code}`}`
+      : `no copy worked within ${formatSeconds(timeoutMs)}. Pass --start-timeout if the program needs longer, or --begins, --http or --key if it shows its work in another way.`;
+  return [
+    reason,
+    ...(record.rejectedReport
+      ? [`A request to LAB_WORK was rejected: ${record.rejectedReport}.`]
+      : []),
+    copy?.lines.length
+      ? `The last lines of ${copy.name}:\n${quoteLastLines(copy.lines)}`
+      : "It printed nothing.",
+  ].join("\n");
+}

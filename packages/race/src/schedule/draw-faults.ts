@@ -1,0 +1,67 @@
+import type { Random } from "@leaderlab/clock";
+import type { PlannedFault, RaceFaultKind } from "../model/race-fault.ts";
+
+/** What a round of faults is tailored to. */
+export interface RoundOptions {
+  /** The TTL of the program's leases. */
+  readonly ttlMs: number;
+  /** The interval of a periodic job, or 0. Faults are lengthened so that the job runs while they are active. */
+  readonly periodMs: number;
+  /** A program without leases probably leaves its key behind when killed, so `kill` comes first. */
+  readonly hasLeases: boolean;
+  readonly etcdMembers: number;
+  /** The kinds of fault to include. */
+  readonly kinds: readonly RaceFaultKind[];
+  readonly isFirst: boolean;
+  /** Whether the first round starts with a fault-free period, which exposes leases that are never renewed. */
+  readonly startsQuietly: boolean;
+}
+
+/** Latency at startup lets every copy see that there is no leader yet, which exposes check-then-set elections. */
+export const slowStart: PlannedFault = { kind: "slow", isAtStart: true, afterMs: 0, lastsMs: 1000 };
+
+/**
+ * Draws one fault of each selected kind, with random durations. Faults that should cause a takeover outlast the lease. The first
+ * round starts with the faults that find the most bugs; later rounds are shuffled.
+ */
+export function drawRound(random: Random, options: RoundOptions): readonly PlannedFault[] {
+  const { ttlMs, periodMs, hasLeases, etcdMembers, isFirst, startsQuietly } = options;
+  const between = (min: number, max: number) => Math.round(min + random.nextFloat() * (max - min));
+  const draw = (kind: RaceFaultKind, minMs: number, maxMs: number, periods = 0): PlannedFault => ({
+    kind,
+    afterMs: between(400, 900) + periodMs,
+    lastsMs: between(minMs, maxMs) + periods * periodMs,
+  });
+  const outage = draw("outage", 1.1 * ttlMs, 1.3 * ttlMs, 1);
+  const long = [
+    draw("cut", 2 * ttlMs, 2.4 * ttlMs, 2),
+    draw("freeze", 1.2 * ttlMs, 1.4 * ttlMs, 1),
+  ];
+  const kill = draw("kill", 300, 1000);
+  const terminate = draw("terminate", 300, 1000);
+  const short = [
+    draw("reset", 0, 0),
+    draw("etcdAway", 500, 1500),
+    draw("slow", 2 * ttlMs, 3 * ttlMs),
+  ];
+  if (etcdMembers > 1) {
+    short.push({
+      ...draw("memberAway", ttlMs, 2 * ttlMs),
+      member: random.nextUint32() % etcdMembers,
+    });
+  }
+  const isSelected = ({ kind }: PlannedFault) => options.kinds.includes(kind);
+  if (!isFirst)
+    return shuffle([outage, ...long, kill, terminate, ...short], random).filter(isSelected);
+  // Latency or an etcd restart would delay the handover after SIGTERM and hide an overlap, so they come later.
+  const ordered = [...shuffle(long, random), outage, terminate, ...shuffle(short, random)];
+  const round = (hasLeases ? [...ordered, kill] : [kill, ...ordered]).filter(isSelected);
+  return round.map((fault, index) =>
+    index === 0 && startsQuietly ? { ...fault, afterMs: Math.round(1.5 * ttlMs) } : fault,
+  );
+}
+
+function shuffle<Item>(items: readonly Item[], random: Random): Item[] {
+  const remaining = [...items];
+  return items.flatMap(() => remaining.splice(random.nextUint32() % remaining.length, 1));
+}

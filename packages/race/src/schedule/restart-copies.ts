@@ -1,0 +1,26 @@
+import type { Clock } from "@leaderlab/clock";
+import type { Copy } from "./harness.ts";
+
+const restartDelayMs = 1000;
+
+/**
+ * Restarts copies that exit on their own, as systemd and Kubernetes do, because many programs exit when they lose the
+ * leadership. Returns a function that stops doing so.
+ */
+export function restartCopies(copies: readonly Copy[], clock: Clock): () => void {
+  const stopped = new AbortController();
+  const pending = new Set<Copy>();
+  const restart = async (copy: Copy) => {
+    pending.add(copy);
+    await clock.sleep(restartDelayMs, stopped.signal);
+    pending.delete(copy);
+    if (!copy.wasAsked) await copy.start();
+  };
+  for (const copy of copies) {
+    copy.onChange(() => {
+      // A copy that cannot be restarted stays down, and the verdict reports the missing takeover.
+      if (!copy.isRunning && !copy.wasAsked && !pending.has(copy)) restart(copy).catch(() => {});
+    });
+  }
+  return () => stopped.abort();
+}

@@ -1,0 +1,48 @@
+import type { PlannedFault } from "../model/race-fault.ts";
+import { causeOf } from "../verdict/describe-violation.ts";
+import type { Violation } from "../verdict/violations.ts";
+import type { RaceResult } from "./race-options.ts";
+
+/** The shortest plan found that leads to a violation. */
+export interface SmallestRace {
+  readonly plan: readonly PlannedFault[];
+  /** True if the violation was seen with exactly this plan. Otherwise it only lists the faults that preceded it. */
+  readonly isTried: boolean;
+}
+
+/**
+ * Searches for the fewest faults that reproduce the first violation of a race. It tries each fault alone, starting with
+ * the likely cause, and then drops faults one by one. `reproduces` reruns the race with a plan.
+ */
+export async function shrinkPlan(
+  { moments, faults, plan }: Pick<RaceResult, "moments" | "faults" | "plan">,
+  reproduces: (plan: readonly PlannedFault[], violation: Violation) => Promise<boolean>,
+): Promise<SmallestRace> {
+  const [first] = moments;
+  if (first === undefined)
+    throw new RangeError("shrinkRace: this race has no violation to reproduce");
+  const earlier = plan.slice(0, faults.filter(({ fromMs }) => fromMs <= first.fromMs).length);
+  const cause = causeOf(first, faults);
+  if (cause === undefined) return { plan: [], isTried: true };
+  let smallest: SmallestRace = { plan: earlier, isTried: false };
+  const attempt = async (candidate: readonly PlannedFault[]) => {
+    const failed = await reproduces(candidate, first);
+    if (failed) smallest = { plan: candidate, isTried: true };
+    return failed;
+  };
+  const likely = plan[faults.indexOf(cause)];
+  // A violation before any fault has hit the leader usually needs no fault at all.
+  const triesEmptyFirst = earlier.every(({ isAtStart }) => isAtStart);
+  if (triesEmptyFirst && (await attempt([]))) return smallest;
+  for (const fault of new Set([likely, ...earlier])) {
+    if (fault === undefined || !(await attempt([fault]))) continue;
+    if (!triesEmptyFirst) await attempt([]);
+    return smallest;
+  }
+  // With two faults, dropping one would repeat an attempt above.
+  for (const fault of earlier.toReversed()) {
+    if (smallest.plan.length > 2) await attempt(smallest.plan.filter((other) => other !== fault));
+  }
+  if (!smallest.isTried && earlier.length > 1) await attempt(earlier);
+  return smallest;
+}

@@ -1,0 +1,224 @@
+import { type Clock, createVirtualClock } from "@leaderlab/clock";
+import type { EtcdVersion } from "../model/copy-event.ts";
+import { conductRace } from "../schedule/conduct-race.ts";
+import type { Copy, Harness, ProcessEnd } from "../schedule/harness.ts";
+import type { ScheduleHooks, ScheduleOptions } from "../schedule/race-options.ts";
+import { RaceRecord } from "../schedule/race-record.ts";
+
+/** How a simulated worker behaves. By default it holds a lock with a TTL of 3 s correctly. */
+export interface Behaviour {
+  readonly ttlMs?: number;
+  /** Keeps working once it has held the lock. */
+  readonly neverStops?: boolean;
+  /** Works without holding the lock. */
+  readonly ignoresLock?: boolean;
+  /** Reaches etcd without its link, always or only to renew the lock. */
+  readonly bypasses?: "always" | "renewals";
+  /** Reports a job at this interval instead of printing lines. */
+  readonly jobMs?: number;
+  /** The delay before its first request to etcd. */
+  readonly connectsAfterMs?: number;
+  /** Only this copy ever campaigns. */
+  readonly onlyCandidate?: string;
+  /** Crashes soon after starting, from this time on. */
+  readonly crashesFromMs?: number;
+  readonly ignoresSigterm?: boolean;
+}
+
+const tickMs = 100;
+
+/** An etcd with a single lock. */
+class SimulatedEtcd {
+  isUp = true;
+  holder: { readonly process: object; expiresMs: number } | undefined;
+  version: EtcdVersion = { revision: 1, lockVersion: 0, usesLeases: true };
+
+  /** Acquires or renews the lock. Returns false if another process holds it. */
+  lock(process: object, nowMs: number, ttlMs: number): boolean {
+    if (this.holder === undefined || this.holder.expiresMs <= nowMs) {
+      this.holder = { process, expiresMs: nowMs };
+      const { revision, lockVersion } = this.version;
+      this.version = { revision: revision + 1, lockVersion: lockVersion + 1, usesLeases: true };
+    }
+    if (this.holder.process !== process) return false;
+    this.holder.expiresMs = nowMs + ttlMs;
+    return true;
+  }
+}
+
+interface World {
+  readonly clock: Clock;
+  readonly record: RaceRecord;
+  readonly etcd: SimulatedEtcd;
+  readonly behaviour: Behaviour;
+  log(action: string): void;
+}
+
+class SimulatedCopy implements Copy {
+  readonly name: string;
+  isFrozen = false;
+  isCut = false;
+  wasAsked = false;
+  failures = 0;
+  lastEnd: ProcessEnd | undefined;
+  readonly lines: { text: string }[] = [];
+  readonly traffic = { bytes: 0, acceptedConnections: 0, openConnections: 0 };
+  readonly #world: World;
+  readonly #listeners = new Set<() => void>();
+  #process: { readonly startMs: number; validUntilMs: number; works: boolean } | undefined;
+
+  constructor(name: string, world: World) {
+    this.name = name;
+    this.#world = world;
+  }
+
+  get isRunning(): boolean {
+    return this.#process !== undefined;
+  }
+
+  async start(): Promise<void> {
+    if (this.isRunning) return;
+    this.wasAsked = false;
+    this.#process = { startMs: this.#world.record.nowMs, validUntilMs: 0, works: false };
+    this.#world.record.add(this.name, { kind: "started" });
+  }
+
+  async kill(): Promise<void> {
+    this.wasAsked = true;
+    this.exit({ code: null, signal: "SIGKILL" });
+  }
+
+  async terminate(graceMs: number): Promise<void> {
+    this.wasAsked = true;
+    if (this.#world.behaviour.ignoresSigterm) await this.#world.clock.sleep(graceMs);
+    this.exit({ code: null, signal: "SIGTERM" });
+  }
+
+  exit(end: ProcessEnd): void {
+    this.#process = undefined;
+    this.lastEnd = end;
+    if (!this.wasAsked) this.failures += 1;
+    this.#world.record.add(this.name, { kind: "ended" });
+    for (const listener of this.#listeners) listener();
+  }
+
+  freeze(): void {
+    this.isFrozen = true;
+    this.#world.record.add(this.name, { kind: "frozen" });
+  }
+
+  wake(): void {
+    this.isFrozen = false;
+    this.#world.record.add(this.name, { kind: "woken" });
+  }
+
+  async cut(): Promise<void> {
+    this.isCut = true;
+    this.#world.record.add(this.name, { kind: "isolated" });
+  }
+
+  async heal(): Promise<void> {
+    this.isCut = false;
+    this.#world.record.add(this.name, { kind: "connected" });
+  }
+
+  async slowDown() {
+    this.#world.log(`slow ${this.name}`);
+    return async () => this.#world.log(`fast ${this.name}`);
+  }
+
+  async resetConnections() {
+    this.#world.log(`reset ${this.name}`);
+    return async () => this.#world.log(`accept ${this.name}`);
+  }
+
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  tick(): void {
+    const { record, etcd, behaviour } = this.#world;
+    const {
+      ttlMs = 3000,
+      connectsAfterMs = 0,
+      onlyCandidate = this.name,
+      bypasses,
+      jobMs,
+    } = behaviour;
+    const { nowMs } = record;
+    const process = this.#process;
+    if (process === undefined || this.isFrozen) return;
+    if (nowMs >= (behaviour.crashesFromMs ?? Number.POSITIVE_INFINITY)) {
+      this.exit({ code: 3, signal: null });
+      return;
+    }
+    if (nowMs - process.startMs >= connectsAfterMs) {
+      if (bypasses !== "always") this.traffic.bytes += 1;
+      const canLock =
+        etcd.isUp && (!this.isCut || bypasses !== undefined) && onlyCandidate === this.name;
+      if (canLock && etcd.lock(process, nowMs, ttlMs)) process.validUntilMs = nowMs + ttlMs - 1000;
+    }
+    const works =
+      behaviour.ignoresLock || process.validUntilMs > (behaviour.neverStops ? 0 : nowMs);
+    if (jobMs !== undefined) {
+      if (works && nowMs % jobMs === 0) record.add(this.name, { kind: "seen", etcd: etcd.version });
+    } else if (works !== process.works) {
+      record.add(this.name, works ? { kind: "begins", etcd: etcd.version } : { kind: "rests" });
+    }
+    process.works = works;
+  }
+}
+
+/** Creates three simulated copies on a virtual clock. `actions` lists the faults that leave no event. */
+export function createSimulatedHarness(behaviour: Behaviour = {}, etcdMembers = 1) {
+  const clock = createVirtualClock(undefined, { settle: "microtasks" });
+  const record = new RaceRecord(clock);
+  const etcd = new SimulatedEtcd();
+  const actions: string[] = [];
+  const log = (action: string) => void actions.push(`${record.nowMs} ${action}`);
+  const copies = ["a", "b", "c"].map(
+    (name) => new SimulatedCopy(name, { clock, record, etcd, behaviour, log }),
+  );
+  const { ttlMs = 3000 } = behaviour;
+  const timer = clock.setTimer(tickMs, () => {
+    for (const copy of copies) copy.tick();
+    timer.reset(tickMs);
+  });
+  const harness = {
+    record,
+    copies,
+    etcd: {
+      members: Array.from({ length: etcdMembers > 1 ? etcdMembers : 0 }, (_, index) => ({
+        name: `etcd-${index + 1}`,
+        kill: async () => log(`kill etcd-${index + 1}`),
+        start: async () => log(`start etcd-${index + 1}`),
+      })),
+      get hasWrites() {
+        return etcd.holder !== undefined;
+      },
+      listLeaseTtls: (): readonly number[] => (etcd.holder === undefined ? [] : [ttlMs]),
+      async stop() {
+        etcd.isUp = false;
+        log("stop etcd");
+      },
+      async start() {
+        etcd.isUp = true;
+        if (etcd.holder !== undefined) etcd.holder.expiresMs = record.nowMs + ttlMs;
+        log("start etcd");
+      },
+    },
+  } satisfies Harness;
+  /** Runs a race to its end in virtual time. */
+  const race = async (options: Partial<ScheduleOptions> = {}, hooks: ScheduleHooks = {}) => {
+    const result = conductRace(harness, { seed: 1, etcdMembers, ...options }, { ...hooks, clock });
+    let isSettled = false;
+    const settle = () => {
+      isSettled = true;
+    };
+    result.then(settle, settle);
+    await clock.runUntil(() => isSettled, 3_600_000);
+    return result;
+  };
+  return { ...harness, clock, actions, race };
+}

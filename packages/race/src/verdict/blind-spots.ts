@@ -1,0 +1,49 @@
+import { formatSeconds } from "@leaderlab/clock";
+import type { CopyEvent } from "../model/copy-event.ts";
+import { describeMoment } from "./describe-violation.ts";
+import { type Lag, lagAllowanceMs } from "./lag.ts";
+import { findAmbiguousInterleavings, listWorkSignals } from "./periodic-jobs.ts";
+import { wakeGraceMs } from "./spans.ts";
+import { findViolations, minOverlapMs } from "./violations.ts";
+
+/** Everything that was recorded about the copies, including what could not be. */
+export interface Recording {
+  readonly events: readonly CopyEvent[];
+  readonly lags: readonly Lag[];
+  /** Whether events were dropped because there were too many. */
+  readonly isTruncated: boolean;
+  /** Why the first invalid request to LAB_WORK was rejected; undefined if all were valid. */
+  readonly rejectedReport: string | undefined;
+}
+
+/** Returns the reasons why a recording without violations might still hide one, each with what to do about it. */
+export function findBlindSpots(recording: Recording, nowMs: number): readonly string[] {
+  const { isTruncated, rejectedReport } = recording;
+  return [
+    isTruncated && "The copies produced too many events to record. Run a shorter race.",
+    rejectedReport !== undefined &&
+      `A request to LAB_WORK was rejected, so its work was not counted: ${rejectedReport}.`,
+    describeAmbiguousTurns(recording),
+    describeExcusedViolation(recording, nowMs),
+  ].filter((reason) => typeof reason === "string");
+}
+
+function describeAmbiguousTurns({ events, lags }: Recording): string | undefined {
+  const found = findAmbiguousInterleavings(listWorkSignals(events)).find(
+    (turns) => turns.marginMs >= minOverlapMs + lagAllowanceMs(turns, lags),
+  );
+  if (found === undefined) return undefined;
+  return `${found.copies.join(" and ")} took turns from ${formatSeconds(found.fromMs, 1)} on, and their writes to etcd do not show whether those were handovers. Name each run in the report to LAB_WORK: {"job": "backup-12:00"}.`;
+}
+
+/** Describes a violation that only the lag allowance excuses. Waking up late is normal on a busy machine. */
+function describeExcusedViolation({ events }: Recording, nowMs: number): string | undefined {
+  const graceEnds = events
+    .filter(({ kind }) => kind === "woken")
+    .map(({ atMs }) => atMs + wakeGraceMs);
+  const found = findViolations(events, nowMs, { longestGapMs: Number.POSITIVE_INFINITY }).find(
+    ({ fromMs }) => !graceEnds.includes(fromMs),
+  );
+  if (found === undefined) return undefined;
+  return `At ${formatSeconds(found.fromMs, 1)} ${describeMoment(found)}, but the machine was too busy to blame the program. Run the race again on an idle machine.`;
+}

@@ -1,0 +1,30 @@
+import type { PlayedFault } from "../model/race-fault.ts";
+import type { Violation } from "./violations.ts";
+
+/** Describes a violation, as in `copy-1 and copy-3 both work`. */
+export function describeMoment({ kind, copies, job }: Violation): string {
+  const subject = `${formatList(copies)} ${copies.length === 2 ? "both" : "all"}`;
+  if (kind === "two") return `${subject} work`;
+  if (kind === "duplicate") return `${subject} run job ${JSON.stringify(job)}`;
+  if (kind === "oldToken") {
+    const [stale, newest] = copies;
+    return `${stale} works with an older token than ${newest === stale ? "before" : newest}`;
+  }
+  return `no copy works, although ${formatList(copies)} can reach etcd`;
+}
+
+/**
+ * Returns the fault that most likely caused a violation: the latest one before it that hit the copy that should have
+ * stopped, or else the latest one before it.
+ */
+export function causeOf(
+  { copies, fromMs }: Violation,
+  faults: readonly PlayedFault[],
+): PlayedFault | undefined {
+  const earlier = faults.filter((fault) => fault.fromMs <= fromMs);
+  return earlier.findLast(({ target }) => target === copies[0]) ?? earlier.at(-1);
+}
+
+function formatList(names: readonly string[]): string {
+  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}

@@ -1,0 +1,66 @@
+import { type CopyEvent, isWorkSignal } from "../model/copy-event.ts";
+import { type FaultEffect, leaderFaultKinds, type PlayedFault } from "../model/race-fault.ts";
+import { continuousWorkMs, findWorkSpans } from "./spans.ts";
+
+/** An injected fault, with what was measured while it was active. */
+export interface ObservedFault extends PlayedFault {
+  readonly toMs: number;
+  /** Whether it was injected before the copies started, so that it cannot have hit a leader. */
+  readonly isAtStart: boolean;
+  /** False if the end of the race cut it short. */
+  readonly completed: boolean;
+  /** Whether the affected links were in use. */
+  readonly sawTraffic: boolean;
+}
+
+/** The part of a finished race that shows what its faults did. */
+export interface RaceHistory {
+  /** In time order. */
+  readonly events: readonly CopyEvent[];
+  readonly ranMs: number;
+  /** The interval of a periodic job, or 0 for a program that works continuously. */
+  readonly periodMs: number;
+}
+
+/** A violation that a fault causes needs this long, plus one job interval, to become visible. */
+export const observationMs = 500;
+
+/** Returns a function that decides from a race's history whether a fault took effect. */
+export function createFaultAssessor(history: RaceHistory): (fault: ObservedFault) => FaultEffect {
+  const { events, ranMs, periodMs } = history;
+  const signals = events.filter(isWorkSignal);
+  const work = findWorkSpans(events, ranMs);
+  const confirmIfObserved = (sinceMs: number | undefined): FaultEffect => {
+    if (sinceMs === undefined || ranMs - sinceMs < observationMs + periodMs) return "unfinished";
+    return work.some(({ toMs }) => toMs >= sinceMs) ? "confirmed" : "unfinished";
+  };
+  return ({ kind, target, fromMs, toMs, completed, sawTraffic }) => {
+    const needsTraffic = kind === "cut" || !leaderFaultKinds.includes(kind);
+    if (needsTraffic && !sawTraffic) return completed ? "noTraffic" : "unfinished";
+    if (kind === "slow") return confirmIfObserved(fromMs);
+    if (kind === "kill" || kind === "terminate") {
+      // The restarted copy may win the election again.
+      const next = signals.find(({ copy, atMs }) => atMs > (copy === target ? toMs : fromMs));
+      return confirmIfObserved(next?.atMs);
+    }
+    const takeover = signals.find(
+      ({ copy, atMs }) => copy !== target && atMs > fromMs && atMs <= toMs,
+    );
+    if (kind === "cut" && takeover !== undefined) return confirmIfObserved(takeover.atMs);
+    if (!completed) return "unfinished";
+    if (kind === "cut") {
+      const recentMs = toMs - continuousWorkMs - periodMs;
+      const keptWorking = work.some(
+        (span) => span.copy === target && span.fromMs <= toMs && span.toMs >= recentMs,
+      );
+      return keptWorking ? "ignored" : "noTakeover";
+    }
+    return kind === "freeze" && takeover === undefined ? "noTakeover" : confirmIfObserved(toMs);
+  };
+}
+
+/** Counts how often the work moved from one copy to another. The events must be in time order. */
+export function countHandovers(events: readonly CopyEvent[]): number {
+  const workers = events.filter(isWorkSignal).map(({ copy }) => copy);
+  return workers.slice(1).filter((copy, index) => copy !== workers[index]).length;
+}

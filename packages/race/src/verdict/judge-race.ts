@@ -1,0 +1,138 @@
+import { formatSeconds } from "@leaderlab/clock";
+import { sortEvents } from "../model/copy-event.ts";
+import {
+  describeFault,
+  type FaultEffect,
+  leaderFaultKinds,
+  type PlayedFault,
+  type RaceFaultKind,
+} from "../model/race-fault.ts";
+import { findBlindSpots, type Recording } from "./blind-spots.ts";
+import { countHandovers, createFaultAssessor, type ObservedFault } from "./fault-effect.ts";
+import { countNamedRuns } from "./periodic-jobs.ts";
+import { findViolations, type Violation } from "./violations.ts";
+
+/** `inconclusive` means that there was no violation, but also not enough evidence for a pass. */
+export type RaceVerdict = "pass" | "fail" | "inconclusive";
+
+/** What a race exercised, and what it lacked. */
+export interface RaceEvidence {
+  /** The number of faults that were seen to take effect. */
+  readonly confirmedFaults: number;
+  /** How often the work moved from one copy to another. */
+  readonly handovers: number;
+  /** The number of distinct job runs that were reported by name. */
+  readonly namedJobs: number;
+  /** The selected kinds of fault that were never seen to take effect. */
+  readonly untestedFaults: readonly RaceFaultKind[];
+  /** For an inconclusive race, what was missing and how to supply it. Empty otherwise. */
+  readonly missing: readonly string[];
+}
+
+/** A finished race. */
+export interface RaceLog extends Recording {
+  readonly ranMs: number;
+  readonly periodMs: number;
+  readonly longestGapMs: number;
+  readonly faults: readonly ObservedFault[];
+  /** The kinds of fault that the race meant to inject. */
+  readonly kinds: readonly RaceFaultKind[];
+  /** Whether the user chose `kinds`, in which case a pass needs every one of them. */
+  readonly requiresAllKinds: boolean;
+  /** `aborted`: the caller stopped the race. `stalled`: it gave up waiting for a copy to work again. */
+  readonly ending: "finished" | "aborted" | "stalled";
+}
+
+/** The outcome of `judgeRace`. */
+export interface Judgement {
+  readonly verdict: RaceVerdict;
+  readonly violations: readonly Violation[];
+  readonly faults: readonly PlayedFault[];
+  readonly evidence: RaceEvidence;
+}
+
+type AssessedFault = ObservedFault & { readonly effect: FaultEffect };
+
+/** Decides whether a race passed, failed or was inconclusive. */
+export function judgeRace(log: RaceLog): Judgement {
+  const { ranMs, kinds } = log;
+  const events = sortEvents(log.events);
+  const violations = findViolations(events, ranMs, log);
+  const assess = createFaultAssessor({ ...log, events });
+  const faults = log.faults.map((fault) => ({ ...fault, effect: assess(fault) }));
+  const confirmed = faults.filter(({ effect }) => effect === "confirmed");
+  const tested = confirmed.filter(({ isAtStart }) => !isAtStart).map(({ kind }) => kind);
+  const untestedFaults = kinds.filter((kind) => !tested.includes(kind));
+  const handovers = countHandovers(events);
+  const failed = violations.length > 0;
+  const missing = failed
+    ? []
+    : [...findUntested(log, faults, tested, handovers), ...findBlindSpots(log, ranMs)];
+  const verdict = missing.length > 0 ? "inconclusive" : "pass";
+  return {
+    verdict: failed ? "fail" : verdict,
+    violations,
+    faults: faults.map(({ kind, target, fromMs, toMs, effect }) => ({
+      kind,
+      target,
+      fromMs,
+      toMs,
+      effect,
+    })),
+    evidence: {
+      confirmedFaults: confirmed.length,
+      handovers,
+      namedJobs: countNamedRuns(events),
+      untestedFaults,
+      missing,
+    },
+  };
+}
+
+/** Returns the reasons why the faults did not put the election to the test. */
+function findUntested(
+  { kinds, requiresAllKinds, ending, ranMs }: RaceLog,
+  faults: readonly AssessedFault[],
+  tested: readonly RaceFaultKind[],
+  handovers: number,
+): readonly string[] {
+  if (ending === "aborted") return ["The race was stopped early. Let it run to the end."];
+  if (ending === "stalled") {
+    return [
+      `No copy was working when the race gave up at ${formatSeconds(ranMs, 1)}, and none stayed up long enough to be blamed. Pass --output to see why the copies exit.`,
+    ];
+  }
+  const ineffective = faults.filter(({ kind, effect, isAtStart }) => {
+    if (isAtStart || effect === "confirmed" || effect === "unfinished") return false;
+    // A copy that escapes a partition once may escape every fault on its link.
+    if (kind === "cut" && effect !== "noTakeover") return true;
+    return !tested.includes(kind) && (requiresAllKinds || leaderFaultKinds.includes(kind));
+  });
+  if (ineffective.length > 0) return ineffective.map(explainIneffective);
+  const untested = kinds.filter((kind) => !tested.includes(kind));
+  const targetsLeader = kinds.some((kind) => leaderFaultKinds.includes(kind));
+  const hitLeader = tested.some((kind) => leaderFaultKinds.includes(kind));
+  if (kinds.length === 0) return ["No fault was injected. Select at least one."];
+  if (requiresAllKinds ? untested.length > 0 : !hitLeader) {
+    return [
+      `The race ended before these faults could take effect: ${untested.join(", ")}. Pass a longer --for, omit it, or give the program a shorter lease TTL.`,
+    ];
+  }
+  if (targetsLeader && handovers === 0) {
+    return [
+      "Only one copy ever worked, so no handover was tested. Pass --output to see why the others do not take over.",
+    ];
+  }
+  return [];
+}
+
+function explainIneffective(fault: AssessedFault): string {
+  const what = describeFault(fault, fault.fromMs);
+  if (fault.effect === "noTraffic") {
+    return `The fault had no effect: ${what}, but no traffic was affected. Each copy must reach etcd through its own address in ETCD_ENDPOINTS.`;
+  }
+  if (fault.effect === "ignored") {
+    return `The fault had no effect: ${what}, but it kept working and no other copy took over. Each copy must hold its lock through its own address in ETCD_ENDPOINTS. If the lock's timeout is not an etcd lease, pass it as --ttl.`;
+  }
+  return `No overlap was possible: ${what}, but no other copy took over. Pass --output to see why, or a longer --ttl if the standbys need more time.`;
+}

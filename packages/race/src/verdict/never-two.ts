@@ -1,0 +1,60 @@
+import { formatSeconds } from "@leaderlab/clock";
+import { isWorkSignal, sortEvents } from "../model/copy-event.ts";
+import { RaceError } from "../model/race-error.ts";
+import { findBlindSpots, type Recording } from "./blind-spots.ts";
+import { describeMoment } from "./describe-violation.ts";
+import { countHandovers } from "./fault-effect.ts";
+import { findViolations } from "./violations.ts";
+
+/** What a hand-written race has recorded so far. */
+export interface ManualRace extends Recording {
+  readonly nowMs: number;
+  /** The marker that starts work, for error messages. */
+  readonly begins: string | RegExp;
+  readonly copies: readonly {
+    readonly name: string;
+    readonly isRunning: boolean;
+    /** Whether its link to etcd has ever carried traffic. */
+    readonly usedLink: boolean;
+    readonly droppedLines: number;
+  }[];
+}
+
+/** Returns a summary of what was exercised. Throws a RaceError if two copies worked at once, or evidence is missing. */
+export function assertNeverTwo(race: ManualRace): string {
+  const { nowMs, lags, copies } = race;
+  const events = sortEvents(race.events);
+  const violations = findViolations(events, nowMs, {
+    longestGapMs: Number.POSITIVE_INFINITY,
+    lags,
+  });
+  if (violations.length > 0) {
+    const lines = violations.map(
+      (found) =>
+        `${describeMoment(found)} for ${formatSeconds(found.toMs - found.fromMs, 2)}, from ${formatSeconds(found.fromMs, 1)} on`,
+    );
+    throw new RaceError(lines.join("\n"));
+  }
+  const workers = new Set(events.filter(isWorkSignal).map(({ copy }) => copy));
+  const partitioned = events.filter(({ kind }) => kind === "isolated").map(({ copy }) => copy);
+  const contenders = copies.filter(
+    ({ name, isRunning, usedLink }) => isRunning || usedLink || workers.has(name),
+  );
+  const missing = [
+    workers.size === 0 &&
+      `no copy has ever worked: none printed ${race.begins}. Pass the markers that the program prints.`,
+    contenders.length < 2 &&
+      "fewer than two copies took part. Run another one, and check that it stays up.",
+    ...copies.flatMap(({ name, usedLink, droppedLines }) => [
+      droppedLines > 0 &&
+        `${name} printed so much that its first ${droppedLines} lines were dropped. Make it log less.`,
+      partitioned.includes(name) &&
+        !usedLink &&
+        `${name} never used its link to etcd, so cutting it had no effect. It must connect to ETCD_ENDPOINTS.`,
+    ]),
+    ...findBlindSpots(race, nowMs),
+  ].filter((reason) => typeof reason === "string");
+  if (missing.length > 0)
+    throw new RaceError(missing.map((reason) => `inconclusive: ${reason}`).join("\n"));
+  return `copies: ${contenders.length}, partitions: ${partitioned.length}, handovers: ${countHandovers(events)}`;
+}

@@ -1,0 +1,148 @@
+// A periodic job works only for an instant, so two copies that both run it never overlap. What gives them away is that
+// they take turns while the lock in etcd does not change hands, or that they report the same run of the job.
+import { type CopyEvent, type EtcdVersion, groupBy, sortEvents } from "../model/copy-event.ts";
+import { type Span, wakeGraceMs } from "./spans.ts";
+
+/** A report to LAB_WORK or a line that starts work. */
+export interface WorkSignal {
+  readonly event: CopyEvent;
+  readonly etcd: EtcdVersion;
+  /** The name of the job run, if the report has a unique one. */
+  readonly run: string | undefined;
+  /** The number of starts, exits, freezes and partitions before this signal. */
+  readonly disruptions: number;
+}
+
+/** Two copies whose work signals alternate. */
+export interface Interleaving extends Span {
+  readonly copies: readonly string[];
+  /** How far a signal would have to be displaced in time for the order to be explained by late delivery. */
+  readonly marginMs: number;
+}
+
+/** A run of a job that several copies reported. The span starts at the first duplicate. */
+export interface DuplicateRun extends Span {
+  readonly job: string;
+  readonly copies: readonly string[];
+}
+
+/** Returns the work signals in time order, without those of copies that are frozen or have only just woken up. */
+export function listWorkSignals(events: readonly CopyEvent[]): readonly WorkSignal[] {
+  const runs = groupByRun(events);
+  const awakeMs = new Map<string, number>();
+  const signals: WorkSignal[] = [];
+  let disruptions = 0;
+  for (const event of sortEvents(events)) {
+    const { kind, copy, atMs } = event;
+    if (kind === "frozen") awakeMs.set(copy, Number.POSITIVE_INFINITY);
+    if (kind === "woken") awakeMs.set(copy, atMs + wakeGraceMs);
+    if (kind === "started") awakeMs.delete(copy);
+    if (kind !== "begins" && kind !== "seen") {
+      if (kind !== "rests") disruptions += 1;
+    } else if (event.etcd !== undefined && atMs >= (awakeMs.get(copy) ?? atMs)) {
+      const job = getJob(event);
+      signals.push({ event, etcd: event.etcd, run: runs.has(job) ? job : undefined, disruptions });
+    }
+  }
+  return signals;
+}
+
+/** Finds copies that took turns although no handover can have happened in between. */
+export function findInterleavings(signals: readonly WorkSignal[]): readonly Interleaving[] {
+  // Without leases any write can be a handover, and a named run can be claimed with any write.
+  const anyWriteCounts = signals.some(({ etcd, run }) => !etcd.usesLeases || run !== undefined);
+  return findWithinTerms(signals, ({ etcd }) =>
+    anyWriteCounts ? etcd.revision : etcd.lockVersion,
+  );
+}
+
+/**
+ * Finds copies that took turns with only plain writes in between and no fault to explain it. Those writes may be
+ * handovers, or the results of duplicate jobs.
+ */
+export function findAmbiguousInterleavings(
+  signals: readonly WorkSignal[],
+): readonly Interleaving[] {
+  const unnamed = signals.filter(({ event, run }) => event.kind === "seen" && run === undefined);
+  return findWithinTerms(unnamed, ({ etcd, disruptions }) => `${etcd.lockVersion} ${disruptions}`);
+}
+
+/** Returns the signals with which a copy resumes after a proper handover to another copy and back. */
+export function findTermStarts(signals: readonly WorkSignal[]): ReadonlySet<CopyEvent> {
+  const starts = new Set<CopyEvent>();
+  const handedOver = new Map<string, boolean>();
+  let previous: WorkSignal | undefined;
+  for (const signal of signals) {
+    if (previous !== undefined && previous.event.copy !== signal.event.copy) {
+      const isHandover = canBeHandover(previous, signal);
+      handedOver.set(previous.event.copy, isHandover);
+      if (isHandover && handedOver.get(signal.event.copy)) starts.add(signal.event);
+    }
+    previous = signal;
+  }
+  return starts;
+}
+
+/** Finds the runs of a job that more than one copy reported. */
+export function findDuplicateRuns(events: readonly CopyEvent[]): readonly DuplicateRun[] {
+  return [...groupByRun(events)].flatMap(([job = "", reports]) => {
+    const [, duplicate] = reports;
+    if (duplicate === undefined) return [];
+    const toMs = Math.max(...reports.map(({ atMs }) => atMs));
+    return { job, fromMs: duplicate.atMs, toMs, copies: reports.map(({ copy }) => copy) };
+  });
+}
+
+/** Counts the distinct job runs that were reported by name. */
+export function countNamedRuns(events: readonly CopyEvent[]): number {
+  return groupByRun(events).size;
+}
+
+function getJob(event: CopyEvent): string | undefined {
+  return event.kind === "seen" ? event.job : undefined;
+}
+
+/** Groups reports by run. A name that one copy repeats, such as "backup", names a job rather than a run and is skipped. */
+function groupByRun(
+  events: readonly CopyEvent[],
+): ReadonlyMap<string | undefined, readonly CopyEvent[]> {
+  const named = events.filter((event) => getJob(event) !== undefined);
+  const groups = [...groupBy(sortEvents(named), getJob)];
+  return new Map(
+    groups.filter(
+      ([, reports]) => new Set(reports.map(({ copy }) => copy)).size === reports.length,
+    ),
+  );
+}
+
+function canBeHandover(from: WorkSignal, to: WorkSignal): boolean {
+  if (from.etcd.lockVersion !== to.etcd.lockVersion) return true;
+  return to.run !== undefined && from.etcd.revision !== to.etcd.revision;
+}
+
+function findWithinTerms(
+  signals: readonly WorkSignal[],
+  getTerm: (signal: WorkSignal) => number | string,
+): readonly Interleaving[] {
+  return [...groupBy(signals, getTerm).values()].flatMap((term) => {
+    const events = term.map(({ event }) => event);
+    const byCopy = [...groupBy(events, ({ copy }) => copy)];
+    return byCopy.flatMap(([first, firstEvents], index) =>
+      byCopy.slice(index + 1).flatMap(([second, secondEvents]) => {
+        const a = firstEvents.map(({ atMs }) => atMs);
+        const b = secondEvents.map(({ atMs }) => atMs);
+        const [aFirst = 0] = a;
+        const [bFirst = 0] = b;
+        const [aLast = 0, bLast = 0] = [a.at(-1), b.at(-1)];
+        const resumedMs = a.find((atMs) => atMs > bFirst);
+        if (resumedMs === undefined) return [];
+        return {
+          copies: [first, second],
+          fromMs: bFirst,
+          toMs: Math.max(resumedMs, Math.min(aLast, bLast)),
+          marginMs: Math.min(aLast - bFirst, bLast - aFirst),
+        };
+      }),
+    );
+  });
+}
