@@ -1,5 +1,5 @@
-// Package leaderlab tests programs that elect a leader through etcd. It starts an etcd that can be controlled, runs
-// copies of a program with a link to etcd each, cuts and freezes them, and checks that two never work at once.
+// Package leaderlab tests programs that elect a leader through etcd. It starts an in-memory etcd, runs copies of a
+// program with a separate link to it each, injects faults, and checks that two copies never work at once.
 package leaderlab
 
 import (
@@ -13,285 +13,287 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
 )
 
-// Lab is an etcd in memory whose time and links the test controls. It ends with the test, and so do all copies.
+const (
+	// A copy's oldest output is dropped once it exceeds either limit.
+	maxEvents      = 200_000
+	maxOutputBytes = 64 << 20
+
+	maxResponseBytes = 16 << 20
+)
+
+var httpClient = &http.Client{Timeout: time.Minute}
+
+// Lab is an in-memory etcd whose clock and links the test controls. It stops when the test ends, as do all copies.
 type Lab struct {
-	Endpoint string        // etcd's own address, http://127.0.0.1:PORT, which no fault affects.
-	Control  string        // The address of the lab's API, for `leaderlab fault --api` and others.
-	Limit    time.Duration // How long Await waits; default 30 seconds.
+	Endpoint string        // etcd's direct URL, http://127.0.0.1:PORT, which faults do not affect.
+	Control  string        // The URL of the control API, for `leaderlab fault --api` and similar commands.
+	Limit    time.Duration // The timeout of Await. The default is 30 seconds.
 
-	t      testing.TB
-	copies []*Copy
-	cuts   map[string]string // The id of the fault, by the name of the link.
-	mutex  sync.Mutex
-	events []event
+	t          testing.TB
+	copies     []*Copy
+	activeCuts map[string]string // Fault IDs by link name.
+	cutLinks   []string          // The name of the link for every partition so far.
 }
 
-// event is a line that a copy printed, or something that happened to it.
-type event struct {
-	copy       *Copy
-	kind, line string // The kind is "line", "frozen", "woken" or "ended".
-	at         time.Time
-}
-
-// Copy is one copy of a program, with a link to etcd of its own.
+// Copy is one copy of a program, with its own link to etcd.
 type Copy struct {
-	Name  string // "copy-1"
-	lab   *Lab
-	group *group
-	lines []string
-	seen  int // How many lines Await has looked at.
+	Name string // "copy-1", "copy-2" and so on.
+
+	lab     *Lab
+	process *processGroup
+
+	mu          sync.Mutex
+	events      []event
+	outputBytes int
+	dropped     int // The number of events dropped from the start of events.
+	awaited     int // The number of events that Await has consumed, including dropped ones.
 }
 
-// Start starts an etcd for this test, with further flags of `leaderlab etcd` such as --members=3. It runs the leaderlab
-// on PATH, or else the one that npm has installed for this folder.
+// Start starts an etcd for this test. The flags are passed to `leaderlab etcd`, for example --members=3. It runs the
+// leaderlab on PATH, or else the one that npm has installed for the current directory.
 func Start(t testing.TB, flags ...string) *Lab {
 	t.Helper()
 	command := []string{"leaderlab"}
 	if _, err := exec.LookPath("leaderlab"); err != nil {
 		command = []string{"npx", "--no", "leaderlab"}
 	}
-	ready := filepath.Join(t.TempDir(), "ready.json")
-	command = append(command, "etcd", "--control=0", "--ready-file="+ready, "--log-level=warn",
+	readyFile := filepath.Join(t.TempDir(), "ready.json")
+	command = append(command, "etcd", "--control=0", "--ready-file="+readyFile, "--log-level=warn",
 		"--listen-client-urls=http://127.0.0.1:0", "--advertise-client-urls=http://127.0.0.1:0")
-	process := exec.Command(command[0], append(command[1:], flags...)...)
-	var output bytes.Buffer
-	process.Stdout, process.Stderr = &output, &output
-	server := startGroup(t, process, func() {})
-	t.Cleanup(func() { server.end(syscall.SIGTERM) })
-	lab := &Lab{Limit: 30 * time.Second, t: t, cuts: map[string]string{}}
-	until(time.Minute, func() bool {
-		text, _ := os.ReadFile(ready)
-		return json.Unmarshal(text, lab) == nil || server.ended.Load()
+	server := &Copy{Name: "etcd"}
+	server.process = startProcess(t, exec.Command(command[0], append(command[1:], flags...)...), server.record)
+	t.Cleanup(server.Terminate)
+	lab := &Lab{Limit: 30 * time.Second, t: t, activeCuts: map[string]string{}}
+	waitUntil(time.Minute, func() bool {
+		content, _ := os.ReadFile(readyFile)
+		return json.Unmarshal(content, lab) == nil || server.process.ended.Load()
 	})
 	if lab.Control == "" {
-		server.end(syscall.SIGKILL)
-		t.Fatalf("leaderlab etcd did not start; is leaderlab on PATH, or installed for this folder?\n%s", output.String())
+		server.Kill()
+		t.Fatalf("leaderlab etcd did not start. Is leaderlab on PATH, or installed for this directory?\n%s", server.lastLines())
 	}
 	return lab
 }
 
-// Address opens a link to etcd and returns its address, host:port; with several members one for each, with commas.
+// Address opens a named link to etcd and returns its host:port. With several members it returns one address for each,
+// separated by commas.
 func (lab *Lab) Address(name string) string {
 	var program struct{ Endpoints []string }
-	lab.ask("POST", "programs", map[string]any{"name": name}, &program)
+	lab.request("POST", "programs", map[string]any{"name": name}, &program)
 	return strings.Join(program.Endpoints, ",")
 }
 
-// Cut lets nothing pass on the link of this name; connections stay open.
+// Cut partitions the named link. Its connections stay open, but nothing gets through.
 func (lab *Lab) Cut(name string) {
 	var fault struct{ ID string }
 	lab.Heal(name)
-	lab.ask("POST", "faults", map[string]any{"kind": "blackhole", "link": name + ":etcd"}, &fault)
-	lab.cuts[name] = fault.ID
+	lab.request("POST", "faults", map[string]any{"kind": "blackhole", "link": name + ":etcd"}, &fault)
+	lab.activeCuts[name] = fault.ID
+	lab.cutLinks = append(lab.cutLinks, name)
 }
 
 // Heal undoes Cut.
 func (lab *Lab) Heal(name string) {
-	if id, isCut := lab.cuts[name]; isCut {
-		lab.ask("DELETE", "faults/"+id, nil, nil)
-		delete(lab.cuts, name)
+	if id, isCut := lab.activeCuts[name]; isCut {
+		lab.request("DELETE", "faults/"+id, nil, nil)
+		delete(lab.activeCuts, name)
 	}
 }
 
-// Advance moves etcd's time on, and leases run out as if it had passed. Programs keep the machine's time.
+// Advance moves etcd's clock forward, so that leases expire. The copies' clocks are not affected.
 func (lab *Lab) Advance(duration time.Duration) {
-	lab.ask("POST", "time", map[string]any{"action": "pause"}, nil)
-	lab.ask("POST", "time", map[string]any{"action": "advance", "ms": duration.Milliseconds()}, nil)
-	lab.ask("POST", "time", map[string]any{"action": "resume"}, nil)
+	lab.request("POST", "time", map[string]any{"action": "pause"}, nil)
+	lab.request("POST", "time", map[string]any{"action": "advance", "ms": duration.Milliseconds()}, nil)
+	lab.request("POST", "time", map[string]any{"action": "resume"}, nil)
 }
 
-// Run starts a copy of a program. It finds etcd at ETCD_ENDPOINTS, or at {etcd} in its arguments, and its name in
-// LAB_NAME. Run returns when a copy has a key with a lease, after 10 seconds at most: so the first copy leads.
+// Run starts a copy of a program. The copy gets etcd's address in ETCD_ENDPOINTS and in place of {etcd} in its
+// arguments, and its name in LAB_NAME and in place of {name}. Run waits up to 10 seconds for a key with a lease to
+// appear, so that the first copy becomes the leader.
 func (lab *Lab) Run(program string, args ...string) *Copy {
 	lab.t.Helper()
-	one := &Copy{Name: fmt.Sprintf("copy-%d", len(lab.copies)+1), lab: lab}
-	etcd := lab.Address(one.Name)
-	places := strings.NewReplacer("{etcd}", etcd, "{name}", one.Name)
-	process := exec.Command(program)
+	c := &Copy{Name: fmt.Sprintf("copy-%d", len(lab.copies)+1), lab: lab}
+	etcd := lab.Address(c.Name)
+	placeholders := strings.NewReplacer("{etcd}", etcd, "{name}", c.Name)
+	cmd := exec.Command(program)
 	for _, arg := range args {
-		process.Args = append(process.Args, places.Replace(arg))
+		cmd.Args = append(cmd.Args, placeholders.Replace(arg))
 	}
-	process.Env = append(os.Environ(), "ETCD_ENDPOINTS="+etcd, "LAB_NAME="+one.Name, "PYTHONUNBUFFERED=1")
-	process.Stdout = &lineWriter{copy: one}
-	process.Stderr = process.Stdout
-	one.group = startGroup(lab.t, process, func() { one.note("ended", "") })
-	lab.t.Cleanup(one.Kill)
-	lab.copies = append(lab.copies, one)
-	until(10*time.Second, func() bool {
-		var leases json.RawMessage
-		lab.ask("GET", "etcd/leases", nil, &leases)
-		return strings.Contains(string(leases), `"keys":["`) || one.group.ended.Load()
-	})
-	return one
+	cmd.Env = append(os.Environ(), "ETCD_ENDPOINTS="+etcd, "LAB_NAME="+c.Name, "PYTHONUNBUFFERED=1")
+	c.process = startProcess(lab.t, cmd, c.record)
+	lab.t.Cleanup(c.Kill)
+	lab.copies = append(lab.copies, c)
+	waitUntil(10*time.Second, func() bool { return lab.hasLeasedKey() || c.process.ended.Load() })
+	return c
 }
 
-// Await waits for a line that contains this text, after the one that the last Await found.
-func (one *Copy) Await(text string) {
-	one.lab.t.Helper()
-	var last []string
-	if !until(one.lab.Limit, func() bool {
-		one.lab.mutex.Lock()
-		defer one.lab.mutex.Unlock()
-		for last = one.lines; one.seen < len(last); {
-			if one.seen++; strings.Contains(last[one.seen-1], text) {
-				return true
-			}
-		}
-		return false
-	}) {
-		last = last[max(0, len(last)-10):]
-		one.lab.t.Fatalf("%s printed no %q in %v, but:\n%s", one.Name, text, one.lab.Limit, strings.Join(last, "\n"))
-	}
-}
-
-// Cut cuts the copy off from etcd: nothing passes, and no connection is closed.
-func (one *Copy) Cut() { one.lab.Cut(one.Name) }
-
-// Heal connects it again, a second later: by then it must have stopped without being told that its lease is gone.
-func (one *Copy) Heal() { time.Sleep(time.Second); one.lab.Heal(one.Name) }
-
-// Freeze stops all of its threads, as a machine that sleeps does.
-func (one *Copy) Freeze() { one.group.signal(syscall.SIGSTOP); one.note("frozen", "") }
-
-// Wake lets it run again.
-func (one *Copy) Wake() {
-	one.group.signal(syscall.SIGCONT)
-	time.AfterFunc(300*time.Millisecond, func() { one.note("woken", "") })
-}
-
-// Kill ends it at once, as kill -9 does.
-func (one *Copy) Kill() { one.group.end(syscall.SIGKILL) }
-
-// Terminate asks it to end, and kills it after 5 seconds.
-func (one *Copy) Terminate() { one.group.end(syscall.SIGTERM) }
-
-func (one *Copy) note(kind, line string) {
-	one.lab.mutex.Lock()
-	defer one.lab.mutex.Unlock()
-	one.lab.events = append(one.lab.events, event{one, kind, line, time.Now()})
-	if kind == "line" {
-		one.lines = append(one.lines, line)
-	}
-}
-
-// NeverTwo fails the test for each time in which two copies worked at once. A copy works from a line that it
-// prints and that contains begins until one that contains ends, or until its process has ended. A frozen copy does not
-// work, and has 0.3 s to notice what happened after it wakes up.
+// NeverTwo fails the test if two copies have ever worked at once. A copy works from a line that contains begins until a
+// line that contains ends, or until it exits. A frozen copy does not work, and has 0.3 s to stop after it wakes up.
+//
+// It also fails the test, as inconclusive, if the test could not have shown an overlap: no line matched, fewer than two
+// copies took part, a partitioned link was never used, or output was dropped. Otherwise it logs what was exercised.
 func (lab *Lab) NeverTwo(begins, ends string) {
 	lab.t.Helper()
-	time.Sleep(100 * time.Millisecond) // For two that have begun to work at once only now.
-	lab.mutex.Lock()
-	events := append(append([]event{}, lab.events...), event{at: time.Now()})
-	lab.mutex.Unlock()
-	saysSo, isFrozen := map[*Copy]bool{}, map[*Copy]bool{}
-	both, names := time.Duration(0), ""
-	for index, event := range events[:len(events)-1] {
-		if event.kind != "line" {
-			isFrozen[event.copy] = event.kind == "frozen"
-			saysSo[event.copy] = saysSo[event.copy] && event.kind != "ended"
-		} else if ends != "" && strings.Contains(event.line, ends) {
-			saysSo[event.copy] = false
-		} else if strings.Contains(event.line, begins) {
-			saysSo[event.copy] = true
-		}
-		var working []string
-		for _, one := range lab.copies {
-			if saysSo[one] && !isFrozen[one] {
-				working = append(working, one.Name)
-			}
-		}
-		if len(working) > 1 {
-			both += events[index+1].at.Sub(event.at)
-			names = strings.Join(working, " and ")
-		}
-		if len(working) < 2 || index == len(events)-2 {
-			// Copies that hand over print at nearly the same time: less than 50 ms is no evidence.
-			if both >= 50*time.Millisecond {
-				lab.t.Errorf("%s worked at once, for %.2f s", names, both.Seconds())
-			}
-			both = 0
-		}
+	time.Sleep(2 * minOverlap) // An overlap may have only just begun.
+	run := history{now: time.Now(), cutLinks: lab.cutLinks, usedLinks: map[string]bool{}}
+	names := append([]string{}, lab.cutLinks...)
+	for _, c := range lab.copies {
+		c.mu.Lock()
+		run.copies = append(run.copies, copyHistory{c.Name, append([]event{}, c.events...), c.dropped})
+		c.mu.Unlock()
+		names = append(names, c.Name)
+	}
+	for _, name := range names {
+		run.usedLinks[name] = lab.wasLinkUsed(name)
+	}
+	summary, problems := judge(run, begins, ends)
+	for _, problem := range problems {
+		lab.t.Errorf("%s", problem)
+	}
+	if len(problems) == 0 {
+		lab.t.Logf("two copies never worked at once (%s)", summary)
 	}
 }
 
-// ask sends a request to the lab's API, and ends the test when it is refused.
-func (lab *Lab) ask(method, path string, body, reply any) {
+// Await waits for a line that contains this text, starting after the line that the previous call found. It fails the
+// test on timeout, or if the process exits without printing it.
+func (c *Copy) Await(text string) {
+	c.lab.t.Helper()
+	found, ended := false, false
+	waitUntil(c.lab.Limit, func() bool {
+		ended = c.process.ended.Load() // Read first, so that the search includes the last line.
+		found = c.consumeUntil(text)
+		return found || ended
+	})
+	if !found && ended {
+		c.lab.t.Fatalf("%s exited without printing %q. Its last lines:\n%s", c.Name, text, c.lastLines())
+	} else if !found {
+		c.lab.t.Fatalf("%s printed no %q in %v. Its last lines:\n%s", c.Name, text, c.lab.Limit, c.lastLines())
+	}
+}
+
+// Cut partitions the copy from etcd. Its connections stay open, but nothing gets through.
+func (c *Copy) Cut() { c.lab.Cut(c.Name) }
+
+// Heal ends the partition after one more second, because the copy must stop without being told that its lease is gone.
+func (c *Copy) Heal() {
+	time.Sleep(time.Second)
+	c.lab.Heal(c.Name)
+}
+
+// Freeze pauses the process with SIGSTOP.
+func (c *Copy) Freeze() {
+	c.process.signal(syscall.SIGSTOP)
+	c.record(event{kind: frozen, at: time.Now()})
+}
+
+// Wake resumes the process with SIGCONT.
+func (c *Copy) Wake() {
+	c.process.signal(syscall.SIGCONT)
+	c.record(event{kind: woken, at: time.Now()})
+}
+
+// Kill sends SIGKILL and waits for the exit.
+func (c *Copy) Kill() { c.process.stop(syscall.SIGKILL) }
+
+// Terminate sends SIGTERM and waits for the exit. After 5 seconds it sends SIGKILL.
+func (c *Copy) Terminate() { c.process.stop(syscall.SIGTERM) }
+
+func (c *Copy) record(e event) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.events = append(c.events, e)
+	c.outputBytes += len(e.line)
+	for len(c.events) > maxEvents || c.outputBytes > maxOutputBytes {
+		c.outputBytes -= len(c.events[0].line)
+		c.events[0] = event{}
+		c.events = c.events[1:]
+		c.dropped++
+	}
+}
+
+// consumeUntil advances Await's position past the next line that contains text, and reports whether there is one.
+func (c *Copy) consumeUntil(text string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for c.awaited = max(c.awaited, c.dropped); c.awaited < c.dropped+len(c.events); {
+		e := c.events[c.awaited-c.dropped]
+		c.awaited++
+		if e.kind == printed && strings.Contains(e.line, text) {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *Copy) lastLines() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var lines []string
+	for _, e := range c.events[max(0, len(c.events)-10):] {
+		if e.kind == printed {
+			lines = append(lines, fmt.Sprintf("%.500s", e.line))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (lab *Lab) hasLeasedKey() bool {
+	var leases []struct{ Keys []string }
+	lab.request("GET", "etcd/leases", nil, &leases)
+	for _, lease := range leases {
+		if len(lease.Keys) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func (lab *Lab) wasLinkUsed(name string) bool {
+	if name == "*" { // A partition of every link.
+		return true
+	}
+	var traffic struct{ AcceptedConnections int }
+	lab.request("GET", "programs/"+name, nil, &traffic)
+	return traffic.AcceptedConnections > 0
+}
+
+// request calls the control API, and fails the test if that does not succeed.
+func (lab *Lab) request(method, path string, body, reply any) {
 	lab.t.Helper()
-	text, _ := json.Marshal(body)
-	request, _ := http.NewRequest(method, lab.Control+"/api/"+path, bytes.NewReader(text))
+	check := func(err error) {
+		lab.t.Helper()
+		if err != nil {
+			lab.t.Fatalf("leaderlab: %s %s: %v", method, path, err)
+		}
+	}
+	encoded, err := json.Marshal(body)
+	check(err)
+	request, err := http.NewRequest(method, lab.Control+"/api/"+path, bytes.NewReader(encoded))
+	check(err)
 	request.Header.Set("Content-Type", "application/json")
-	response, err := http.DefaultClient.Do(request)
-	if err != nil {
-		lab.t.Fatalf("leaderlab: %v", err)
-	}
-	answer, _ := io.ReadAll(response.Body)
-	response.Body.Close()
+	response, err := httpClient.Do(request)
+	check(err)
+	defer response.Body.Close()
+	content, err := io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
+	check(err)
 	if response.StatusCode >= 300 {
-		lab.t.Fatalf("leaderlab: %s %s: %s", method, path, answer)
+		check(fmt.Errorf("%s", content))
 	}
-	_ = json.Unmarshal(answer, reply)
-}
-
-// group is a process with its children, which end with it.
-type group struct {
-	pid   int
-	ended atomic.Bool
-}
-
-func startGroup(t testing.TB, process *exec.Cmd, onEnd func()) *group {
-	t.Helper()
-	process.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	process.WaitDelay = 100 * time.Millisecond
-	if err := process.Start(); err != nil {
-		t.Fatalf("leaderlab: %v", err)
-	}
-	started := &group{pid: process.Process.Pid}
-	go func() {
-		_ = process.Wait()
-		_ = syscall.Kill(-started.pid, syscall.SIGKILL)
-		onEnd()
-		started.ended.Store(true)
-	}()
-	return started
-}
-
-func (one *group) signal(signal syscall.Signal) {
-	if !one.ended.Load() {
-		_ = syscall.Kill(-one.pid, signal)
+	if reply != nil {
+		check(json.Unmarshal(content, reply))
 	}
 }
 
-func (one *group) end(signal syscall.Signal) {
-	one.signal(signal)
-	if !until(5*time.Second, one.ended.Load) {
-		one.end(syscall.SIGKILL)
-	}
-}
-
-// lineWriter notes each line that is written to it.
-type lineWriter struct {
-	copy *Copy
-	rest string
-}
-
-func (output *lineWriter) Write(text []byte) (int, error) {
-	all := strings.Split(output.rest+string(text), "\n")
-	for _, line := range all[:len(all)-1] {
-		output.copy.note("line", line)
-	}
-	output.rest = all[len(all)-1]
-	return len(text), nil
-}
-
-func until(limit time.Duration, isDone func() bool) bool {
-	for end := time.Now().Add(limit); !isDone(); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(end) {
+// waitUntil polls until done returns true, and reports whether it did before the timeout.
+func waitUntil(timeout time.Duration, done func() bool) bool {
+	for deadline := time.Now().Add(timeout); !done(); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
 			return false
 		}
 	}

@@ -1,30 +1,39 @@
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, symlinkSync } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { TestProcess } from "../harness/child-process.ts";
-import { leaderlabBin } from "../harness/leaderlab.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
 
 const clients = fileURLToPath(new URL("../../clients", import.meta.url));
 const timeout = 240_000;
 
-/** A copy of a client with its example, and leaderlab on the PATH. */
-function copyClient(language: "go" | "python") {
+/** Creates a stand-in for a built clone, and an empty project next to it. */
+function createWorkspace(language: "go" | "python") {
   const folder = temporaryFolder();
-  const bin = join(folder.path, "bin");
-  mkdirSync(bin);
-  symlinkSync(leaderlabBin, join(bin, "leaderlab"));
-  cpSync(join(clients, language), join(folder.path, language), { recursive: true });
-  const example = join(folder.path, language, "example");
-  const path = [bin, dirname(parts.python.program), process.env["PATH"]].join(delimiter);
+  const clone = join(folder.path, "clone");
+  const client = join(clone, "clients", language);
+  const project = join(folder.path, "project");
+  const bin = join(clone, "node_modules", ".bin");
+  mkdirSync(bin, { recursive: true });
+  mkdirSync(project);
+  symlinkSync(
+    realpathSync(join(clients, "..", "node_modules", ".bin", "leaderlab")),
+    join(bin, "leaderlab"),
+  );
+  cpSync(join(clients, language), client, { recursive: true });
+  const readme = readFileSync(join(client, "README.md"), "utf8");
+  const [, install] = /^```sh install\n(.*?)^```$/ms.exec(readme) ?? [];
+  assert.ok(install);
+  const env = { CLONE: clone };
   return {
-    example,
-    async run(command: readonly [string, ...string[]], env: Readonly<Record<string, string>> = {}) {
-      const options = { cwd: example, env: { PATH: path, ...env } };
-      await using child = new TestProcess(command, options);
+    install,
+    /** The README's command that puts leaderlab on the PATH. */
+    setPath: install.split("\n")[0],
+    async run(script: string) {
+      await using child = new TestProcess(["sh", "-ec", script], { cwd: project, env });
       const { code } = await child.ended;
       return { code, output: child.output };
     },
@@ -32,43 +41,50 @@ function copyClient(language: "go" | "python") {
   };
 }
 
-const caught = /copy-1 and copy-2 worked at once, for \d\.\d\d s/;
+const caught = /copy-1 and copy-2 worked at once, for \d+\.\d\d s/;
 
-test("a Go worker that works on after its session fails its test, and the repaired one passes", {
+test("the Go client installs as its README says, catches the buggy worker and passes the repaired one", {
   ...needs(parts.go),
   timeout,
 }, async () => {
-  using client = copyClient("go");
-  for (const [worker, isRight] of [
-    ["usual-mistake", false],
-    ["repaired", true],
-  ] as const) {
-    const built = await client.run([parts.go.program, "build", "-o", "worker", `./${worker}`]);
-    assert.equal(built.code, 0, built.output);
-    const { code, output } = await client.run([parts.go.program, "test", "-count=1", "."]);
-    assert.equal(code, isRight ? 0 : 1, output);
-    assert.equal(caught.test(output), !isRight, output);
+  using workspace = createWorkspace("go");
+  const installed = await workspace.run(`go mod init example
+    ${workspace.install}
+    cp "$CLONE/clients/go/example/worker_test.go" .
+    cd "$CLONE/clients/go" && go test -count=1 .`);
+  assert.equal(installed.code, 0, installed.output);
+  for (const worker of ["usual-mistake", "repaired"]) {
+    const { code, output } = await workspace.run(`${workspace.setPath}
+      go build -C "$CLONE/clients/go/example" -o "$PWD/worker" ./${worker}
+      go test -count=1 -v .`);
+    assert.equal(code, worker === "repaired" ? 0 : 1, output);
+    assert.match(
+      output,
+      worker === "repaired" ? /copies: 2, partitions: 1, handovers: \d/ : caught,
+    );
   }
 });
 
-test("a Python worker that works on after its lease fails its test, and the repaired one passes", {
+test("the Python client installs as its README says, catches the buggy worker and passes the repaired one", {
   ...needs(parts.python),
   timeout,
 }, async () => {
-  using client = copyClient("python");
-  const { program } = parts.python;
-  const site = join(client.example, "site");
-  const install = ["-m", "pip", "install", "--quiet", "--no-deps", `--target=${site}`, ".."];
-  const installed = await client.run([program, ...install]);
+  using workspace = createWorkspace("python");
+  // A virtual environment of its own, which borrows pip, pytest and etcd3gw from the shared one.
+  const sitePackages = `import sysconfig; print(sysconfig.get_path("purelib"))`;
+  const installed = await workspace.run(`"${parts.python.program}" -m venv --without-pip venv
+    . venv/bin/activate
+    "${parts.python.program}" -c '${sitePackages}' > "$(python3 -c '${sitePackages}')/shared.pth"
+    ${workspace.install}
+    cp "$CLONE/clients/python/example/test_worker.py" .
+    python3 -m pytest "$CLONE/clients/python/tests"`);
   assert.equal(installed.code, 0, installed.output);
-  for (const [worker, isRight] of [
-    ["usual_mistake.py", false],
-    ["repaired.py", true],
-  ] as const) {
-    cpSync(join(client.example, worker), join(client.example, "worker.py"));
-    const pytest = [program, "-m", "pytest", "test_worker.py"] as const;
-    const { code, output } = await client.run([...pytest], { PYTHONPATH: site });
-    assert.equal(code, isRight ? 0 : 1, output);
-    assert.equal(caught.test(output), !isRight, output);
+  for (const worker of ["usual_mistake.py", "repaired.py"]) {
+    const { code, output } = await workspace.run(`${workspace.setPath}
+      . venv/bin/activate
+      cp "$CLONE/clients/python/example/${worker}" worker.py
+      python3 -m pytest test_worker.py`);
+    assert.equal(code, worker === "repaired.py" ? 0 : 1, output);
+    assert.equal(caught.test(output), worker !== "repaired.py", output);
   }
 });

@@ -1,4 +1,4 @@
-"""A worker that stops before its lease can have run out, by its own clock, whether etcd answers or not."""
+"""A worker that stops before its lease can have expired, by its own clock, whether etcd answers or not."""
 
 import os
 import threading
@@ -7,14 +7,14 @@ import time
 import etcd3gw
 
 TTL = 3
-# For a clock that runs a little slower than etcd's, and for work that has just begun.
+# Allows for clock drift and for work that has only just started.
 MARGIN = 0.7
 
 host, port = os.environ["ETCD_ENDPOINTS"].split(",")[0].split(":")
 
 
 def lead():
-    """Wait for the lock, and work for as long as the lease certainly lasts."""
+    """Wait for the lock, and work for as long as the lease is certain to be valid."""
     client = etcd3gw.client(host=host, port=int(port), timeout=1)
     lock = client.lock("worker", ttl=TTL)
     asked = time.monotonic()

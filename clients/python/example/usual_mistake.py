@@ -1,4 +1,4 @@
-"""A worker with the usual mistake: once it has the lock it works for ever, also after its lease has ended."""
+"""A worker with the usual mistake: once it has the lock it works forever, even after its lease has expired."""
 
 import os
 import threading

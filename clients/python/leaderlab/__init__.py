@@ -1,7 +1,7 @@
 """Tests programs that elect a leader through etcd.
 
-A `Lab` is an etcd in memory whose time and links a test controls. It runs copies of a program with a link to etcd each,
-cuts and freezes them, and checks that two never work at once.
+A `Lab` is an in-memory etcd whose clock and links the test controls. It runs copies of a program with a separate link
+to etcd each, injects faults, and checks that two copies never work at once.
 """
 
 from __future__ import annotations
@@ -10,71 +10,100 @@ import json
 import os
 import shutil
 import signal
-import subprocess
 import tempfile
 import threading
 import time
 import urllib.error
 import urllib.request
-from typing import Any, Callable, NamedTuple
+from typing import Any, Callable
 
-__all__ = ["Copy", "Lab", "LabError"]
+from ._process import ProcessGroup
+from ._verdict import MIN_OVERLAP_SECONDS, Event, History, InconclusiveError, judge
 
-_WAKING_SECONDS = 0.3
-_SHORTEST_OVERLAP_SECONDS = 0.05
+__all__ = ["Copy", "InconclusiveError", "Lab", "LabError"]
+
+# The older half of a process's output is dropped once it exceeds either limit.
+_MAX_LINES = 200_000
+_MAX_CHARACTERS = 64 * 1024 * 1024
+
+# The control API is on loopback, so it must not go through the proxy in http_proxy.
+_opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 class LabError(Exception):
-    """The lab did not start, or refused something; the message says why."""
+    """The lab did not start, or rejected a request. The message says why."""
 
 
-class _Event(NamedTuple):
-    """A line that a copy printed, or something that happened to it."""
+class _Recording:
+    """The events of one process, in bounded memory."""
 
-    copy: Copy | None
-    kind: str  # "line", "frozen", "woken" or "ended"
-    line: str
-    at: float
+    def __init__(self) -> None:
+        self.lock = threading.Lock()
+        self.events: list[Event] = []
+        self.lines: list[str] = []
+        self.dropped_lines = 0
+        self._characters = 0
+
+    def add(self, event: Event) -> None:
+        with self.lock:
+            self.events.append(event)
+            if event.kind != "line":
+                return
+            self.lines.append(event.line)
+            self._characters += len(event.line)
+            if len(self.lines) > _MAX_LINES or self._characters > _MAX_CHARACTERS:
+                count = len(self.lines) // 2
+                del self.lines[:count], self.events[:count]
+                self.dropped_lines += count
+                self._characters = sum(map(len, self.lines))
+
+    def last_lines(self) -> str:
+        return "\n".join(line[:500] for line in self.lines[-10:])
 
 
 class Lab:
-    """An etcd in memory. Use it as a context manager, or call `close`.
+    """An in-memory etcd. Use it as a context manager, or call `close`.
 
-    `endpoint` is etcd's own address, http://127.0.0.1:PORT, which no fault affects; `control` is that of the lab's API,
-    for `leaderlab fault --api` and others.
+    `endpoint` is etcd's direct URL, http://127.0.0.1:PORT, which faults do not affect. `control` is the URL of the
+    control API, for `leaderlab fault --api` and similar commands.
     """
 
     def __init__(self, *flags: str, limit: float = 30) -> None:
-        """Start etcd, with further flags of `leaderlab etcd`. `limit`: how many seconds `Copy.wait_for` waits.
+        """Start etcd. The flags are passed to `leaderlab etcd`, and `limit` is the timeout of `wait_for` in seconds.
 
-        It runs the leaderlab on PATH, or else the one that npm has installed for this folder.
+        It runs the leaderlab on PATH, or else the one that npm has installed for the current directory.
         """
         self.limit = limit
         self._copies: list[Copy] = []
-        self._cuts: dict[str, str] = {}
-        self._events: list[_Event] = []
+        self._active_cuts: dict[str, str] = {}  # Fault IDs by link name.
+        self._cut_links: list[str] = []
         self._folder = tempfile.TemporaryDirectory(prefix="leaderlab-")
-        ready = os.path.join(self._folder.name, "ready.json")
-        log = os.path.join(self._folder.name, "log")
-        program = ["leaderlab"] if shutil.which("leaderlab") else ["npx", "--no", "leaderlab"]
-        anywhere = "client-urls=http://127.0.0.1:0"
-        own = ["--control=0", f"--ready-file={ready}", "--log-level=warn", f"--listen-{anywhere}"]
-        command = [*program, "etcd", *own, f"--advertise-{anywhere}", *flags]
-        with open(log, "wb") as output:
-            self._server = subprocess.Popen(
-                command, stdout=output, stderr=output, start_new_session=True
-            )
-        _until(60, lambda: os.path.exists(ready) or self._server.poll() is not None)
-        if not os.path.exists(ready):
-            with open(log, encoding="utf-8") as output:
-                said = output.read()
+        ready_file = os.path.join(self._folder.name, "ready.json")
+        command = [
+            *(["leaderlab"] if shutil.which("leaderlab") else ["npx", "--no", "leaderlab"]),
+            "etcd",
+            "--control=0",
+            f"--ready-file={ready_file}",
+            "--log-level=warn",
+            "--listen-client-urls=http://127.0.0.1:0",
+            "--advertise-client-urls=http://127.0.0.1:0",
+            *flags,
+        ]
+        failure = "leaderlab etcd did not start. Is leaderlab on PATH, or installed for this directory?"
+        output = _Recording()
+        try:
+            self._server = ProcessGroup(command, {}, output.add)
+        except OSError as error:
+            self._folder.cleanup()
+            raise LabError(f"{failure}\n{error}") from None
+        _wait_until(60, lambda: os.path.exists(ready_file) or self._server.ended.is_set())
+        if not os.path.exists(ready_file):
             self.close()
-            hint = "is leaderlab on PATH, or installed for this folder?"
-            raise LabError(f"leaderlab etcd did not start; {hint}\n{said}")
-        with open(ready, encoding="utf-8") as file:
-            places = json.load(file)
-        self.endpoint: str = places["endpoint"]
-        self.control: str = places["control"]
+            raise LabError(f"{failure}\n{output.last_lines()}")
+        with open(ready_file, encoding="utf-8") as file:
+            ready = json.load(file)
+        self.endpoint: str = ready["endpoint"]
+        self.control: str = ready["control"]
 
     def __enter__(self) -> Lab:
         return self
@@ -83,192 +112,156 @@ class Lab:
         self.close()
 
     def close(self) -> None:
-        """End every copy, then etcd."""
+        """Kill every copy, then stop etcd."""
         for copy in self._copies:
             copy.kill()
-        _end(self._server, signal.SIGTERM)
+        self._server.stop(signal.SIGTERM)
         self._folder.cleanup()
 
     def address(self, name: str) -> str:
-        """Open a link to etcd and return its address, host:port; with several members one for each, with commas."""
-        return ",".join(self._ask("POST", "programs", {"name": name})["endpoints"])
+        """Open a named link to etcd and return its host:port, or one for each member separated by commas."""
+        return ",".join(self._request("POST", "programs", {"name": name})["endpoints"])
 
     def cut(self, name: str) -> None:
-        """Let nothing pass on the link of this name; connections stay open."""
+        """Partition the named link. Its connections stay open, but nothing gets through."""
         self.heal(name)
-        spec = {"kind": "blackhole", "link": f"{name}:etcd"}
-        self._cuts[name] = self._ask("POST", "faults", spec)["id"]
+        fault = {"kind": "blackhole", "link": f"{name}:etcd"}
+        self._active_cuts[name] = self._request("POST", "faults", fault)["id"]
+        self._cut_links.append(name)
 
     def heal(self, name: str) -> None:
         """Undo `cut`."""
-        if name in self._cuts:
-            self._ask("DELETE", f"faults/{self._cuts.pop(name)}")
+        if name in self._active_cuts:
+            self._request("DELETE", f"faults/{self._active_cuts.pop(name)}")
 
     def advance(self, seconds: float) -> None:
-        """Move etcd's time on: leases run out as if it had passed. Programs keep the machine's time."""
-        self._ask("POST", "time", {"action": "pause"})
-        self._ask("POST", "time", {"action": "advance", "ms": seconds * 1000})
-        self._ask("POST", "time", {"action": "resume"})
+        """Move etcd's clock forward, so that leases expire. The copies' clocks are not affected."""
+        self._request("POST", "time", {"action": "pause"})
+        self._request("POST", "time", {"action": "advance", "ms": seconds * 1000})
+        self._request("POST", "time", {"action": "resume"})
 
     def run(self, *command: str) -> Copy:
         """Start a copy of a program.
 
-        It finds etcd at ETCD_ENDPOINTS, or at {etcd} in its arguments, and its name in LAB_NAME. This returns when a copy
-        has a key with a lease, after 10 seconds at most: so the first copy leads.
+        The copy gets etcd's address in ETCD_ENDPOINTS and in place of {etcd} in its arguments, and its name in LAB_NAME
+        and in place of {name}. This waits up to 10 seconds for a key with a lease to appear, so that the first copy
+        becomes the leader.
         """
         copy = Copy(self, f"copy-{len(self._copies) + 1}", command)
         self._copies.append(copy)
-        has_key = lambda: any(lease["keys"] for lease in self._ask("GET", "etcd/leases"))
-        _until(10, lambda: has_key() or copy.has_ended)
+        _wait_until(10, lambda: copy.has_ended or any(lease["keys"] for lease in self._request("GET", "etcd/leases")))
         return copy
 
-    def never_two(self, begins: str, ends: str = "") -> None:
-        """Fail if two copies ever worked at once.
+    def never_two(self, begins: str, ends: str = "") -> str:
+        """Raise AssertionError if two copies have ever worked at once. Otherwise return what was exercised.
 
-        A copy works from a line that contains `begins` until one that contains `ends`, or until its process has ended. A
-        frozen copy does not work, and has 0.3 s to notice what happened after it wakes up.
+        A copy works from a line that contains `begins` until a line that contains `ends`, or until it exits. A frozen
+        copy does not work, and has 0.3 s to stop after it wakes up.
+
+        Raises InconclusiveError if the test could not have shown an overlap: no line matched, fewer than two copies took
+        part, a partitioned link was never used, or output was dropped.
         """
-        __tracebackhide__ = True  # pytest then shows the test's own line.
-        time.sleep(2 * _SHORTEST_OVERLAP_SECONDS)  # For two that have begun to work at once only now.
-        events = [*self._events, _Event(None, "now", "", time.monotonic())]
-        working: set[Copy] = set()
-        frozen: set[Copy] = set()
-        both, names, found = 0.0, "", []
-        for event, following in zip(events, [*events[1:], None]):
-            copy, kind, line, at = event
-            if copy and kind == "frozen":
-                frozen.add(copy)
-            elif copy and kind == "woken":
-                frozen.discard(copy)
-            elif copy and (kind == "ended" or (ends and ends in line)):
-                working.discard(copy)
-            elif copy and begins in line:
-                working.add(copy)
-            awake = sorted(one.name for one in working - frozen)
-            if len(awake) > 1 and following is not None:
-                both += following.at - at
-                names = " and ".join(awake)
-                continue
-            # Copies that hand over print at nearly the same time: less is no evidence.
-            if both >= _SHORTEST_OVERLAP_SECONDS:
-                found.append(f"{names} worked at once, for {both:.2f} s")
-            both = 0.0
-        if found:
-            raise AssertionError("\n".join(found))
+        __tracebackhide__ = True  # Makes pytest point at the test's own line.
+        time.sleep(2 * MIN_OVERLAP_SECONDS)  # An overlap may have only just begun.
+        now = time.monotonic()
+        events = {copy.name: list(copy._recording.events) for copy in self._copies}
+        for copy in self._copies:
+            if copy._recording.dropped_lines > 0:
+                raise InconclusiveError(
+                    f"inconclusive: {copy.name} printed so much that its first lines were dropped. Make it log less."
+                )
+        used_links = {name for name in {*events, *self._cut_links} if self._was_link_used(name)}
+        return judge(History(now, events, self._cut_links, used_links), begins, ends)
 
-    def _ask(self, method: str, path: str, body: object = None) -> Any:
+    def _was_link_used(self, name: str) -> bool:
+        # "*" is a partition of every link.
+        return name == "*" or self._request("GET", f"programs/{name}")["acceptedConnections"] > 0
+
+    def _request(self, method: str, path: str, body: object = None) -> Any:
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(
             f"{self.control}/api/{path}", data, {"Content-Type": "application/json"}, method=method
         )
         try:
-            with urllib.request.urlopen(request) as response:
+            with _opener.open(request, timeout=60) as response:
                 return json.load(response)
         except urllib.error.HTTPError as error:
             raise LabError(json.load(error)["error"]) from None
 
 
 class Copy:
-    """One copy of a program, with a link to etcd of its own. `Lab.run` makes it."""
+    """One copy of a program, with its own link to etcd. `Lab.run` creates it."""
 
     def __init__(self, lab: Lab, name: str, command: tuple[str, ...]) -> None:
         self.name = name
-        self.lines: list[str] = []
-        self.has_ended = False
         self._lab = lab
-        self._seen = 0
+        self._recording = _Recording()
+        self.lines = self._recording.lines
+        self._awaited = 0  # The number of lines that `wait_for` has consumed, including dropped ones.
         etcd = lab.address(name)
-        own = {"ETCD_ENDPOINTS": etcd, "LAB_NAME": name, "PYTHONUNBUFFERED": "1"}
-        self._process = subprocess.Popen(
+        self._process = ProcessGroup(
             [word.replace("{etcd}", etcd).replace("{name}", name) for word in command],
-            env={**os.environ, **own},
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            start_new_session=True,
+            {"ETCD_ENDPOINTS": etcd, "LAB_NAME": name, "PYTHONUNBUFFERED": "1"},
+            self._recording.add,
         )
-        threading.Thread(target=self._read, daemon=True).start()
-        threading.Thread(target=self._follow, daemon=True).start()
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the process has exited and its output has been read."""
+        return self._process.ended.is_set()
 
     def wait_for(self, text: str) -> None:
-        """Wait for a line that contains this text, after the one that the last call found."""
+        """Wait for a line that contains this text, starting after the line that the previous call found."""
         __tracebackhide__ = True
-
-        def is_there() -> bool:
-            while self._seen < len(self.lines):
-                self._seen += 1
-                if text in self.lines[self._seen - 1]:
-                    return True
-            return False
-
-        if not _until(self._lab.limit, is_there):
-            last = "\n".join(self.lines[-10:])
-            raise AssertionError(
-                f"{self.name} printed no {text!r} in {self._lab.limit} s, but:\n{last}"
-            )
+        deadline = time.monotonic() + self._lab.limit
+        while True:
+            has_ended = self.has_ended  # Read first, so that the search includes the last line.
+            if self._consume_until(text):
+                return
+            if has_ended or time.monotonic() > deadline:
+                what = f"exited without printing {text!r}" if has_ended else f"printed no {text!r} in {self._lab.limit} s"
+                raise AssertionError(f"{self.name} {what}. Its last lines:\n{self._recording.last_lines()}")
+            time.sleep(0.01)
 
     def cut(self) -> None:
-        """Cut it off from etcd: nothing passes, and no connection is closed."""
+        """Partition the copy from etcd. Its connections stay open, but nothing gets through."""
         self._lab.cut(self.name)
 
     def heal(self) -> None:
-        """Connect it again, a second later: by then it must have stopped without being told that its lease is gone."""
+        """End the partition after one more second: the copy must stop without being told that its lease is gone."""
         time.sleep(1)
         self._lab.heal(self.name)
 
     def freeze(self) -> None:
-        """Stop all of its threads, as a machine that sleeps does."""
-        _signal(self._process, signal.SIGSTOP)
-        self._note("frozen")
+        """Pause the process with SIGSTOP."""
+        self._process.signal(signal.SIGSTOP)
+        self._recording.add(Event(time.monotonic(), "frozen"))
 
     def wake(self) -> None:
-        """Let it run again."""
-        _signal(self._process, signal.SIGCONT)
-        threading.Timer(_WAKING_SECONDS, self._note, ["woken"]).start()
+        """Resume the process with SIGCONT."""
+        self._process.signal(signal.SIGCONT)
+        self._recording.add(Event(time.monotonic(), "woken"))
 
     def kill(self) -> None:
-        """End it at once, as kill -9 does."""
-        _end(self._process, signal.SIGKILL)
+        """Send SIGKILL and wait for the exit."""
+        self._process.stop(signal.SIGKILL)
 
     def terminate(self) -> None:
-        """Ask it to end, and kill it after 5 seconds."""
-        _end(self._process, signal.SIGTERM)
+        """Send SIGTERM and wait for the exit. Send SIGKILL after 5 seconds."""
+        self._process.stop(signal.SIGTERM)
 
-    def _read(self) -> None:
-        for line in self._process.stdout or []:
-            self.lines.append(line.decode(errors="replace").rstrip("\r\n"))
-            self._note("line", self.lines[-1])
-
-    def _follow(self) -> None:
-        self._process.wait()
-        self._note("ended")
-        self.has_ended = True
-
-    def _note(self, kind: str, line: str = "") -> None:
-        self._lab._events.append(_Event(self, kind, line, time.monotonic()))
+    def _consume_until(self, text: str) -> bool:
+        with self._recording.lock:
+            dropped = self._recording.dropped_lines
+            self._awaited = max(self._awaited, dropped)
+            while self._awaited < dropped + len(self.lines):
+                self._awaited += 1
+                if text in self.lines[self._awaited - dropped - 1]:
+                    return True
+        return False
 
 
-def _signal(process: subprocess.Popen[bytes], number: int) -> None:
-    try:
-        os.killpg(process.pid, number)
-    except ProcessLookupError:
-        pass
-
-
-def _end(process: subprocess.Popen[bytes], number: int) -> None:
-    """End a process and its children."""
-    _signal(process, number)
-    try:
-        process.wait(5)
-    except subprocess.TimeoutExpired:
-        pass
-    _signal(process, signal.SIGKILL)
-    process.wait()
-
-
-def _until(limit: float, is_done: Callable[[], bool]) -> bool:
-    end = time.monotonic() + limit
-    while not is_done():
-        if time.monotonic() > end:
-            return False
+def _wait_until(timeout: float, is_done: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + timeout
+    while not is_done() and time.monotonic() < deadline:
         time.sleep(0.01)
-    return True

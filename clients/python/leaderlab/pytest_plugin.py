@@ -1,4 +1,4 @@
-"""The fixture `lab` for pytest."""
+"""The `lab` fixture for pytest."""
 
 import pytest
 
@@ -7,6 +7,6 @@ from leaderlab import Lab
 
 @pytest.fixture
 def lab():
-    """An etcd that the test controls; it ends with the test, and so do the copies that it has run."""
+    """An etcd that the test controls. It stops when the test ends, as do all copies."""
     with Lab() as started:
         yield started

@@ -49,12 +49,20 @@ test("it names every route, and no other", () => {
 });
 
 describe("replies are as described", () => {
+  before(async () => {
+    const headers = { "content-type": "application/json" };
+    await fetch(new URL("/api/programs", playground.url), {
+      method: "POST",
+      headers,
+      body: '{"name":"app"}',
+    });
+  });
   for (const [path, { get }] of Object.entries(paths)) {
     const content = get?.responses["200"] as { readonly content: Record<string, object> };
     if (get === undefined || !("application/json" in content.content)) continue;
     test(`GET ${path}`, async () => {
       const { schema } = content.content["application/json"] as { readonly schema: object };
-      const response = await fetch(new URL(path, playground.url));
+      const response = await fetch(new URL(path.replace("{name}", "app"), playground.url));
       assert.equal(response.status, 200);
       z.fromJSONSchema(withDefinitions(schema)).parse(await response.json());
     });

@@ -285,6 +285,14 @@ const paths: Paths = {
     }),
   },
   "/api/programs/{name}": {
+    get: jsonOperation(
+      "The traffic on a program's link, which shows whether the program uses it.",
+      {
+        reply: ref("LinkTraffic"),
+        names: { name: "The program's name." },
+        errorStatuses: [404],
+      },
+    ),
     delete: jsonOperation("Closes a program's etcd addresses.", {
       reply: listOf(ref("Program")),
       names: { name: "The program's name." },

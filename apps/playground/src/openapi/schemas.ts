@@ -105,6 +105,7 @@ export const schemas = {
     remainingMs: number,
     keys: listOf(text),
   }),
+  LinkTraffic: object({ bytes: number, acceptedConnections: number, openConnections: number }),
   Program: object({ name: text, endpoints: listOf(text) }),
   Event: {
     ...object({ seq: number, atMs: number, unixMs: number, kind: text }),

@@ -7,6 +7,7 @@ import { NotFoundError } from "../http/not-found-error.ts";
  * Routes that give an external program its own etcd endpoints, so that faults can target it alone:
  *
  *     GET    /programs            lists the registered programs: { name, endpoints }
+ *     GET    /programs/NAME       returns the traffic counters of its link
  *     POST   /programs            { name }: returns 201 with the endpoints; the link is named `NAME:etcd`
  *     DELETE /programs/NAME       closes the program's endpoints
  */
@@ -14,6 +15,14 @@ export function programRoutes(cluster: Cluster): Router {
   const open = new Map<string, ProgramLink>();
   const router = express.Router();
   const all = () => [...open.values()].map(({ name, endpoints }) => ({ name, endpoints }));
+  const findLink = (name: string) => {
+    const link = open.get(name);
+    if (link === undefined) throw new NotFoundError(`there is no program named ${name}`);
+    return link;
+  };
+  router.get("/programs/:name", (request, response) => {
+    response.json(findLink(request.params.name).stats?.());
+  });
   router.get("/programs", (_request, response) => {
     response.json(all());
   });
@@ -25,9 +34,7 @@ export function programRoutes(cluster: Cluster): Router {
     response.status(201).json({ name, endpoints: link.endpoints });
   });
   router.delete("/programs/:name", async (request, response) => {
-    const link = open.get(request.params.name);
-    if (link === undefined)
-      throw new NotFoundError(`there is no program named ${request.params.name}`);
+    const link = findLink(request.params.name);
     open.delete(link.name);
     await link.close();
     response.json(all());

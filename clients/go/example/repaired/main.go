@@ -1,5 +1,5 @@
-// A worker that stops before its lease can have run out, by its own clock. To stop at session.Done() is not enough: the
-// session ends up to a second after the lease has, and another worker works by then.
+// A worker that stops before its lease can have expired, by its own clock. Waiting for session.Done() is not enough: it
+// fires up to a second after the lease has expired, when another worker has already taken over.
 package main
 
 import (
@@ -16,7 +16,7 @@ import (
 
 const (
 	ttl = 3 * time.Second
-	// For a clock that runs a little slower than etcd's, and for work that has just begun.
+	// Allows for clock drift and for work that has only just started.
 	margin = 700 * time.Millisecond
 )
 
@@ -33,7 +33,7 @@ func main() {
 	}
 }
 
-// lead waits until it is elected, and works for as long as its lease certainly lasts.
+// lead waits until it is elected, and works for as long as its lease is certain to be valid.
 func lead(client *clientv3.Client) error {
 	session, err := concurrency.NewSession(client, concurrency.WithTTL(int(ttl.Seconds())))
 	if err != nil {
@@ -58,7 +58,7 @@ func lead(client *clientv3.Client) error {
 	return nil
 }
 
-// renew returns the time until which the lease certainly lasts: it counts from before the request.
+// renew renews the lease and returns how long it is certain to be valid, counting from before the request.
 func renew(client *clientv3.Client, session *concurrency.Session, limit time.Time) (time.Time, error) {
 	asked := time.Now()
 	ctx, cancel := context.WithDeadline(client.Ctx(), limit)

@@ -1,4 +1,4 @@
-// A worker with the usual mistake: once elected it works for ever, also after its session has ended.
+// A worker with the usual mistake: once elected it works forever, even after its session has ended.
 package main
 
 import (

@@ -1,0 +1,69 @@
+package leaderlab
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+// recorded builds a copy's history from pairs of a time in milliseconds and a line or an event kind.
+func recorded(name string, pairs ...any) copyHistory {
+	c := copyHistory{name: name}
+	for i := 0; i < len(pairs); i += 2 {
+		e := event{at: time.UnixMilli(int64(pairs[i].(int)))}
+		e.kind, _ = pairs[i+1].(eventKind)
+		e.line, _ = pairs[i+1].(string)
+		c.events = append(c.events, e)
+	}
+	return c
+}
+
+func TestJudge(t *testing.T) {
+	b := recorded("b", 1000, "go")
+	for _, tc := range []struct {
+		want   string
+		cut    []string
+		copies []copyHistory
+	}{
+		{"copies: 2, partitions: 1, handovers: 1", []string{"b"}, []copyHistory{recorded("a", 0, "go", 1049, "stop"), b}},
+		{"a and b worked at once, for 0.05 s", nil, []copyHistory{recorded("a", 0, "go", 1050, exited), b}},
+		{"copies: 2", nil, []copyHistory{recorded("a", 0, "go", 10, frozen, 2000, woken, 2300, "stop"), b}},
+		{"a and b worked at once, for 0.20 s", nil, []copyHistory{recorded("a", 0, "go", 10, frozen, 2000, woken, 2500, "stop"), b}},
+		{"inconclusive: no copy has ever worked", nil, []copyHistory{recorded("a", 0, "working"), recorded("b")}},
+		{"inconclusive: fewer than two", nil, []copyHistory{recorded("a", 0, exited), b}},
+		{"inconclusive: a never used its link", []string{"a"}, []copyHistory{recorded("a"), b}},
+		{"inconclusive: a printed so much", nil, []copyHistory{{name: "a", dropped: 1}, b}},
+	} {
+		got, problems := judge(history{time.UnixMilli(9000), tc.copies, tc.cut, map[string]bool{"b": true}}, "go", "stop")
+		if len(problems) > 0 {
+			got = strings.Join(problems, "\n")
+		}
+		if !strings.HasPrefix(got, tc.want) {
+			t.Errorf("got %q, want %q", got, tc.want)
+		}
+	}
+}
+
+// errorRecorder collects the errors that would fail a test.
+type errorRecorder struct {
+	testing.TB
+	errors string
+}
+
+func (r *errorRecorder) Errorf(format string, args ...any) { r.errors += fmt.Sprintf(format, args...) }
+
+func TestLongLastLineAndUnusedLink(t *testing.T) {
+	recorder := &errorRecorder{TB: t}
+	lab := Start(recorder)
+	c := lab.Run("sh", "-c", "head -c 1000000 /dev/zero; printf go")
+	c.Await("go")
+	if c.outputBytes > 4*keptBytes {
+		t.Errorf("kept %d bytes", c.outputBytes)
+	}
+	c.Cut()
+	lab.NeverTwo("go", "")
+	if !strings.Contains(recorder.errors, "copy-1 never used its link") || strings.Contains(recorder.errors, "ever worked") {
+		t.Errorf("got %q", recorder.errors)
+	}
+}

@@ -1,0 +1,95 @@
+"""Runs a process in its own process group."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import threading
+import time
+from typing import IO, Callable, Iterator, Mapping, Sequence
+
+from ._verdict import Event
+
+# How much of each end of an overlong line is kept.
+_KEPT_BYTES = 32 * 1024
+
+
+class ProcessGroup:
+    """A process and its children, which are killed when it exits or when the test process dies."""
+
+    def __init__(self, command: Sequence[str], env: Mapping[str, str], record: Callable[[Event], None]) -> None:
+        self._popen = subprocess.Popen(
+            command,
+            env={**os.environ, **env},
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            start_new_session=True,
+        )
+        self.pid = self._popen.pid
+        # Set once the output has been read as well.
+        self.ended = threading.Event()
+        self._exited_at: float | None = None
+        self._record = record
+        # The watchdog's stdin closes even if this process is killed, for example by a CI timeout.
+        self._watchdog = subprocess.Popen(
+            ["/bin/sh", "-c", 'read -r _; kill -KILL "-$0"', str(self.pid)],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+        self._reader = threading.Thread(target=self._read, daemon=True)
+        self._reader.start()
+        threading.Thread(target=self._wait, daemon=True).start()
+
+    def signal(self, number: int) -> None:
+        if self._exited_at is None:
+            self._signal_group(number)
+
+    def stop(self, number: int) -> None:
+        """Send a signal and wait for the exit. Send SIGKILL after 5 seconds."""
+        self.signal(number)
+        if not self.ended.wait(5):
+            self.signal(signal.SIGKILL)
+            self.ended.wait(60)
+
+    def _signal_group(self, number: int) -> None:
+        try:
+            os.killpg(self.pid, number)
+        except (ProcessLookupError, PermissionError):  # macOS reports the latter for a group of zombies.
+            pass
+
+    def _read(self) -> None:
+        assert self._popen.stdout is not None
+        with self._popen.stdout as output:
+            for line in _read_lines(output):
+                # A line that is read after the exit is dated back to it, so that it cannot restart the copy's work.
+                self._record(Event(self._exited_at or time.monotonic(), "line", line))
+
+    def _wait(self) -> None:
+        self._popen.wait()
+        self._exited_at = time.monotonic()
+        self._signal_group(signal.SIGKILL)
+        with self._watchdog:
+            self._watchdog.kill()
+        self._reader.join(2)  # A daemon that left the group may hold the pipe open.
+        self._record(Event(self._exited_at, "exited"))
+        self.ended.set()
+
+
+def _read_lines(output: IO[bytes]) -> Iterator[str]:
+    """Yield each line. An overlong one loses its middle, because a work marker often follows output without a newline."""
+    head = tail = b""
+    while True:
+        chunk = output.readline(_KEPT_BYTES)
+        tail += chunk
+        if len(tail) > 2 * _KEPT_BYTES:
+            head = head or tail[:_KEPT_BYTES] + b" [truncated] "
+            tail = tail[-_KEPT_BYTES:]
+        if tail and (not chunk or chunk.endswith(b"\n")):
+            yield (head + tail).decode(errors="replace").rstrip("\r\n")
+            head = tail = b""
+        if not chunk:
+            return
