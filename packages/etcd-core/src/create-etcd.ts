@@ -35,25 +35,34 @@ import { LeaseRequests } from "./lease/lease-requests.ts";
 import { Lessor } from "./lease/lessor.ts";
 import { memoryBytes } from "./mvcc/memory-size.ts";
 import { MvccStore } from "./mvcc/mvcc-store.ts";
-import { restoredHistory } from "./mvcc/restored-history.ts";
+import { restoreHistory } from "./mvcc/restored-history.ts";
 import type { WriteTxn } from "./mvcc/write-txn.ts";
 import type { EtcdState } from "./state.ts";
 import { checkTxn } from "./txn/check-txn.ts";
 import { applyDeleteRange, checkDeleteRange } from "./txn/delete-range.ts";
-import { applyPut, checkPut, looksBack, requireLease, requirePrevious } from "./txn/put.ts";
+import {
+  applyPut,
+  checkPut,
+  needsPreviousRecord,
+  requireLease,
+  requirePrevious,
+} from "./txn/put.ts";
 import { applyRange, checkRange } from "./txn/range.ts";
 import { applyTxn, isReadOnly } from "./txn/txn.ts";
 import { WatchHub } from "./watch/watch-hub.ts";
 import type { Outbox, WatchStream } from "./watch/watch-stream.ts";
 import type { WatcherFacts } from "./watch/watcher.ts";
 
-/** The maximum number of leases that one `advance` ends. Mirrors: etcd's 1000 a second in rounds of half a second. */
+/**
+ * Limit on the leases that one `advance` expires. Mirrors: etcd's 1000 per second, checked twice a
+ * second.
+ */
 const maxExpiriesPerAdvance = 500;
 
 /** The maximum number of compacted revisions that one call frees. */
 const maxSweptRevisions = 2000;
 
-/** An empty etcd. It opens nothing, so there is nothing to close. */
+/** Creates an empty store. It holds no resources, so there is nothing to close. */
 export function createEtcd(options: EtcdOptions = {}): MemberStore {
   return new InMemoryEtcd(options);
 }
@@ -106,7 +115,7 @@ class InMemoryEtcd implements MemberStore {
       lessor: this.#lessor,
       access: this.access,
       alarms: this.#alarms,
-      tally: this.#store.tally,
+      counters: this.#store.counters,
       propose: (operation, apply) => this.#propose(operation, apply),
       write: (apply) => this.#write(apply),
     });
@@ -169,7 +178,7 @@ class InMemoryEtcd implements MemberStore {
   }
 
   get totals(): EtcdTotals {
-    return this.#store.tally;
+    return this.#store.counters;
   }
 
   range(request: RangeRequest): RangeResponse {
@@ -185,10 +194,10 @@ class InMemoryEtcd implements MemberStore {
   #put(request: PutRequest): PutResponse {
     checkPut(request);
     return this.#propose("Put", () => {
-      this.#alarms.requireRoom();
+      this.#alarms.requireWritable();
       this.access.requirePut(request);
       requireLease(this.#lessor, request);
-      if (looksBack(request)) this.#store.tally.countRange();
+      if (needsPreviousRecord(request)) this.#store.counters.countRange();
       requirePrevious(this.#store.get(request.key), request);
       return this.#write((txn) => applyPut(txn, request));
     });
@@ -197,7 +206,7 @@ class InMemoryEtcd implements MemberStore {
   deleteRange(request: DeleteRangeRequest): DeleteRangeResponse {
     checkDeleteRange(request);
     return this.#propose("DeleteRange", () => {
-      this.#alarms.requireSound();
+      this.#alarms.requireNotCorrupt();
       this.access.requireDelete(request);
       return this.#write((txn) => applyDeleteRange(txn, request));
     });
@@ -216,8 +225,8 @@ class InMemoryEtcd implements MemberStore {
     };
     if (isReadOnly(request)) return this.#counted(apply);
     return this.#propose("Txn", () => {
-      if (cost > 0) this.#alarms.requireRoom();
-      else this.#alarms.requireSound();
+      if (cost > 0) this.#alarms.requireWritable();
+      else this.#alarms.requireNotCorrupt();
       return apply();
     });
   }
@@ -225,9 +234,9 @@ class InMemoryEtcd implements MemberStore {
   compact(revision: number): { readonly revision: number } {
     this.access.requireRoot();
     return this.#propose("Compaction", () => {
-      this.#alarms.requireSound();
+      this.#alarms.requireNotCorrupt();
       this.#store.compact(revision);
-      this.#store.tally.countRange();
+      this.#store.counters.countRange();
       this.#sweep(maxSweptRevisions);
       return { revision: this.revision };
     });
@@ -312,7 +321,7 @@ class InMemoryEtcd implements MemberStore {
   }
 
   #restore(state: EtcdState): void {
-    const history = restoredHistory(state);
+    const history = restoreHistory(state);
     this.clusterVersion.restore(state.clusterVersion);
     this.#store.restore(history);
     this.#lessor.restore(state.leases);
@@ -378,11 +387,13 @@ class InMemoryEtcd implements MemberStore {
     try {
       return apply();
     } finally {
-      this.#store.tally.endGroup();
+      this.#store.counters.endGroup();
     }
   }
 
-  /** The one path on which keys change: whatever is written goes to the watchers before anything else happens. */
+  /**
+   * Runs a write transaction. All key changes take this path, which notifies the watchers at once.
+   */
   #write<R>(apply: (txn: WriteTxn) => R): R {
     const txn = this.#store.begin();
     const result = apply(txn);

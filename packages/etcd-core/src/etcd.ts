@@ -59,9 +59,9 @@ export interface Etcd {
   /** Reads below this revision are refused; -1 before the first compaction. */
   readonly compactRevision: number;
   /**
-   * How many requests went, or in a cluster would have gone, through the log: every well-formed put, delete, writing
-   * transaction, grant, revoke, expiry and compaction, including those that were refused later. etcd's raft index is
-   * this plus the 4 entries that a fresh member starts with.
+   * The number of requests that went through the log, or would have in a cluster: every well-formed
+   * put, delete, write transaction, grant, revoke, expiry and compaction, even if it was then
+   * rejected. etcd's raft index is this plus the 4 entries that a new member starts with.
    */
   readonly proposals: number;
   readonly counts: EtcdCounts;
@@ -107,16 +107,19 @@ export interface Etcd {
    */
   leaseGrant(id: LeaseId, ttlSeconds: number): LeaseGrantResponse;
   /**
-   * Ends a lease and deletes its keys, in ascending order, in one revision. Throws `leaseNotFound`.
+   * Revokes a lease and deletes its keys in one revision, in ascending order. Throws
+   * `leaseNotFound`.
    */
   leaseRevoke(id: LeaseId): void;
   /** Renews a lease and returns its TTL in seconds; 0 for a lease that does not exist. */
   leaseKeepAlive(id: LeaseId): number;
-  /** What is left of a lease; a TTL of -1 for one that does not exist. */
+  /** Returns a lease's remaining TTL, which is -1 if it does not exist. */
   leaseTimeToLive(id: LeaseId, withKeys: boolean): LeaseTimeToLiveResponse;
-  /** All leases, the one that expires first at the front. */
+  /** Lists all leases in order of expiry. */
   leases(): LeaseId[];
-  /** What is left of a lease, in milliseconds with fractions; undefined for one that does not exist. */
+  /**
+   * Returns a lease's remaining time in fractional milliseconds, or undefined if it does not exist.
+   */
   leaseRemainingMs(id: LeaseId): number | undefined;
 
   /**
@@ -154,7 +157,10 @@ export interface Etcd {
   nextDeadline(): number | undefined;
 }
 
-/** The store of one member among several: the member that leads counts the leases, and proposes to end them. */
+/**
+ * The store of a cluster member. It does not expire leases itself: the leader tracks them and
+ * proposes their revocation.
+ */
 export interface ReplicatedEtcd extends Etcd {
   readonly leaseCounter: LeaseCounter;
   /** Replaces the state by a later one of the same cluster; watchers receive what they missed. */
@@ -185,7 +191,7 @@ export type EtcdOperation =
 export interface EtcdOptions {
   /** The start time, on the clock that `advance` uses. Default 0. */
   readonly nowMs?: number;
-  /** The most operations or compares in one list of a transaction. Default 128. */
+  /** Limit on the operations or compares in each list of a transaction. Default 128. */
   readonly maxTxnOps?: number;
   /** A shorter TTL is raised to this. Default 2, which results from an election timeout of 1 s. */
   readonly minLeaseTtlSeconds?: number;
@@ -203,18 +209,19 @@ export interface EtcdOptions {
    * which is at most this. Default: no limit.
    */
   readonly maxMemoryBytes?: number;
-  /** Who this store is in its cluster; by default a member without URLs whose id is 1. */
+  /** The member that owns this store. Default: a member with id 1 and no URLs. */
   readonly member?: Member;
   /**
-   * The other members, when there are any: then nothing changes by itself. No lease ends before it is revoked, and none
-   * runs out before `countLeases`.
+   * The other members of the cluster. If set, the store is a replica whose state depends only on
+   * the requests that it applies: it expires no lease, changes no cluster version and rejects no
+   * write because of its quota.
    */
   readonly peers?: readonly Member[];
   /** How many members may be learners. Default 1. */
   readonly maxLearners?: number;
   /**
-   * Called when a write does not fit and the alarm is to be raised; by default the store raises it. In a cluster the
-   * alarm goes through the log.
+   * Called when a write exceeds the quota. By default a standalone store raises the NOSPACE alarm
+   * and a replica does nothing, since its alarm must go through the log.
    */
   readonly onFull?: () => void;
   /** How often a watcher that asks for it gets a progress notification while nothing happens. Default 10 minutes. */
@@ -227,8 +234,8 @@ export interface EtcdOptions {
    */
   readonly maxWatchResponseBytes?: number;
   /**
-   * Called when all logins of a user end (password changed, user deleted), or those of all users (undefined: auth was
-   * disabled, or a state was imported).
+   * Called when a user's tokens become invalid (password changed, user deleted), or with undefined
+   * when all do (auth disabled, state imported).
    */
   readonly onLoginsEnd?: OnLoginsEnd;
   /** Called when a user has logged in with a secret that every member has to know. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createRaft, type RaftOptions } from "./raft.ts";
 import { createRaftLog } from "./state/raft-log.ts";
-import { dataOf, TestCluster, type TestMember } from "./testing/test-cluster.ts";
+import { payloads, TestCluster, type TestMember } from "./testing/test-cluster.ts";
 
 /** Members whose timeouts differ, so that member 1 is elected first. */
 function electedCluster(count = 3): { cluster: TestCluster; leader: TestMember } {
@@ -20,7 +20,7 @@ test("a lone voter elects itself, and commits what it is proposed", () => {
   const { cluster, leader } = electedCluster(1);
   leader.raft.propose("x", 1);
   cluster.settle();
-  assert.deepEqual(dataOf(leader.applied), ["x"]);
+  assert.deepEqual(payloads(leader.applied), ["x"]);
 });
 
 test("the first leader has term 2, and all members apply the same entries", () => {
@@ -32,7 +32,7 @@ test("the first leader has term 2, and all members apply the same entries", () =
   assert.equal(leader.raft.term, 2);
   for (const { raft, applied } of cluster.members.values()) {
     assert.equal(raft.leader, 1n);
-    assert.deepEqual(dataOf(applied), ["a", "b"]);
+    assert.deepEqual(payloads(applied), ["a", "b"]);
   }
 });
 
@@ -66,7 +66,7 @@ test("a leader that is cut off steps down, and its last entry is replaced", () =
   next.raft.propose("kept", 4);
   cluster.cutOff.clear();
   cluster.tick(2);
-  assert.deepEqual(dataOf(leader.applied), ["kept"]);
+  assert.deepEqual(payloads(leader.applied), ["kept"]);
 });
 
 test("proposals are refused while no leader is known, and during a transfer", () => {
@@ -79,7 +79,7 @@ test("proposals are refused while no leader is known, and during a transfer", ()
   leader.raft.propose("x", 1);
   cluster.tick(20);
   assert.throws(() => cluster.get(2n).raft.propose("y", 1), dropped);
-  assert.deepEqual(dataOf(leader.applied), ["x"]);
+  assert.deepEqual(payloads(leader.applied), ["x"]);
 });
 
 test("leadership is handed over at once, also when a follower is asked", () => {
@@ -133,7 +133,7 @@ test("a learner gets everything, counts for no quorum, and votes when it is prom
   cluster.cutOff.add(2n).add(3n);
   leader.raft.propose("needs two voters", 1);
   cluster.tick(2);
-  assert.deepEqual(dataOf(leader.applied), []);
+  assert.deepEqual(payloads(leader.applied), []);
   cluster.cutOff.clear();
   cluster.tick(2);
   leader.raft.proposeChange({ kind: "addVoter", memberId: 4n });

@@ -6,7 +6,7 @@ import { campaign } from "./roles/elections.ts";
 import {
   advanceCommit,
   broadcastAppend,
-  othersOf,
+  otherMembers,
   replicateProposals,
   sendAppend,
 } from "./roles/replication.ts";
@@ -18,24 +18,24 @@ import type { RaftLog } from "./state/raft-log.ts";
 export interface RaftOptions<Data, State> {
   readonly id: MemberId;
   readonly log: RaftLog<Data, State>;
-  /** The last entry that the application has applied: it gets those after it. */
+  /** The last index that the application has applied. It receives the entries after it. */
   readonly applied: number;
   /**
-   * How long a follower waits for its leader at least, and how often a leader looks for its quorum. 10 by default.
+   * The minimum election timeout, and the interval of a leader's quorum check, in ticks. Default
+   * 10.
    */
   readonly electionTicks?: number;
-  /** 1 by default. */
+  /** The heartbeat interval in ticks. Default 1. */
   readonly heartbeatTicks?: number;
   /** 1 MiB by default. A larger entry is sent alone. */
   readonly maxMessageBytes?: number;
-  /** How many messages with entries may be on their way to one member: 512 by default. */
+  /** Limit on the appends in flight to one member. Default 512. */
   readonly maxInflight?: number;
   /**
-   * How much longer than `electionTicks` the next election timeout is: a whole number from 0 to `electionTicks` -
-   * 1.
+   * Returns the random part of the next election timeout: an integer from 0 to `electionTicks` - 1.
    */
   readonly drawTicks: () => number;
-  /** Ask before an election whether it can be won. True by default. */
+  /** Whether a pre-vote precedes each election. Default true. */
   readonly preVote?: boolean;
   /** A leader without a quorum steps down, and members that hear from a leader elect no other. True by default. */
   readonly checkQuorum?: boolean;
@@ -53,9 +53,11 @@ export interface RaftOptions<Data, State> {
   readonly maxUncommittedEntries?: number;
 }
 
-/** What a member has to do after an input, in this order. */
+/** The work that the application must do after an input, in this order. Mirrors: raft.Ready. */
 export interface RaftBatch<Data, State> {
-  /** What the log has just saved. The messages of a follower are only true once this is on its disk. */
+  /**
+   * The entries that were just saved. A follower may send its messages only once they are durable.
+   */
   readonly saved: readonly RaftEntry<Data>[];
   /** The application's state is to be replaced by this one. */
   readonly snapshot: Snapshot<State> | undefined;
@@ -72,17 +74,25 @@ export interface MemberProgress {
   readonly match: number;
   readonly next: number;
   readonly state: ProgressState;
-  /** It answered since the last check of the quorum. */
+  /** Whether the member has responded since the last quorum check. */
   readonly recentlyActive: boolean;
-  /** It gets no entries before its next answer. */
+  /** Whether appends are paused until the member's next response. */
   readonly isPaused: boolean;
-  /** How many messages with entries are on their way to it. */
+  /** The number of appends in flight to the member. */
   readonly inflight: number;
   /** The last entry of the snapshot that it is to install; 0 if there is none. */
   readonly pendingSnapshot: number;
 }
 
-/** Starts a member with what its log has. */
+/**
+ * Creates a raft node from the state in its log.
+ *
+ * @example
+ * const log = createRaftLog({ voters: [1n, 2n, 3n] });
+ * const raft = createRaft({ id: 1n, log, applied: log.snapshot.index, drawTicks: () => 4 });
+ * raft.tick();
+ * const batch = raft.take();
+ */
 export function createRaft<Data, State>(options: RaftOptions<Data, State>): Raft<Data, State> {
   return new Raft({
     electionTicks: 10,
@@ -95,13 +105,16 @@ export function createRaft<Data, State>(options: RaftOptions<Data, State>): Raft
   });
 }
 
-/** One member. Give it ticks, messages and requests, and after each call `take` until there is nothing left to do. */
+/**
+ * One raft node. Feed it ticks, messages and requests, and after each call `take` until it returns
+ * undefined.
+ */
 export class Raft<Data, State> {
   readonly #node: Node<Data, State>;
   readonly #log: RaftLog<Data, State>;
-  /** This member's answers to itself. They count when the batch that they belong to is done. */
-  #ownAnswers: RaftMessage<Data, State>[] = [];
-  /** Changes that were given out, and are not applied yet. */
+  /** This member's responses to itself. They are handled once their batch has been processed. */
+  #selfResponses: RaftMessage<Data, State>[] = [];
+  /** Indexes of the configuration changes that were handed out but not yet applied. */
   #changes: number[] = [];
 
   constructor(options: NodeOptions<Data, State>) {
@@ -121,12 +134,12 @@ export class Raft<Data, State> {
     return this.#node.term;
   }
 
-  /** Whom it voted for in this term. */
+  /** The candidate that this member voted for in the current term. */
   get vote(): MemberId | undefined {
     return this.#node.vote;
   }
 
-  /** Undefined when it knows none. */
+  /** The current leader, or undefined if none is known. */
   get leader(): MemberId | undefined {
     return this.#node.leader;
   }
@@ -135,7 +148,7 @@ export class Raft<Data, State> {
     return this.#node.log.commit;
   }
 
-  /** The last entry that was given out to be applied. */
+  /** The last entry handed to the application. */
   get applied(): number {
     return this.#node.log.applied;
   }
@@ -152,12 +165,12 @@ export class Raft<Data, State> {
     return this.#node.members.learners;
   }
 
-  /** To whom this leader is handing over. Until then it refuses proposals. */
+  /** The target of a leadership transfer. The leader drops proposals until the transfer ends. */
   get transferee(): MemberId | undefined {
     return this.#node.transferee;
   }
 
-  /** What a leader knows about each member, by rising id. Empty for every other role. */
+  /** Returns each member's progress, sorted by id. Empty unless this member leads. */
   progress(): readonly MemberProgress[] {
     if (this.#node.role !== "leader") return [];
     return [...this.#node.members].map((member) => ({
@@ -179,13 +192,13 @@ export class Raft<Data, State> {
   }
 
   /**
-   * Takes a message of another member. Answers of somebody who is not a member are ignored, and so are forwarded
-   * proposals that it cannot take.
+   * Handles a message from a peer. Responses from non-members are ignored, as are forwarded
+   * proposals that must be dropped.
    */
   step(message: RaftMessage<Data, State>): void {
     this.#finishBatch();
-    const isAnswer = message.kind.endsWith("Response");
-    if (isAnswer && this.#node.members.get(message.from) === undefined) return;
+    const isResponse = message.kind.endsWith("Response");
+    if (isResponse && this.#node.members.get(message.from) === undefined) return;
     try {
       step(this.#node, message);
     } catch (error) {
@@ -194,22 +207,25 @@ export class Raft<Data, State> {
   }
 
   /**
-   * Proposes an entry: a follower forwards it to its leader, once. Throws if no leader is known, or if it is
-   * handing over.
+   * Proposes an entry. A follower forwards it to its leader once. Throws `proposalDropped` if no
+   * leader is known, during a leadership transfer, or beyond the uncommitted limits.
    */
   propose(data: Data, bytes: number): void {
     this.#propose({ data, bytes });
   }
 
-  /** Proposes a change of the members. If another one is on its way, the leader puts an empty entry in its place. */
+  /**
+   * Proposes a configuration change. If another is in progress, the leader appends an empty entry
+   * instead.
+   */
   proposeChange(change: MembershipChange, bytes = 0): void {
     this.#propose({ change, bytes });
   }
 
   /**
-   * Asks what must be applied before a read sees everything that was committed up to now. The answer is in a batch,
-   * with the context. Without a leader, or when a message is lost, it never comes. Contexts are compared as a Map's
-   * keys are.
+   * Requests a read index: the index that must be applied before a read is linearizable. The result
+   * arrives in a later batch with the same context, or never if there is no leader or a message is
+   * lost. Contexts are compared like Map keys.
    */
   requestRead(context: unknown): void {
     this.#finishBatch();
@@ -227,42 +243,52 @@ export class Raft<Data, State> {
     step(this.#node, { kind: "transferLeadership", from: id, to: id, term: 0, bytes: 0, target });
   }
 
-  /** Holds an election now, as if the timeout had run out. */
+  /** Starts an election as if the timeout had expired. */
   campaign(): void {
     this.#finishBatch();
     campaign(this.#node, this.#node.options.preVote ? "preVote" : "vote");
   }
 
-  /** A message to this member was probably lost: a leader then asks what it has before it sends more. */
+  /**
+   * Reports that a message to a member was probably lost. A leader then probes it before sending
+   * more.
+   */
   reportUnreachable(id: MemberId): void {
     this.#finishBatch();
-    const member = this.#leadersView(id);
+    const member = this.#findProgress(id);
     if (member?.state === "replicate") member.probe();
   }
 
   /**
-   * Whether a snapshot could be sent. Must follow each one: until then, or the member's answer, it gets no entries.
+   * Reports whether a snapshot was delivered. Call it for every snapshot, or the member gets no
+   * entries until it responds.
    */
   reportSnapshot(id: MemberId, ok: boolean): void {
     this.#finishBatch();
-    const member = this.#leadersView(id);
+    const member = this.#findProgress(id);
     if (member?.state !== "snapshot") return;
     if (!ok) member.pendingSnapshot = 0;
     member.probe();
     member.isPaused = true;
   }
 
-  /** Call it when a committed change is applied, without the change if you refuse it. Returns the members. */
+  /**
+   * Applies a committed configuration change and returns the new configuration. Omit `change` to
+   * reject it.
+   */
   applyChange(change?: MembershipChange): RaftMembership {
     const node = this.#node;
     if (change !== undefined) node.changeMembers(change);
     const { voters, learners } = node.members;
     this.#log.saveMembership(this.#changes.shift() ?? node.log.applied, { voters, learners });
-    if (node.role === "leader" && node.members.isVoter(node.id)) this.#leadNewMembers();
+    if (node.role === "leader" && node.members.isVoter(node.id)) this.#onConfigChanged();
     return { voters, learners };
   }
 
-  /** What is to be done now, or undefined. Its state and entries are saved in the log already. */
+  /**
+   * Returns the next batch of work, or undefined if there is none. Its hard state and entries are
+   * already saved.
+   */
   take(): RaftBatch<Data, State> | undefined {
     this.#finishBatch();
     const node = this.#node;
@@ -279,12 +305,12 @@ export class Raft<Data, State> {
       this.#log.saveHardState({ term: node.term, vote: node.vote, commit: node.log.commit });
     }
     const messages = node.outbox;
-    for (const promise of node.promises) {
-      (promise.to === node.id ? this.#ownAnswers : messages).push(promise);
+    for (const response of node.messagesAfterSave) {
+      (response.to === node.id ? this.#selfResponses : messages).push(response);
     }
     const reads = node.answeredReads;
     node.outbox = [];
-    node.promises = [];
+    node.messagesAfterSave = [];
     node.answeredReads = [];
     return { saved, snapshot, messages, committed, reads };
   }
@@ -302,24 +328,26 @@ export class Raft<Data, State> {
     });
   }
 
-  #leadersView(id: MemberId): ReplicationProgress | undefined {
+  #findProgress(id: MemberId): ReplicationProgress | undefined {
     return this.#node.role === "leader" ? this.#node.members.get(id) : undefined;
   }
 
-  /** Committed by the new quorum, or not: new members get their first message without waiting for a heartbeat. */
-  #leadNewMembers(): void {
+  /**
+   * Commits what the new quorum allows, and contacts new members without waiting for a heartbeat.
+   */
+  #onConfigChanged(): void {
     const node = this.#node;
     if (advanceCommit(node)) broadcastAppend(node);
-    else for (const member of othersOf(node)) sendAppend(node, member, { evenIfEmpty: false });
+    else for (const member of otherMembers(node)) sendAppend(node, member, { evenIfEmpty: false });
     const { transferee } = node;
     if (transferee !== undefined && !node.members.isVoter(transferee)) node.transferee = undefined;
   }
 
   #hasWork(): boolean {
-    const { log, outbox, promises, answeredReads } = this.#node;
+    const { log, outbox, messagesAfterSave, answeredReads } = this.#node;
     return (
       outbox.length > 0 ||
-      promises.length > 0 ||
+      messagesAfterSave.length > 0 ||
       answeredReads.length > 0 ||
       log.hasUnsaved ||
       log.applied < log.commit ||
@@ -334,9 +362,9 @@ export class Raft<Data, State> {
   }
 
   #finishBatch(): void {
-    if (this.#ownAnswers.length === 0) return;
-    const answers = this.#ownAnswers;
-    this.#ownAnswers = [];
-    for (const answer of answers) step(this.#node, answer);
+    if (this.#selfResponses.length === 0) return;
+    const responses = this.#selfResponses;
+    this.#selfResponses = [];
+    for (const response of responses) step(this.#node, response);
   }
 }

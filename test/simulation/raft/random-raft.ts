@@ -47,7 +47,7 @@ class RandomRaft {
   readonly #random: () => number;
   readonly #bug: RaftBug;
   readonly #rules = new RaftRules(this.members);
-  readonly #onTheWay: TextMessage[] = [];
+  readonly #inFlight: TextMessage[] = [];
   /** Members in different groups do not reach each other. */
   #groups = new Map<MemberId, number>();
   #paused: MemberId | undefined;
@@ -99,7 +99,7 @@ class RandomRaft {
     for (let batch = raft.take(); batch !== undefined; batch = raft.take()) {
       this.#rules.observe(member);
       this.#rules.observeSaved(member, batch.saved);
-      this.#onTheWay.push(...batch.messages);
+      this.#inFlight.push(...batch.messages);
       for (const read of batch.reads) this.#rules.observeRead(read);
       if (batch.snapshot !== undefined) member.applied = batch.snapshot.index;
       for (const entry of batch.committed) {
@@ -111,10 +111,10 @@ class RandomRaft {
   }
 
   #deliver(): void {
-    if (this.#onTheWay.length === 0) return;
-    const at = this.#below(1 + this.#below(Math.min(this.#onTheWay.length, 30)));
+    if (this.#inFlight.length === 0) return;
+    const at = this.#below(1 + this.#below(Math.min(this.#inFlight.length, 30)));
     const isDoubled = this.#below(50) === 0;
-    const [message] = isDoubled ? [this.#onTheWay[at]] : this.#onTheWay.splice(at, 1);
+    const [message] = isDoubled ? [this.#inFlight[at]] : this.#inFlight.splice(at, 1);
     if (message === undefined) return;
     const isCut = this.#groups.get(message.from) !== this.#groups.get(message.to);
     const isLost = isCut || this.#below(30) === 0;

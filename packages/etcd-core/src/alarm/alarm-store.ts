@@ -16,7 +16,7 @@ export interface Alarm {
 export class AlarmStore {
   #alarms: readonly Alarm[] = [];
 
-  /** All, or those of one kind. */
+  /** Lists the active alarms, optionally only those of one type. */
   list(type?: AlarmType): readonly Alarm[] {
     return type === undefined ? this.#alarms : this.#alarms.filter((alarm) => alarm.type === type);
   }
@@ -30,14 +30,14 @@ export class AlarmStore {
     return this.has("corrupt");
   }
 
-  /** Throws `corrupt`. */
-  requireSound(): void {
+  /** Throws `corrupt` while a CORRUPT alarm is active. */
+  requireNotCorrupt(): void {
     if (this.isCorrupt) throw new EtcdError("corrupt");
   }
 
-  /** Throws `corrupt` and `noSpace`. */
-  requireRoom(): void {
-    this.requireSound();
+  /** Throws `corrupt` or `noSpace` while such an alarm is active. */
+  requireWritable(): void {
+    this.requireNotCorrupt();
     if (this.has("noSpace")) throw new EtcdError("noSpace");
   }
 
@@ -48,7 +48,7 @@ export class AlarmStore {
     }
   }
 
-  /** Ends an alarm; false when there is no such alarm. */
+  /** Disarms an alarm. Returns false if it was not active. */
   deactivate(alarm: Alarm): boolean {
     const rest = this.#alarms.filter((active) => !isSame(active, alarm));
     const wasActive = rest.length < this.#alarms.length;

@@ -19,9 +19,9 @@ export interface LeaseKeys {
 }
 
 /**
- * What the current caller may do. While auth is off, and when the server itself is the caller, that is everything;
- * otherwise each check throws `invalidAuthToken` for an invalid token, `userNameEmpty` for an anonymous caller, and the
- * errors that it names.
+ * Checks the permissions of the current caller. Everything is allowed while auth is off, and to the
+ * server itself. Otherwise each check throws `invalidAuthToken` for an invalid token,
+ * `userNameEmpty` for an anonymous caller, and the errors that it documents.
  *
  * Mirrors: etcd server/etcdserver/apply/apply_auth.go, and isOpPermitted in server/auth/store.go.
  */
@@ -62,22 +62,22 @@ export class Access {
     return typeof this.#caller === "object" ? this.#caller.userName : "";
   }
 
-  /** Anonymous callers pass too. */
+  /** Rejects an invalid token. Anonymous callers pass. */
   requireNoBadToken(): void {
-    if (this.#isFree()) return;
+    if (this.#isUnrestricted()) return;
     if (this.#caller === "invalidToken") throw new EtcdError("invalidAuthToken");
   }
 
   /** Any named user passes, even one that no longer exists. */
   requireLogin(): void {
-    if (this.#isFree()) return;
+    if (this.#isUnrestricted()) return;
     this.requireNoBadToken();
     if (this.#caller === "anonymous") throw new EtcdError("userNameEmpty");
   }
 
   /** Users with the root role pass, however old their token is. Throws `userNotFound` and `permissionDenied`. */
   requireRoot(): void {
-    if (this.#isFree()) return;
+    if (this.#isUnrestricted()) return;
     this.requireNoBadToken();
     if (this.userName === "") throw new EtcdError("userNameEmpty");
     const user = this.#auth.requireUser(this.userName);
@@ -101,10 +101,10 @@ export class Access {
 
   /** A key can be attached to a lease only by a caller who may write every key that is already attached to it. */
   requirePut({ key, lease, prevKv }: PutRequest): void {
-    if (this.#isFree()) return;
-    this.requireWrite(one(key));
+    if (this.#isUnrestricted()) return;
+    this.requireWrite(singleKey(key));
     if (lease !== undefined) this.requireWriteLease(lease);
-    if (prevKv) this.requireRead(one(key));
+    if (prevKv) this.requireRead(singleKey(key));
   }
 
   requireDelete(request: DeleteRangeRequest): void {
@@ -114,7 +114,7 @@ export class Access {
 
   /** Both branches are checked, whichever will run; an empty transaction is allowed. */
   requireTxn(request: TxnRequest): void {
-    if (this.#isFree()) return;
+    if (this.#isUnrestricted()) return;
     this.requireNoBadToken();
     for (const compare of request.compare) this.requireRead(compare);
     for (const op of request.success) this.#requireOp(op);
@@ -123,15 +123,15 @@ export class Access {
 
   /** Root always passes, even with an old token; others when they may write each key on the lease. */
   requireWriteLease(lease: LeaseId): void {
-    this.#requireLeaseKeys(lease, (key) => this.requireWrite(one(key)));
+    this.#requireLeaseKeys(lease, (key) => this.requireWrite(singleKey(key)));
   }
 
   requireReadLease(lease: LeaseId): void {
-    this.#requireLeaseKeys(lease, (key) => this.requireRead(one(key)));
+    this.#requireLeaseKeys(lease, (key) => this.requireRead(singleKey(key)));
   }
 
   #requireLeaseKeys(lease: LeaseId, requireKey: (key: ByteString) => void): void {
-    if (this.#isFree() || this.#hasRoot()) return;
+    if (this.#isUnrestricted() || this.#hasRoot()) return;
     for (const key of this.#leases.attachedKeys(lease) ?? []) requireKey(key);
   }
 
@@ -142,8 +142,8 @@ export class Access {
     else if (op.kind === "txn") this.requireTxn(op.request);
   }
 
-  /** Whether nothing is checked. */
-  #isFree(): boolean {
+  /** Whether permission checks are skipped. */
+  #isUnrestricted(): boolean {
     return !this.#auth.isEnabled || this.#caller === undefined;
   }
 
@@ -154,7 +154,7 @@ export class Access {
 
   /** The user whose permissions apply; undefined when nothing is checked. */
   #currentUser(): UserRecord | undefined {
-    if (this.#isFree()) return undefined;
+    if (this.#isUnrestricted()) return undefined;
     this.requireLogin();
     const { userName, authRevision } = this.#caller as Exclude<Caller, string>;
     if (authRevision === 0) throw new EtcdError("userNameEmpty");
@@ -165,6 +165,6 @@ export class Access {
   }
 }
 
-function one(key: ByteString): KeyRange {
+function singleKey(key: ByteString): KeyRange {
   return { key, rangeEnd: "" };
 }

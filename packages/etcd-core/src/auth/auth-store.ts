@@ -16,12 +16,12 @@ const rootRole = "root";
 /** The permission that is reported for the root role. */
 const rootPermission: Permission = { type: "readWrite", key: "", rangeEnd: "\0" };
 
-/** Called when all logins of a user, or of all users (undefined), have ended. */
+/** Called when the tokens of a user, or of all users (undefined), become invalid. */
 export type OnLoginsEnd = (userName: string | undefined) => void;
 
 /**
- * Users, roles and their permissions, without any notion of a caller. Every change makes a revision, so that an old
- * token can be distinguished from a new one.
+ * Stores users, roles and permissions, without checking who the caller is. Every change increments
+ * the auth revision, by which outdated tokens are recognized.
  *
  * Mirrors: authStore in etcd server/auth/store.go.
  */
@@ -29,8 +29,8 @@ export class AuthStore {
   readonly #onLoginsEnd: OnLoginsEnd;
   readonly #users = new Map<string, UserRecord>();
   readonly #roles = new Map<string, RoleRecord>();
-  /** By user, computed on demand; cleared by every change. */
-  readonly #joined = new Map<string, RangePermissions>();
+  /** Merged permissions by user name. Computed on demand, and cleared by every change. */
+  readonly #permissionCache = new Map<string, RangePermissions>();
   #isEnabled = false;
   #revision = freshAuthState.revision;
 
@@ -46,7 +46,9 @@ export class AuthStore {
     return this.#revision;
   }
 
-  /** Makes no revision. Throws `rootUserNotFound` and `rootRoleNotGranted`. */
+  /**
+   * Enables auth without changing the revision. Throws `rootUserNotFound` and `rootRoleNotGranted`.
+   */
   enable(): void {
     if (this.#isEnabled) return;
     const root = this.#users.get(rootUser);
@@ -80,8 +82,9 @@ export class AuthStore {
   }
 
   /**
-   * For a user without a password only the revision changes. Throws `userNotFound`, and `passwordOfNoPasswordUser` for
-   * an undefined hash: one that could not be read.
+   * Replaces a password hash. For a user without a password, only the revision changes. Throws
+   * `userNotFound`, and `passwordOfNoPasswordUser` if the hash is undefined because it could not be
+   * decoded.
    */
   changePassword(name: string, passwordHash: string | undefined): void {
     const user = this.requireUser(name);
@@ -93,7 +96,10 @@ export class AuthStore {
     this.#onLoginsEnd(name);
   }
 
-  /** Granting a role that the user already has makes no revision. Throws `userNotFound` and `roleNotFound`. */
+  /**
+   * Grants a role. The revision stays the same if the user already has it. Throws `userNotFound`
+   * and `roleNotFound`.
+   */
   grantRole(userName: string, roleName: string): void {
     const user = this.requireUser(userName);
     if (roleName !== rootRole) this.requireRole(roleName);
@@ -210,12 +216,12 @@ export class AuthStore {
 
   /** The permissions of all roles of a user, merged. Deleted roles grant nothing. */
   rangePermissionsOf(user: UserRecord): RangePermissions {
-    const known = this.#joined.get(user.name);
+    const known = this.#permissionCache.get(user.name);
     if (known !== undefined) return known;
     const granted = user.roles.flatMap((role) => this.#roles.get(role)?.permissions ?? []);
-    const joined = new RangePermissions(granted);
-    this.#joined.set(user.name, joined);
-    return joined;
+    const merged = new RangePermissions(granted);
+    this.#permissionCache.set(user.name, merged);
+    return merged;
   }
 
   export(): AuthState {
@@ -227,11 +233,11 @@ export class AuthStore {
     };
   }
 
-  /** Imports a state; all logins end. */
+  /** Replaces the state and invalidates all tokens. */
   import(state: AuthState): void {
     this.#users.clear();
     this.#roles.clear();
-    this.#joined.clear();
+    this.#permissionCache.clear();
     for (const user of state.users) this.#users.set(user.name, user);
     for (const role of state.roles) this.#roles.set(role.name, role);
     this.#isEnabled = state.isEnabled;
@@ -241,7 +247,7 @@ export class AuthStore {
 
   #changed(): void {
     this.#revision += 1;
-    this.#joined.clear();
+    this.#permissionCache.clear();
   }
 }
 

@@ -57,11 +57,11 @@ export interface Auth {
   /** Throws `userNotFound`, and `invalidAuthManagement` for root while auth is on. */
   deleteUser(name: string): void;
   /**
-   * Has no effect on a user without a password. Throws `userNotFound`, and `passwordOfNoPasswordUser` for an undefined
-   * hash: one that could not be read.
+   * Has no effect on a user without a password. Throws `userNotFound`, and
+   * `passwordOfNoPasswordUser` if the hash is undefined because it could not be decoded.
    */
   changePassword(name: string, passwordHash: string | undefined): void;
-  /** The roles of a user, who may also ask for them. Throws `userNotFound`. */
+  /** Returns a user's roles. Users may read their own. Throws `userNotFound`. */
   rolesOf(userName: string): readonly string[];
   userNames(): readonly string[];
   /** Throws `userNotFound` and `roleNotFound`; the root role need not exist. */
@@ -83,6 +83,6 @@ export interface Auth {
 
   /** Everything except the logins, for a dump; needs no permission. */
   exportState(): AuthState;
-  /** Imports an exported state; all logins end. */
+  /** Imports an exported state and invalidates all tokens. */
   importState(state: AuthState): void;
 }

@@ -3,9 +3,9 @@
  * this differs from `<`.
  */
 export function compareNames(a: string, b: string): number {
-  const [ofA, ofB] = [a[Symbol.iterator](), b[Symbol.iterator]()];
+  const [charsA, charsB] = [a[Symbol.iterator](), b[Symbol.iterator]()];
   for (;;) {
-    const [nextA, nextB] = [ofA.next(), ofB.next()];
+    const [nextA, nextB] = [charsA.next(), charsB.next()];
     if (nextA.done || nextB.done) return Number(nextB.done ?? false) - Number(nextA.done ?? false);
     const order = (nextA.value.codePointAt(0) ?? 0) - (nextB.value.codePointAt(0) ?? 0);
     if (order !== 0) return order;

@@ -8,12 +8,12 @@ import type { Permission } from "./permission.ts";
 /** Receives the name of a user who has logged in, and the secret of that login. */
 export type OnLogin = (userName: string, secret: string) => void;
 
-export interface GuardedAuthParts {
+export interface GuardedAuthDeps {
   readonly store: AuthStore;
   readonly access: Access;
   /** Counts a request as a proposal and runs it; one with an invalid token is refused without being counted. */
   readonly propose: <R>(operation: AuthOperation | undefined, apply: () => R) => R;
-  /** Default: nobody needs to know. */
+  /** Default: no callback. */
   readonly onLogin?: OnLogin;
 }
 
@@ -21,10 +21,10 @@ export interface GuardedAuthParts {
 export class GuardedAuth implements Auth {
   readonly #store: AuthStore;
   readonly #access: Access;
-  readonly #propose: GuardedAuthParts["propose"];
+  readonly #propose: GuardedAuthDeps["propose"];
   readonly #onLogin: OnLogin;
 
-  constructor({ store, access, propose, onLogin = () => {} }: GuardedAuthParts) {
+  constructor({ store, access, propose, onLogin = () => {} }: GuardedAuthDeps) {
     this.#store = store;
     this.#access = access;
     this.#propose = propose;
@@ -116,8 +116,8 @@ export class GuardedAuth implements Auth {
 
   permissionsOf(roleName: string): readonly Permission[] {
     return this.#propose("AuthRoleGet", () => {
-      const asker = this.#store.user(this.#access.userName);
-      if (!asker?.roles.includes(roleName)) this.#access.requireRoot();
+      const caller = this.#store.user(this.#access.userName);
+      if (!caller?.roles.includes(roleName)) this.#access.requireRoot();
       return this.#store.permissionsOf(roleName);
     });
   }

@@ -2,21 +2,21 @@ import { recordWireBytes } from "../common/record-wire-bytes.ts";
 import type { KeyValue } from "../common/responses.ts";
 import { recordKeyBytes } from "./stored-record.ts";
 
-/** The size of a page of etcd's file, on the machines that etcd is made for. */
+/** bbolt's page size on common platforms. */
 const pageBytes = 4096;
-/** What a page and an entry of a page begin with. */
+/** The header sizes of a page and of each entry on it. */
 const pageHeaderBytes = 16;
 const entryHeaderBytes = 16;
-/** etcd begins a new page when the last one is nine tenths full, but no page with fewer than two entries. */
+/** etcd fills pages to 90 %, but puts at least two entries on each. */
 const fullBytes = Math.trunc(pageBytes * 0.9);
 const minEntries = 2;
 
-/** Both copies of the meta page, the list of free pages, and the page with the small buckets. */
+/** An empty file has two meta pages, the freelist, and one page with the inline buckets. */
 const emptyBytes = 4 * pageBytes;
 
 /**
- * How many bytes of pages a record takes in etcd's file: its share of a page on which all records
- * are like it, and of the pages above.
+ * Estimates how many bytes a record takes in etcd's file, including its share of page overhead and
+ * branch pages.
  */
 export function pageShareBytes(record: KeyValue): number {
   const entryBytes = entryHeaderBytes + recordKeyBytes + recordWireBytes(record);
@@ -27,8 +27,8 @@ export function pageShareBytes(record: KeyValue): number {
 }
 
 /**
- * How large etcd's file would be. It grows with what is written and never shrinks on its own: space
- * that compaction freed is used again, and given back by defragmenting alone.
+ * Models the size of etcd's database file. The file never shrinks by itself: space freed by
+ * compaction is reused, and only defragmentation releases it.
  */
 export class BackendSize {
   #allocatedBytes = emptyBytes + pageBytes;
@@ -39,25 +39,25 @@ export class BackendSize {
     return this.#allocatedBytes;
   }
 
-  /** How much of it is used. */
+  /** The part of the file that holds data. */
   get inUseBytes(): number {
     return this.#inUseBytes;
   }
 
-  /** Learns how many bytes of pages all records take now. */
+  /** Updates the sizes from the total that all records now take. */
   update(recordPageBytes: number): void {
-    this.#inUseBytes = emptyBytes + inPages(recordPageBytes);
+    this.#inUseBytes = emptyBytes + roundUpToPages(recordPageBytes);
     // A write needs its pages before it can free those that it replaces.
     this.#allocatedBytes = Math.max(this.#allocatedBytes, this.#inUseBytes + pageBytes);
   }
 
-  /** Gives back what is not used. */
+  /** Releases unused space. */
   defragment(): void {
     this.#allocatedBytes = this.#inUseBytes + pageBytes;
   }
 }
 
-/** Up to a quarter of a page, records are on the page with the small buckets. */
-function inPages(bytes: number): number {
+/** Rounds up to whole pages. bbolt stores a bucket of up to a quarter of a page inline. */
+function roundUpToPages(bytes: number): number {
   return bytes <= pageBytes / 4 ? 0 : Math.ceil(bytes / pageBytes) * pageBytes;
 }

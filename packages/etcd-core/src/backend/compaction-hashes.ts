@@ -1,11 +1,11 @@
 import type { KvHash } from "./kv-hash.ts";
 
-/** How many are remembered, the newest. Mirrors: hashStorageMaxSize. */
+/** The number of hashes that are retained, newest first. Mirrors: hashStorageMaxSize. */
 const maxHashes = 10;
 
 /**
- * The checksums that compactions left behind: each covers what was there before its compaction, and
- * answers for the compacted revision ever after.
+ * The hashes computed during compactions. Each covers the history before its compaction, and
+ * answers later HashKV requests for that revision.
  *
  * Mirrors: hashStorage in etcd server/storage/mvcc/hash.go.
  */

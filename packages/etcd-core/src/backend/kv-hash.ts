@@ -2,7 +2,7 @@ import { isTombstone } from "../common/record.ts";
 import { Crc32c } from "./crc32c.ts";
 import { RecordEncoder, type StoredRecord } from "./stored-record.ts";
 
-/** The checksum over the history up to a revision, with which members of a cluster are compared. */
+/** A hash of the history up to a revision, used to compare the members of a cluster. */
 export interface KvHash {
   readonly hash: number;
   /** The compaction that it is based on; -1 for none. */
@@ -15,9 +15,9 @@ export interface KvHash {
 const bucketName = Uint8Array.from("key", (char) => char.charCodeAt(0));
 
 /**
- * Sums up the changes of a history, in their order, as etcd does: all after the compacted revision
- * and, of those before, what a read at the end of the history would find. A deletion at the compacted
- * revision itself is left out, since older versions of etcd drop it when they compact.
+ * Hashes a history in order, as etcd does. It covers every change after the compacted revision, and
+ * the earlier ones that a read at the last revision would still return. A tombstone at the
+ * compacted revision itself is skipped, because older etcd versions drop it when they compact.
  *
  * Mirrors: kvHasher in etcd server/storage/mvcc/hash.go.
  */

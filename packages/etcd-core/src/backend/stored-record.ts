@@ -7,7 +7,7 @@ import type { KeyValue } from "../common/responses.ts";
 export const recordKeyBytes = 17;
 
 const separator = 0x5f;
-const deletionMark = 0x74;
+const tombstoneMark = 0x74;
 const two32 = 2 ** 32;
 
 /**
@@ -48,7 +48,7 @@ export class RecordEncoder {
     writeUint64(key, 0, record.modRevision);
     key[8] = separator;
     writeUint64(key, 9, subRevision);
-    key[recordKeyBytes] = deletionMark;
+    key[recordKeyBytes] = tombstoneMark;
     return key.subarray(0, isTombstone(record) ? recordKeyBytes + 1 : recordKeyBytes);
   }
 
@@ -76,8 +76,8 @@ export class RecordEncoder {
     this.#byte((field << 3) | 2);
     this.#varint(text.length);
     const start = this.#length;
-    for (let place = 0; place < text.length; place++) {
-      this.#value[start + place] = text.charCodeAt(place);
+    for (let offset = 0; offset < text.length; offset++) {
+      this.#value[start + offset] = text.charCodeAt(offset);
     }
     this.#length += text.length;
   }
@@ -110,11 +110,11 @@ export class RecordEncoder {
 }
 
 /** Big-endian; the value is a safe integer. */
-function writeUint64(bytes: Uint8Array, place: number, value: number): void {
+function writeUint64(bytes: Uint8Array, offset: number, value: number): void {
   const high = Math.floor(value / two32);
   const low = value % two32;
   for (let index = 0; index < 4; index++) {
-    bytes[place + index] = high >>> (24 - 8 * index);
-    bytes[place + 4 + index] = low >>> (24 - 8 * index);
+    bytes[offset + index] = high >>> (24 - 8 * index);
+    bytes[offset + 4 + index] = low >>> (24 - 8 * index);
   }
 }

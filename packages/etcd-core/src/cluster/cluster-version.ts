@@ -4,7 +4,7 @@ import type { CurrentTime } from "../common/monotonic-time.ts";
 /** How often etcd checks whether the cluster's version must change. Mirrors: monitorVersionInterval. */
 const monitorIntervalMs = 4000;
 
-/** A version with two numbers. */
+/** A version without its patch number. */
 interface Version {
   readonly major: number;
   readonly minor: number;
@@ -14,7 +14,7 @@ interface Version {
 export interface ClusterVersionState {
   /** `3.6.0` */
   readonly version: string;
-  /** `3.5.0` while the cluster is getting ready for that version. */
+  /** The target version, such as `3.5.0`, while a downgrade is enabled. */
   readonly downgradeTarget: string | undefined;
 }
 
@@ -27,9 +27,9 @@ export interface ClusterVersionOptions {
 }
 
 /**
- * The version whose features the cluster uses. To go back to an older etcd, a user enables the
- * downgrade first: within four seconds the cluster works at the older version, and its members can be
- * exchanged one by one. Cancelling it brings the cluster back up.
+ * The version whose features the cluster uses. Within four seconds of enabling a downgrade, the
+ * cluster runs at the older version and its members can be replaced one by one. Canceling the
+ * downgrade restores the newer version.
  *
  * Mirrors: Manager and Monitor in etcd server/etcdserver/version.
  */
@@ -48,12 +48,12 @@ export class ClusterVersion {
 
   /** `3.6.0` */
   get version(): string {
-    return text(this.#current);
+    return formatVersion(this.#current);
   }
 
   /** `3.5.0` while a downgrade is enabled. */
   get downgradeTarget(): string | undefined {
-    return this.#target && text(this.#target);
+    return this.#target && formatVersion(this.#target);
   }
 
   /** When the version changes next, if it does. */
@@ -87,7 +87,7 @@ export class ClusterVersion {
   /** Applies the requested change of version. */
   change(): void {
     this.#options.propose(() => {
-      this.#current = this.#goal;
+      this.#current = this.#desired;
       this.#dueMs = undefined;
     });
   }
@@ -104,14 +104,14 @@ export class ClusterVersion {
     this.#schedule();
   }
 
-  get #goal(): Version {
+  get #desired(): Version {
     return this.#target ?? this.#options.own;
   }
 
-  /** etcd looks every four seconds, beginning with its start. */
+  /** Schedules the change for etcd's next check, which runs every four seconds from its start. */
   #schedule(): void {
     const rounds = Math.floor((this.#options.time.nowMs - this.#startMs) / monitorIntervalMs) + 1;
-    const isReached = isEqual(this.#goal, this.#current);
+    const isReached = isEqual(this.#desired, this.#current);
     this.#dueMs = isReached ? undefined : this.#startMs + rounds * monitorIntervalMs;
   }
 
@@ -125,15 +125,15 @@ export class ClusterVersion {
 }
 
 /** `3.5`, `3.5.1` or `3.5.1-rc.0+build`; only the first two numbers matter. */
-const versionForm = /^(\d+)\.(\d+)(?:\.\d+(?:-[0-9A-Za-z.-]*)?(?:\+[0-9A-Za-z.-]*)?)?$/;
+const versionPattern = /^(\d+)\.(\d+)(?:\.\d+(?:-[0-9A-Za-z.-]*)?(?:\+[0-9A-Za-z.-]*)?)?$/;
 
-function parseVersion(written: string): Version {
-  const [, major, minor] = versionForm.exec(written) ?? [];
+function parseVersion(input: string): Version {
+  const [, major, minor] = versionPattern.exec(input) ?? [];
   if (major === undefined || minor === undefined) throw new EtcdError("badDowngradeVersion");
   return { major: Number(major), minor: Number(minor) };
 }
 
-function text({ major, minor }: Version): string {
+function formatVersion({ major, minor }: Version): string {
   return `${major}.${minor}.0`;
 }
 

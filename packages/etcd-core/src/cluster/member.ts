@@ -6,7 +6,7 @@ export interface Member {
   readonly name: string;
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
-  /** A learner receives everything and has no vote. */
+  /** A learner replicates the log but does not vote. */
   readonly isLearner: boolean;
 }
 

@@ -2,9 +2,12 @@ import { EtcdError } from "../common/errors.ts";
 import type { Member, MembershipState } from "./member.ts";
 
 export interface MembershipOptions {
-  /** The member for which this store works. */
+  /** The member that owns this store. */
   readonly self: Member;
-  /** The others, if they run too; else those that are added never start. */
+  /**
+   * The other members of a cluster. Undefined for a standalone store, whose added members never
+   * start.
+   */
   readonly peers?: readonly Member[];
   /** Default 1. */
   readonly maxLearners?: number;
@@ -13,10 +16,11 @@ export interface MembershipOptions {
 }
 
 /**
- * The members of a cluster. A store that is alone can add and remove others; as they never start, none can be promoted,
- * and the only one that runs cannot be removed.
+ * The members of a cluster. A standalone store can add and remove others, but they never start. So
+ * none can be promoted, and the store's own member cannot be removed.
  *
- * Mirrors: RaftCluster in etcd server/etcdserver/api/membership/cluster.go, and the checks before it in server.go.
+ * Mirrors: RaftCluster in etcd server/etcdserver/api/membership/cluster.go, and the checks before
+ * it in server.go.
  */
 export class Membership {
   readonly #options: MembershipOptions;
@@ -38,7 +42,7 @@ export class Membership {
     return this.#members.get(id);
   }
 
-  /** Whether there was a member with this id once, and is none now. */
+  /** Returns whether a member with this id has been removed. */
   wasRemoved(id: bigint): boolean {
     return this.#removed.has(id);
   }
@@ -62,7 +66,7 @@ export class Membership {
     }
   }
 
-  /** Throws `notEnoughStarted` for the only one that has started, and `memberNotFound`. */
+  /** Throws `notEnoughStarted` for the last running voter, and `memberNotFound`. */
   remove(id: bigint): void {
     if (this.isAlone && id === this.#options.self.id) throw new EtcdError("notEnoughStarted");
     this.#options.propose(() => {
@@ -84,7 +88,7 @@ export class Membership {
     });
   }
 
-  /** Throws `memberNotFound`, `notLearner`, and for a store that is alone `learnerNotReady`. */
+  /** Throws `memberNotFound`, `notLearner`, and on a standalone store `learnerNotReady`. */
   promote(id: bigint): void {
     const member = this.#members.get(id);
     if (member === undefined) throw new EtcdError("memberNotFound");
@@ -95,7 +99,10 @@ export class Membership {
     });
   }
 
-  /** What a member publishes about itself when it starts; by default this one. Ignored if it was removed meanwhile. */
+  /**
+   * Records the name and client URLs that a member publishes when it starts. Ignored if it has been
+   * removed.
+   */
   publish(name: string, clientUrls: readonly string[], id: bigint = this.#options.self.id): void {
     const member = this.#members.get(id);
     if (member !== undefined) this.#put({ ...member, name, clientUrls });
@@ -105,7 +112,7 @@ export class Membership {
     return { members: this.list(), removedIds: [...this.#removed] };
   }
 
-  /** Replaces the members; the own member of a store that is alone stays in the list unchanged. */
+  /** Replaces the members. A standalone store keeps its own entry. */
   restore({ members, removedIds }: MembershipState): void {
     if (!this.isAlone) {
       this.#members = new Map(members.map((member) => [member.id, member]));
@@ -120,7 +127,7 @@ export class Membership {
     this.#removed = new Set(removedIds);
   }
 
-  /** Whether no other member runs. */
+  /** Whether the store is standalone. */
   get isAlone(): boolean {
     return this.#options.peers === undefined;
   }

@@ -1,4 +1,4 @@
-/** A place in a `DeadlineQueue`. */
+/** An entry of a `DeadlineQueue`. */
 export interface Deadline<T> {
   readonly item: T;
   readonly dueMs: number;
@@ -50,7 +50,7 @@ export class DeadlineQueue<T> {
     let first = this.#heap[0];
     while (first !== undefined && first.heapMs < first.dueMs) {
       first.heapMs = first.dueMs;
-      this.#sink(first);
+      this.#siftDown(first);
       first = this.#heap[0];
     }
     return first;
@@ -60,26 +60,26 @@ export class DeadlineQueue<T> {
     const entry = new Entry(item, this.#added++, dueMs);
     this.#heap.push(entry);
     entry.index = this.#heap.length - 1;
-    this.#rise(entry);
+    this.#siftUp(entry);
     return entry;
   }
 
   /** Changes a deadline of this queue. */
   move(deadline: Deadline<T>, dueMs: number): void {
-    const entry = this.#own(deadline);
+    const entry = this.#requireEntry(deadline);
     entry.dueMs = dueMs;
     if (dueMs >= entry.heapMs) return;
     entry.heapMs = dueMs;
-    this.#rise(entry);
+    this.#siftUp(entry);
   }
 
   remove(deadline: Deadline<T>): void {
-    const entry = this.#own(deadline);
+    const entry = this.#requireEntry(deadline);
     const last = this.#heap.pop() as Entry<T>;
     if (last !== entry) {
-      this.#place(last, entry.index);
-      this.#rise(last);
-      this.#sink(last);
+      this.#setAt(last, entry.index);
+      this.#siftUp(last);
+      this.#siftDown(last);
     }
     entry.index = -1;
   }
@@ -90,12 +90,12 @@ export class DeadlineQueue<T> {
     return sorted.map((entry) => entry.item);
   }
 
-  #own(deadline: Deadline<T>): Entry<T> {
+  #requireEntry(deadline: Deadline<T>): Entry<T> {
     if (deadline instanceof Entry && this.#heap[deadline.index] === deadline) return deadline;
     throw new Error("the deadline is not in this queue");
   }
 
-  #rise(entry: Entry<T>): void {
+  #siftUp(entry: Entry<T>): void {
     while (entry.index > 0) {
       const parent = this.#heap[(entry.index - 1) >> 1];
       if (parent === undefined || !entry.isBefore(parent)) return;
@@ -103,7 +103,7 @@ export class DeadlineQueue<T> {
     }
   }
 
-  #sink(entry: Entry<T>): void {
+  #siftDown(entry: Entry<T>): void {
     for (;;) {
       const left = this.#heap[2 * entry.index + 1];
       const right = this.#heap[2 * entry.index + 2];
@@ -116,11 +116,11 @@ export class DeadlineQueue<T> {
 
   #swap(a: Entry<T>, b: Entry<T>): void {
     const index = a.index;
-    this.#place(a, b.index);
-    this.#place(b, index);
+    this.#setAt(a, b.index);
+    this.#setAt(b, index);
   }
 
-  #place(entry: Entry<T>, index: number): void {
+  #setAt(entry: Entry<T>, index: number): void {
     this.#heap[index] = entry;
     entry.index = index;
   }

@@ -1,4 +1,4 @@
-/** The gRPC status codes that etcd's refusals carry here, by name. */
+/** The names of the gRPC status codes that the core's errors carry. */
 export type EtcdErrorCode =
   | "UNKNOWN"
   | "UNAVAILABLE"
@@ -13,7 +13,7 @@ export type EtcdErrorCode =
   | "DATA_LOSS"
   | "UNAUTHENTICATED";
 
-interface ErrorRow {
+interface ErrorDefinition {
   readonly code: EtcdErrorCode;
   readonly text: string;
 }
@@ -94,7 +94,7 @@ export const etcdErrors = {
   tooManyRequests: { code: "RESOURCE_EXHAUSTED", text: "etcdserver: too many requests" },
   deadlineExceeded: { code: "DEADLINE_EXCEEDED", text: "context deadline exceeded" },
   canceled: { code: "CANCELLED", text: "context canceled" },
-  // What raft itself answers has no code.
+  // etcd passes raft's own errors on without a code.
   proposalDropped: { code: "UNKNOWN", text: "raft proposal dropped" },
   raftStopped: { code: "UNKNOWN", text: "raft: stopped" },
   badLeaderTransferee: {
@@ -163,9 +163,9 @@ export const etcdErrors = {
     code: "UNKNOWN",
     text: "auth: token signing attempted with verify-only key",
   },
-} as const satisfies Readonly<Record<string, ErrorRow>>;
+} as const satisfies Readonly<Record<string, ErrorDefinition>>;
 
-/** A row of the table of errors. */
+/** The name of an error in `etcdErrors`. */
 export type EtcdErrorName = keyof typeof etcdErrors;
 
 /**
@@ -188,11 +188,13 @@ function grpcText(code: string, text: string): string {
   return `rpc error: code = ${code} desc = ${text}`;
 }
 
-/** A refused request. It had no effect. */
+/**
+ * A failed request. It had no effect, unless it timed out or was canceled after it was proposed.
+ */
 export class EtcdError extends Error {
   override readonly name = "EtcdError";
   readonly code: EtcdErrorCode;
-  /** The row of the table, for code that depends on it. */
+  /** The error's name in `etcdErrors`. */
   readonly reason: EtcdErrorName;
 
   constructor(reason: EtcdErrorName) {

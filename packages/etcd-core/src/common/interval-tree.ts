@@ -144,12 +144,12 @@ function join<T>(left: Node<T> | undefined, right: Node<T> | undefined): Node<T>
 
 function balance<T>(node: Node<T>): Node<T> {
   refresh(node);
-  const lean = height(node.left) - height(node.right);
-  if (lean > 1 && node.left !== undefined) {
+  const balanceFactor = height(node.left) - height(node.right);
+  if (balanceFactor > 1 && node.left !== undefined) {
     if (height(node.left.left) < height(node.left.right)) node.left = rotateLeft(node.left);
     return rotateRight(node);
   }
-  if (lean < -1 && node.right !== undefined) {
+  if (balanceFactor < -1 && node.right !== undefined) {
     if (height(node.right.right) < height(node.right.left)) node.right = rotateRight(node.right);
     return rotateLeft(node);
   }

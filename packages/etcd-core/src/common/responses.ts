@@ -22,14 +22,14 @@ export interface RangeResponse {
   readonly count: number;
 }
 
-/** A key was written. */
+/** The result of a put. */
 export interface PutResponse {
   readonly revision: number;
   /** The previous record, if requested and present. */
   readonly prevKv?: KeyValue;
 }
 
-/** The keys of a range were deleted. */
+/** The result of a range deletion. */
 export interface DeleteRangeResponse {
   /** The store's current revision, also when nothing was deleted. */
   readonly revision: number;
@@ -39,7 +39,7 @@ export interface DeleteRangeResponse {
   readonly prevKvs: readonly KeyValue[];
 }
 
-/** A transaction was done. */
+/** The result of a transaction. */
 export interface TxnResponse {
   /** 0 for a nested transaction, whose header etcd leaves empty. */
   readonly revision: number;
@@ -56,14 +56,14 @@ export type ResponseOp =
   | { readonly kind: "deleteRange"; readonly response: DeleteRangeResponse }
   | { readonly kind: "txn"; readonly response: TxnResponse };
 
-/** A lease was granted. */
+/** The result of a lease grant. */
 export interface LeaseGrantResponse {
   readonly id: LeaseId;
   /** The granted TTL: at least the minimum. */
   readonly ttlSeconds: number;
 }
 
-/** What is left of a lease. */
+/** A lease's remaining TTL. */
 export interface LeaseTimeToLiveResponse {
   readonly id: LeaseId;
   /** Whole seconds left; -1 for a lease that does not exist. */

@@ -1,6 +1,6 @@
 import type { LeaseId } from "../common/requests.ts";
 
-/** Where and when ids are generated. */
+/** The member and start time from which lease ids are derived. */
 export interface LeaseIdSource {
   readonly memberId: bigint;
   /** Unix time, so that ids after a restart differ from earlier ones. */

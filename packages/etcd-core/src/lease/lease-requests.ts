@@ -6,11 +6,11 @@ import type { StoreCounters } from "../common/store-counters.ts";
 import type { WriteTxn } from "../mvcc/write-txn.ts";
 import type { Lessor } from "./lessor.ts";
 
-export interface LeaseRequestsParts {
+export interface LeaseRequestsDeps {
   readonly lessor: Lessor;
   readonly access: Access;
   readonly alarms: AlarmStore;
-  readonly tally: StoreCounters;
+  readonly counters: StoreCounters;
   /** Counts a request as a proposal and runs it. */
   readonly propose: <R>(operation: "LeaseGrant" | "LeaseRevoke", apply: () => R) => R;
   /** Changes keys and notifies their watchers. */
@@ -19,53 +19,53 @@ export interface LeaseRequestsParts {
 
 /** The lease requests of clients: counted, and checked against the caller's permissions. */
 export class LeaseRequests {
-  readonly #parts: LeaseRequestsParts;
+  readonly #deps: LeaseRequestsDeps;
 
-  constructor(parts: LeaseRequestsParts) {
-    this.#parts = parts;
+  constructor(deps: LeaseRequestsDeps) {
+    this.#deps = deps;
   }
 
   grant(id: LeaseId, ttlSeconds: number): LeaseGrantResponse {
-    const { access, alarms, lessor, tally, propose } = this.#parts;
+    const { access, alarms, lessor, counters, propose } = this.#deps;
     access.requireLogin();
     return propose("LeaseGrant", () => {
-      alarms.requireRoom();
+      alarms.requireWritable();
       const granted = lessor.grant(id, ttlSeconds);
-      tally.leasesGranted += 1;
+      counters.leasesGranted += 1;
       return granted;
     });
   }
 
   revoke(id: LeaseId): void {
-    const { access, alarms, propose } = this.#parts;
+    const { access, alarms, propose } = this.#deps;
     access.requireLogin();
     propose("LeaseRevoke", () => {
-      alarms.requireSound();
+      alarms.requireNotCorrupt();
       access.requireWriteLease(id);
       this.#end(id);
     });
   }
 
   keepAlive(id: LeaseId): number {
-    const { access, lessor, tally } = this.#parts;
+    const { access, lessor, counters } = this.#deps;
     access.requireLogin();
     access.requireWriteLease(id);
     // An expired lease cannot be renewed, even if it has not been removed yet.
     if (lessor.remainingMs(id) === 0) access.asServer(() => this.revoke(id));
     const ttlSeconds = lessor.renew(id);
-    if (ttlSeconds > 0) tally.leasesRenewed += 1;
+    if (ttlSeconds > 0) counters.leasesRenewed += 1;
     return ttlSeconds;
   }
 
   timeToLive(id: LeaseId, withKeys: boolean): LeaseTimeToLiveResponse {
-    const { access, lessor } = this.#parts;
+    const { access, lessor } = this.#deps;
     access.requireLogin();
     if (withKeys) access.requireReadLease(id);
     return lessor.timeToLive(id, withKeys);
   }
 
   list(): LeaseId[] {
-    const { access, lessor } = this.#parts;
+    const { access, lessor } = this.#deps;
     access.requireLogin();
     const ids = lessor.ids();
     for (const id of ids) access.requireReadLease(id);
@@ -73,29 +73,29 @@ export class LeaseRequests {
   }
 
   /**
-   * Ends at most this many expired leases, as the server. Ending a lease is a write, and a store that is known to be
-   * corrupt accepts none.
+   * Revokes up to `limit` expired leases on behalf of the server. A corrupt store accepts no
+   * writes, so it revokes none.
    */
-  expire(most: number): void {
-    const { access, alarms, lessor, tally } = this.#parts;
-    for (let expired = 0; expired < most && !alarms.isCorrupt; expired++) {
+  expire(limit: number): void {
+    const { access, alarms, lessor, counters } = this.#deps;
+    for (let expired = 0; expired < limit && !alarms.isCorrupt; expired++) {
       const id = lessor.expired;
       if (id === undefined) return;
       access.asServer(() => this.revoke(id));
-      tally.leasesExpired += 1;
+      counters.leasesExpired += 1;
     }
   }
 
   #end(id: LeaseId): void {
-    const { lessor, tally, write } = this.#parts;
-    const keys = lessor.keysOf(id);
+    const { lessor, counters, write } = this.#deps;
+    const keys = lessor.sortedLeaseKeys(id);
     write((txn) => {
       for (const key of keys) {
         txn.delete(key);
-        txn.tally.countDelete();
+        txn.counters.countDelete();
       }
       lessor.end(id);
     });
-    tally.leasesRevoked += 1;
+    counters.leasesRevoked += 1;
   }
 }

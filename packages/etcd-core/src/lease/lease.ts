@@ -1,7 +1,7 @@
 import type { Deadline } from "../common/deadline-queue.ts";
 import type { ByteString, LeaseId } from "../common/requests.ts";
 
-/** Keeps its keys until a deadline that the holder postpones by keeping the lease alive. */
+/** A lease. Its keys are deleted at a deadline that each keep-alive postpones. */
 export interface Lease {
   readonly id: LeaseId;
   /** The granted TTL; each keep-alive starts it again. */
@@ -10,23 +10,26 @@ export interface Lease {
   readonly keys: Set<ByteString>;
 }
 
-/** A lease's place in the order of expiry. */
+/** A lease's entry in the expiry queue. */
 export type LeaseDeadline = Deadline<Lease>;
 
 /** A lease as a plain value. Its keys are those whose newest records name it. */
 export interface LeaseState {
   readonly id: LeaseId;
   readonly grantedTtlSeconds: number;
-  /** What was left of it at the time of the export. */
+  /** The remaining time when the state was exported. */
   readonly remainingMs: number;
 }
 
-/** Counts the time of leases. A store that is alone does so by itself, and ends those that run out. */
+/**
+ * Controls whether a replica tracks lease deadlines. Only the leader does. A standalone store
+ * always does.
+ */
 export interface LeaseCounter {
-  /** Lets leases run out, each after its whole TTL and this much more: for a member that was elected. */
+  /** Starts tracking, and gives each lease its full TTL plus `extraMs`. Mirrors: lessor.Promote. */
   count(extraMs: number): void;
-  /** From now on no lease runs out: another member counts them. */
+  /** Stops tracking, so that no lease expires here. Mirrors: lessor.Demote. */
   stopCounting(): void;
-  /** At most this many of the leases that have run out and still exist, the first at the front. */
-  expiredIds(most: number): LeaseId[];
+  /** Returns up to `limit` expired leases that have not been revoked yet, oldest first. */
+  expiredIds(limit: number): LeaseId[];
 }

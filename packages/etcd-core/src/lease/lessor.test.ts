@@ -81,7 +81,7 @@ test("an unknown lease has a TTL of -1 and cannot be renewed", () => {
   assert.deepEqual(lessor.timeToLive(9n, true), nothing);
   assert.equal(lessor.renew(9n), 0);
   assert.equal(lessor.remainingMs(9n), undefined);
-  assert.throws(() => lessor.keysOf(9n), { reason: "leaseNotFound" });
+  assert.throws(() => lessor.sortedLeaseKeys(9n), { reason: "leaseNotFound" });
 });
 
 test("the keys of a lease are listed in order, and only on request", () => {
@@ -91,5 +91,5 @@ test("the keys of a lease are listed in order, and only on request", () => {
   lessor.detach(1n, "\xff");
   assert.deepEqual(lessor.timeToLive(1n, true).keys, ["a", "b"]);
   assert.deepEqual(lessor.timeToLive(1n, false).keys, []);
-  assert.deepEqual(lessor.keysOf(1n), ["a", "b"]);
+  assert.deepEqual(lessor.sortedLeaseKeys(1n), ["a", "b"]);
 });

@@ -11,7 +11,7 @@ import type { Lease, LeaseCounter, LeaseDeadline, LeaseState } from "./lease.ts"
 const maxTtlSeconds = 9_000_000_000;
 
 /** How often an id is generated before the generator counts as exhausted. */
-const maxDraws = 16;
+const maxIdAttempts = 16;
 
 export interface LessorOptions {
   /** A shorter TTL is raised to this. */
@@ -19,7 +19,7 @@ export interface LessorOptions {
   /** Generates an id; bits above 63 are dropped. */
   readonly nextId: () => LeaseId;
   readonly time: CurrentTime;
-  /** Whether leases run out from the start; default true. See `count`. */
+  /** Whether deadlines are tracked from the start. Default true. See `count`. */
   readonly isCounting?: boolean;
 }
 
@@ -48,7 +48,7 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
   count(extraMs: number): void {
     this.#isCounting = true;
     for (const deadline of this.#leases.values()) {
-      this.#byExpiry.move(deadline, this.#expiryOf(deadline.item) + extraMs);
+      this.#byExpiry.move(deadline, this.#computeExpiry(deadline.item) + extraMs);
     }
   }
 
@@ -57,9 +57,9 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     for (const deadline of this.#leases.values()) this.#byExpiry.move(deadline, Infinity);
   }
 
-  expiredIds(most: number): LeaseId[] {
+  expiredIds(limit: number): LeaseId[] {
     if (this.expired === undefined) return [];
-    const ids = this.ids().slice(0, most);
+    const ids = this.ids().slice(0, limit);
     return ids.filter((id) => this.remainingMs(id) === 0);
   }
 
@@ -83,13 +83,13 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
   }
 
   /** Grants a lease; for the id 0n, one is generated. Throws `leaseTtlTooLarge` and `leaseExists`. */
-  grant(askedId: LeaseId, askedTtlSeconds: number): LeaseGrantResponse {
-    if (askedTtlSeconds > maxTtlSeconds) throw new EtcdError("leaseTtlTooLarge");
-    const id = askedId === noLease ? this.#drawId() : askedId;
+  grant(requestedId: LeaseId, requestedTtlSeconds: number): LeaseGrantResponse {
+    if (requestedTtlSeconds > maxTtlSeconds) throw new EtcdError("leaseTtlTooLarge");
+    const id = requestedId === noLease ? this.#generateId() : requestedId;
     if (this.#leases.has(id)) throw new EtcdError("leaseExists");
-    const ttlSeconds = Math.max(askedTtlSeconds, this.#options.minTtlSeconds);
+    const ttlSeconds = Math.max(requestedTtlSeconds, this.#options.minTtlSeconds);
     const lease: Lease = { id, grantedTtlSeconds: ttlSeconds, keys: new Set() };
-    this.#leases.set(id, this.#byExpiry.add(this.#expiryOf(lease), lease));
+    this.#leases.set(id, this.#byExpiry.add(this.#computeExpiry(lease), lease));
     return { id, ttlSeconds };
   }
 
@@ -97,12 +97,12 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
   renew(id: LeaseId): number {
     const deadline = this.#leases.get(id);
     if (deadline === undefined) return 0;
-    this.#byExpiry.move(deadline, this.#expiryOf(deadline.item));
+    this.#byExpiry.move(deadline, this.#computeExpiry(deadline.item));
     return deadline.item.grantedTtlSeconds;
   }
 
   /** The keys on a lease, ascending. Throws `leaseNotFound`. */
-  keysOf(id: LeaseId): readonly ByteString[] {
+  sortedLeaseKeys(id: LeaseId): readonly ByteString[] {
     const deadline = this.#leases.get(id);
     if (deadline === undefined) throw new EtcdError("leaseNotFound");
     return sortedKeys(deadline.item);
@@ -120,7 +120,7 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     this.#byExpiry.remove(deadline);
   }
 
-  /** What is left of a lease, in whole seconds; a TTL of -1 for a lease that does not exist. */
+  /** Returns a lease's remaining TTL in whole seconds, which is -1 if it does not exist. */
   timeToLive(id: LeaseId, withKeys: boolean): LeaseTimeToLiveResponse {
     const deadline = this.#leases.get(id);
     if (deadline === undefined) return { id, ttlSeconds: -1, grantedTtlSeconds: 0, keys: [] };
@@ -132,13 +132,13 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     };
   }
 
-  /** What is left of a lease, exactly; undefined for a lease that does not exist. */
+  /** Returns a lease's exact remaining time, or undefined if it does not exist. */
   remainingMs(id: LeaseId): number | undefined {
     const deadline = this.#leases.get(id);
     return deadline && this.#remainingMs(deadline);
   }
 
-  /** All leases, the one that expires first at the front. */
+  /** Lists all leases in order of expiry. */
   ids(): LeaseId[] {
     return this.#byExpiry.inOrder().map((lease) => lease.id);
   }
@@ -177,13 +177,13 @@ export class Lessor implements LeaseAttachments, LeaseKeys, LeaseCounter {
     return Math.max(0, deadline.dueMs - this.#options.time.nowMs);
   }
 
-  #expiryOf(lease: Lease): number {
+  #computeExpiry(lease: Lease): number {
     if (!this.#isCounting) return Infinity;
     return this.#options.time.nowMs + lease.grantedTtlSeconds * 1000;
   }
 
-  #drawId(): LeaseId {
-    for (let draw = 0; draw < maxDraws; draw++) {
+  #generateId(): LeaseId {
+    for (let attempt = 0; attempt < maxIdAttempts; attempt++) {
       const id = BigInt.asUintN(63, this.#options.nextId());
       if (id !== noLease && !this.#leases.has(id)) return id;
     }

@@ -4,13 +4,12 @@ import type { LeaseState } from "./lease.ts";
 const defaultElectionTimeoutMs = 1000;
 
 /**
- * Leases as a member that has just started has them: each has its whole TTL again, and an election timeout more,
- * because etcd does not write down how much of a lease has passed.
+ * Returns leases as they are after a restart. etcd does not persist elapsed lease time, so each
+ * gets its full TTL plus one election timeout. A 10 s lease with 4 s left has 11 s after the
+ * restart.
  *
- * Example: 4 s of a lease of 10 s were left when etcd stopped. After the start it is 11 s.
- *
- * Mirrors: lessor.Promote in etcd server/lease/lessor.go. Deviates: more than 1000 leases that end together are not
- * spread over several seconds.
+ * Mirrors: lessor.Promote in etcd server/lease/lessor.go. Deviates: more than 1000 leases that
+ * expire together are not spread over several seconds.
  */
 export function promoteLeases(
   leases: readonly LeaseState[],

@@ -45,7 +45,7 @@ export class ChangeLog {
 
   /** The changes of a revision; empty for one that is not in the log. */
   at(revision: number): readonly KeyValue[] {
-    const changes = revision < this.#first ? undefined : this.#entries[this.#place(revision)];
+    const changes = revision < this.#first ? undefined : this.#entries[this.#indexFor(revision)];
     if (changes === undefined) return [];
     return isList(changes) ? changes : [changes];
   }
@@ -76,10 +76,10 @@ export class ChangeLog {
       else if (deleted.has(record.key)) continue;
       kept.push(record);
     }
-    this.#entries[this.#place(revision)] = kept.length === 1 ? kept[0] : kept.reverse();
+    this.#entries[this.#indexFor(revision)] = kept.length === 1 ? kept[0] : kept.reverse();
   }
 
-  #place(revision: number): number {
+  #indexFor(revision: number): number {
     return this.#head + revision - this.#first;
   }
 }

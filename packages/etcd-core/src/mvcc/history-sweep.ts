@@ -4,7 +4,7 @@ import type { ChangeLog } from "./change-log.ts";
 import { KeptRecords } from "./kept-records.ts";
 import type { KeyIndex } from "./key-index.ts";
 
-export interface HistorySweepParts {
+export interface HistorySweepOptions {
   readonly index: KeyIndex;
   readonly log: ChangeLog;
   /** What the previous compaction kept. */
@@ -14,7 +14,7 @@ export interface HistorySweepParts {
 }
 
 /**
- * Frees what one compaction made unreachable, in portions: first what the previous compaction had kept, then the log up
+ * Frees what one compaction made unreachable, in batches: first what the previous compaction had kept, then the log up
  * to the compacted revision. On the way it computes the checksum of the compacted revision, which can be requested
  * later.
  *
@@ -28,17 +28,17 @@ export interface HistorySweepParts {
  */
 export class HistorySweep {
   readonly revision: number;
-  readonly #parts: HistorySweepParts;
+  readonly #options: HistorySweepOptions;
   readonly #hasher: KvHasher;
   /** What this compaction keeps; complete when it is done. */
   readonly kept = new KeptRecords();
-  #place = 0;
+  #keptIndex = 0;
   #isDone = false;
 
-  constructor(parts: HistorySweepParts) {
-    this.#parts = parts;
-    this.revision = parts.revision;
-    this.#hasher = new KvHasher(parts.previousRevision, parts.revision);
+  constructor(options: HistorySweepOptions) {
+    this.#options = options;
+    this.revision = options.revision;
+    this.#hasher = new KvHasher(options.previousRevision, options.revision);
   }
 
   get isDone(): boolean {
@@ -54,20 +54,20 @@ export class HistorySweep {
   step(maxSteps: number): number {
     let steps = 0;
     for (; steps < maxSteps && !this.#isDone; steps++) {
-      if (this.#place < this.#parts.kept.length) this.#sweepKept();
+      if (this.#keptIndex < this.#options.kept.length) this.#sweepKept();
       else this.#sweepRevision();
     }
     return steps;
   }
 
   #sweepKept(): void {
-    const stored = this.#parts.kept.at(this.#place);
-    this.#place += 1;
+    const stored = this.#options.kept.at(this.#keptIndex);
+    this.#keptIndex += 1;
     this.#sweepRecord(stored.record, stored.subRevision);
   }
 
   #sweepRevision(): void {
-    const { log, previousRevision } = this.#parts;
+    const { log, previousRevision } = this.#options;
     const { first } = log;
     if (first > this.revision) {
       this.#isDone = true;
@@ -88,7 +88,7 @@ export class HistorySweep {
   }
 
   #sweepRecord(record: KeyValue, subRevision: number): void {
-    const { index } = this.#parts;
+    const { index } = this.#options;
     index.compact(record.key, this.revision);
     const isKept = index.oldest(record.key) === record;
     this.#hasher.write({ record, subRevision }, () => isKept);

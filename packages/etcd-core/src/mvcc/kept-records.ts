@@ -19,14 +19,14 @@ export class KeptRecords {
   }
 
   /** The record at a position, which must be below the length. */
-  at(place: number): StoredRecord {
+  at(index: number): StoredRecord {
     return {
-      record: this.#records[place] as KeyValue,
-      subRevision: this.#subRevisions[place] as number,
+      record: this.#records[index] as KeyValue,
+      subRevision: this.#subRevisions[index] as number,
     };
   }
 
   *[Symbol.iterator](): IterableIterator<StoredRecord> {
-    for (let place = 0; place < this.#records.length; place++) yield this.at(place);
+    for (let index = 0; index < this.#records.length; index++) yield this.at(index);
   }
 }

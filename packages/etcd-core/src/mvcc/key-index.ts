@@ -6,7 +6,10 @@ import type { KeyValue } from "../common/responses.ts";
 import { KeyTree } from "./key-tree.ts";
 import { compactVersions, type KeyVersions, versionAt } from "./key-versions.ts";
 
-/** What is kept of a key. Most keys were written once: a single record has no list, which saves an eighth of the memory. */
+/**
+ * A key's records. Most keys are written once, and storing that record without a list saves an
+ * eighth of the memory.
+ */
 type Records = KeyValue | KeyVersions;
 
 function isList(records: Records | undefined): records is KeyVersions {

@@ -36,8 +36,8 @@ export class Leaf<V> {
   }
 
   get(key: ByteString): V | undefined {
-    const place = firstNotBelow(this.keys, key);
-    return this.keys[place] === key ? this.values[place] : undefined;
+    const index = lowerBound(this.keys, key);
+    return this.keys[index] === key ? this.values[index] : undefined;
   }
 
   /** Whether a key lies between the first and the last one: then it is here or nowhere. */
@@ -47,39 +47,39 @@ export class Leaf<V> {
   }
 
   replace(key: ByteString, value: V): void {
-    const place = firstNotBelow(this.keys, key);
-    if (this.keys[place] !== key) throw new Error("the key is not in the tree");
-    this.values[place] = value;
+    const index = lowerBound(this.keys, key);
+    if (this.keys[index] !== key) throw new Error("the key is not in the tree");
+    this.values[index] = value;
   }
 
   insert(key: ByteString, value: V): Split<V> | undefined {
-    const place = firstNotBelow(this.keys, key);
-    if (this.keys[place] === key) throw new Error("the key is in the tree already");
-    this.keys.splice(place, 0, key);
-    this.values.splice(place, 0, value);
+    const index = lowerBound(this.keys, key);
+    if (this.keys[index] === key) throw new Error("the key is in the tree already");
+    this.keys.splice(index, 0, key);
+    this.values.splice(index, 0, value);
     // Keys that arrive in ascending order would leave every leaf half empty if it were split in the middle.
     if (this.size <= maxEntries) return undefined;
-    return this.split(place === this.size - 1 ? maxEntries : this.size >> 1);
+    return this.split(index === this.size - 1 ? maxEntries : this.size >> 1);
   }
 
   delete(key: ByteString): boolean {
-    const place = firstNotBelow(this.keys, key);
-    if (this.keys[place] !== key) return false;
-    this.keys.splice(place, 1);
-    this.values.splice(place, 1);
+    const index = lowerBound(this.keys, key);
+    if (this.keys[index] !== key) return false;
+    this.keys.splice(index, 1);
+    this.values.splice(index, 1);
     return true;
   }
 
   visit(from: ByteString, to: ByteString | undefined, visitor: Visitor<V>): boolean {
-    for (let place = firstNotBelow(this.keys, from); place < this.size; place++) {
-      if (to !== undefined && (this.keys[place] as ByteString) >= to) return false;
-      if (!visitor(this.values[place] as V)) return false;
+    for (let index = lowerBound(this.keys, from); index < this.size; index++) {
+      if (to !== undefined && (this.keys[index] as ByteString) >= to) return false;
+      if (!visitor(this.values[index] as V)) return false;
     }
     return true;
   }
 
-  split(place: number): Split<V> {
-    const right = new Leaf(this.keys.splice(place), this.values.splice(place));
+  split(index: number): Split<V> {
+    const right = new Leaf(this.keys.splice(index), this.values.splice(index));
     return { separator: right.keys[0] as ByteString, right };
   }
 
@@ -107,37 +107,37 @@ export class Branch<V> {
 
   /** The child whose part of the keys contains this one. */
   childFor(key: ByteString): TreeNode<V> {
-    return this.#child(firstAbove(this.separators, key));
+    return this.#child(upperBound(this.separators, key));
   }
 
   insert(key: ByteString, value: V): Split<V> | undefined {
-    const place = firstAbove(this.separators, key);
-    const split = this.#child(place).insert(key, value);
+    const index = upperBound(this.separators, key);
+    const split = this.#child(index).insert(key, value);
     if (split === undefined) return undefined;
-    this.separators.splice(place, 0, split.separator);
-    this.children.splice(place + 1, 0, split.right);
+    this.separators.splice(index, 0, split.separator);
+    this.children.splice(index + 1, 0, split.right);
     if (this.size <= maxEntries) return undefined;
-    return this.split(place + 1 === this.size - 1 ? maxEntries : this.size >> 1);
+    return this.split(index + 1 === this.size - 1 ? maxEntries : this.size >> 1);
   }
 
   delete(key: ByteString): boolean {
-    const place = firstAbove(this.separators, key);
-    const child = this.#child(place);
+    const index = upperBound(this.separators, key);
+    const child = this.#child(index);
     if (!child.delete(key)) return false;
-    if (child.size < minEntries && this.size > 1) this.#rebalance(Math.max(0, place - 1));
+    if (child.size < minEntries && this.size > 1) this.#rebalance(Math.max(0, index - 1));
     return true;
   }
 
   visit(from: ByteString, to: ByteString | undefined, visitor: Visitor<V>): boolean {
-    for (let place = firstAbove(this.separators, from); place < this.size; place++) {
-      if (!this.#child(place).visit(from, to, visitor)) return false;
+    for (let index = upperBound(this.separators, from); index < this.size; index++) {
+      if (!this.#child(index).visit(from, to, visitor)) return false;
     }
     return true;
   }
 
-  split(place: number): Split<V> {
-    const children = this.children.splice(place);
-    const separators = this.separators.splice(place - 1);
+  split(index: number): Split<V> {
+    const children = this.children.splice(index);
+    const separators = this.separators.splice(index - 1);
     const separator = separators.shift() as ByteString;
     return { separator, right: new Branch(separators, children) };
   }
@@ -147,28 +147,28 @@ export class Branch<V> {
     this.children.push(...right.children);
   }
 
-  /** Merges the child at `place` with the next one, and splits them again when that is too much for one. */
-  #rebalance(place: number): void {
-    const [left, right] = [this.#child(place), this.#child(place + 1)];
+  /** Merges the child at `index` with the next one, and splits them again when that is too much for one. */
+  #rebalance(index: number): void {
+    const [left, right] = [this.#child(index), this.#child(index + 1)];
     if (left instanceof Leaf) left.absorb(right as Leaf<V>);
-    else left.absorb(this.separators[place] as ByteString, right as Branch<V>);
+    else left.absorb(this.separators[index] as ByteString, right as Branch<V>);
     if (left.size <= maxEntries) {
-      this.separators.splice(place, 1);
-      this.children.splice(place + 1, 1);
+      this.separators.splice(index, 1);
+      this.children.splice(index + 1, 1);
       return;
     }
     const split = left.split(left.size >> 1);
-    this.separators[place] = split.separator;
-    this.children[place + 1] = split.right;
+    this.separators[index] = split.separator;
+    this.children[index + 1] = split.right;
   }
 
-  #child(place: number): TreeNode<V> {
-    return this.children[place] as TreeNode<V>;
+  #child(index: number): TreeNode<V> {
+    return this.children[index] as TreeNode<V>;
   }
 }
 
 /** The position of the first key that is not below `key`. */
-function firstNotBelow(keys: readonly ByteString[], key: ByteString): number {
+function lowerBound(keys: readonly ByteString[], key: ByteString): number {
   let low = 0;
   let high = keys.length;
   while (low < high) {
@@ -180,7 +180,7 @@ function firstNotBelow(keys: readonly ByteString[], key: ByteString): number {
 }
 
 /** The position of the first key above `key`. */
-function firstAbove(keys: readonly ByteString[], key: ByteString): number {
+function upperBound(keys: readonly ByteString[], key: ByteString): number {
   let low = 0;
   let high = keys.length;
   while (low < high) {

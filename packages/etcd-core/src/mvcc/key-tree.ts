@@ -5,7 +5,7 @@ import { Branch, Leaf, maxEntries, type TreeNode, type Visitor } from "./key-tre
  * A map from keys to values that is ordered by key: a B+tree. Finding, adding and deleting cost O(log n); a visit costs
  * O(log n) plus the entries that it passes.
  *
- * All entries are in leaves of at most 64; branches only lead there. Example, with at most 4 entries per node, adding
+ * All entries are in leaves of at most 64; branches hold only separators. Example, with at most 4 entries per node, adding
  * "a" to "e" in this order and then deleting "a", "b" and "c":
  *
  *     [a b c d]  →  [a b c d] "e" [e]  →  [b c d] "e" [e]  →  [d] "e" [e] are merged  →  [d e]
@@ -35,17 +35,17 @@ export class KeyTree<V> {
   }
 
   get(key: ByteString): V | undefined {
-    return this.#leafOf(key).get(key);
+    return this.#findLeaf(key).get(key);
   }
 
   /** Gives an existing key another value. Throws an Error when it does not exist. */
   replace(key: ByteString, value: V): void {
-    this.#leafOf(key).replace(key, value);
+    this.#findLeaf(key).replace(key, value);
   }
 
   /** Adds a key. Throws an Error when it exists. */
   insert(key: ByteString, value: V): void {
-    const leaf = this.#leafOf(key);
+    const leaf = this.#findLeaf(key);
     if (leaf.size < maxEntries) leaf.insert(key, value);
     else {
       const split = this.#root.insert(key, value);
@@ -69,7 +69,7 @@ export class KeyTree<V> {
   }
 
   /** The leaf that has a key, or would have it. */
-  #leafOf(key: ByteString): Leaf<V> {
+  #findLeaf(key: ByteString): Leaf<V> {
     if (this.#recent?.spans(key) === true) return this.#recent;
     let node = this.#root;
     while (node instanceof Branch) node = node.childFor(key);

@@ -9,7 +9,7 @@ import type { KeyValue } from "../common/responses.ts";
  *
  *     [2 v1] [3 v2] [4 ✝] [6 v1]
  *
- * At revision 3 the key has version 2; at 4 and 5 it does not exist; from 6 on it has version 1 of its second life.
+ * At revision 3 the key has version 2; at 4 and 5 it does not exist; from 6 on it has version 1 of its second generation.
  * Compaction at 3 drops [2 v1], because only reads below 3 could see it. Compaction at 4 also drops [3 v2] and keeps
  * the tombstone, for watchers that start at 4. Compaction at 5 drops the tombstone.
  *
@@ -20,8 +20,8 @@ export type KeyVersions = KeyValue[];
 
 /** The key's record at a revision, by default the newest; undefined when it did not exist then. */
 export function versionAt(versions: KeyVersions, revision?: number): KeyValue | undefined {
-  const place = placeAt(versions, revision);
-  const record = versions[place];
+  const index = findIndexAt(versions, revision);
+  const record = versions[index];
   return record === undefined || isTombstone(record) ? undefined : record;
 }
 
@@ -30,15 +30,15 @@ export function versionAt(versions: KeyVersions, revision?: number): KeyValue | 
  * key can be forgotten.
  */
 export function compactVersions(versions: KeyVersions, revision: number): KeyValue[] {
-  const place = placeAt(versions, revision);
-  const record = versions[place];
+  const index = findIndexAt(versions, revision);
+  const record = versions[index];
   if (record === undefined) return [];
-  const isSpent = isTombstone(record) && record.modRevision < revision;
-  return versions.splice(0, isSpent ? place + 1 : place);
+  const isObsolete = isTombstone(record) && record.modRevision < revision;
+  return versions.splice(0, isObsolete ? index + 1 : index);
 }
 
 /** The position of the last record that is not above the revision; -1 when all are. */
-function placeAt(versions: KeyVersions, revision: number | undefined): number {
+function findIndexAt(versions: KeyVersions, revision: number | undefined): number {
   const last = versions.length - 1;
   if (revision === undefined || (versions[last] as KeyValue).modRevision <= revision) return last;
   let low = 0;

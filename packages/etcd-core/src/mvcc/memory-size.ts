@@ -1,13 +1,15 @@
 import type { KeyIndex } from "./key-index.ts";
 
 /**
- * What V8 needs for a record beside the bytes of its key and value: the object, the strings' headers, and its places in
- * the index and the log. Measured with Node 20 for a million small records.
+ * V8's overhead per record: the object, string headers, and its slots in the index and the log.
+ * Measured on Node 20 with a million small records.
  */
 const recordOverheadBytes = 160;
-/** The record of a deletion, which each key may still get: without space, deleting is what makes room. */
+/**
+ * Reserved for each live key's tombstone, because deleting must still work when the store is full.
+ */
 const deletionBytes = 100;
-/** The same for a lease with one key. */
+/** V8's overhead per lease with one key. */
 const leaseBytes = 320;
 
 /** How much memory a store's content takes, in bytes. */

@@ -33,14 +33,14 @@ const everything: KeyRange = { key: "\0", rangeEnd: "\0" };
  *              b: [b@5 v1]                              b: [b@5 v1]
  *     by rev.  [a@2] [a@3] [a@4 ✝] [b@5]                [a@4 ✝] [b@5]
  *
- * Compaction takes effect at once and frees the memory in portions (`sweep`), because the history may contain millions
+ * Compaction takes effect at once and frees the memory in batches (`sweep`), because the history may contain millions
  * of records and no request may wait that long.
  *
  * Mirrors: store in etcd server/storage/mvcc/kvstore.go.
  */
 export class MvccStore implements ReadView {
   readonly leases: LeaseAttachments;
-  readonly tally = new StoreCounters();
+  readonly counters = new StoreCounters();
   #index = new KeyIndex();
   #log = new ChangeLog(firstRevision + 1);
   #revision = firstRevision;
@@ -49,7 +49,7 @@ export class MvccStore implements ReadView {
   #hashes = new CompactionHashes();
   #sweep: HistorySweep | undefined;
   /** Whether the compaction that is being swept keeps a checksum. */
-  #leavesHash = true;
+  #storesHash = true;
   /** A compaction that was requested while an earlier one was still being swept. */
   #nextSweep: number | undefined;
 
@@ -98,7 +98,7 @@ export class MvccStore implements ReadView {
   /** Makes a transaction's writes the next revision; if there are none, the revision stays the same. */
   commit(txn: WriteTxn): void {
     if (txn.changes.length === 0) return;
-    if (!Number.isSafeInteger(this.#revision + 1)) throw new Error("no revision is left");
+    if (!Number.isSafeInteger(this.#revision + 1)) throw new Error("the revision has overflowed");
     this.#revision += 1;
     this.#log.append(txn.changes);
   }
@@ -119,7 +119,7 @@ export class MvccStore implements ReadView {
       steps += this.#sweep.step(maxSteps - steps);
       if (this.#sweep.isDone) this.#finish(this.#sweep);
     }
-    this.tally.compactedRecords += recordsBefore - this.#index.records;
+    this.counters.compactedRecords += recordsBefore - this.#index.records;
   }
 
   /**
@@ -132,7 +132,7 @@ export class MvccStore implements ReadView {
     if (revision > 0 && revision < this.#compactRevision) throw new EtcdError("compacted");
     if (revision > this.#revision) throw new EtcdError("futureRevision");
     const last = revision === 0 ? this.#revision : revision;
-    const needsAll = this.count(everything, last) === this.#recreated(last);
+    const needsAll = this.count(everything, last) === this.#countRecreated(last);
     const isNeeded = ({ record }: StoredRecord) =>
       needsAll || this.#index.get(record.key, last) === record;
     const hasher = new KvHasher(this.#compactRevision, last);
@@ -162,15 +162,15 @@ export class MvccStore implements ReadView {
     this.#compactRevision = restored.compactRevision;
     this.#hashes = new CompactionHashes();
     this.#sweep = undefined;
-    this.#leavesHash = true;
+    this.#storesHash = true;
     this.#nextSweep = undefined;
   }
 
   /**
-   * How many keys a revision deleted and put again. When there are no others, etcd assumes that nothing is left at that
-   * revision, and then its checksum leaves nothing out.
+   * Counts the keys that a revision deleted and put again. If no other keys exist, etcd considers
+   * the store empty at that revision, and its hash then skips nothing.
    */
-  #recreated(revision: number): number {
+  #countRecreated(revision: number): number {
     const deleted = new Set<ByteString>();
     for (const record of this.#log.at(revision)) if (isTombstone(record)) deleted.add(record.key);
     return [...deleted].filter((key) => this.#index.get(key, revision) !== undefined).length;
@@ -179,8 +179,8 @@ export class MvccStore implements ReadView {
   /** As on etcd, a compaction that was requested before the previous one finished leaves no checksum. */
   #finish(sweep: HistorySweep): void {
     this.#kept = sweep.kept;
-    if (this.#leavesHash) this.#hashes.store(sweep.hash);
-    this.#leavesHash = this.#nextSweep === undefined;
+    if (this.#storesHash) this.#hashes.store(sweep.hash);
+    this.#storesHash = this.#nextSweep === undefined;
     this.#sweep = this.#nextSweep === undefined ? undefined : this.#sweepTo(this.#nextSweep);
     this.#nextSweep = undefined;
   }

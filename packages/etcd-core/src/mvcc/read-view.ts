@@ -10,7 +10,7 @@ export interface ReadView {
   /** Reads below this revision are refused; -1 before the first compaction. */
   readonly compactRevision: number;
   /** The counters of reads and writes. */
-  readonly tally: StoreCounters;
+  readonly counters: StoreCounters;
   /** A key's current record. */
   get(key: ByteString): KeyValue | undefined;
   /**

@@ -29,8 +29,8 @@ export interface RestoredHistory {
  * Builds index and log from a history. Throws an Error for an impossible one: changes that are out of order or after
  * the last revision, a compaction in the future, or too many revisions without changes.
  */
-export function restoredHistory(history: History): RestoredHistory {
-  requireSound(history);
+export function restoreHistory(history: History): RestoredHistory {
+  validateHistory(history);
   const { revision, compactRevision, records } = history;
   const index = new KeyIndex();
   const kept = new KeptRecords();
@@ -38,7 +38,8 @@ export function restoredHistory(history: History): RestoredHistory {
   let changes: KeyValue[] = [];
   let at = log.first;
   const appendUpTo = (next: number) => {
-    if (next - at > maxGap) throw new Error(`no change is there from revision ${at} to ${next}`);
+    if (next - at > maxGap)
+      throw new Error(`the history has no changes from revision ${at} to ${next}`);
     for (; at < next; at++) {
       log.append(changes);
       changes = [];
@@ -55,8 +56,9 @@ export function restoredHistory(history: History): RestoredHistory {
   return { revision, compactRevision, index, log, kept };
 }
 
-function requireSound({ revision, compactRevision, records }: History): void {
-  if (!Number.isSafeInteger(revision) || revision < 1) throw new Error(`no revision: ${revision}`);
+function validateHistory({ revision, compactRevision, records }: History): void {
+  if (!Number.isSafeInteger(revision) || revision < 1)
+    throw new Error(`invalid revision: ${revision}`);
   if (compactRevision > revision) {
     throw new Error(`compacted at ${compactRevision}, but written only up to ${revision}`);
   }

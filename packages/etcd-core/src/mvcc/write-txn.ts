@@ -18,7 +18,7 @@ export interface WritableStore {
   readonly compactRevision: number;
   readonly index: KeyIndex;
   readonly leases: LeaseAttachments;
-  readonly tally: StoreCounters;
+  readonly counters: StoreCounters;
 }
 
 /**
@@ -28,7 +28,7 @@ export interface WritableStore {
  */
 export class WriteTxn implements ReadView {
   readonly compactRevision: number;
-  readonly tally: StoreCounters;
+  readonly counters: StoreCounters;
   /** The writes so far, in order. */
   readonly changes: KeyValue[] = [];
   readonly #beginRevision: number;
@@ -37,7 +37,7 @@ export class WriteTxn implements ReadView {
 
   constructor(store: WritableStore) {
     this.compactRevision = store.compactRevision;
-    this.tally = store.tally;
+    this.counters = store.counters;
     this.#beginRevision = store.revision;
     this.#index = store.index;
     this.#leases = store.leases;
@@ -71,7 +71,7 @@ export class WriteTxn implements ReadView {
       createRevision: previous?.createRevision ?? revision,
       modRevision: revision,
       version: (previous?.version ?? 0) + 1,
-      // Each parsed zero would be an object of its own; one for all records is enough.
+      // Every parsed 0n is a separate allocation, so all records share one.
       lease: lease === noLease ? noLease : lease,
     });
     const previousLease = previous?.lease ?? noLease;

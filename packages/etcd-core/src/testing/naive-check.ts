@@ -11,48 +11,51 @@ interface Writes {
 export function checkNaively(op: RequestOp, maxOps = 128): void {
   checkShape(op, maxOps);
   if (op.kind !== "txn") return;
-  writesOf(op.request.success);
-  writesOf(op.request.failure);
+  collectWrites(op.request.success);
+  collectWrites(op.request.failure);
 }
 
 function checkShape(op: RequestOp, maxOps: number): void {
-  if (op.kind === "none") refuse("keyNotFound");
+  if (op.kind === "none") reject("keyNotFound");
   if (op.kind === "txn") {
     checkTxnShape(op.request, maxOps);
     return;
   }
-  if (op.request.key === "") refuse("emptyKey");
+  if (op.request.key === "") reject("emptyKey");
   if (op.kind === "range") {
     const { sortOrder, sortTarget } = op.request;
     if (typeof sortOrder === "number" || typeof sortTarget === "number") {
-      refuse("invalidSortOption");
+      reject("invalidSortOption");
     }
   }
   if (op.kind === "put") {
-    if (op.request.ignoreValue && op.request.value !== "") refuse("valueProvided");
-    if (op.request.ignoreLease && (op.request.lease ?? 0n) !== 0n) refuse("leaseProvided");
+    if (op.request.ignoreValue && op.request.value !== "") reject("valueProvided");
+    if (op.request.ignoreLease && (op.request.lease ?? 0n) !== 0n) reject("leaseProvided");
   }
 }
 
 function checkTxnShape({ compare, success, failure }: TxnRequest, maxOps: number): void {
   const longest = Math.max(compare.length, success.length, failure.length);
-  if (longest > maxOps) refuse("tooManyOps");
-  for (const { key } of compare) if (key === "") refuse("emptyKey");
+  if (longest > maxOps) reject("tooManyOps");
+  for (const { key } of compare) if (key === "") reject("emptyKey");
   for (const op of [...success, ...failure]) checkShape(op, maxOps - longest);
 }
 
-function writesOf(ops: readonly RequestOp[]): Writes {
+function collectWrites(ops: readonly RequestOp[]): Writes {
   const puts: ByteString[] = [];
   const deletes: KeyRange[] = ops.flatMap((op) => (op.kind === "deleteRange" ? [op.request] : []));
   const put = (key: ByteString) => {
     if (puts.includes(key) || deletes.some((range) => deletesKey(range, key))) {
-      refuse("duplicateKey");
+      reject("duplicateKey");
     }
     puts.push(key);
   };
   for (const op of ops) {
     if (op.kind !== "txn") continue;
-    const [success, failure] = [writesOf(op.request.success), writesOf(op.request.failure)];
+    const [success, failure] = [
+      collectWrites(op.request.success),
+      collectWrites(op.request.failure),
+    ];
     for (const key of new Set([...success.puts, ...failure.puts])) put(key);
     deletes.push(...success.deletes, ...failure.deletes);
   }
@@ -65,6 +68,6 @@ function deletesKey({ key: begin, rangeEnd }: KeyRange, key: ByteString): boolea
   return rangeEnd === "" ? key === begin : begin <= key && key < rangeEnd;
 }
 
-function refuse(reason: EtcdErrorName): never {
+function reject(reason: EtcdErrorName): never {
   throw new EtcdError(reason);
 }

@@ -60,8 +60,8 @@ export class NaiveEtcd {
   range(request: RangeRequest): RangeResponse {
     checkNaively({ kind: "range", request });
     const { revision = 0 } = request;
-    if (revision > this.revision) refuse("futureRevision");
-    if (revision > 0 && revision < this.compactRevision) refuse("compacted");
+    if (revision > this.revision) reject("futureRevision");
+    if (revision > 0 && revision < this.compactRevision) reject("compacted");
     const state = this.stateAt(revision > 0 ? revision : this.revision);
     return { revision: this.revision, ...readRange(state, request) };
   }
@@ -89,16 +89,16 @@ export class NaiveEtcd {
 
   compact(revision: number): { revision: number } {
     this.proposals += 1;
-    if (revision <= this.compactRevision) refuse("compacted");
-    if (revision > this.revision) refuse("futureRevision");
+    if (revision <= this.compactRevision) reject("compacted");
+    if (revision > this.revision) reject("futureRevision");
     this.compactRevision = revision;
     return { revision: this.revision };
   }
 
   leaseGrant(id: LeaseId, askedSeconds: number): { id: LeaseId; ttlSeconds: number } {
     this.proposals += 1;
-    if (askedSeconds > 9_000_000_000) refuse("leaseTtlTooLarge");
-    if (this.#leases.some((lease) => lease.id === id)) refuse("leaseExists");
+    if (askedSeconds > 9_000_000_000) reject("leaseTtlTooLarge");
+    if (this.#leases.some((lease) => lease.id === id)) reject("leaseExists");
     const ttlSeconds = Math.max(2, askedSeconds);
     this.#leases.push({ id, ttlSeconds, expiresMs: this.#nowMs + ttlSeconds * 1000 });
     return { id, ttlSeconds };
@@ -106,10 +106,10 @@ export class NaiveEtcd {
 
   leaseRevoke(id: LeaseId): void {
     this.proposals += 1;
-    if (!this.#leases.some((lease) => lease.id === id)) refuse("leaseNotFound");
+    if (!this.#leases.some((lease) => lease.id === id)) reject("leaseNotFound");
     this.#leases = this.#leases.filter((lease) => lease.id !== id);
     this.#write((draft) => {
-      for (const key of this.#keysOf(id)) this.#delete(draft, { key, rangeEnd: "" });
+      for (const key of this.#leaseKeys(id)) this.#delete(draft, { key, rangeEnd: "" });
     });
   }
 
@@ -124,7 +124,7 @@ export class NaiveEtcd {
     const lease = this.#leases.find((candidate) => candidate.id === id);
     if (lease === undefined) return { id, ttlSeconds: -1, grantedTtlSeconds: 0, keys: [] };
     const ttlSeconds = Math.floor((lease.expiresMs - this.#nowMs) / 1000);
-    return { id, ttlSeconds, grantedTtlSeconds: lease.ttlSeconds, keys: this.#keysOf(id) };
+    return { id, ttlSeconds, grantedTtlSeconds: lease.ttlSeconds, keys: this.#leaseKeys(id) };
   }
 
   leases(): LeaseId[] {
@@ -141,13 +141,13 @@ export class NaiveEtcd {
     return this.#leases.toSorted((a, b) => a.expiresMs - b.expiresMs);
   }
 
-  #keysOf(id: LeaseId): ByteString[] {
+  #leaseKeys(id: LeaseId): ByteString[] {
     const attached = [...this.stateAt(this.revision).values()].filter((kv) => kv.lease === id);
     return attached.map((kv) => kv.key).sort();
   }
 
   #requireLease({ lease = 0n }: PutRequest): void {
-    if (lease !== 0n && !this.#leases.some(({ id }) => id === lease)) refuse("leaseNotFound");
+    if (lease !== 0n && !this.#leases.some(({ id }) => id === lease)) reject("leaseNotFound");
   }
 
   #write<R>(act: (draft: Draft) => R): R {
@@ -160,14 +160,14 @@ export class NaiveEtcd {
     return result;
   }
 
-  #revisionOf(draft: Draft): number {
+  #draftRevision(draft: Draft): number {
     return draft.changes.length > 0 ? this.revision + 1 : this.revision;
   }
 
   #put(draft: Draft, request: PutRequest): PutResponse {
     const { key } = request;
     const old = draft.state.get(key);
-    if ((request.ignoreValue || request.ignoreLease) && old === undefined) refuse("keyNotFound");
+    if ((request.ignoreValue || request.ignoreLease) && old === undefined) reject("keyNotFound");
     const revision = this.revision + 1;
     const kv: KeyValue = {
       key,
@@ -189,7 +189,7 @@ export class NaiveEtcd {
       const modRevision = this.revision + 1;
       draft.changes.push({ key, value: "", createRevision: 0, modRevision, version: 0, lease: 0n });
     }
-    const revision = this.#revisionOf(draft);
+    const revision = this.#draftRevision(draft);
     return { revision, deleted: found.length, prevKvs: request.prevKv ? found : [] };
   }
 
@@ -206,11 +206,11 @@ export class NaiveEtcd {
   #requireOp(before: State, op: RequestOp): void {
     if (op.kind === "range") {
       const { revision = 0 } = op.request;
-      if (revision > this.revision) refuse("futureRevision");
-      if (revision !== 0 && revision < this.compactRevision) refuse("compacted");
+      if (revision > this.revision) reject("futureRevision");
+      if (revision !== 0 && revision < this.compactRevision) reject("compacted");
     } else if (op.kind === "put") {
       const keeps = op.request.ignoreValue || op.request.ignoreLease;
-      if (keeps && !before.has(op.request.key)) refuse("keyNotFound");
+      if (keeps && !before.has(op.request.key)) reject("keyNotFound");
       this.#requireLease(op.request);
     }
   }
@@ -221,7 +221,7 @@ export class NaiveEtcd {
         const { revision = 0 } = op.request;
         const state = revision > 0 ? this.stateAt(revision) : draft.state;
         const result = readRange(state, op.request);
-        return { kind: "range", response: { revision: this.#revisionOf(draft), ...result } };
+        return { kind: "range", response: { revision: this.#draftRevision(draft), ...result } };
       }
       case "put":
         return { kind: "put", response: this.#put(draft, op.request) };
@@ -235,7 +235,7 @@ export class NaiveEtcd {
   }
 }
 
-function refuse(reason: EtcdErrorName): never {
+function reject(reason: EtcdErrorName): never {
   throw new EtcdError(reason);
 }
 
@@ -293,7 +293,7 @@ function holds(state: State, compare: Compare): boolean {
   if (found.length === 0 && compare.target === "value") return false;
   const nothing = { key: "", value: "", createRevision: 0, modRevision: 0, version: 0, lease: 0n };
   return (found.length === 0 ? [nothing] : found).every((kv) => {
-    if (typeof compare.target === "number") return judge(0, 0, compare.result);
+    if (typeof compare.target === "number") return evaluate(0, 0, compare.result);
     const actual = {
       value: kv.value,
       version: kv.version,
@@ -301,11 +301,15 @@ function holds(state: State, compare: Compare): boolean {
       mod: kv.modRevision,
       lease: kv.lease,
     }[compare.target];
-    return judge(actual, compare.operand, compare.result);
+    return evaluate(actual, compare.operand, compare.result);
   });
 }
 
-function judge<T extends string | number | bigint>(a: T, b: T, result: Compare["result"]): boolean {
+function evaluate<T extends string | number | bigint>(
+  a: T,
+  b: T,
+  result: Compare["result"],
+): boolean {
   if (result === "equal") return a === b;
   if (result === "notEqual") return a !== b;
   if (result === "greater") return a > b;

@@ -2,7 +2,7 @@ import type { Compare, CompareResult } from "../common/requests.ts";
 import type { KeyValue } from "../common/responses.ts";
 import type { ReadView } from "../mvcc/read-view.ts";
 
-const verdicts: { readonly [R in CompareResult]: (order: number) => boolean } = {
+const predicates: { readonly [R in CompareResult]: (order: number) => boolean } = {
   equal: (order) => order === 0,
   notEqual: (order) => order !== 0,
   greater: (order) => order > 0,
@@ -17,7 +17,7 @@ const verdicts: { readonly [R in CompareResult]: (order: number) => boolean } = 
  * compare as equal).
  */
 export function compareHolds(view: ReadView, compare: Compare): boolean {
-  view.tally.countRange();
+  view.counters.countRange();
   const { kvs } = view.range(compare, view.revision);
   if (kvs.length === 0) return compare.target !== "value" && recordHolds(undefined, compare);
   return kvs.every((kv) => recordHolds(kv, compare));
@@ -25,28 +25,28 @@ export function compareHolds(view: ReadView, compare: Compare): boolean {
 
 function recordHolds(kv: KeyValue | undefined, compare: Compare): boolean {
   if (typeof compare.result === "number") return true;
-  return verdicts[compare.result](orderOf(kv, compare));
+  return predicates[compare.result](compareRecord(kv, compare));
 }
 
 /** Negative, 0 or positive, as the record is below, equal to or above what it is compared with. */
-function orderOf(kv: KeyValue | undefined, compare: Compare): number {
+function compareRecord(kv: KeyValue | undefined, compare: Compare): number {
   switch (compare.target) {
     case "value":
-      return orderBetween(kv?.value ?? "", compare.operand);
+      return compareValues(kv?.value ?? "", compare.operand);
     case "lease":
-      return orderBetween(kv?.lease ?? 0n, compare.operand);
+      return compareValues(kv?.lease ?? 0n, compare.operand);
     case "version":
-      return orderBetween(kv?.version ?? 0, compare.operand);
+      return compareValues(kv?.version ?? 0, compare.operand);
     case "create":
-      return orderBetween(kv?.createRevision ?? 0, compare.operand);
+      return compareValues(kv?.createRevision ?? 0, compare.operand);
     case "mod":
-      return orderBetween(kv?.modRevision ?? 0, compare.operand);
+      return compareValues(kv?.modRevision ?? 0, compare.operand);
     default:
       return 0;
   }
 }
 
-function orderBetween<T extends string | number | bigint>(a: T, b: T): number {
+function compareValues<T extends string | number | bigint>(a: T, b: T): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }

@@ -17,17 +17,17 @@ interface Writes {
  * key passes; and a deletion without an end (`rangeEnd` "\0") is treated as empty.
  */
 export function checkOverlap(ops: readonly RequestOp[]): void {
-  writesOf(ops);
+  collectWrites(ops);
 }
 
-function writesOf(ops: readonly RequestOp[]): Writes {
+function collectWrites(ops: readonly RequestOp[]): Writes {
   const puts = new Set<ByteString>();
   const deletes = new Deletes();
   for (const op of ops) if (op.kind === "deleteRange") deletes.addRange(op.request);
   for (const op of ops) {
     if (op.kind !== "txn") continue;
-    const success = writesOf(op.request.success);
-    const failure = writesOf(op.request.failure);
+    const success = collectWrites(op.request.success);
+    const failure = collectWrites(op.request.failure);
     for (const key of success.puts) addPut(key, puts, deletes);
     for (const key of failure.puts) if (!success.puts.has(key)) addPut(key, puts, deletes);
     deletes.addAll(success.deletes);

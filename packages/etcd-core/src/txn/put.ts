@@ -12,12 +12,13 @@ export interface LeaseLookup {
 export function checkPut(request: PutRequest): void {
   if (request.key === "") throw new EtcdError("emptyKey");
   if (request.ignoreValue && request.value !== "") throw new EtcdError("valueProvided");
-  if (request.ignoreLease && leaseOf(request) !== noLease) throw new EtcdError("leaseProvided");
+  if (request.ignoreLease && requestedLease(request) !== noLease)
+    throw new EtcdError("leaseProvided");
 }
 
 /** Refuses a put on an unknown lease. Throws `leaseNotFound`. */
 export function requireLease(leases: LeaseLookup, request: PutRequest): void {
-  const lease = leaseOf(request);
+  const lease = requestedLease(request);
   if (lease !== noLease && !leases.has(lease)) throw new EtcdError("leaseNotFound");
 }
 
@@ -28,7 +29,7 @@ export function requirePrevious(previous: KeyValue | undefined, request: PutRequ
 }
 
 /** Whether a put depends on the previous record. */
-export function looksBack(request: PutRequest): boolean {
+export function needsPreviousRecord(request: PutRequest): boolean {
   return Boolean(request.prevKv || request.ignoreValue || request.ignoreLease);
 }
 
@@ -36,13 +37,13 @@ export function looksBack(request: PutRequest): boolean {
 export function applyPut(txn: WriteTxn, request: PutRequest): PutResponse {
   const previous = txn.get(request.key);
   const value = request.ignoreValue && previous ? previous.value : request.value;
-  const lease = request.ignoreLease && previous ? previous.lease : leaseOf(request);
+  const lease = request.ignoreLease && previous ? previous.lease : requestedLease(request);
   txn.put(request.key, value, lease);
-  txn.tally.countPut(request.key.length + value.length);
+  txn.counters.countPut(request.key.length + value.length);
   const { revision } = txn;
   return request.prevKv && previous ? { revision, prevKv: previous } : { revision };
 }
 
-function leaseOf(request: PutRequest): LeaseId {
+function requestedLease(request: PutRequest): LeaseId {
   return request.lease ?? noLease;
 }

@@ -34,7 +34,7 @@ export function checkRange(request: RangeRequest): void {
  * them is undefined.
  */
 export function applyRange(view: ReadView, request: RangeRequest): RangeResponse {
-  view.tally.countRange();
+  view.counters.countRange();
   const revision = revisionToRead(view, request.revision);
   if (request.countOnly) {
     const count = view.count(request, revision);
@@ -52,11 +52,11 @@ export function applyRange(view: ReadView, request: RangeRequest): RangeResponse
   };
 }
 
-function revisionToRead(view: ReadView, asked = 0): number {
-  if (asked > view.revision) throw new EtcdError("futureRevision");
-  if (asked <= 0) return view.revision;
-  if (asked < view.compactRevision) throw new EtcdError("compacted");
-  return asked;
+function revisionToRead(view: ReadView, requested = 0): number {
+  if (requested > view.revision) throw new EtcdError("futureRevision");
+  if (requested <= 0) return view.revision;
+  if (requested < view.compactRevision) throw new EtcdError("compacted");
+  return requested;
 }
 
 /** The records of the request, in its order; one more than its limit, if there are enough. */

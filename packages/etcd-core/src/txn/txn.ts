@@ -11,7 +11,13 @@ import type { ReadView } from "../mvcc/read-view.ts";
 import type { WriteTxn } from "../mvcc/write-txn.ts";
 import { compareHolds } from "./compare.ts";
 import { applyDeleteRange } from "./delete-range.ts";
-import { applyPut, type LeaseLookup, looksBack, requireLease, requirePrevious } from "./put.ts";
+import {
+  applyPut,
+  type LeaseLookup,
+  needsPreviousRecord,
+  requireLease,
+  requirePrevious,
+} from "./put.ts";
 import { applyRange } from "./range.ts";
 
 /** A transaction whose compares are decided: it contains only the operations that will run. */
@@ -31,9 +37,10 @@ export function isReadOnly(request: TxnRequest): boolean {
 }
 
 /**
- * Runs a transaction that passed `checkTxn`: decides every compare, including those of nested transactions, on the
- * store as it was before; then checks that all chosen operations can run; then runs them. So a refusal leaves no trace.
- * Throws `futureRevision`, `compacted`, `keyNotFound` and `leaseNotFound`.
+ * Runs a transaction that passed `checkTxn`. It first evaluates all compares, including nested
+ * ones, against the unchanged store. It then checks that the chosen operations can run, and only
+ * then runs them, so a rejected transaction changes nothing. Throws `futureRevision`, `compacted`,
+ * `keyNotFound` and `leaseNotFound`.
  *
  * Mirrors: Txn in etcd server/etcdserver/txn/txn.go.
  */
@@ -41,7 +48,7 @@ export function applyTxn(txn: WriteTxn, request: TxnRequest, leases: LeaseLookup
   const decided = decide(txn, request);
   requireDecided(txn, decided, leases);
   // The reads for the compares are a group of their own, unless nothing is written.
-  if (!isReadOnly(request)) txn.tally.endGroup();
+  if (!isReadOnly(request)) txn.counters.endGroup();
   return { ...run(txn, decided), revision: txn.revision };
 }
 
@@ -67,7 +74,7 @@ function requireDecided(view: ReadView, decided: DecidedTxn, leases: LeaseLookup
   for (const op of flatten(decided)) {
     if (op.kind === "range") requireRevision(view, op.request);
     if (op.kind !== "put") continue;
-    if (op.request.ignoreValue || op.request.ignoreLease) view.tally.countRange();
+    if (op.request.ignoreValue || op.request.ignoreLease) view.counters.countRange();
     requirePrevious(view.get(op.request.key), op.request);
     requireLease(leases, op.request);
   }
@@ -82,8 +89,9 @@ function requireRevision(view: ReadView, { revision = 0 }: RangeRequest): void {
 }
 
 /**
- * Deviates: a put that keeps what an earlier operation of the same transaction deletes is refused as a put on a missing
- * key. When that deletion has no end it passes etcd's checks, fails half-way, and crashes the real server.
+ * Rejects a put with `ignoreValue` or `ignoreLease` on a key that the same transaction deletes
+ * earlier. Deviates: with an unbounded deletion this passes etcd's checks, fails halfway and
+ * crashes the real server.
  */
 function requireUndeleted(decided: DecidedTxn): void {
   const deletes: DeleteRangeRequest[] = [];
@@ -106,7 +114,7 @@ function runOp(txn: WriteTxn, op: DecidedOp): ResponseOp {
     case "range":
       return { kind: "range", response: applyRange(txn, op.request) };
     case "put":
-      if (looksBack(op.request)) txn.tally.countRange();
+      if (needsPreviousRecord(op.request)) txn.counters.countRange();
       return { kind: "put", response: applyPut(txn, op.request) };
     case "deleteRange":
       return { kind: "deleteRange", response: applyDeleteRange(txn, op.request) };

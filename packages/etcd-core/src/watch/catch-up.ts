@@ -8,17 +8,17 @@ const maxBatchRevisions = 1000;
 /** The most revisions that are scanned for one response, as a watcher may match only few of them. */
 const maxScannedRevisions = 100_000;
 
-/** A portion of history, for one watcher. */
+/** A batch of historical events for one watcher. */
 export interface Batch {
   readonly events: readonly ChangeEvent[];
-  /** Where the next portion begins. */
+  /** The revision at which the next batch starts. */
   readonly nextRevision: number;
-  /** The cost of the portion: how many revisions were scanned. */
+  /** The number of revisions scanned, as a measure of cost. */
   readonly scannedRevisions: number;
 }
 
 /**
- * The next portion of history that a watcher has not received, up to and including `revision`. It ends after 1000
+ * Returns the next batch of history that a watcher has not received, up to and including `revision`. It ends after 1000
  * revisions with events for it, or after 100,000 without; a revision is never split.
  *
  * Mirrors: eventBatch in etcd server/storage/mvcc/watcher_group.go: events that the watcher filters out count, too.

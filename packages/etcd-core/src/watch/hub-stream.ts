@@ -73,16 +73,16 @@ export class HubStream implements WatchStream, WatchingStream {
   create(request: WatchCreateRequest): void {
     this.#hub.assertNotPushing();
     if (this.#isClosed) return;
-    const asked = request.key === "" ? { ...request, key: smallestKey } : request;
+    const normalized = request.key === "" ? { ...request, key: smallestKey } : request;
     const { revision } = this.#hub;
-    const refusal = this.#refusal(asked);
-    if (refusal !== undefined) {
-      const refused = { created: true, canceled: true, cancelReason: refusal };
-      this.#push({ revision, watchId: noWatcher, ...refused, events: [] });
+    const cancelReason = this.#cancelReason(normalized);
+    if (cancelReason !== undefined) {
+      const rejected = { created: true, canceled: true, cancelReason };
+      this.#push({ revision, watchId: noWatcher, ...rejected, events: [] });
       return;
     }
-    const id = asked.watchId || this.#chooseId();
-    const watcher = new Watcher(this, id, asked, revision);
+    const id = normalized.watchId || this.#chooseId();
+    const watcher = new Watcher(this, id, normalized, revision);
     this.#watchers.set(id, watcher);
     this.#push({ revision, watchId: id, created: true, events: [] });
     this.#hub.add(watcher);
@@ -147,10 +147,10 @@ export class HubStream implements WatchStream, WatchingStream {
     }
   }
 
-  #refusal(request: WatchCreateRequest): string | undefined {
+  #cancelReason(request: WatchCreateRequest): string | undefined {
     const { startRevision = 0, watchId = 0n } = request;
     if (startRevision < 0) return watchRefusals.compacted;
-    const forbidden = this.#readRefusal(request);
+    const forbidden = this.#permissionError(request);
     if (forbidden !== undefined) return forbidden;
     if (isEmptyRange(request)) return watchRefusals.emptyRange;
     if (watchId !== 0n && this.#watchers.has(watchId)) return watchRefusals.duplicateId;
@@ -158,7 +158,7 @@ export class HubStream implements WatchStream, WatchingStream {
   }
 
   /** Checked once, when the watcher is created: later changes of the user's permissions do not end it. */
-  #readRefusal(range: KeyRange): string | undefined {
+  #permissionError(range: KeyRange): string | undefined {
     try {
       this.#hub.access.requireRead(range);
       return undefined;

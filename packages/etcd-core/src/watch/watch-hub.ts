@@ -161,7 +161,10 @@ export class WatchHub implements StreamHub {
     stream.stalled.clear();
   }
 
-  /** Before the store gets a later state as a whole: everyone will receive the history in between. */
+  /**
+   * Marks all watchers as unsynced before a snapshot replaces the store, so that they receive the
+   * history in between.
+   */
   fallBehind(): void {
     const { revision } = this.#store;
     for (const stream of this.#streams.keys()) {
@@ -180,7 +183,7 @@ export class WatchHub implements StreamHub {
   notify(changes: readonly KeyValue[]): void {
     const batches = new Map<Watcher, ChangeEvent[]>();
     for (const record of changes) {
-      const watchers = this.#synced.watchersOf(record.key);
+      const watchers = this.#synced.findWatchers(record.key);
       if (watchers.length === 0) continue;
       const event = new ChangeEvent(record, this.#readAt);
       for (const watcher of watchers) {
@@ -198,7 +201,7 @@ export class WatchHub implements StreamHub {
     for (const watcher of this.#behind) {
       if (budget <= 0) return;
       this.#behind.delete(watcher);
-      // At least 1, as watchers that cost nothing are work as well.
+      // Count at least 1, so that many idle watchers also use up the budget.
       budget -= Math.max(1, this.#catchUp(watcher));
     }
   }
@@ -228,7 +231,7 @@ export class WatchHub implements StreamHub {
     watcher.stream.report(watcher, events);
   }
 
-  /** Sends an unsynced watcher the next portion of history and returns how many revisions were scanned. */
+  /** Sends an unsynced watcher the next batch of history and returns how many revisions were scanned. */
   #catchUp(watcher: Watcher): number {
     const { revision, compactRevision, log } = this.#store;
     if (watcher.stream.isFull) {

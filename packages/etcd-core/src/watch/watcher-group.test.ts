@@ -29,7 +29,7 @@ test("a key finds exactly its watchers, as they are added and removed", () => {
         }
       }
       for (const key of ["a", "aa", "ab", "b", "c", "\0", "\xff", "a\0", "other"]) {
-        const found = group.watchersOf(key);
+        const found = group.findWatchers(key);
         const expected = [...watchers].filter((watcher) => watcher.watches(key));
         assert.deepEqual(new Set(found), new Set(expected));
         assert.equal(found.length, expected.length);
@@ -53,6 +53,6 @@ test("finding the watchers of a key costs nothing for watchers of other keys", (
       return "012345/a";
     },
   } as unknown as string;
-  assert.equal(group.watchersOf(key).length, 1);
+  assert.equal(group.findWatchers(key).length, 1);
   assert.ok(looks < 100, `${looks} comparisons`);
 });

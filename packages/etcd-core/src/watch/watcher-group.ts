@@ -15,7 +15,7 @@ export class WatcherGroup {
 
   add(watcher: Watcher): void {
     if (!isSingleKey(watcher)) {
-      this.#byRange.add(intervalOf(watcher), watcher);
+      this.#byRange.add(toInterval(watcher), watcher);
       return;
     }
     const watchers = this.#byKey.get(watcher.key);
@@ -25,7 +25,7 @@ export class WatcherGroup {
 
   delete(watcher: Watcher): void {
     if (!isSingleKey(watcher)) {
-      this.#byRange.delete(intervalOf(watcher), watcher);
+      this.#byRange.delete(toInterval(watcher), watcher);
       return;
     }
     const watchers = this.#byKey.get(watcher.key);
@@ -33,7 +33,7 @@ export class WatcherGroup {
   }
 
   /** The watchers of a key. */
-  watchersOf(key: ByteString): Watcher[] {
+  findWatchers(key: ByteString): Watcher[] {
     const found = [...(this.#byKey.get(key) ?? [])];
     this.#byRange.visit(key, (watchers) => {
       for (const watcher of watchers) found.push(watcher);
@@ -42,6 +42,6 @@ export class WatcherGroup {
   }
 }
 
-function intervalOf(watcher: Watcher): Interval {
+function toInterval(watcher: Watcher): Interval {
   return { begin: watcher.key, end: upperBound(watcher) };
 }

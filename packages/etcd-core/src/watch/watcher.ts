@@ -7,11 +7,10 @@ import type { ChangeEvent } from "./change-event.ts";
 /**
  * The state of a watcher.
  *
- * - synced: it has received everything so far, and receives each change as it happens.
- * - unsynced: history contains changes that it has not received.
- * - compacted: changes that it has not received are gone; it receives nothing more. Its id stays taken, and progress of
- *   its
- *   whole stream is not answered, until it is canceled.
+ * - synced: it is up to date, and receives each change as it happens.
+ * - unsynced: the history contains changes that it has not received.
+ * - compacted: changes that it missed are gone, so it receives nothing more. Until it is canceled,
+ * its id stays taken and its stream gets no progress responses.
  */
 export type WatcherState = "synced" | "unsynced" | "compacted";
 

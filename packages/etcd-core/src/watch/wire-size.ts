@@ -5,7 +5,7 @@ import {
 } from "../common/record-wire-bytes.ts";
 import type { WatchEvent, WatchResponse } from "../common/responses.ts";
 
-/** A header: four 64-bit numbers, of which two are ids that take ten bytes each. Rather too much than too little. */
+/** An upper bound for the header: four 64-bit fields, two of which are ids of ten bytes each. */
 const headerBytes = 2 + 11 + 11 + 10 + 2;
 
 /** The fields created, canceled and fragment. */
@@ -17,7 +17,7 @@ export function responseWireBytes(response: WatchResponse): number {
   return emptyResponseWireBytes(response) + events;
 }
 
-/** The same for the response without its events. */
+/** Returns the size of a response without its events. */
 export function emptyResponseWireBytes({ watchId }: WatchResponse): number {
   return headerBytes + flagBytes + numberField(watchId);
 }

@@ -14,7 +14,7 @@ export interface AutoCompactor {
   stop(): void;
 }
 
-export interface AutoCompactorParts {
+export interface AutoCompactorDeps {
   readonly store: Pick<Store, "writeAsServer" | "core" | "isLeader">;
   readonly clock: Clock;
   readonly log: Log;
@@ -22,14 +22,17 @@ export interface AutoCompactorParts {
 
 const hourMs = 3_600_000;
 const revisionIntervalMs = 300_000;
-/** How often the revision is recorded per period. */
-const looksPerPeriod = 10;
+/** The number of times per period that the revision is sampled. */
+const samplesPerPeriod = 10;
 
-/** Starts compacting on etcd's schedule; of several members the leader does it for all. Mirrors: etcd server/etcdserver/api/v3compactor. */
-export function startAutoCompactor(how: AutoCompaction, parts: AutoCompactorParts): AutoCompactor {
-  return how.mode === "periodic"
-    ? startPeriodic(how.periodMs, parts)
-    : startRevision(how.revisions, parts);
+/**
+ * Starts compacting on etcd's schedule. In a cluster only the leader does. Mirrors: etcd
+ * server/etcdserver/api/v3compactor.
+ */
+export function startAutoCompactor(policy: AutoCompaction, deps: AutoCompactorDeps): AutoCompactor {
+  return policy.mode === "periodic"
+    ? startPeriodic(policy.periodMs, deps)
+    : startRevision(policy.revisions, deps);
 }
 
 /**
@@ -39,24 +42,24 @@ export function startAutoCompactor(how: AutoCompaction, parts: AutoCompactorPart
  * With a period of 5 hours it checks every 6 minutes, keeps the last 51 revisions it saw, and compacts for the first
  * time after 5 hours at the revision of its start, then each hour at that of 5 hours ago.
  */
-function startPeriodic(periodMs: number, { store, clock, log }: AutoCompactorParts): AutoCompactor {
+function startPeriodic(periodMs: number, { store, clock, log }: AutoCompactorDeps): AutoCompactor {
   const intervalMs = Math.min(periodMs, hourMs);
-  const lookMs = intervalMs / looksPerPeriod;
-  const kept = Math.floor(periodMs / lookMs) + 1;
-  const seen = [store.core.revision];
+  const sampleMs = intervalMs / samplesPerPeriod;
+  const maxSamples = Math.floor(periodMs / sampleMs) + 1;
+  const samples = [store.core.revision];
   const period = formatGoMs(periodMs);
   let waitMs = periodMs;
   let lastRevision = 0;
   let lastMs = clock.now();
-  return repeat(clock, lookMs, async () => {
-    const revision = seen[0] ?? 0;
-    seen.push(store.core.revision);
-    if (seen.length > kept) seen.shift();
+  return repeat(clock, sampleMs, async () => {
+    const revision = samples[0] ?? 0;
+    samples.push(store.core.revision);
+    if (samples.length > maxSamples) samples.shift();
     const nowMs = clock.now();
     if (nowMs - lastMs < waitMs || revision === lastRevision || !store.isLeader) return;
     waitMs = intervalMs;
     const fields = { revision, "compact-period": period };
-    if (await compact(store, log, { kind: "periodic", revision, fields, retryMs: lookMs })) {
+    if (await compact(store, log, { kind: "periodic", revision, fields, retryMs: sampleMs })) {
       lastRevision = revision;
       lastMs = nowMs;
     }
@@ -64,10 +67,7 @@ function startPeriodic(periodMs: number, { store, clock, log }: AutoCompactorPar
 }
 
 /** Compacts all but the last revisions every five minutes. */
-function startRevision(
-  revisions: number,
-  { store, clock, log }: AutoCompactorParts,
-): AutoCompactor {
+function startRevision(revisions: number, { store, clock, log }: AutoCompactorDeps): AutoCompactor {
   let last = 0;
   return repeat(clock, revisionIntervalMs, async () => {
     const revision = store.core.revision - revisions;
@@ -85,9 +85,12 @@ interface Compaction {
   readonly retryMs: number;
 }
 
-/** Whether the history below a revision is gone now; a client may have compacted it before. */
+/**
+ * Compacts, and returns whether the history below the revision is gone. A client may have compacted
+ * it already.
+ */
 async function compact(
-  store: AutoCompactorParts["store"],
+  store: AutoCompactorDeps["store"],
   log: Log,
   { kind, revision, fields, retryMs }: Compaction,
 ): Promise<boolean> {
@@ -97,8 +100,8 @@ async function compact(
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;
     if (error.reason !== "compacted") {
-      const more = { "retry-interval": formatGoMs(retryMs), error: error.message };
-      log("warn", `failed auto ${kind} compaction`, { ...fields, ...more });
+      const retryFields = { "retry-interval": formatGoMs(retryMs), error: error.message };
+      log("warn", `failed auto ${kind} compaction`, { ...fields, ...retryFields });
       return false;
     }
   }
@@ -106,10 +109,10 @@ async function compact(
   return true;
 }
 
-function repeat(clock: Clock, everyMs: number, work: () => Promise<void>): AutoCompactor {
+function repeat(clock: Clock, intervalMs: number, work: () => Promise<void>): AutoCompactor {
   let timer: Timer | undefined;
   const next = () => {
-    timer = clock.setTimer(everyMs, () => {
+    timer = clock.setTimer(intervalMs, () => {
       next();
       return work();
     });

@@ -2,16 +2,16 @@ import { type Etcd, EtcdError } from "@leaderlab/etcd-core";
 import { RpcError } from "@leaderlab/rpc";
 import type { Consensus } from "./consensus.ts";
 
-/** The log entries of a fresh member before the first request: its own configuration. */
+/** A new member's log index before the first request. These entries hold its own configuration. */
 const freshRaftIndex = 4;
 
 /** etcd's raft term on a member that was elected once. */
 export const raftTerm = 2;
 
 /**
- * A member that is alone: it always leads, and everything happens at once. Learners can be added, listed, changed and
- * removed; none ever catches up. A second voting member is refused, because the cluster would wait for it before the
- * next write, as a real one does until that member has started.
+ * Creates the `Consensus` of a standalone server, which always leads and applies requests
+ * synchronously. Learners can be added, updated and removed, but never catch up. Adding a second
+ * voter is rejected, because all writes would then wait for a member that never starts.
  */
 export function standaloneConsensus(core: Etcd, memberId: bigint): Consensus {
   return {
@@ -41,7 +41,7 @@ export function standaloneConsensus(core: Etcd, memberId: bigint): Consensus {
       if (target !== memberId) throw new EtcdError("badLeaderTransferee");
     },
     addMember(member) {
-      if (!member.isLearner) refuseVoter(() => core.members.requireAddable(member));
+      if (!member.isLearner) rejectVoter(() => core.members.requireAddable(member));
       core.members.add(member);
     },
     updateMember: (id, peerUrls) => core.members.update(id, peerUrls),
@@ -50,9 +50,9 @@ export function standaloneConsensus(core: Etcd, memberId: bigint): Consensus {
   };
 }
 
-/** What etcd would refuse as well is refused with its text. */
-function refuseVoter(require: () => void): never {
-  require();
+/** Rejects a new voter, with etcd's own error if `validate` finds one. */
+function rejectVoter(validate: () => void): never {
+  validate();
   throw new RpcError(
     "UNIMPLEMENTED",
     "leaderlab does not simulate a second voting member of an etcd that was started alone: start several (leaderlab etcd --members 3), or add a learner (isLearner, etcdctl member add --learner)",

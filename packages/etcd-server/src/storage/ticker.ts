@@ -1,14 +1,14 @@
 import type { Clock, Timer } from "@leaderlab/clock";
 import type { Etcd } from "@leaderlab/etcd-core";
 
-/** Advances a core's time when something in it is due; the core itself never sets a timer. */
+/** Calls `advance` on a core whenever work in it is due, since the core sets no timers itself. */
 export interface Ticker {
-  /** Looks up the next deadline again: must be called after every request, which may have changed it. */
+  /** Reschedules the timer. Call it after every request, since any may change the next deadline. */
   arm(): void;
   stop(): void;
 }
 
-/** A ticker for this core. There is no timer while nothing is due. */
+/** Creates a ticker. It holds no timer while nothing is due. */
 export function createTicker(core: Pick<Etcd, "advance" | "nextDeadline">, clock: Clock): Ticker {
   let timer: Timer | undefined;
   let dueMs: number | undefined;
@@ -16,7 +16,8 @@ export function createTicker(core: Pick<Etcd, "advance" | "nextDeadline">, clock
 
   const arm = () => {
     const nextMs = stopped ? undefined : core.nextDeadline();
-    // A deadline that is postponed, as with every keep-alive, is looked up again at its old time.
+    // Every keep-alive postpones the deadline. Keeping the earlier timer is cheaper than resetting
+    // it.
     if (nextMs === dueMs || (nextMs !== undefined && dueMs !== undefined && nextMs > dueMs)) return;
     timer?.cancel();
     dueMs = nextMs;

@@ -1,7 +1,7 @@
 /** The id of a member, as etcd prints it in hexadecimal. Never 0. */
 export type MemberId = bigint;
 
-/** What one entry changes about the members. Only one change may be on its way at a time. */
+/** A configuration change. Only one may be in progress at a time. */
 export interface MembershipChange {
   /**
    * `addVoter` promotes a learner. `update` changes nothing for raft: etcd sends a member's new addresses with it.
@@ -25,7 +25,7 @@ export interface RaftEntry<Data> {
   readonly change?: MembershipChange;
 }
 
-/** What somebody wants to have in the log: an entry that has no place there yet. */
+/** An entry that has not been assigned an index and term yet. */
 export type Proposal<Data> = Pick<RaftEntry<Data>, "bytes" | "data" | "change">;
 
 /** The size of an entry in a message: its payload, and what protobuf adds. */
@@ -35,8 +35,10 @@ export function encodedBytes<Data>({ term, index, bytes, data, change }: RaftEnt
   return isEmpty ? numbers : numbers + 1 + varintBytes(bytes) + bytes;
 }
 
-/** The first entries that fit into `maxBytes`, and always at least one. */
-export function fitting<Data>(
+/**
+ * Returns the longest prefix of `entries` that fits into `maxBytes`, and always at least one entry.
+ */
+export function limitSize<Data>(
   entries: Iterable<RaftEntry<Data>>,
   maxBytes: number,
 ): { entries: RaftEntry<Data>[]; bytes: number } {

@@ -7,7 +7,7 @@ const errorTexts = {
   snapshotOutOfDate: "requested index is older than the existing snapshot",
 } as const;
 
-/** Raft refused a call. */
+/** An error that raft returns to its caller. */
 export class RaftError extends Error {
   readonly reason: keyof typeof errorTexts;
 

@@ -1,12 +1,12 @@
 import type { MemberId, Proposal, RaftEntry } from "./entry.ts";
 import type { Snapshot } from "./snapshot.ts";
 
-interface Envelope {
+interface MessageHeader {
   readonly from: MemberId;
   readonly to: MemberId;
   /**
-   * The sender's term; in (pre-)votes, the term of the election. 0 in what is forwarded to a leader: it belongs to
-   * no term.
+   * The sender's term, or in a (pre-)vote the term of the election. It is 0 in messages forwarded
+   * to a leader, which belong to no term.
    */
   readonly term: number;
   /** The size of the entries or the snapshot; the few dozen bytes of everything else are not counted. */
@@ -14,10 +14,10 @@ interface Envelope {
 }
 
 /**
- * Entries that follow `index`, whose term is `logTerm`. Without entries, it tells only how far the log is
- * committed.
+ * Carries the entries after `index`, whose term is `logTerm`. Without entries it only announces the
+ * commit index.
  */
-export interface AppendMessage<Data> extends Envelope {
+export interface AppendMessage<Data> extends MessageHeader {
   readonly kind: "append";
   readonly index: number;
   readonly logTerm: number;
@@ -26,10 +26,10 @@ export interface AppendMessage<Data> extends Envelope {
 }
 
 /**
- * The log is the same as the leader's up to `index`; if it rejects, it differs there, and may be the same up to
- * `hint`.
+ * Confirms that the log matches the leader's up to `index`. If `reject` is set, it differs there
+ * and may match up to `hint`.
  */
-export interface AppendResponse extends Envelope {
+export interface AppendResponse extends MessageHeader {
   readonly kind: "appendResponse";
   readonly index: number;
   readonly reject: boolean;
@@ -38,69 +38,77 @@ export interface AppendResponse extends Envelope {
   readonly logTerm: number;
 }
 
-/** Asks for a vote, with the candidate's last entry. A pre-vote asks whether the member would vote. */
-export interface VoteMessage extends Envelope {
+/**
+ * Requests a vote, citing the candidate's last entry. A pre-vote only asks whether it would be
+ * granted.
+ */
+export interface VoteMessage extends MessageHeader {
   readonly kind: "vote" | "preVote";
   readonly index: number;
   readonly logTerm: number;
-  /** The leader wants this election: members vote although they know a leader. */
+  /** Set for a leadership transfer, in which members vote even though they know a leader. */
   readonly isTransfer: boolean;
 }
 
-export interface VoteResponse extends Envelope {
+export interface VoteResponse extends MessageHeader {
   readonly kind: "voteResponse" | "preVoteResponse";
   readonly reject: boolean;
 }
 
-/** A leader tells everybody, at every heartbeat, that it still leads. */
-export interface Heartbeat extends Envelope {
+/** Sent by the leader at each heartbeat interval to assert its leadership. */
+export interface Heartbeat extends MessageHeader {
   readonly kind: "heartbeat";
   readonly commit: number;
-  /** The newest read that waits for a quorum. Its answer confirms that read, and those before it. */
+  /** The context of the newest pending read. A response confirms that read and all earlier ones. */
   readonly context: unknown;
 }
 
-export interface HeartbeatResponse extends Envelope {
+export interface HeartbeatResponse extends MessageHeader {
   readonly kind: "heartbeatResponse";
   readonly context: unknown;
 }
 
-/** For a member that lacks entries which the leader has cut off. The sender may put a newer snapshot in its place. */
-export interface SnapshotMessage<State> extends Envelope {
+/**
+ * Sent to a member that needs compacted entries. The application may substitute a newer snapshot.
+ */
+export interface SnapshotMessage<State> extends MessageHeader {
   readonly kind: "snapshot";
   readonly snapshot: Snapshot<State>;
 }
 
 /** A proposal that a follower forwards to its leader, once. */
-export interface ProposeMessage<Data> extends Envelope {
+export interface ProposeMessage<Data> extends MessageHeader {
   readonly kind: "propose";
   readonly proposal: Proposal<Data>;
 }
 
 /** A read that a follower forwards to its leader. */
-export interface ReadIndexMessage extends Envelope {
+export interface ReadIndexMessage extends MessageHeader {
   readonly kind: "readIndex";
   readonly context: unknown;
 }
 
-export interface ReadIndexResponse extends Envelope {
+export interface ReadIndexResponse extends MessageHeader {
   readonly kind: "readIndexResponse";
   readonly index: number;
   readonly context: unknown;
 }
 
 /** A request to hand leadership over, which a follower forwards to its leader. */
-export interface TransferMessage extends Envelope {
+export interface TransferMessage extends MessageHeader {
   readonly kind: "transferLeadership";
   readonly target: MemberId;
 }
 
-/** The leader tells the next one to hold an election at once. */
-export interface TimeoutNow extends Envelope {
+/** Tells the target of a leadership transfer to campaign immediately. */
+export interface TimeoutNow extends MessageHeader {
   readonly kind: "timeoutNow";
 }
 
-/** What members send to each other. Messages may be lost, late, doubled and out of order; they are never changed. */
+/**
+ * A message between members. Messages are immutable, and may be lost, delayed, duplicated or
+ * reordered.
+ */
 export type RaftMessage<Data, State> =
   | AppendMessage<Data>
   | AppendResponse
@@ -115,9 +123,9 @@ export type RaftMessage<Data, State> =
   | TransferMessage
   | TimeoutNow;
 
-type WithoutSender<Kind> = Kind extends Envelope
+type WithoutSender<Kind> = Kind extends MessageHeader
   ? Omit<Kind, "from" | "term" | "bytes"> & Partial<Pick<Kind, "term" | "bytes">>
   : never;
 
-/** A message before its sender has signed it. */
+/** A message whose sender and term have not been filled in yet. */
 export type Draft<Data, State> = WithoutSender<RaftMessage<Data, State>>;

@@ -1,6 +1,6 @@
 import type { MemberId } from "./entry.ts";
 
-/** Who votes, and who only learns; both by rising id. */
+/** The voters and learners, each sorted by id. */
 export interface RaftMembership {
   readonly voters: readonly MemberId[];
   readonly learners: readonly MemberId[];

@@ -4,7 +4,9 @@ import type { Node } from "../state/node.ts";
 import { countVote } from "./elections.ts";
 import { followLeader } from "./follower.ts";
 
-/** A candidate and a pre-candidate differ only in the answers that they count. */
+/**
+ * Handles a message as a candidate or pre-candidate. The two differ only in which votes they count.
+ */
 export function stepCandidate<Data, State>(
   node: Node<Data, State>,
   message: RaftMessage<Data, State>,

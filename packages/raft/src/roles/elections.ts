@@ -2,16 +2,16 @@ import type { VoteMessage, VoteResponse } from "../protocol/message.ts";
 import type { Node } from "../state/node.ts";
 import { broadcastAppend } from "./replication.ts";
 
-/** A pre-vote, an election, or one that the leader has asked for. */
+/** The kind of a campaign. `transfer` is an election that the leader has requested. */
 export type ElectionKind = "preVote" | "vote" | "transfer";
 
-/** Holds an election, if this member may. */
+/** Starts a campaign if this member is eligible. */
 export function campaign<Data, State>(node: Node<Data, State>, kind: ElectionKind): void {
   if (node.role === "leader" || !node.isElectable || node.log.hasUnappliedChange) return;
-  askForVotes(node, kind);
+  requestVotes(node, kind);
 }
 
-function askForVotes<Data, State>(node: Node<Data, State>, election: ElectionKind): void {
+function requestVotes<Data, State>(node: Node<Data, State>, election: ElectionKind): void {
   if (election === "preVote") node.becomePreCandidate();
   else node.becomeCandidate();
   const kind = election === "preVote" ? "preVote" : "vote";
@@ -26,33 +26,33 @@ function askForVotes<Data, State>(node: Node<Data, State>, election: ElectionKin
   }
 }
 
-/** Votes for a candidate whose log has everything that this one has, and only for one in each term. */
+/** Grants a vote if the candidate's log is up to date, and at most one per term. */
 export function answerVote<Data, State>(node: Node<Data, State>, message: VoteMessage): void {
   const { from: to, term, index, logTerm } = message;
-  const isFree =
+  const canVote =
     node.vote === to ||
     (node.vote === undefined && node.leader === undefined) ||
     (message.kind === "preVote" && term > node.term);
   const kind = `${message.kind}Response` as const;
-  if (!isFree || !node.log.isUpToDate({ index, term: logTerm })) {
+  if (!canVote || !node.log.isUpToDate({ index, term: logTerm })) {
     node.send({ kind, to, reject: true });
     return;
   }
-  // The term of the election: a pre-vote has not changed the own one.
+  // Respond with the election's term, since a pre-vote has not changed this member's.
   node.send({ kind, to, term, reject: false });
   if (message.kind === "preVote") return;
   node.electionElapsed = 0;
   node.vote = to;
 }
 
-/** Counts a vote. Each member's first answer counts. */
+/** Counts a vote. Only each member's first response counts. */
 export function countVote<Data, State>(node: Node<Data, State>, message: VoteResponse): void {
   if (!node.votes.has(message.from)) node.votes.set(message.from, !message.reject);
   const result = node.members.result(node.votes);
   if (result === "lost") node.becomeFollower(node.term, undefined);
   if (result !== "won") return;
   if (node.role === "pre-candidate") {
-    askForVotes(node, "vote");
+    requestVotes(node, "vote");
     return;
   }
   node.becomeLeader();

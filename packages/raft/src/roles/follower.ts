@@ -9,7 +9,7 @@ import type { Snapshot } from "../protocol/snapshot.ts";
 import type { Node } from "../state/node.ts";
 import { campaign } from "./elections.ts";
 
-/** Everything but elections: a follower forwards to its leader what only a leader can do. */
+/** Handles a message as a follower. Requests that only a leader can serve are forwarded to it. */
 export function stepFollower<Data, State>(
   node: Node<Data, State>,
   message: RaftMessage<Data, State>,
@@ -37,12 +37,12 @@ export function stepFollower<Data, State>(
       node.answeredReads.push({ index: message.index, context: message.context });
       break;
     case "timeoutNow":
-      // Without a pre-vote: the leader has chosen this member, so there is nothing to find out.
+      // Skip the pre-vote, because the leader itself has chosen this member.
       campaign(node, "transfer");
   }
 }
 
-/** Does what the leader of this term says. */
+/** Handles an append, heartbeat or snapshot from the current leader. */
 export function followLeader<Data, State>(
   node: Node<Data, State>,
   message: AppendMessage<Data> | Heartbeat | SnapshotMessage<State>,
@@ -80,7 +80,7 @@ function appendEntries<Data, State>(node: Node<Data, State>, message: AppendMess
   node.send({ kind: "appendResponse", to, index, reject: true, ...hint });
 }
 
-/** False if the log has everything that the snapshot contains. */
+/** Restores a snapshot. Returns false if the log already contains everything in it. */
 function restoreSnapshot<Data, State>(node: Node<Data, State>, snapshot: Snapshot<State>): boolean {
   const { index, term, voters, learners } = snapshot;
   if (index <= node.log.commit) return false;

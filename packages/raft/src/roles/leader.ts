@@ -8,13 +8,13 @@ import {
   advanceCommit,
   broadcastAppend,
   broadcastHeartbeat,
-  othersOf,
+  otherMembers,
   replicateProposals,
   sendAppend,
   sendTimeoutNow,
 } from "./replication.ts";
 
-/** Answers to a leader, and what only a leader can do. */
+/** Handles a message as the leader. */
 export function stepLeader<Data, State>(
   node: Node<Data, State>,
   message: RaftMessage<Data, State>,
@@ -34,14 +34,14 @@ export function stepLeader<Data, State>(
       const member = node.members.get(message.from);
       if (member === undefined) return;
       member.recentlyActive = true;
-      if (message.kind === "heartbeatResponse") heartbeatAnswered(node, member, message);
+      if (message.kind === "heartbeatResponse") handleHeartbeatResponse(node, member, message);
       else if (message.reject) appendRejected(node, member, message);
       else appendAccepted(node, member, message.index);
     }
   }
 }
 
-/** Sends heartbeats, and looks for the quorum once in an election timeout. */
+/** Sends heartbeats, and checks the quorum once per election timeout. */
 export function tickLeader<Data, State>(node: Node<Data, State>): void {
   const { electionTicks, heartbeatTicks, checkQuorum } = node.options;
   node.heartbeatElapsed++;
@@ -49,7 +49,7 @@ export function tickLeader<Data, State>(node: Node<Data, State>): void {
   if (node.electionElapsed >= electionTicks) {
     node.electionElapsed = 0;
     if (checkQuorum) checkForQuorum(node);
-    // A transfer has the time of one election. Then the leader takes proposals again.
+    // A transfer is abandoned after one election timeout, and proposals are accepted again.
     node.transferee = undefined;
   }
   if (node.role !== "leader" || node.heartbeatElapsed < heartbeatTicks) return;
@@ -57,22 +57,23 @@ export function tickLeader<Data, State>(node: Node<Data, State>): void {
   broadcastHeartbeat(node, node.reads.newest);
 }
 
-/** A leader that a quorum does not answer may have been replaced: it steps down. */
+/** Steps down if no quorum has responded, because another leader may have been elected. */
 function checkForQuorum<Data, State>(node: Node<Data, State>): void {
   if (!node.members.hasActiveQuorum) node.becomeFollower(node.term, undefined);
-  for (const member of othersOf(node)) member.recentlyActive = false;
+  for (const member of otherMembers(node)) member.recentlyActive = false;
 }
 
 function proposeToLeader<Data, State>(node: Node<Data, State>, proposal: Proposal<Data>): void {
   const isMember = node.members.get(node.id) !== undefined;
   if (!isMember || node.transferee !== undefined) throw new RaftError("proposalDropped");
   if (exceedsUncommittedLimit(node, proposal.bytes)) throw new RaftError("proposalDropped");
-  const isRefused = proposal.change !== undefined && node.pendingChangeIndex > node.log.applied;
-  if (proposal.change !== undefined && !isRefused) {
+  const isBlocked = proposal.change !== undefined && node.pendingChangeIndex > node.log.applied;
+  if (proposal.change !== undefined && !isBlocked) {
     node.pendingChangeIndex = node.log.lastIndex + 1;
   }
-  // Another change may be on its way. An empty entry takes the place of this one, and nobody is told.
-  node.appendOwn(isRefused ? { bytes: 0 } : proposal);
+  // While another configuration change is in progress, this one is silently replaced by an empty
+  // entry.
+  node.appendOwn(isBlocked ? { bytes: 0 } : proposal);
   if (node.options.batchAppends) node.hasUnsentProposals = true;
   else replicateProposals(node);
 }
@@ -112,8 +113,8 @@ function appendAccepted<Data, State>(
 ): void {
   const isProbed = member.state === "probe" && member.match === index;
   if (!member.matched(index) && !isProbed) return;
-  if (member.state === "replicate") member.arrived(index);
-  // It has installed a snapshot when the log continues what it has, whichever snapshot that was.
+  if (member.state === "replicate") member.freeInflight(index);
+  // A member whose log reaches the leader's first entry needs no snapshot any more.
   else if (member.state === "probe" || member.match + 1 >= node.log.firstIndex) member.replicate();
 
   const isOther = member.id !== node.id;
@@ -130,7 +131,7 @@ function appendAccepted<Data, State>(
   }
 }
 
-function heartbeatAnswered<Data, State>(
+function handleHeartbeatResponse<Data, State>(
   node: Node<Data, State>,
   member: ReplicationProgress,
   { context }: HeartbeatResponse,

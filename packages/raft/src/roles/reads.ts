@@ -2,14 +2,14 @@ import type { ReadIndexMessage } from "../protocol/message.ts";
 import type { Node } from "../state/node.ts";
 import { broadcastHeartbeat } from "./replication.ts";
 
-/** A leader answers a read when a quorum has confirmed that it still leads. */
+/** Handles a ReadIndex request, which is answered once a quorum has confirmed the leadership. */
 export function requestRead<Data, State>(node: Node<Data, State>, request: ReadIndexMessage): void {
   if (node.members.voters.length === 1) answerRead(node, request, node.log.commit);
   else if (hasCommittedInTerm(node)) confirmRead(node, request);
   else node.earlyReads.push(request);
 }
 
-/** The leader's first entry is committed: now it knows what is committed. */
+/** Processes the postponed reads once the leader has committed an entry of its own term. */
 export function releaseEarlyReads<Data, State>(node: Node<Data, State>): void {
   if (node.earlyReads.length === 0 || !hasCommittedInTerm(node)) return;
   const requests = node.earlyReads;
@@ -17,7 +17,7 @@ export function releaseEarlyReads<Data, State>(node: Node<Data, State>): void {
   for (const request of requests) confirmRead(node, request);
 }
 
-/** Gives a read its index, here or on the member that it came from. */
+/** Delivers a read index, locally or to the member that forwarded the read. */
 export function answerRead<Data, State>(
   node: Node<Data, State>,
   { from, context }: ReadIndexMessage,

@@ -2,7 +2,10 @@ import type { MemberId } from "../protocol/entry.ts";
 import type { Node } from "../state/node.ts";
 import type { ReplicationProgress } from "../state/progress.ts";
 
-/** Sends a member what it lacks: entries, or a snapshot if they were cut off. False if there was nothing to send. */
+/**
+ * Sends a member its missing entries, or a snapshot if they were compacted. Returns false if
+ * nothing was sent.
+ */
 export function sendAppend<Data, State>(
   node: Node<Data, State>,
   member: ReplicationProgress,
@@ -13,7 +16,7 @@ export function sendAppend<Data, State>(
   const index = member.next - 1;
   const logTerm = log.term(index);
   if (logTerm === undefined) return sendSnapshot(node, member);
-  // With too many messages on their way, an empty one still finds out whether they were lost.
+  // With the in-flight window full, an empty append still detects whether messages were lost.
   const isHeld = member.state === "replicate" && member.isFull;
   const { entries, bytes } = log.slice(
     member.next,
@@ -36,32 +39,37 @@ function sendSnapshot<Data, State>(node: Node<Data, State>, member: ReplicationP
   return true;
 }
 
-/** Sends every member what it lacks, or at least how far the log is committed. */
+/** Sends every member its missing entries, or at least the commit index. */
 export function broadcastAppend<Data, State>(node: Node<Data, State>): void {
-  for (const member of othersOf(node)) sendAppend(node, member, { evenIfEmpty: true });
+  for (const member of otherMembers(node)) sendAppend(node, member, { evenIfEmpty: true });
 }
 
 /** Starts to replicate the proposals that this leader has appended. */
 export function replicateProposals<Data, State>(node: Node<Data, State>): void {
   node.hasUnsentProposals = false;
   node.acknowledgeOwn();
-  for (const member of othersOf(node)) {
+  for (const member of otherMembers(node)) {
     sendAppend(node, member, { evenIfEmpty: true });
     // A batch may not fit into one message.
     while (node.options.batchAppends && sendAppend(node, member, { evenIfEmpty: false }));
   }
 }
 
-/** Heartbeats tell a member only about commits of entries that it surely has. */
+/**
+ * Sends heartbeats. Each carries a commit index no higher than what that member is known to have.
+ */
 export function broadcastHeartbeat<Data, State>(node: Node<Data, State>, context: unknown): void {
-  for (const member of othersOf(node)) {
+  for (const member of otherMembers(node)) {
     const commit = Math.min(member.match, node.log.commit);
     node.send({ kind: "heartbeat", to: member.id, commit, context });
     member.sentCommit(commit);
   }
 }
 
-/** Commits what a quorum has. Copies count only up to an entry of the leader's own term. */
+/**
+ * Advances the commit index to what a quorum has replicated, but only to an entry of the current
+ * term.
+ */
 export function advanceCommit<Data, State>(node: Node<Data, State>): boolean {
   const index = node.members.quorumMatch;
   if (index <= node.log.commit || node.log.term(index) !== node.term) return false;
@@ -69,12 +77,12 @@ export function advanceCommit<Data, State>(node: Node<Data, State>): boolean {
   return true;
 }
 
-/** Makes a member with a complete log hold an election at once. */
+/** Tells an up-to-date member to campaign immediately. */
 export function sendTimeoutNow<Data, State>(node: Node<Data, State>, to: MemberId): void {
   node.send({ kind: "timeoutNow", to });
 }
 
-/** All members but this one, by rising id. */
-export function* othersOf<Data, State>(node: Node<Data, State>): Iterable<ReplicationProgress> {
+/** Yields the other members in order of id. */
+export function* otherMembers<Data, State>(node: Node<Data, State>): Iterable<ReplicationProgress> {
   for (const member of node.members) if (member.id !== node.id) yield member;
 }

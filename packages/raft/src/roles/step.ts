@@ -5,7 +5,7 @@ import { answerVote, campaign } from "./elections.ts";
 import { stepFollower } from "./follower.ts";
 import { stepLeader, tickLeader } from "./leader.ts";
 
-/** One tick of the clock. */
+/** Advances the logical clock by one tick. */
 export function tick<Data, State>(node: Node<Data, State>): void {
   if (node.role === "leader") {
     tickLeader(node);
@@ -17,7 +17,7 @@ export function tick<Data, State>(node: Node<Data, State>): void {
   campaign(node, node.options.preVote ? "preVote" : "vote");
 }
 
-/** One message: first its term is compared, then it is handled as the role demands. */
+/** Handles a message: compares terms first, then dispatches by role. */
 export function step<Data, State>(
   node: Node<Data, State>,
   message: RaftMessage<Data, State>,
@@ -34,8 +34,8 @@ export function step<Data, State>(
 }
 
 /**
- * A later term makes every member a follower, except for pre-votes: theirs has not begun. False if the message is
- * ignored.
+ * Handles a message from a later term, and returns false if it is ignored. The member becomes a
+ * follower, except for a pre-vote, whose term has not begun.
  */
 function isAcceptedFromLaterTerm<Data, State>(
   node: Node<Data, State>,
@@ -44,7 +44,7 @@ function isAcceptedFromLaterTerm<Data, State>(
   switch (message.kind) {
     case "vote":
     case "preVote":
-      if (node.trustsLeader && !message.isTransfer) return false;
+      if (node.isInLeaderLease && !message.isTransfer) return false;
       if (message.kind === "vote") node.becomeFollower(message.term, undefined);
       return true;
     case "preVoteResponse":
@@ -61,7 +61,7 @@ function isAcceptedFromLaterTerm<Data, State>(
   }
 }
 
-/** A leader or candidate of an earlier term must learn about the later one, or it would ask for ever. */
+/** Tells a stale leader or pre-candidate about the current term, so that it stops retrying. */
 function answerEarlierTerm<Data, State>(
   node: Node<Data, State>,
   { kind, from: to }: RaftMessage<Data, State>,

@@ -3,14 +3,17 @@ import { RaftError } from "../protocol/errors.ts";
 import type { RaftMembership } from "../protocol/snapshot.ts";
 import { ReplicationProgress } from "./progress.ts";
 
-/** How an election stands. */
+/** The state of an election. */
 export type ElectionResult = "won" | "lost" | "open";
 
-/** The members as one of them knows them, with what it knows about each, and what counts as a quorum. */
+/**
+ * The current configuration: each member's replication progress, and the quorum rules. Mirrors:
+ * tracker.ProgressTracker.
+ */
 export class Members implements Iterable<ReplicationProgress> {
   readonly #maxInflight: number;
   #byId = new Map<MemberId, ReplicationProgress>();
-  /** By rising id: messages are sent in this order. */
+  /** Sorted by id, which is also the order in which messages are sent. */
   #all: readonly ReplicationProgress[] = [];
   #voters: readonly ReplicationProgress[] = [];
 
@@ -54,7 +57,7 @@ export class Members implements Iterable<ReplicationProgress> {
     this.#sort();
   }
 
-  /** The last entry that a quorum has. */
+  /** The highest index that a quorum has replicated. */
   get quorumMatch(): number {
     const matches = this.#voters.map(({ match }) => match).sort((a, b) => b - a);
     return matches[matches.length >> 1] ?? 0;
@@ -71,9 +74,9 @@ export class Members implements Iterable<ReplicationProgress> {
 
   result(votes: ReadonlyMap<MemberId, boolean>): ElectionResult {
     const granted = this.#voters.filter(({ id }) => votes.get(id) === true).length;
-    const refused = this.#voters.filter(({ id }) => votes.get(id) === false).length;
+    const rejected = this.#voters.filter(({ id }) => votes.get(id) === false).length;
     if (this.#isQuorum(granted)) return "won";
-    return this.#isQuorum(this.#voters.length - refused) ? "open" : "lost";
+    return this.#isQuorum(this.#voters.length - rejected) ? "open" : "lost";
   }
 
   #isQuorum(count: number): boolean {
@@ -87,7 +90,7 @@ export class Members implements Iterable<ReplicationProgress> {
       next,
       maxInflight: this.#maxInflight,
     });
-    // Otherwise the next check of the quorum could count it as lost before it was asked anything.
+    // Otherwise the next quorum check could count the member as lost before it was ever contacted.
     progress.recentlyActive = true;
     this.#byId.set(id, progress);
   }

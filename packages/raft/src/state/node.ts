@@ -6,7 +6,7 @@ import type { RaftLog } from "./raft-log.ts";
 import { ReadQueue } from "./read-queue.ts";
 import { WorkingLog } from "./working-log.ts";
 
-/** What a member does in its term. */
+/** A member's role in its current term. */
 export type Role = "follower" | "pre-candidate" | "candidate" | "leader";
 
 /** A read may be answered as soon as `index` is applied. */
@@ -32,7 +32,7 @@ export interface NodeOptions<Data, State> {
   readonly maxUncommittedEntries?: number;
 }
 
-/** What a member is and knows, and how it changes its role. What each role does is in `roles/`. */
+/** A member's raft state and its role transitions. The behaviour of each role is in `roles/`. */
 export class Node<Data, State> {
   readonly options: NodeOptions<Data, State>;
   readonly id: MemberId;
@@ -49,9 +49,9 @@ export class Node<Data, State> {
   #electionTimeout = 0;
   votes = new Map<MemberId, boolean>();
 
-  /** To whom this leader is handing over. */
+  /** The target of a leadership transfer in progress. */
   transferee: MemberId | undefined;
-  /** A change of the members is proposed only when everything up to here is applied. */
+  /** A configuration change is accepted only once the log is applied up to this index. */
   pendingChangeIndex = 0;
   /** Whether this leader has appended proposals that it has not begun to replicate. */
   hasUnsentProposals = false;
@@ -61,10 +61,13 @@ export class Node<Data, State> {
   /** Reads that arrived before this leader's first entry was committed. */
   earlyReads: ReadIndexMessage[] = [];
 
-  /** What the next batch gives out. */
+  /** Messages for the next batch. */
   outbox: RaftMessage<Data, State>[] = [];
-  /** Answers that promise something: they leave after it is saved, this member's answers to itself too. */
-  promises: RaftMessage<Data, State>[] = [];
+  /**
+   * Responses that may only be sent once the state they vouch for is saved, including those to this
+   * member itself.
+   */
+  messagesAfterSave: RaftMessage<Data, State>[] = [];
   answeredReads: Read[] = [];
 
   constructor(options: NodeOptions<Data, State>) {
@@ -78,17 +81,17 @@ export class Node<Data, State> {
     this.becomeFollower(this.term, undefined);
   }
 
-  /** A member that is not a voter, or has a snapshot to install first, holds no elections. */
+  /** Whether this member may campaign: it is a voter and has no snapshot to install. */
   get isElectable(): boolean {
-    return this.members.isVoter(this.id) && !this.log.hasArrivedSnapshot;
+    return this.members.isVoter(this.id) && !this.log.hasPendingSnapshot;
   }
 
   get isElectionDue(): boolean {
     return this.electionElapsed >= this.#electionTimeout;
   }
 
-  /** Heard from its leader so recently that no other member should be elected. */
-  get trustsLeader(): boolean {
+  /** Whether the leader lease is still valid, during which this member votes for nobody else. */
+  get isInLeaderLease(): boolean {
     const { checkQuorum, electionTicks } = this.options;
     return checkQuorum && this.leader !== undefined && this.electionElapsed < electionTicks;
   }
@@ -102,7 +105,7 @@ export class Node<Data, State> {
       case "appendResponse":
       case "voteResponse":
       case "preVoteResponse":
-        this.promises.push(message);
+        this.messagesAfterSave.push(message);
         break;
       default:
         this.outbox.push(message);
@@ -115,7 +118,7 @@ export class Node<Data, State> {
     this.role = "follower";
   }
 
-  /** Changes no term, and does not draw a new timeout. */
+  /** Neither increments the term nor picks a new election timeout. */
   becomePreCandidate(): void {
     this.votes.clear();
     this.leader = undefined;
@@ -128,7 +131,7 @@ export class Node<Data, State> {
     this.role = "candidate";
   }
 
-  /** Begins its term with an empty entry: older ones are committed together with it. */
+  /** Starts the term with an empty entry, which commits the entries of earlier terms with it. */
   becomeLeader(): void {
     this.#reset(this.term);
     this.leader = this.id;
@@ -136,7 +139,8 @@ export class Node<Data, State> {
     const own = this.members.get(this.id);
     own?.replicate();
     if (own !== undefined) own.recentlyActive = true;
-    // A change may be among the entries that are not applied yet: wait for all of them instead of looking for it.
+    // The unapplied entries may include a configuration change. Waiting for all of them avoids a
+    // scan.
     this.pendingChangeIndex = this.log.lastIndex;
     this.appendOwn({ bytes: 0 });
     this.acknowledgeOwn();

@@ -2,8 +2,8 @@ import type { MemberId } from "../protocol/entry.ts";
 
 /**
  * How a leader sends entries to a member:
- * - `probe`: one message per heartbeat, until it knows where the logs agree
- * - `replicate`: without waiting for answers, up to a number of messages
+ * - `probe`: one message per heartbeat, until it finds where the logs match
+ * - `replicate`: pipelined, up to a limit of messages in flight
  * - `snapshot`: nothing, until the member has installed a snapshot
  */
 export type ProgressState = "probe" | "replicate" | "snapshot";
@@ -13,19 +13,19 @@ export class ReplicationProgress {
   readonly id: MemberId;
   isLearner: boolean;
   state: ProgressState = "probe";
-  /** Up to here the member's log is known to be the same. */
+  /** The highest index known to match the leader's log. */
   match: number;
   /** The next entry to send. */
   next: number;
-  /** It answered since the last check of the quorum. */
+  /** Whether the member has responded since the last quorum check. */
   recentlyActive = false;
-  /** Nothing more is sent before the next answer to a heartbeat. */
+  /** Whether appends are paused until the next heartbeat response. */
   isPaused = false;
   /** The index of the snapshot that was sent; 0 if there is none, or if it failed. */
   pendingSnapshot = 0;
-  /** The highest commit that it was told. */
+  /** The highest commit index sent to the member. */
   #sentCommit = 0;
-  /** The last entry of each message that is on its way. */
+  /** The last index of each append in flight. */
   #inflight: number[] = [];
   readonly #maxInflight: number;
 
@@ -37,7 +37,7 @@ export class ReplicationProgress {
     this.#maxInflight = options.maxInflight;
   }
 
-  /** How many messages with entries are on their way. */
+  /** The number of appends in flight. */
   get inflight(): number {
     return this.#inflight.length;
   }
@@ -50,7 +50,7 @@ export class ReplicationProgress {
     return this.state !== "snapshot" && !this.isPaused;
   }
 
-  /** Forgets everything, as each new term begins. */
+  /** Resets the progress at the start of a term. */
   reset(lastIndex: number, match: number): void {
     this.#enter("probe");
     this.match = match;
@@ -78,7 +78,7 @@ export class ReplicationProgress {
     this.#sentCommit = index;
   }
 
-  /** A message with this many entries was sent. */
+  /** Records that an append with this many entries was sent. */
   sentEntries(count: number): void {
     if (this.state === "probe") {
       if (count > 0) this.isPaused = true;
@@ -100,7 +100,7 @@ export class ReplicationProgress {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1;
   }
 
-  /** The member has everything up to `index`. False if that is no news. */
+  /** Records that the log matches up to `index`. Returns false if that was already known. */
   matched(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -109,13 +109,16 @@ export class ReplicationProgress {
     return true;
   }
 
-  /** The messages up to `index` have arrived. */
-  arrived(index: number): void {
+  /** Frees the in-flight slots of the appends up to `index`. */
+  freeInflight(index: number): void {
     const waiting = this.#inflight.findIndex((last) => last > index);
     this.#inflight.splice(0, waiting < 0 ? this.#inflight.length : waiting);
   }
 
-  /** The member's log differs at `index`, and may be the same up to `hint`. False if that is old news. */
+  /**
+   * Records that the log differs at `index` and may match up to `hint`. Returns false if the
+   * rejection is stale.
+   */
   rejected(index: number, hint: number): boolean {
     if (this.state === "replicate") {
       if (index <= this.match) return false;

@@ -2,10 +2,10 @@ import type { MemberId, MembershipChange, RaftEntry } from "../protocol/entry.ts
 import { RaftError } from "../protocol/errors.ts";
 import type { RaftMembership, Snapshot } from "../protocol/snapshot.ts";
 
-/** What a member must remember to keep its promises. */
+/** The state that a member must persist before it responds. */
 export interface HardState {
   readonly term: number;
-  /** Whom it voted for in this term. */
+  /** The candidate that it voted for in this term. */
   readonly vote: MemberId | undefined;
   readonly commit: number;
 }
@@ -13,14 +13,14 @@ export interface HardState {
 export interface RaftLogOptions {
   readonly voters: readonly MemberId[];
   readonly learners?: readonly MemberId[];
-  /** The entry that the log begins after: a new cluster's members begin after the same one. */
+  /** The index after which the log starts. It must be the same on all founding members. */
   readonly index?: number;
   readonly term?: number;
 }
 
 /**
- * A log that begins after an entry that all members have. One that joins a cluster begins with no voters, at index
- * 0 and term 0.
+ * Creates a log that starts after an entry that all members share. A joining member starts with no
+ * voters, at index 0 and term 0.
  */
 export function createRaftLog<Data, State>({
   voters,
@@ -28,13 +28,13 @@ export function createRaftLog<Data, State>({
   index = 1,
   term = 1,
 }: RaftLogOptions): RaftLog<Data, State> {
-  const membership = { voters: byId(voters), learners: byId(learners) };
+  const membership = { voters: sortIds(voters), learners: sortIds(learners) };
   return new RaftLog<Data, State>({ ...membership, index, term, state: undefined, bytes: 0 });
 }
 
 /**
- * The log that etcd's first members begin with: committed entries of term 1 add them all. A member that joins later
- * gets these entries like all others. Nothing is applied yet. `bytes` is the size of each change.
+ * Creates a log as etcd bootstraps it, with one committed entry of term 1 per founding member.
+ * Nothing is applied yet. `bytes` is the size of each change.
  */
 export function bootstrapRaftLog<Data, State>(
   changes: readonly MembershipChange[],
@@ -47,19 +47,19 @@ export function bootstrapRaftLog<Data, State>(
   return log;
 }
 
-/** What a member keeps when its process dies: hard state, entries, the last snapshot, and who the members are. */
+/** A member's stable storage: hard state, entries, the latest snapshot and the configuration. */
 export class RaftLog<Data, State> {
   #hardState: HardState;
   #snapshot: Snapshot<State>;
-  /** The last entry that was cut off: its term is still needed, to compare logs. */
-  #cut: { readonly index: number; readonly term: number };
+  /** The last compacted entry, whose term is still needed to compare logs. */
+  #compacted: { readonly index: number; readonly term: number };
   #entries: RaftEntry<Data>[] = [];
   /** The members after each applied change since the snapshot, the oldest first. */
   #memberships: { readonly index: number; readonly membership: RaftMembership }[] = [];
 
   constructor(snapshot: Snapshot<State>) {
     this.#snapshot = snapshot;
-    this.#cut = snapshot;
+    this.#compacted = snapshot;
     this.#hardState = { term: snapshot.term, vote: undefined, commit: snapshot.index };
   }
 
@@ -72,16 +72,16 @@ export class RaftLog<Data, State> {
   }
 
   get firstIndex(): number {
-    return this.#cut.index + 1;
+    return this.#compacted.index + 1;
   }
 
   get lastIndex(): number {
-    return this.#cut.index + this.#entries.length;
+    return this.#compacted.index + this.#entries.length;
   }
 
-  /** The term of an entry; undefined if it was cut off, or does not exist yet. */
+  /** Returns an entry's term, or undefined if it was compacted or does not exist yet. */
   term(index: number): number | undefined {
-    return index === this.#cut.index ? this.#cut.term : this.entry(index)?.term;
+    return index === this.#compacted.index ? this.#compacted.term : this.entry(index)?.term;
   }
 
   entry(index: number): RaftEntry<Data> | undefined {
@@ -93,13 +93,15 @@ export class RaftLog<Data, State> {
     return this.#memberships.findLast((each) => each.index <= index)?.membership ?? this.#snapshot;
   }
 
-  /** Forgets the entries up to `index`. A member that lacks one of them gets the snapshot, so create one before. */
+  /**
+   * Discards the entries up to `index`. Create a snapshot first, for members that still need them.
+   */
   compact(index: number): void {
-    if (index <= this.#cut.index) throw new RaftError("compacted");
+    if (index <= this.#compacted.index) throw new RaftError("compacted");
     const term = this.term(index);
     if (term === undefined) throw new RaftError("unavailable");
-    this.#entries.splice(0, index - this.#cut.index);
-    this.#cut = { index, term };
+    this.#entries.splice(0, index - this.#compacted.index);
+    this.#compacted = { index, term };
   }
 
   /** Keeps the application's state after the entry at `index`, which must have been applied. */
@@ -113,12 +115,12 @@ export class RaftLog<Data, State> {
     return this.#snapshot;
   }
 
-  /** Raft saves its hard state with each batch. */
+  /** Called by raft with each batch. */
   saveHardState(hardState: HardState): void {
     this.#hardState = hardState;
   }
 
-  /** Raft saves new entries. They replace those with the same index, and all after them. */
+  /** Called by raft to append entries. They replace any entries from the same index on. */
   saveEntries(entries: readonly RaftEntry<Data>[]): void {
     const first = entries[0];
     if (first === undefined) return;
@@ -126,21 +128,21 @@ export class RaftLog<Data, State> {
     for (const entry of entries) this.#entries.push(entry);
   }
 
-  /** Raft saves a leader's snapshot. It replaces the whole log. */
+  /** Called by raft to replace the whole log with a leader's snapshot. */
   saveSnapshot(snapshot: Snapshot<State>): void {
     this.#snapshot = snapshot;
-    this.#cut = { index: snapshot.index, term: snapshot.term };
+    this.#compacted = { index: snapshot.index, term: snapshot.term };
     this.#entries = [];
     this.#memberships = [];
   }
 
-  /** Raft saves who the members are after the change at `index`. */
+  /** Called by raft to record the configuration after the change at `index`. */
   saveMembership(index: number, membership: RaftMembership): void {
     this.#memberships = this.#memberships.filter((each) => each.index < index);
     this.#memberships.push({ index, membership });
   }
 }
 
-function byId(ids: readonly MemberId[]): MemberId[] {
+function sortIds(ids: readonly MemberId[]): MemberId[] {
   return ids.toSorted((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }

@@ -25,12 +25,12 @@ export class ReadQueue {
     this.#newest = request.context;
   }
 
-  /** A member has answered the heartbeat of a read. Returns who has so far. */
+  /** Records a heartbeat response for a read. Returns the members that have confirmed it so far. */
   confirm(context: unknown, member: MemberId): ReadonlySet<MemberId> | undefined {
     return this.#waiting.get(context)?.confirmedBy.add(member);
   }
 
-  /** Removes a read, and all that arrived before it: what confirms a read confirms them too. */
+  /** Removes a read and all earlier ones, since its confirmation covers them too. */
   takeUpTo(context: unknown): readonly WaitingRead[] {
     const done: WaitingRead[] = [];
     for (const [each, read] of this.#waiting) {

@@ -1,4 +1,4 @@
-import { fitting, type RaftEntry } from "../protocol/entry.ts";
+import { limitSize, type RaftEntry } from "../protocol/entry.ts";
 import type { Snapshot } from "../protocol/snapshot.ts";
 import type { RaftLog } from "./raft-log.ts";
 
@@ -8,16 +8,19 @@ export interface LastEntry {
   readonly term: number;
 }
 
-/** The log as a running member sees it: what is saved, then what its next batch will save. */
+/**
+ * A running member's view of the log: the saved entries, followed by those that the next batch will
+ * save.
+ */
 export class WorkingLog<Data, State> {
   readonly #saved: RaftLog<Data, State>;
   /** The entries from `#firstUnsaved` on. They hide what is saved at the same index or after it. */
   #unsaved: RaftEntry<Data>[] = [];
   #firstUnsaved: number;
   /** A leader's snapshot that is not saved yet. It hides everything that is saved. */
-  #arrived: Snapshot<State> | undefined;
+  #pendingSnapshot: Snapshot<State> | undefined;
   commit: number;
-  /** The last entry that was given out to be applied. */
+  /** The last entry handed to the application. */
   applied: number;
 
   constructor(saved: RaftLog<Data, State>, applied: number) {
@@ -34,19 +37,21 @@ export class WorkingLog<Data, State> {
   }
 
   get snapshot(): Snapshot<State> {
-    return this.#arrived ?? this.#saved.snapshot;
+    return this.#pendingSnapshot ?? this.#saved.snapshot;
   }
 
-  get hasArrivedSnapshot(): boolean {
-    return this.#arrived !== undefined;
+  get hasPendingSnapshot(): boolean {
+    return this.#pendingSnapshot !== undefined;
   }
 
   get hasUnsaved(): boolean {
-    return this.#unsaved.length > 0 || this.#arrived !== undefined;
+    return this.#unsaved.length > 0 || this.#pendingSnapshot !== undefined;
   }
 
   get firstIndex(): number {
-    return this.#arrived === undefined ? this.#saved.firstIndex : this.#arrived.index + 1;
+    return this.#pendingSnapshot === undefined
+      ? this.#saved.firstIndex
+      : this.#pendingSnapshot.index + 1;
   }
 
   get lastIndex(): number {
@@ -58,25 +63,25 @@ export class WorkingLog<Data, State> {
     return { index, term: this.term(index) ?? 0 };
   }
 
-  /** The term of an entry; undefined if it was cut off, or does not exist yet. */
+  /** Returns an entry's term, or undefined if it was compacted or does not exist yet. */
   term(index: number): number | undefined {
     if (index >= this.#firstUnsaved) return this.#unsaved[index - this.#firstUnsaved]?.term;
-    if (this.#arrived === undefined) return this.#saved.term(index);
-    return index === this.#arrived.index ? this.#arrived.term : undefined;
+    if (this.#pendingSnapshot === undefined) return this.#saved.term(index);
+    return index === this.#pendingSnapshot.index ? this.#pendingSnapshot.term : undefined;
   }
 
   /** Entries from `from` to `to`, as many as fit into one message. They must exist. */
   slice(from: number, to: number, maxBytes: number): { entries: RaftEntry<Data>[]; bytes: number } {
-    return fitting(this.#between(from, to), maxBytes);
+    return limitSize(this.#between(from, to), maxBytes);
   }
 
-  /** Whether a log that ends there has everything that this one has. */
+  /** Returns whether a log ending in this entry is at least as up to date as this one. */
   isUpToDate({ index, term }: LastEntry): boolean {
     const end = this.end;
     return term > end.term || (term === end.term && index >= end.index);
   }
 
-  /** Whether a change of the members is committed, but not applied. */
+  /** Whether a configuration change is committed but not yet applied. */
   get hasUnappliedChange(): boolean {
     for (const entry of this.#between(this.applied + 1, this.commit)) {
       if (entry.change !== undefined) return true;
@@ -98,8 +103,8 @@ export class WorkingLog<Data, State> {
   }
 
   /**
-   * Adds a leader's entries after `previous`, and returns the last index that is the same now; undefined if the
-   * logs differ there.
+   * Appends a leader's entries after `previous` and returns the last matching index, or undefined
+   * if the logs differ at `previous`.
    */
   merge(previous: LastEntry, entries: readonly RaftEntry<Data>[]): number | undefined {
     if (this.term(previous.index) !== previous.term) return undefined;
@@ -109,8 +114,9 @@ export class WorkingLog<Data, State> {
   }
 
   /**
-   * Where this log may be the same as another one, which has `term` at `index`: terms never fall within a log, so it
-   * is not where this one has a higher term. Its term there is 0 when it is not known.
+   * Finds the last index at which this log may match one that has `term` at `index`. Terms never
+   * decrease, so entries with a higher term cannot match. The returned term is 0 if unknown.
+   * Mirrors: findConflictByTerm.
    */
   lastPossibleMatch(index: number, term: number): LastEntry {
     for (let guess = index; guess > 0; guess--) {
@@ -132,7 +138,7 @@ export class WorkingLog<Data, State> {
 
   /** Replaces the whole log. */
   restore(snapshot: Snapshot<State>): void {
-    this.#arrived = snapshot;
+    this.#pendingSnapshot = snapshot;
     this.#unsaved = [];
     this.#firstUnsaved = snapshot.index + 1;
     this.commit = snapshot.index;
@@ -140,7 +146,7 @@ export class WorkingLog<Data, State> {
 
   /** The next committed entries to apply, as many as fit into one message. */
   takeCommitted(maxBytes: number): readonly RaftEntry<Data>[] {
-    if (this.#arrived !== undefined || this.applied >= this.commit) return [];
+    if (this.#pendingSnapshot !== undefined || this.applied >= this.commit) return [];
     const { entries } = this.slice(this.applied + 1, this.commit, maxBytes);
     this.applied += entries.length;
     return entries;
@@ -148,14 +154,14 @@ export class WorkingLog<Data, State> {
 
   /** Saves everything that is new, and returns it. */
   save(): { entries: readonly RaftEntry<Data>[]; snapshot: Snapshot<State> | undefined } {
-    const snapshot = this.#arrived;
+    const snapshot = this.#pendingSnapshot;
     const entries = this.#unsaved;
     if (snapshot !== undefined) {
       this.#saved.saveSnapshot(snapshot);
       this.applied = snapshot.index;
     }
     this.#saved.saveEntries(entries);
-    this.#arrived = undefined;
+    this.#pendingSnapshot = undefined;
     this.#unsaved = [];
     this.#firstUnsaved += entries.length;
     return { entries, snapshot };

@@ -12,12 +12,12 @@ interface Member {
 }
 
 /**
- * Does the steps that test/interop/go/raft has done on the real raft, and compares what follows from each. A line that
- * begins with a space is a result; every other line is a step.
+ * Replays the steps that test/interop/go/raft ran on the real raft and compares the results. A line
+ * that starts with a space is a result, and any other line is a step.
  */
 export class Replay {
   readonly #members = new Map<MemberId, Member>();
-  readonly #onTheWay: RaftMessage<string, string>[] = [];
+  readonly #inFlight: RaftMessage<string, string>[] = [];
   readonly #options = { maxMessageBytes: 0, maxInflight: 0 };
   #step = "";
   #expected: string[] = [];
@@ -65,7 +65,7 @@ export class Replay {
     }
     if (kind === "deliver" || kind === "double" || kind === "lose") {
       const at = Number(first);
-      const [message] = kind === "double" ? [this.#onTheWay[at]] : this.#onTheWay.splice(at, 1);
+      const [message] = kind === "double" ? [this.#inFlight[at]] : this.#inFlight.splice(at, 1);
       if (message !== undefined && kind !== "lose") this.#member(message.to).raft.step(message);
       return;
     }
@@ -156,7 +156,7 @@ export class Replay {
       if (batch.saved.length > 0) print(`save${showEntries(batch.saved)}`);
       for (const message of batch.messages) {
         print(`send ${showMessage(message)}`);
-        this.#onTheWay.push(message);
+        this.#inFlight.push(message);
       }
       for (const { index, context } of batch.reads) print(`read ${index} ${context}`);
       for (const entry of batch.committed) print(`apply ${this.#apply(member, entry)}`);

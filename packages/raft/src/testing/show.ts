@@ -3,7 +3,7 @@ import type { RaftMessage } from "../protocol/message.ts";
 import type { RaftMembership, Snapshot } from "../protocol/snapshot.ts";
 import type { Raft } from "../raft.ts";
 
-/** How the program beside the real raft prints the same things. */
+/** The names that the Go driver of the real raft prints. */
 const realNames = {
   append: "MsgApp",
   appendResponse: "MsgAppResp",
@@ -29,7 +29,7 @@ const realNames = {
 
 export function showMessage(message: RaftMessage<string, string>): string {
   const { kind, to, term } = message;
-  // In the real one, a transfer comes "from" its target.
+  // The real raft puts a transfer's target in the "from" field.
   const from = kind === "transferLeadership" ? message.target : message.from;
   const index = "index" in message ? message.index : 0;
   const logTerm = "logTerm" in message ? message.logTerm : 0;

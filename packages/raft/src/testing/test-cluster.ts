@@ -7,18 +7,15 @@ import { bootstrapRaftLog, createRaftLog, type RaftLog } from "../state/raft-log
 export interface TestMember {
   raft: Raft<string, string>;
   readonly log: RaftLog<string, string>;
-  /** What it has applied since it started: entries, or a snapshot's index. */
+  /** The entries applied since the member started. */
   applied: RaftEntry<string>[];
   reads: Read[];
 }
 
-/**
- * Members with a network that loses nothing, unless told to. Every state is the list of what was applied, with
- * commas.
- */
+/** Raft nodes on a network that loses only the messages of partitioned members. */
 export class TestCluster {
   readonly members = new Map<MemberId, TestMember>();
-  readonly onTheWay: RaftMessage<string, string>[] = [];
+  readonly inFlight: RaftMessage<string, string>[] = [];
   /** Members that neither send nor receive. */
   readonly cutOff = new Set<MemberId>();
   readonly #drawTicks: RaftOptions<string, string>["drawTicks"];
@@ -30,7 +27,7 @@ export class TestCluster {
     for (const id of voters) this.#add(id, bootstrapRaftLog(changes));
   }
 
-  /** A member without a log. Somebody must propose it, too. */
+  /** Creates a member with an empty log. The test must also propose adding it. */
   join(id: MemberId): TestMember {
     return this.#add(id, createRaftLog({ voters: [], index: 0, term: 0 }));
   }
@@ -47,13 +44,13 @@ export class TestCluster {
       .sort((a, b) => b.raft.term - a.raft.term)[0];
   }
 
-  /** Its process dies, and starts again with what its log has. It applies everything since its snapshot again. */
+  /** Restarts a member from its log. It applies everything since its snapshot again. */
   restart(id: MemberId): void {
     const { log } = this.get(id);
     this.#add(id, log);
   }
 
-  /** One tick for each member, and then everything that follows from it. */
+  /** Ticks every member and delivers the resulting messages. */
   tick(count = 1): void {
     for (let tick = 0; tick < count; tick++) {
       for (const { raft } of this.members.values()) raft.tick();
@@ -64,10 +61,10 @@ export class TestCluster {
   /** Delivers messages until there are none. */
   settle(): void {
     for (const member of this.members.values()) this.take(member);
-    for (let at = 0; at < this.onTheWay.length; at++) {
-      this.deliver(this.onTheWay[at] as RaftMessage<string, string>);
+    for (let at = 0; at < this.inFlight.length; at++) {
+      this.deliver(this.inFlight[at] as RaftMessage<string, string>);
     }
-    this.onTheWay.length = 0;
+    this.inFlight.length = 0;
   }
 
   deliver(message: RaftMessage<string, string>): void {
@@ -79,11 +76,11 @@ export class TestCluster {
     this.take(member);
   }
 
-  /** Does what a member's batches ask for. */
+  /** Processes a member's batches. */
   take(member: TestMember): void {
     const { raft, log } = member;
     for (let batch = raft.take(); batch !== undefined; batch = raft.take()) {
-      this.onTheWay.push(...batch.messages);
+      this.inFlight.push(...batch.messages);
       member.reads.push(...batch.reads);
       for (const entry of batch.committed) {
         if (entry.change !== undefined) raft.applyChange(entry.change);
@@ -101,7 +98,7 @@ export class TestCluster {
   }
 }
 
-/** The data of entries that have some. */
-export function dataOf(entries: readonly RaftEntry<string>[]): string[] {
+/** Returns the payloads of the entries that have one. */
+export function payloads(entries: readonly RaftEntry<string>[]): string[] {
   return entries.flatMap(({ data }) => data ?? []);
 }

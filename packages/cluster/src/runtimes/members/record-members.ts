@@ -1,17 +1,20 @@
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { OwnMember } from "../cluster-runtime.ts";
 
-type Known = Pick<OwnMember, "isRunning" | "isPaused" | "leader" | "term">;
+type MemberStatus = Pick<OwnMember, "isRunning" | "isPaused" | "leader" | "term">;
 
-const unknown: Known = { isRunning: false, isPaused: false, leader: null, term: 0 };
+const neverStarted: MemberStatus = { isRunning: false, isPaused: false, leader: null, term: 0 };
 
-/** Records on the timeline what has changed about a member since the last call for it. */
+/**
+ * Returns a callback that appends an event to the timeline for each change in a member since its
+ * last call.
+ */
 export function recordMembers(timeline: Timeline): (member: OwnMember) => void {
-  const known = new Map<string, Known>();
+  const lastStatus = new Map<string, MemberStatus>();
   return (member) => {
     const { name, endpoint, isRunning, isPaused, leader, term } = member;
-    const before = known.get(name) ?? unknown;
-    known.set(name, { isRunning, isPaused, leader, term });
+    const before = lastStatus.get(name) ?? neverStarted;
+    lastStatus.set(name, { isRunning, isPaused, leader, term });
     if (isRunning !== before.isRunning) {
       timeline.append(
         isRunning

@@ -2,8 +2,8 @@ import { type AppliedToxic, FaultError } from "../../faults/fault-kind.ts";
 import { formatLinkName } from "../../faults/link-name.ts";
 
 /**
- * Throws a FaultError for a link of which an end does not exist, or that joins a member with itself, and for a fault
- * that would have no effect there.
+ * Throws a FaultError unless the link joins two different members and the fault can apply to peer
+ * traffic.
  */
 export function requirePeerLink(
   { link, toxic }: AppliedToxic,
@@ -14,7 +14,7 @@ export function requirePeerLink(
       "this fault is for links of clients: between members, cut, reset or slow them",
     );
   }
-  const isMember = (wanted: string) => members.some(({ name }) => name === wanted);
+  const isMember = (candidate: string) => members.some(({ name }) => name === candidate);
   const { from, to } = link;
   if ((from === "*" || isMember(from)) && isMember(to) && from !== to) return;
   const names = members.map(({ name }) => name).join(", ");

@@ -13,8 +13,8 @@ type Rules = { readonly [path: string]: Rule | ((request: AnyRequest) => Rule) }
 const { maintenance, cluster } = etcd;
 
 /**
- * The methods that do not concern keys, leases or users; for those the store itself decides. A method that is missing
- * here is open.
+ * The rules for methods that do not involve keys, leases or users, whose permissions the store
+ * checks itself. A method that is not listed is open.
  *
  * Mirrors: authMaintenanceServer in etcd server/etcdserver/api/v3rpc/maintenance.go, and
  * checkMembershipOperationPermission.
@@ -30,15 +30,15 @@ const rules: Rules = {
   [maintenance.methods.MoveLeader.path]: "root",
   [maintenance.methods.Downgrade.path]: "root",
   [cluster.methods.MemberList.path]: "login",
-  // Invalid URLs are reported first.
+  // etcd reports invalid URLs before it checks permissions.
   [cluster.methods.MemberAdd.path]: ({ peerURLs }: etcd.MemberAddRequest) =>
-    arePeerUrls(peerURLs) ? "root" : "open",
+    areValidPeerUrls(peerURLs) ? "root" : "open",
   [cluster.methods.MemberRemove.path]: "root",
   [cluster.methods.MemberUpdate.path]: "root",
   [cluster.methods.MemberPromote.path]: "root",
 };
 
-/** Applies these rules to the methods of the services. What a service does not implement stays unimplemented. */
+/** Wraps each implemented method in its access rule. */
 export function withAccessRules(
   implementations: readonly Implementation[],
   store: Store,
@@ -49,7 +49,7 @@ export function withAccessRules(
   }));
 }
 
-function arePeerUrls(urls: readonly string[]): boolean {
+function areValidPeerUrls(urls: readonly string[]): boolean {
   try {
     parsePeerUrls(urls);
     return true;
@@ -62,28 +62,28 @@ function guarded(endpoint: Endpoint, store: Store): Endpoint {
   const rule = rules[endpoint.method.path];
   const { handler } = endpoint;
   if (rule === undefined || handler === undefined) return endpoint;
-  const require = (request: object, call: Call) => {
+  const check = (request: object, call: Call) => {
     if (!store.core.auth.isEnabled) return;
-    const demanded = typeof rule === "function" ? rule(request as AnyRequest) : rule;
-    store.apply(call, (core) => demand(core, demanded));
+    const required = typeof rule === "function" ? rule(request as AnyRequest) : rule;
+    store.apply(call, (core) => enforce(core, required));
   };
   if (endpoint.method.kind === "unary") {
-    const answer = handler as Unary<object, object>;
+    const unary = handler as Unary<object, object>;
     const checked: Unary<object, object> = (request, call) => {
-      require(request, call);
-      return answer(request, call);
+      check(request, call);
+      return unary(request, call);
     };
     return { ...endpoint, handler: checked as never };
   }
   const stream = handler as ServerStream<object, object>;
   const checked: ServerStream<object, object> = (request, call) => {
-    require(request, call);
+    check(request, call);
     return stream(request, call);
   };
   return { ...endpoint, handler: checked as never };
 }
 
-function demand(core: Etcd, rule: Rule): void {
+function enforce(core: Etcd, rule: Rule): void {
   if (rule === "root") core.access.requireRoot();
   else if (rule === "login") core.access.requireLogin();
 }

@@ -5,7 +5,7 @@ import { EtcdClientError } from "@leaderlab/election";
 import * as etcd from "@leaderlab/proto/etcd";
 import { embeddedEtcd, eventually, outcomeOf } from "../../testing/embedded-etcd.ts";
 import { createSizeCheck } from "./request-size.ts";
-import { asUnknown } from "./unknown-refusal.ts";
+import { withUnknownStatus } from "./unknown-status.ts";
 
 const { Put, Range, DeleteRange, Txn } = etcd.kv.methods;
 const { Alarm, Status, Downgrade, MoveLeader, Snapshot } = etcd.maintenance.methods;
@@ -230,7 +230,7 @@ test("a leader proclaims, is observed and resigns, and a lock is held until it i
 
 test("errors of the server's own client lose their code, except an exceeded deadline", async () => {
   const passed = (code: EtcdClientError["code"]) =>
-    outcomeOf(asUnknown(() => Promise.reject(new EtcdClientError(code, "text"))));
+    outcomeOf(withUnknownStatus(() => Promise.reject(new EtcdClientError(code, "text"))));
   assert.deepEqual(
     [await passed("NOT_FOUND"), await passed("DEADLINE_EXCEEDED")],
     ["UNKNOWN text", "DEADLINE_EXCEEDED text"],

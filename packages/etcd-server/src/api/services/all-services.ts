@@ -14,8 +14,7 @@ import { createLockService } from "./lock.ts";
 import { createMaintenanceService } from "./maintenance.ts";
 import { createWatchService } from "./watch.ts";
 
-/** What the services of a server need. */
-export interface ServiceParts {
+export interface ServiceDeps {
   readonly store: Store;
   readonly clock: Clock;
   readonly maxRequestBytes: number;
@@ -24,20 +23,22 @@ export interface ServiceParts {
   readonly mapClientUrls?: ClientUrlMapper | undefined;
 }
 
-/** Every service of etcd. Elections and locks use the other services, like clients do. */
-export function createAllServices(parts: ServiceParts): readonly Implementation[] {
-  const { store, clock, maxRequestBytes } = parts;
-  const asked = [
+/**
+ * Creates all of etcd's services. The election and lock services call the others as a client would.
+ */
+export function createAllServices(deps: ServiceDeps): readonly Implementation[] {
+  const { store, clock, maxRequestBytes } = deps;
+  const baseServices = [
     createKvService(store, maxRequestBytes),
     createWatchService(store),
     createLeaseService(store),
   ];
-  const connect = (call: Call) => createLocalClient(asked, call);
+  const connect = (call: Call) => createLocalClient(baseServices, call);
   return [
-    ...asked,
-    createClusterService(store, clock, parts.mapClientUrls),
+    ...baseServices,
+    createClusterService(store, clock, deps.mapClientUrls),
     createMaintenanceService(store),
-    createAuthService(parts),
+    createAuthService(deps),
     createElectionService(store, clock, connect),
     createLockService(store, clock, connect),
     createHealthService(),

@@ -40,7 +40,7 @@ export function createClusterService(
     MemberRemove: ({ ID }, call) =>
       after(consensus.removeMember(BigInt(ID), call), () => list(call)),
     MemberUpdate({ ID, peerURLs }, call) {
-      // etcd accepts anything for its own URLs; for another member invalid ones are an error.
+      // etcd accepts any URLs for the local member, but validates those of other members.
       if (BigInt(ID) !== store.memberId && core.members.get(BigInt(ID))) parsePeerUrls(peerURLs);
       return after(consensus.updateMember(BigInt(ID), peerURLs, call), () => list(call));
     },

@@ -11,22 +11,25 @@ import {
 import * as etcd from "@leaderlab/proto/etcd";
 import { type Call, type Implementation, implement, RpcError } from "@leaderlab/rpc";
 import type { Store } from "../../storage/store.ts";
-import { keyValueOf } from "./local-client.ts";
-import { asUnknown } from "./unknown-refusal.ts";
+import { toWireKeyValue } from "./local-client.ts";
+import { withUnknownStatus } from "./unknown-status.ts";
 
-/** Creates a client of this very server for a call; see `createLocalClient`. */
-export type ConnectLocally = (call: Call) => EtcdClient;
+/** Creates an in-process client that acts on behalf of a call. See `createLocalClient`. */
+export type LocalClientFactory = (call: Call) => EtcdClient;
 
-/** etcd's v3election service: our own elections, run inside the server for clients that cannot run them. */
+/**
+ * Creates etcd's v3election service, which runs elections inside the server for clients without a
+ * concurrency library.
+ */
 export function createElectionService(
   store: Store,
   clock: Clock,
-  connect: ConnectLocally,
+  connect: LocalClientFactory,
 ): Implementation {
   const { header } = store;
   const sessionFor = (lease: string, call: Call) =>
     orphanedSession(connect(call), { clock, signal: call.signal, lease: BigInt(lease) });
-  const resumed = async (leader: etcd.LeaderKey | null, call: Call) => {
+  const resumeElection = async (leader: etcd.LeaderKey | null, call: Call) => {
     if (leader === null) throw new RpcError("UNKNOWN", missingLeader);
     const session: LeaseHolder = await sessionFor(leader.lease, call);
     const { name, key, rev } = leader;
@@ -34,7 +37,7 @@ export function createElectionService(
   };
   return implement(etcd.election, {
     Campaign: ({ name, lease, value }, call) =>
-      asUnknown(async () => {
+      withUnknownStatus(async () => {
         const session = await sessionFor(lease, call);
         const election = new Election(session, name);
         await election.campaign(value, { signal: call.signal });
@@ -49,13 +52,13 @@ export function createElectionService(
         };
       }),
     Proclaim: ({ leader, value }, call) =>
-      asUnknown(async () => {
-        const election = await resumed(leader, call);
+      withUnknownStatus(async () => {
+        const election = await resumeElection(leader, call);
         await election.proclaim(value, call.signal);
         return { header: header(election.headerRevision) };
       }),
     Leader: ({ name }, call) =>
-      asUnknown(async () => {
+      withUnknownStatus(async () => {
         const election = new Election({ client: connect(call), clock, lease: noLease }, name);
         return leaderResponse(await election.leader(call.signal));
       }),
@@ -66,20 +69,20 @@ export function createElectionService(
           yield leaderResponse(change);
         }
       } catch (error) {
-        // Like Go's channel, which closes without a reason.
+        // In etcd the observer's channel just closes, so the client gets no error.
         if (!(error instanceof EtcdClientError)) throw error;
       }
     },
     Resign: ({ leader }, call) =>
-      asUnknown(async () => {
-        const election = await resumed(leader, call);
+      withUnknownStatus(async () => {
+        const election = await resumeElection(leader, call);
         await election.resign(call.signal);
         return { header: header(election.headerRevision) };
       }),
   });
 
   function leaderResponse({ kv, revision }: ObservedLeader): etcd.LeaderResponseInput {
-    return { header: header(revision), kv: keyValueOf(kv) };
+    return { header: header(revision), kv: toWireKeyValue(kv) };
   }
 }
 

@@ -1,14 +1,14 @@
 import * as etcd from "@leaderlab/proto/etcd";
 import { type Implementation, implement, RpcError, untilAborted } from "@leaderlab/rpc";
 
-/** The name of the whole server; etcd has no other. */
+/** The empty service name stands for the whole server. etcd registers no other. */
 const wholeServer = "";
 
 /**
- * gRPC's health service. Any client that can ask is served, so the server is always healthy.
+ * Creates gRPC's health service, which always reports SERVING.
  *
- * Mirrors: grpc-go health.Server as etcd configures it. Deviates: it does not switch to NOT_SERVING during a
- * defragmentation, which takes no time here.
+ * Mirrors: grpc-go's health.Server as etcd configures it. Deviates: it does not switch to
+ * NOT_SERVING during a defragmentation, which is instantaneous here.
  */
 export function createHealthService(): Implementation {
   return implement(etcd.health, {

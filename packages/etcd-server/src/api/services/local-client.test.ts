@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createVirtualClock, settle } from "@leaderlab/clock";
+import { createVirtualClock } from "@leaderlab/clock";
 import { type EtcdClient, type KeyRange, toBytes, type WatchResult } from "@leaderlab/election";
 import { createEtcd } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
@@ -11,7 +11,6 @@ import { createTicker } from "../../storage/ticker.ts";
 import { createKvService } from "./kv.ts";
 import { createLeaseService } from "./lease.ts";
 import { createLocalClient } from "./local-client.ts";
-import { createRequestQueue } from "./request-queue.ts";
 import { createWatchService } from "./watch.ts";
 
 const key = toBytes("k");
@@ -100,20 +99,4 @@ test("an error keeps etcd's code and text", async () => {
     message: "etcdserver: requested lease not found",
   });
   await assert.rejects(put(client, "x".repeat(2000)), { code: "INVALID_ARGUMENT" });
-});
-
-test("a request queue holds 1024 requests, and ends with its signal", async () => {
-  const stop = new AbortController();
-  const queue = createRequestQueue<number>(stop.signal);
-  for (let request = 0; request < 1030; request += 1) queue.push(request);
-  const read: number[] = [];
-  const reading = (async () => {
-    for await (const request of queue) read.push(request);
-  })();
-  await settle();
-  queue.push(-1);
-  await settle();
-  stop.abort();
-  await reading;
-  assert.deepEqual(read.slice(1022), [1022, 1023, -1]);
 });

@@ -1,3 +1,4 @@
+import { AsyncQueue } from "@leaderlab/clock";
 import {
   type EtcdClient,
   EtcdClientError,
@@ -28,12 +29,11 @@ import {
   toRpcError,
   type Unary,
 } from "@leaderlab/rpc";
-import { createRequestQueue } from "./request-queue.ts";
 import { withSignal } from "./with-signal.ts";
 
 /**
- * A client of this very server without a socket, on behalf of one call: it has the permissions of that call's user. Its
- * requests are not counted as gRPC requests.
+ * Creates an in-process client of this server with the permissions of `call`'s user. Its requests
+ * do not count as gRPC requests.
  *
  * Mirrors: etcd api/v3client, on which v3election and v3lock run.
  */
@@ -69,15 +69,15 @@ export function createLocalClient(
       return { id: BigInt(granted.ID), ttlSeconds: Number(granted.TTL) };
     },
     keepAlive(id, signal) {
-      const requests = createRequestQueue<object>(signal);
-      const answers = services.bidi<etcd.LeaseKeepAliveResponse>(
+      const requests = new AsyncQueue<object>({ capacity: 1024, signal });
+      const responses = services.bidi<etcd.LeaseKeepAliveResponse>(
         lease.methods.LeaseKeepAlive,
         requests,
         signal,
       );
       return {
-        send: () => requests.push({ ID: id.toString() }),
-        [Symbol.asyncIterator]: () => keepAlives(answers),
+        send: () => void requests.push({ ID: id.toString() }),
+        [Symbol.asyncIterator]: () => keepAlives(responses),
       };
     },
     async revoke(id, signal) {
@@ -86,8 +86,8 @@ export function createLocalClient(
   };
 }
 
-/** Converts a record of the election package for the wire. */
-export function keyValueOf(kv: KeyValue): etcd.KeyValueInput {
+/** Converts the election package's key-value type to the wire type. */
+export function toWireKeyValue(kv: KeyValue): etcd.KeyValueInput {
   return {
     key: kv.key,
     create_revision: kv.createRevision,
@@ -107,14 +107,14 @@ async function* watch(services: LocalServices, create: object, signal: AbortSign
 }
 
 async function* keepAlives(
-  answers: AsyncIterable<etcd.LeaseKeepAliveResponse>,
+  responses: AsyncIterable<etcd.LeaseKeepAliveResponse>,
 ): AsyncGenerator<KeepAlive> {
-  for await (const { TTL } of answers) yield { ttlSeconds: Number(TTL) };
+  for await (const { TTL } of responses) yield { ttlSeconds: Number(TTL) };
 }
 
 type Method = Pick<MethodDefinition, "path">;
 
-/** The handlers of this server, called like a client would: with messages that went through the wire's codecs. */
+/** Calls this server's handlers as a client would, passing each message through the wire codecs. */
 class LocalServices {
   readonly #implementations: readonly Implementation[];
   readonly #call: Call;
@@ -137,7 +137,7 @@ class LocalServices {
       const response = await handler(codec.decodeRequest(codec.encodeRequest(request)), call);
       return codec.decodeResponse(codec.encodeResponse(response)) as Response;
     } catch (thrown) {
-      throw refusal(thrown);
+      throw toClientError(thrown);
     }
   }
 
@@ -148,20 +148,20 @@ class LocalServices {
   ): AsyncGenerator<Response> {
     signal.throwIfAborted();
     const { codec, handler } = this.#endpoint<Bidi<unknown, unknown>>(method);
-    const leaving = new AbortController();
-    const over = AbortSignal.any([signal, leaving.signal]);
+    const closed = new AbortController();
+    const combined = AbortSignal.any([signal, closed.signal]);
     async function* decoded() {
       for await (const request of requests) yield codec.decodeRequest(codec.encodeRequest(request));
     }
     try {
-      for await (const response of handler(decoded(), withSignal(this.#call, over))) {
+      for await (const response of handler(decoded(), withSignal(this.#call, combined))) {
         yield codec.decodeResponse(codec.encodeResponse(response)) as Response;
       }
     } catch (thrown) {
       signal.throwIfAborted();
-      throw refusal(thrown);
+      throw toClientError(thrown);
     } finally {
-      leaving.abort();
+      closed.abort();
     }
     signal.throwIfAborted();
   }
@@ -176,11 +176,13 @@ class LocalServices {
   }
 }
 
-/** An error as a client sees it; a bug of ours stays unchanged. */
-function refusal(thrown: unknown): unknown {
+/**
+ * Converts an expected error to what a client would see. Unexpected errors pass through unchanged.
+ */
+function toClientError(thrown: unknown): unknown {
   if (!isExpected(thrown)) return thrown;
   const { code, message } = toRpcError(thrown);
-  // Without a connection, nothing shows that a request may be sent again.
-  const kept = code === "UNAVAILABLE" ? "UNKNOWN" : code;
-  return new EtcdClientError(kept, message, { cause: thrown });
+  // UNAVAILABLE would invite a retry, but an in-process call has no connection that could recover.
+  const clientCode = code === "UNAVAILABLE" ? "UNKNOWN" : code;
+  return new EtcdClientError(clientCode, message, { cause: thrown });
 }

@@ -3,19 +3,22 @@ import { Mutex, orphanedSession } from "@leaderlab/election";
 import * as etcd from "@leaderlab/proto/etcd";
 import { type Implementation, implement } from "@leaderlab/rpc";
 import type { Store } from "../../storage/store.ts";
-import type { ConnectLocally } from "./election.ts";
-import { asUnknown } from "./unknown-refusal.ts";
+import type { LocalClientFactory } from "./election.ts";
+import { withUnknownStatus } from "./unknown-status.ts";
 
-/** etcd's v3lock service: our own locks, run inside the server for clients that cannot run them. */
+/**
+ * Creates etcd's v3lock service, which runs locks inside the server for clients without a
+ * concurrency library.
+ */
 export function createLockService(
   store: Store,
   clock: Clock,
-  connect: ConnectLocally,
+  connect: LocalClientFactory,
 ): Implementation {
   const { header } = store;
   return implement(etcd.lock, {
     Lock: ({ name, lease }, call) =>
-      asUnknown(async () => {
+      withUnknownStatus(async () => {
         const { signal } = call;
         const session = await orphanedSession(connect(call), {
           clock,
@@ -27,7 +30,7 @@ export function createLockService(
         return { header: header(mutex.headerRevision), key: mutex.key };
       }),
     Unlock: ({ key }, call) =>
-      asUnknown(async () => {
+      withUnknownStatus(async () => {
         const { revision } = await connect(call).deleteRange({ key }, call.signal);
         return { header: header(revision) };
       }),

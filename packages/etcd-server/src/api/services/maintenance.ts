@@ -11,7 +11,7 @@ import { snapshotPosition } from "../../storage/snapshot-position.ts";
 import type { Store } from "../../storage/store.ts";
 import { snapshotMessages } from "./snapshot-stream.ts";
 
-/** etcd's Maintenance service over a store. */
+/** Creates etcd's Maintenance service. */
 export function createMaintenanceService(store: Store): Implementation {
   const { apply, write, core, header, consensus } = store;
   return implement(etcd.maintenance, {
@@ -22,7 +22,7 @@ export function createMaintenanceService(store: Store): Implementation {
         (alarms) => ({ header: header(core.revision), alarms: alarms.map(wireAlarm) }),
       );
     },
-    Status: (_request, call) => apply(call, () => statusOf(store)),
+    Status: (_request, call) => apply(call, () => buildStatus(store)),
     Defragment(_request, call) {
       apply(call, () => core.defragment());
       return {};
@@ -61,7 +61,7 @@ export function createMaintenanceService(store: Store): Implementation {
   });
 }
 
-function statusOf({ core, header, consensus }: Store): etcd.StatusResponseInput {
+function buildStatus({ core, header, consensus }: Store): etcd.StatusResponseInput {
   const { leaderId, commitIndex, appliedIndex, term, isLearner } = consensus.position;
   const problems = leaderId === 0n ? ["etcdserver: no leader"] : [];
   const { downgradeTarget, version: clusterVersion } = core.clusterVersion;

@@ -1,11 +1,12 @@
 import type * as etcd from "@leaderlab/proto/etcd";
 import type { SnapshotSource } from "../../storage/backend/snapshot-file.ts";
 
-/** The size of the database part of one message. Mirrors: snapshotSendBufferSize. */
+/** The number of database bytes per message. Mirrors: snapshotSendBufferSize. */
 const messageBytes = 32 * 1024;
 
 /**
- * The messages of a snapshot: the database in pieces, each with the remaining size, then its checksum.
+ * Yields the messages of a snapshot stream: the database in chunks, each with the remaining size,
+ * and then its checksum.
  *
  * Mirrors: Snapshot in etcd server/etcdserver/api/v3rpc/maintenance.go.
  */
@@ -14,14 +15,14 @@ export function* snapshotMessages(
   version: string,
 ): Iterable<etcd.SnapshotResponseInput> {
   let remaining = snapshot.bytes;
-  for (const blob of inPieces(snapshot.pages())) {
+  for (const blob of toChunks(snapshot.pages())) {
     remaining -= blob.length;
     yield { remaining_bytes: remaining, blob, version };
   }
   yield { remaining_bytes: 0, blob: snapshot.checksum(), version };
 }
 
-function* inPieces(pages: Iterable<Uint8Array>): Iterable<Buffer> {
+function* toChunks(pages: Iterable<Uint8Array>): Iterable<Buffer> {
   let rest = Buffer.alloc(0);
   for (const page of pages) {
     rest = Buffer.concat([rest, page]);

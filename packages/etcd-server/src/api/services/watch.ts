@@ -1,13 +1,17 @@
+import { Wakeup } from "@leaderlab/clock";
 import type { Outbox, WatchResponse, WatchStream } from "@leaderlab/etcd-core";
 import * as etcd from "@leaderlab/proto/etcd";
 import { type Call, type Implementation, implement } from "@leaderlab/rpc";
 import { watchCreateRequest, watchResponse } from "../../common/wire.ts";
 import type { Store, WatchTraffic } from "../../storage/store.ts";
 
-/** How many responses may wait for a slow client before its watchers fall behind, to catch up from history. */
+/**
+ * Limit on the responses queued for a slow client. Beyond it, its watchers fall behind and later
+ * catch up from history.
+ */
 const outboxLimit = 1024;
 
-/** etcd's Watch service over a store: one core stream for each client stream. */
+/** Creates etcd's Watch service, which opens one core stream per client stream. */
 export function createWatchService(store: Store): Implementation {
   return implement(etcd.watch, {
     async *Watch(requests, call) {
@@ -24,7 +28,7 @@ export function createWatchService(store: Store): Implementation {
           yield watchResponse(response, store.header);
           if (outbox.takeDrained()) store.apply(call, () => stream.resume());
         }
-        await refuseBrokenStream(reading, call);
+        await rethrowRequestError(reading, call);
       } finally {
         stream.close();
         outbox.end();
@@ -34,8 +38,8 @@ export function createWatchService(store: Store): Implementation {
 }
 
 /**
- * Handles the client's requests, no faster than it reads the responses. A client that has finished sending (half-close)
- * keeps watching; an invalid request ends the stream.
+ * Handles the client's requests, with backpressure from its unread responses. A client that
+ * half-closes keeps watching. Resolves with the error if an invalid request ends the stream.
  */
 async function readRequests(
   requests: AsyncIterable<etcd.WatchRequest>,
@@ -54,8 +58,8 @@ async function readRequests(
   }
 }
 
-/** When an invalid request ended the stream, the client receives the reason. */
-async function refuseBrokenStream(reading: Promise<unknown>, call: Call): Promise<void> {
+/** Rethrows the error of an invalid request, so that the client receives it. */
+async function rethrowRequestError(reading: Promise<unknown>, call: Call): Promise<void> {
   if (call.signal.aborted) return;
   const error = await reading;
   if (error !== undefined) throw error;
@@ -67,15 +71,15 @@ function applyRequest(stream: WatchStream, request: etcd.WatchRequest): void {
   else if (request.progress_request) stream.requestProgress();
 }
 
-/** Responses for one client: the core pushes, the client's stream pulls. */
+/** A bounded queue of responses from the core to one client's stream. */
 class ResponseQueue implements Outbox {
   readonly #limit: number;
   readonly #traffic: WatchTraffic;
   readonly #waiting: WatchResponse[] = [];
   #wasFull = false;
   #ended = false;
-  #wake: (() => void) | undefined;
-  #onWritable: (() => void) | undefined;
+  readonly #readable = new Wakeup();
+  readonly #writable = new Wakeup();
 
   constructor(limit: number, traffic: WatchTraffic) {
     this.#limit = limit;
@@ -85,7 +89,7 @@ class ResponseQueue implements Outbox {
   push(response: WatchResponse): boolean {
     this.#waiting.push(response);
     this.#traffic.queuedEvents += response.events.length;
-    this.#wakeReader();
+    this.#readable.wake();
     if (this.#waiting.length < this.#limit) return true;
     this.#wasFull = true;
     return false;
@@ -93,11 +97,7 @@ class ResponseQueue implements Outbox {
 
   /** Waits for the next response; undefined when the stream has ended. */
   async next(): Promise<WatchResponse | undefined> {
-    while (!this.#ended && this.#waiting.length === 0) {
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
-    }
+    while (!this.#ended && this.#waiting.length === 0) await this.#readable.wait();
     return this.#ended ? undefined : this.#take();
   }
 
@@ -107,14 +107,10 @@ class ResponseQueue implements Outbox {
 
   /** Waits until the queue has room, or has ended. */
   async untilWritable(): Promise<void> {
-    while (this.isFull) {
-      await new Promise<void>((resolve) => {
-        this.#onWritable = resolve;
-      });
-    }
+    while (this.isFull) await this.#writable.wait();
   }
 
-  /** Whether the queue had been full and is empty now: then watchers can catch up. */
+  /** Returns true once after a full queue has drained, which is when watchers can catch up. */
   takeDrained(): boolean {
     if (!this.#wasFull || this.#waiting.length > 0) return false;
     this.#wasFull = false;
@@ -123,21 +119,15 @@ class ResponseQueue implements Outbox {
 
   end(): void {
     this.#ended = true;
-    // What is never read counts as sent, as in etcd.
+    // As in etcd, discarded events count as sent.
     while (this.#waiting.length > 0) this.#take();
-    this.#wakeReader();
-  }
-
-  /** Once only: V8 is slow to resolve a promise again. */
-  #wakeReader(): void {
-    this.#wake?.();
-    this.#wake = undefined;
+    this.#readable.wake();
   }
 
   #take(): WatchResponse | undefined {
     const response = this.#waiting.shift();
     this.#traffic.sentEvents += response?.events.length ?? 0;
-    this.#onWritable?.();
+    this.#writable.wake();
     return response;
   }
 }

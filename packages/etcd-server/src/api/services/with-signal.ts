@@ -1,6 +1,6 @@
 import type { Call } from "@leaderlab/rpc";
 
-/** Another call with its own signal. */
+/** Returns a copy of a call with a different abort signal. */
 export function withSignal(call: Call, signal: AbortSignal): Call {
   return {
     method: call.method,

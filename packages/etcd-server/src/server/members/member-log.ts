@@ -1,35 +1,36 @@
 import type { Log } from "../../common/log.ts";
 
-/** What raft says about leaders, in its words. Mirrors: go.etcd.io/raft node.run, becomeLeader. */
+/**
+ * Logs leader changes in raft's own words. Mirrors: node.run and becomeLeader in go.etcd.io/raft.
+ */
 export class LeaderLog {
   readonly #log: Log;
-  readonly #own: string;
-  #known: string | undefined;
+  readonly #self: string;
+  #lastLeader: string | undefined;
 
-  /** `memberId`: whose log it is. */
   constructor(memberId: bigint, log: Log) {
     this.#log = log;
-    this.#own = memberId.toString(16);
+    this.#self = memberId.toString(16);
   }
 
-  /** This member knows another leader from now on, or none. */
+  /** Logs that the member now sees this leader, or none. */
   note(leaderId: bigint | undefined, term: number): void {
-    const before = this.#known;
+    const before = this.#lastLeader;
     const leader = leaderId?.toString(16);
     if (leader === before) return;
-    this.#known = leader;
-    if (leader === this.#own) this.#log("info", `${this.#own} became leader at term ${term}`);
+    this.#lastLeader = leader;
+    if (leader === this.#self) this.#log("info", `${this.#self} became leader at term ${term}`);
     const change =
       leader === undefined
         ? `lost leader ${before}`
         : before === undefined
           ? `elected leader ${leader}`
           : `changed leader from ${before} to ${leader}`;
-    this.#log("info", `raft.node: ${this.#own} ${change} at term ${term}`);
+    this.#log("info", `raft.node: ${this.#self} ${change} at term ${term}`);
   }
 }
 
-/** The log of one member among several in a process: each line names it. */
+/** Returns a log that adds the member's name to each line, since all members share one process. */
 export function memberLog(name: string, log: Log): Log {
   return (level, message, fields) => log(level, message, { ...fields, member: name });
 }
