@@ -27,7 +27,13 @@ import type {
   TxnResponse,
 } from "./common/responses.ts";
 import type { EtcdTotals } from "./common/store-counters.ts";
-import { defaultMember, defaultQuotaBytes, ownVersion } from "./defaults.ts";
+import {
+  defaultMember,
+  defaultQuotaBytes,
+  maxExpiriesPerAdvance,
+  maxSweptRevisions,
+  ownVersion,
+} from "./defaults.ts";
 import type { EtcdCounts, EtcdOperation, EtcdOptions, MemberStore } from "./etcd.ts";
 import type { LeaseCounter } from "./lease/lease.ts";
 import { createLeaseIds } from "./lease/lease-ids.ts";
@@ -52,15 +58,6 @@ import { applyTxn, isReadOnly } from "./txn/txn.ts";
 import { WatchHub } from "./watch/watch-hub.ts";
 import type { Outbox, WatchStream } from "./watch/watch-stream.ts";
 import type { WatcherFacts } from "./watch/watcher.ts";
-
-/**
- * Limit on the leases that one `advance` expires. Mirrors: etcd's 1000 per second, checked twice a
- * second.
- */
-const maxExpiriesPerAdvance = 500;
-
-/** The maximum number of compacted revisions that one call frees. */
-const maxSweptRevisions = 2000;
 
 /** Creates an empty store. It holds no resources, so there is nothing to close. */
 export function createEtcd(options: EtcdOptions = {}): MemberStore {
@@ -270,15 +267,8 @@ class InMemoryEtcd implements MemberStore {
     return this.#lessor;
   }
 
-  alarm({ action, memberId, type }: AlarmRequest): readonly Alarm[] {
-    return this.#propose("Alarm", () => {
-      if (action === "get") return this.#alarms.list(type);
-      if (type === undefined) return [];
-      const alarm = { memberId, type };
-      if (action === "deactivate") return this.#alarms.deactivate(alarm) ? [alarm] : [];
-      this.#alarms.activate(alarm);
-      return [alarm];
-    });
+  alarm(request: AlarmRequest): readonly Alarm[] {
+    return this.#propose("Alarm", () => this.#alarms.apply(request));
   }
 
   hashKv(revision: number): KvHash {

@@ -14,3 +14,12 @@ export const defaultMember: Member = {
   clientUrls: [],
   isLearner: false,
 };
+
+/**
+ * Limit on the leases that one `advance` expires. Mirrors: etcd's 1000 per second, checked twice a
+ * second.
+ */
+export const maxExpiriesPerAdvance = 500;
+
+/** The maximum number of compacted revisions that one call frees. */
+export const maxSweptRevisions = 2000;

@@ -95,9 +95,9 @@ test("an impossible state is refused, and leaves the store unchanged", () => {
   for (const [broken, message] of [
     [{ ...state, records: state.records.toReversed() }, /out of order/],
     [{ ...state, revision: 2 }, /out of order/],
-    [{ ...state, revision: 0, records: [] }, /no revision: 0/],
+    [{ ...state, revision: 0, records: [] }, /invalid revision: 0/],
     [{ ...state, compactRevision: 4 }, /compacted at 4, but written only up to 3/],
-    [{ ...state, revision: 2_000_000 }, /no change is there from revision 3 to 2000001/],
+    [{ ...state, revision: 2_000_000 }, /the history has no changes from revision 3 to 2000001/],
     [{ ...state, clusterVersion: { version: "x", downgradeTarget: undefined } }, /wrong downgrade/],
   ] as const) {
     assert.throws(() => etcd.importState(broken), message);

@@ -1,5 +1,5 @@
 import { EtcdError } from "../common/errors.ts";
-import type { AlarmType } from "../common/requests.ts";
+import type { AlarmRequest, AlarmType } from "../common/requests.ts";
 
 /** An alarm that a member raised, or that was raised on its behalf. */
 export interface Alarm {
@@ -54,6 +54,16 @@ export class AlarmStore {
     const wasActive = rest.length < this.#alarms.length;
     this.#alarms = rest;
     return wasActive;
+  }
+
+  /** Applies an alarm request and returns the alarms that it concerns. */
+  apply({ action, memberId, type }: AlarmRequest): readonly Alarm[] {
+    if (action === "get") return this.list(type);
+    if (type === undefined) return [];
+    const alarm = { memberId, type };
+    if (action === "deactivate") return this.deactivate(alarm) ? [alarm] : [];
+    this.activate(alarm);
+    return [alarm];
   }
 
   restore(alarms: readonly Alarm[]): void {
