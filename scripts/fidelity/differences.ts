@@ -20,7 +20,7 @@ export const etcdDifferences: readonly Difference[] = [
   },
   {
     topic: "several members",
-    here: "With --members 3 or `startEtcd({ members: 3 })` every method answers as in a cluster: MemberAdd takes voters and learners, MemberPromote and MoveLeader work, and writes and linearizable reads need a quorum. All members are in one process and share its heap, so each has a part of the quota that one would have. They talk without peer ports, and their state is lost with the process. They elect with etcd's default times, and serve http; --data-dir, --initial-cluster, TLS and what else is for a process of its own is refused by name. A member that was added runs only when a program starts it.",
+    here: "With --members 3 or `startEtcd({ members: 3 })` every method answers as in a cluster: MemberAdd takes voters and learners, MemberPromote and MoveLeader work, and writes and linearizable reads need a quorum. All members are in one process and share its heap, so each has a part of the quota that one would have. They talk without peer ports, so the peer TLS flags have no effect, and --name, --initial-cluster and Unix sockets are refused. All members share one certificate and one saved state: every start from --data-dir, a snapshot or a dump bootstraps the initial members as a new cluster. A member that was added runs only when a program starts it, under the next free name. A wiped member's bootstrap check reaches its peers even over a cut link. Peer byte counts in /metrics are estimates, and the peer round-trip and disconnect metrics are missing.",
   },
   {
     topic: "graceful stop",

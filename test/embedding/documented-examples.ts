@@ -6,6 +6,7 @@ export const pagesWithExamples = [
   "README.md",
   "docs/embedding.md",
   "docs/election.md",
+  "docs/etcd-operations.md",
   "docs/contract.md",
   "docs/simulation.md",
 ];

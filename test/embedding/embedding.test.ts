@@ -21,6 +21,7 @@ const oldPages = pages.map(({ page, needed }) => ({
 const examples = [
   ...pages.flatMap(examplesOf),
   ...examplesOf({ page: "docs/election.md", needed: [] }),
+  ...examplesOf({ page: "docs/etcd-operations.md", needed: [] }),
   ...oldPages.flatMap(examplesOf).filter(({ runner }) => runner === "node:test"),
 ];
 

@@ -1,4 +1,4 @@
-/** Names of earlier releases; they keep working. */
+/** Aliases for names that earlier releases exported. */
 export type {
   /** @deprecated Use `EtcdExit`. */
   EtcdExit as EtcdEnding,

@@ -1,3 +1,13 @@
+/**
+ * An etcd-compatible server that runs inside your process, standalone or as a raft cluster.
+ *
+ * @example
+ * await using etcd = await startEtcd({ members: 3, clock: "virtual" });
+ * await etcd.leader?.kill();
+ * await etcd.advance("4s"); // The other two members elect a new leader.
+ *
+ * @module
+ */
 export type {
   CallRecord,
   HistoryLimits,

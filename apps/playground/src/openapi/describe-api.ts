@@ -112,7 +112,8 @@ const paths: Paths = {
       reply: snapshot,
       names: {
         ...node,
-        action: "kill, stop, start, restart, pause or resume; for a member of etcd also lead.",
+        action:
+          "kill, stop, start, restart, pause or resume; for a member of etcd also lead, wipe (erase its disk) or join (start with --initial-cluster-state=existing).",
       },
       errorStatuses: [404, 409],
     }),

@@ -88,7 +88,8 @@ export function createApi(cluster: Cluster, clock: Clock, network?: LabNetwork):
     const act = Object.hasOwn(actions, action) ? actions[action] : undefined;
     const member = cluster.etcd.members.find((one) => one.name === name);
     const process = member === undefined ? findNode(cluster, name) : cluster.process(name);
-    if (member !== undefined && action === "lead") await transferLeadership(member);
+    const isMemberAction = member !== undefined && Object.hasOwn(memberActions, action);
+    if (isMemberAction) await actOnMember(member, action);
     else if (act === undefined) throw new NotFoundError(`unknown action ${action}`);
     else {
       const message = `${action} of ${name} is still in progress; check that the node and the clock are not paused`;
@@ -128,8 +129,19 @@ function shareDryRuns(cluster: Cluster, clock: Clock): (response: Response) => v
   };
 }
 
-async function transferLeadership(member: Cluster["etcd"]["members"][number]): Promise<void> {
-  await member.moveLeader().catch((error: Error) => {
+type EtcdMember = Cluster["etcd"]["members"][number];
+
+/** The actions that only an etcd member has, or that it may refuse. */
+const memberActions: { readonly [action: string]: (member: EtcdMember) => Promise<void> } = {
+  lead: (member) => member.moveLeader(),
+  start: (member) => member.start(),
+  join: (member) => member.start({ initialClusterState: "existing" }),
+  wipe: (member) =>
+    member.wipe?.() ?? Promise.reject(new Error("a simulated member cannot be wiped")),
+};
+
+async function actOnMember(member: EtcdMember, action: string): Promise<void> {
+  await memberActions[action]?.(member).catch((error: Error) => {
     throw new ConflictError(error.message);
   });
 }

@@ -68,7 +68,7 @@ export function createEtcdProcess(
       serialize(async () => {
         const process = own();
         if (process.startNextWith === undefined) {
-          throw new FaultError("loading a dump requires a single-member etcd on real sockets");
+          throw new FaultError("loading a dump requires an etcd on real sockets");
         }
         process.startNextWith(dump);
         await stop();

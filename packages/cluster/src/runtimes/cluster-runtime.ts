@@ -141,7 +141,9 @@ export interface OwnMember {
   /** Ends it like SIGTERM: a leader hands over first. */
   stop(): Promise<void>;
   /** Starts it again. Has no effect if it runs. */
-  start(): Promise<void>;
+  start(options?: { readonly initialClusterState?: "new" | "existing" }): Promise<void>;
+  /** Kills the member and erases its data, like `ClusterMember.wipe`. Available only on sockets. */
+  wipe?(): Promise<void>;
   /** Freezes it as SIGSTOP does. */
   pause(): void;
   resume(): void;

@@ -22,12 +22,16 @@ export interface MemberDisk {
   state: EtcdState | undefined;
 }
 
-/** Returns the initial disk of a member that bootstraps a new cluster with these voters. */
-export function foundingDisk(voters: readonly bigint[]): MemberDisk {
-  // etcd bootstraps its log with one committed configuration change per voter.
-  const index = voters.length;
+/**
+ * Returns the initial disk of a member that bootstraps a new cluster with these voters. `state` is
+ * the snapshot that the cluster is restored from, if any.
+ */
+export function foundingDisk(voters: readonly bigint[], state?: EtcdState): MemberDisk {
+  // etcd bootstraps its log with one committed configuration change per voter. A restored state
+  // takes one more index, so that an empty disk never matches it and is sent a snapshot instead.
+  const index = voters.length + (state === undefined ? 0 : 1);
   const log = createRaftLog<Operation, SnapshotState>({ voters, index, term: 1 });
-  return { log, appliedIndex: index, appliedTerm: 1, state: undefined };
+  return { log, appliedIndex: index, appliedTerm: 1, state };
 }
 
 /** Returns the empty disk of a member that joins an existing cluster and awaits a snapshot. */

@@ -1,13 +1,10 @@
 import type { Clock } from "@leaderlab/clock";
 import type { EtcdServer } from "../server/etcd-server.ts";
-import type { ClusterHooks, EtcdCluster } from "../server/members/etcd-cluster.ts";
+import type { ClusterHooks, EtcdClusterHandle } from "../server/members/etcd-cluster.ts";
 import type { EtcdConfig } from "./config/etcd-config.ts";
 import { startClusterFromConfig } from "./start-cluster-from-config.ts";
-import {
-  type ControlledProcess,
-  type StartParts,
-  startEtcdFromConfig,
-} from "./start-from-config.ts";
+import { type ControlledProcess, startEtcdFromConfig } from "./start-from-config.ts";
+import type { StartupDeps } from "./startup.ts";
 
 /** An etcd configured from a command line, which the control API starts, stops and restarts. */
 export interface ControllableEtcd {
@@ -20,7 +17,7 @@ export interface ControllableEtcd {
   /** Starts a single-member etcd. */
   startServer(options: ControlledProcess): Promise<EtcdServer>;
   /** Starts a multi-member cluster. */
-  startMembers(clock: Clock, hooks: ClusterHooks): Promise<EtcdCluster>;
+  startMembers(clock: Clock, hooks: ClusterHooks): Promise<EtcdClusterHandle>;
 }
 
 /** A running etcd with its control API. */
@@ -36,14 +33,14 @@ export interface ControlledEtcd {
 export const graceMs = 1000;
 
 /** Wraps a configuration so that the control API can start it. */
-export function controllableEtcd(config: EtcdConfig, parts: StartParts): ControllableEtcd {
+export function controllableEtcd(config: EtcdConfig, deps: StartupDeps): ControllableEtcd {
   return {
     controlPort: Number(config.control),
     members: config.members,
     maxTxnOps: config.maxTxnOps,
     graceMs,
     startServer: ({ clock, ...controlled }) =>
-      startEtcdFromConfig(config, { ...parts, clock, controlled }),
-    startMembers: (clock, hooks) => startClusterFromConfig(config, { ...parts, clock, hooks }),
+      startEtcdFromConfig(config, { ...deps, clock }, controlled),
+    startMembers: (clock, hooks) => startClusterFromConfig(config, { ...deps, clock }, hooks),
   };
 }

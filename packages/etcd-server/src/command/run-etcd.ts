@@ -24,7 +24,8 @@ import {
 } from "./etcd-control.ts";
 import { createServerLog, type LogStreams, type ServerLog } from "./log/server-log.ts";
 import { startClusterFromConfig } from "./start-cluster-from-config.ts";
-import { type StartParts, startEtcdFromConfig } from "./start-from-config.ts";
+import { startEtcdFromConfig } from "./start-from-config.ts";
+import type { StartupDeps } from "./startup.ts";
 import { toListenError } from "./startup-errors.ts";
 import { isInitialized } from "./startup-fields.ts";
 
@@ -168,7 +169,7 @@ async function serve(
 
 function start(
   config: EtcdConfig,
-  deps: StartParts,
+  deps: StartupDeps,
   process: EtcdProcess,
 ): Promise<EtcdServer | EtcdCluster | ControlledEtcd> {
   if (config.control === "") {

@@ -16,6 +16,8 @@ export function serverOptions(config: EtcdConfig): EtcdOptions {
     maxRequestBytes: config.maxRequestBytes,
     maxConcurrentStreams: config.maxConcurrentStreams,
     minLeaseTtlSeconds: config.minLeaseTtlSeconds,
+    heartbeatIntervalMs: config.heartbeatIntervalMs,
+    electionTimeoutMs: config.electionTimeoutMs,
     watchProgressIntervalMs: config.watchProgressIntervalMs,
     minPingIntervalMs: keepalive.minPingIntervalMs,
     ...(keepalive.intervalMs > 0 &&

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
 import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import * as etcd from "@leaderlab/proto/etcd";
 import { createRpcClient } from "@leaderlab/rpc/client";
@@ -86,6 +89,63 @@ test("each member has the limits of the command line", async () => {
   });
 });
 
+function tempFolder(t: TestContext): string {
+  const folder = mkdtempSync(join(tmpdir(), "several-members-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+test("every member serves TLS, and advertises its https URL", async (t) => {
+  const flags = ["--listen-client-urls=https://127.0.0.1:0", "--auto-tls"];
+  const dataDir = `--data-dir=${tempFolder(t)}`;
+  const { exit, said } = await run(["--members=3", ...flags, dataDir], async (endpoints) => {
+    for (const endpoint of endpoints) {
+      const client = createRpcClient(new URL(endpoint).host, { insecureSkipVerify: true });
+      const { members } = await client.unary(etcd.cluster.methods.MemberList, {});
+      client.close();
+      assert.match(endpoint, /^https:/);
+      assert.ok(members.some(({ clientURLs }) => clientURLs.includes(endpoint)));
+    }
+  });
+  assert.deepEqual(exit, { signal: "SIGTERM" });
+  assert.equal(said.match(/"msg":"serving client traffic securely"/g)?.length, 3);
+});
+
+test("--snapshot-on-exit carries the keys to every member of the next run", async (t) => {
+  const folder = tempFolder(t);
+  const args = ["--members=3", anyPort, "--snapshot-on-exit", `--data-dir=${folder}`];
+  const key = Buffer.from("k");
+  await run(args, async ([endpoint = ""]) => {
+    const client = createRpcClient(new URL(endpoint).host);
+    await client.unary(etcd.kv.methods.Put, { key }).finally(() => client.close());
+  });
+  const counts: string[] = [];
+  await run(args, async (endpoints) => {
+    for (const endpoint of endpoints) {
+      const client = createRpcClient(new URL(endpoint).host);
+      counts.push((await client.unary(etcd.kv.methods.Range, { key, serializable: true })).count);
+      client.close();
+    }
+  });
+  assert.deepEqual(counts, ["1", "1", "1"]);
+  const file = join(folder, "leaderlab-snapshot.db");
+  writeFileSync(file, "corrupt");
+  const { exit, said } = await run(args);
+  assert.deepEqual([exit, readFileSync(file, "utf8")], [{ code: 1 }, "corrupt"]);
+  assert.match(said, /leaderlab-snapshot.db is damaged/);
+});
+
+test("--heartbeat-interval and --election-timeout reach the members", async () => {
+  const flags = ["--heartbeat-interval=500", "--election-timeout=5000"];
+  let ttl = "";
+  await run(["--members=3", anyPort, ...flags], async ([endpoint = ""]) => {
+    const client = createRpcClient(new URL(endpoint).host);
+    ttl = (await client.unary(etcd.lease.methods.LeaseGrant, { TTL: 1 })).TTL;
+    client.close();
+  });
+  assert.equal(ttl, "8");
+});
+
 test("one member is the plain etcd", async () => {
   const { out, said } = await run(["--members=1", anyPort, "--advertise-client-urls=http://a:1"]);
   assert.equal(out, "");
@@ -97,11 +157,9 @@ test("what cannot be combined with several members is refused with what there is
     ["--members=0", /--members must be a whole number from 1 to 7 \(set to 0\)/],
     ["--members=8", /--members must be a whole number from 1 to 7 \(set to 8\)/],
     ["--name=a", /--name cannot be combined with --members: they are called etcd-1, etcd-2/],
-    ["--data-dir=a", /--data-dir cannot be combined with --members: .* etcdctl snapshot save/],
     ["--initial-cluster=a=http://a:1", /--initial-cluster cannot be combined with --members/],
-    ["--auto-tls", /--auto-tls cannot be combined with --members: .* leave out --members for TLS/],
-    ["--election-timeout=2000", /--election-timeout cannot be combined with --members/],
-    ["--listen-client-urls=https://127.0.0.1:0", /--listen-client-urls takes one http URL/],
+    ["--listen-client-urls=https://127.0.0.1:0", /must be provided for client url https/],
+    ["--listen-client-urls=unix://a:1", /--listen-client-urls takes one http or https URL/],
     ["--listen-client-urls=http://127.0.0.1:1,http://127.0.0.1:2", /or one for each/],
     ["--listen-client-urls=http://127.0.0.1:65534", /address 65536: invalid port/],
   ];

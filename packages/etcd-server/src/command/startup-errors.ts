@@ -2,7 +2,10 @@ import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { dirname } from "node:path";
 import { GoValueError, goListenError } from "@leaderlab/golang";
+import { configTexts } from "../common/config-texts.ts";
 import { FlagError } from "../common/flag-error.ts";
+import type { Log } from "../common/log.ts";
+import { StateFileError } from "../storage/backend/state-file-error.ts";
 
 /** Runs `work`, and converts a GoValueError into a startup FlagError. */
 export function withStartupErrors<T>(work: () => T): T {
@@ -31,4 +34,11 @@ export function toListenError(thrown: unknown): Error {
     goListenError(target, isMissing ? Object.assign(new Error(), { code: "ENOENT" }) : error),
     "start",
   );
+}
+
+/** Like `toListenError`, but it also logs and converts a failure to load the saved state. */
+export function toStartupError(error: unknown, log: Log): Error {
+  if (!(error instanceof StateFileError)) return toListenError(error);
+  log("fatal", configTexts.stateLoadFailed, { error: error.message });
+  return new FlagError(error.message, "logged");
 }

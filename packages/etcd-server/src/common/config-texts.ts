@@ -161,7 +161,7 @@ export const configTexts = {
   notWithMembers: (flag: string, reason: string) =>
     `--${flag} cannot be combined with --members: ${reason}`,
   memberUrls: (flag: string, members: number) =>
-    `--${flag} takes one http URL for all ${members} members, whose port is that of the first, or one for each on the same host`,
+    `--${flag} takes one http or https URL, whose port is the first member's, or one for each of the ${members} members on the same host`,
   control: (given: string) => `--control takes a port from 0 to 65535, not "${given}"`,
   controlNeedsPort:
     "--control needs a port in --listen-client-urls, because it proxies TCP connections to etcd",

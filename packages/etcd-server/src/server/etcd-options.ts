@@ -8,102 +8,108 @@ import type { ClientUrlMapper } from "../api/services/cluster.ts";
 import type { Log } from "../common/log.ts";
 import type { AutoCompaction } from "../storage/auto-compactor.ts";
 
-/** Options of a server. */
+/** Options for `startEtcd`. */
 export interface EtcdOptions extends AuthOptions {
   /**
-   * "real" (the default), "virtual" (time only changes when it is advanced), or a clock: one that a test controls, or
-   * that several servers share.
+   * The server's clock: "real" (the default), "virtual", which moves only when it is advanced, or a
+   * clock of your own, for example one that several servers share.
    */
   readonly clock?: Clock | "real" | "virtual";
-  /** Default: the system's randomness. */
+  /** The source of randomness. Default: the system's. */
   readonly random?: Random;
-  /** Instead of `random`: repeatable lease ids, and repeatable randomness for the messages that a fault affects. */
+  /** A seed to use instead of `random`. It makes lease ids and fault rates repeatable. */
   readonly seed?: number;
-  /**
-   * Starts an etcd of this many members, 1 to 7, and returns an `EtcdCluster`. Default: a single one, without raft.
-   */
+  /** Starts a raft cluster of 1 to 7 members and returns an `EtcdCluster`. Default: a standalone server. */
   readonly members?: number;
-  /** With `members`: the port of each; default: `port` and those after it, or free ones. */
+  /** With `members`, the port of each member. Default: consecutive ports from `port`, or free ones. */
   readonly ports?: readonly number[];
-  /** The only port, on `host` (default 127.0.0.1), without TLS; default 0: the system chooses. */
+  /** The client port, without TLS. Default: 0, which picks a free port. */
   readonly port?: number;
+  /** The address to bind. Default: 127.0.0.1. */
   readonly host?: string;
-  /** Addresses to listen on, instead of `host` and `port`. */
-  readonly listen?: readonly ListenAddress[];
-  /** How many requests and responses `history` keeps, or false; default 10,000 messages and 16 MiB. */
-  readonly history?: HistoryLimits | false;
-  /** Default "default". */
-  readonly name?: string;
-  /** The URLs in the member list, with `members` one for each; default: where it listens. */
-  readonly advertiseClientUrls?: readonly string[];
-  readonly peerUrls?: readonly string[];
-  readonly clusterToken?: string;
-  /** Default 128, as in etcd. lnd needs 16384. */
-  readonly maxTxnOps?: number;
-  /** Default (and 0) 2 GiB, as in etcd; negative: no limit. Never more than V8's heap has room for. */
-  readonly quotaBytes?: number;
-  /** Default 1, as in etcd. */
-  readonly maxLearners?: number;
   /**
-   * With `members`: whether a change of members is refused that could leave the cluster without a quorum; default true,
-   * as in etcd.
+   * Addresses to listen on instead of `host` and `port`, for TLS, Unix sockets or a metrics port.
+   * With `members`, pass one TCP address per member for each kind of traffic, or only the first
+   * member's for consecutive ports.
    */
+  readonly listen?: readonly ListenAddress[];
+  /** Limits for the request history, or false to disable it. Default: 10,000 messages and 16 MiB. */
+  readonly history?: HistoryLimits | false;
+  /** The member's name. Default: "default". */
+  readonly name?: string;
+  /** The client URLs in the member list; with `members`, one per member. Default: the listen URLs. */
+  readonly advertiseClientUrls?: readonly string[];
+  /** The peer URLs in the member list, which determine the member id. Default: http://localhost:2380. */
+  readonly peerUrls?: readonly string[];
+  /** The token from which member and cluster ids are derived. Default: "etcd-cluster". */
+  readonly clusterToken?: string;
+  /** The maximum number of operations in a transaction. Default: 128. lnd needs 16384. */
+  readonly maxTxnOps?: number;
+  /** The backend quota, capped to what fits in V8's heap. Default, or 0: 2 GiB. Negative: no quota. */
+  readonly quotaBytes?: number;
+  /** The maximum number of learners. Default: 1. */
+  readonly maxLearners?: number;
+  /** With `members`, rejects membership changes that could lose the quorum. Default: true. */
   readonly hasStrictReconfigCheck?: boolean;
   /**
-   * A file whose state is loaded at the start, if it exists, and to which `stop` writes the state, in the format of
-   * `etcdctl snapshot save`. Default: the state is lost with the server. One server at a time uses it: another one
-   * waits until it has stopped, for 10 seconds, or until `startSignal` aborts.
+   * A snapshot file, in the format of `etcdctl snapshot save`, that is loaded at startup if it exists
+   * and overwritten by `stop`. If another server is using it, startup waits for up to 10 seconds, or
+   * until `startSignal` aborts. Default: the state is not saved.
    */
   readonly stateFile?: string;
-  /** Ends the wait for a `stateFile` that another server uses, and with `members` that for the first leader. */
+  /** Aborts startup while it waits for the `stateFile` lock or, with `members`, for the first leader. */
   readonly startSignal?: AbortSignal;
   /**
-   * The data directory of a real etcd that was stopped, or that `etcdutl snapshot restore` made. The server begins with
-   * its state when there is no `stateFile` yet, and changes nothing in it. Default: the folder of `stateFile`.
+   * The data directory of a stopped real etcd, or one made by `etcdutl snapshot restore`. It is loaded
+   * if `stateFile` does not exist yet, and is never modified. Default: the directory of `stateFile`.
    */
   readonly dataDir?: string;
-  /** Default 1.5 MiB, as in etcd. */
+  /** The maximum size of a request. Default: 1.5 MiB. */
   readonly maxRequestBytes?: number;
+  /** The maximum number of concurrent calls on one connection. */
   readonly maxConcurrentStreams?: number;
-  /** Default 2 seconds, as in etcd with its default timeouts. */
+  /** The shortest lease that is granted. Default: 2, or with `members` 1.5 election timeouts. */
   readonly minLeaseTtlSeconds?: number;
-  /** Default 1 second, as in etcd. After a restart every lease has its TTL plus this. */
+  /** The raft election timeout. After a restart or an election, leases get this much extra time. Default: 1000. */
   readonly electionTimeoutMs?: number;
-  /** Interval between the heartbeats of a cluster's leader. Default 100, as in etcd. */
+  /** With `members`, the interval between the leader's heartbeats. Default: 100. */
   readonly heartbeatIntervalMs?: number;
+  /** The interval of progress notifications for watchers that ask for them. Default: 10 minutes. */
   readonly watchProgressIntervalMs?: number;
-  /** How long a gRPC connection may be silent before it is pinged; default: never. */
+  /** How long a gRPC connection may be idle before the server pings it. Default: no pings. */
   readonly keepaliveIntervalMs?: number;
+  /** How long to wait for the response to a ping before closing the connection. */
   readonly keepaliveTimeoutMs?: number;
-  /** A gRPC client that pings more often is disconnected; default: no limit. */
+  /** Disconnects a gRPC client that pings more often than this. Default: no limit. */
   readonly minPingIntervalMs?: number;
-  /** Compacts history automatically; default: never. */
+  /** Compacts the history automatically. Default: never. */
   readonly autoCompaction?: AutoCompaction;
-  /** Whether JSON is served under /v3; default true. */
+  /** Serves the JSON gateway under /v3. Default: true. */
   readonly hasGateway?: boolean;
-  /** Whether /metrics includes the duration of calls; default false. */
+  /** Adds gRPC latency histograms to /metrics. Default: false. */
   readonly hasExtensiveMetrics?: boolean;
-  /** Which HTTP requests are allowed; default: all. */
+  /** The CORS and host allow lists. Default: allow all. */
   readonly access?: AccessRules;
-  /** The program and its arguments, as reported by /debug/vars; default: only `etcd`. */
+  /** The command line that /debug/vars reports. Default: `["etcd"]`. */
   readonly commandLine?: readonly string[];
+  /** Receives the server's log entries. Default: they are discarded. */
   readonly log?: Log;
-  /** Wraps the store in an observer, which must behave like the store. */
+  /** Wraps the store, for example to observe it. The wrapper must behave like the store. */
   readonly wrapCore?: (core: Etcd) => Etcd;
   /**
-   * Rewrites the client URLs in member lists for each caller, so that a client behind a proxy keeps using that proxy
-   * when it syncs its endpoints. Default: every caller gets the advertised URLs.
+   * Rewrites the client URLs in member lists for each caller, so that a client behind a proxy keeps
+   * using that proxy when it syncs its endpoints. Default: every caller gets the advertised URLs.
    */
   readonly mapClientUrls?: ClientUrlMapper | undefined;
   /** @deprecated Use `wrapCore`. */
   readonly dressCore?: (core: Etcd) => Etcd;
 }
 
-/** How a server stops. */
+/** Options for stopping a server. */
 export interface StopOptions {
   /**
-   * Asks clients to leave by a GOAWAY, and waits this long for open calls to finish, as etcd does at SIGTERM. Default:
-   * they are cut at once, as by a crash.
+   * Sends GOAWAY and gives open calls this long to finish, as etcd does on SIGTERM. Default:
+   * connections are cut at once, as in a crash.
    */
   readonly graceMs?: number;
 }

@@ -1,13 +1,13 @@
 import { createSeededRandom, createSystemRandom, type Random } from "@leaderlab/clock";
-import { createRealClock } from "@leaderlab/clock/real";
 import type { Etcd } from "@leaderlab/etcd-core";
 import { checkOptions } from "@leaderlab/options";
 import type { RequestHistory } from "@leaderlab/rpc";
-import { requireFreePorts } from "../api/listeners/listeners.ts";
-import { type Log, silentLog } from "../common/log.ts";
+import { silentLog } from "../common/log.ts";
 import { memberIdentity } from "../common/member-identity.ts";
-import { type DurableState, openDurableState } from "../storage/durable-state.ts";
+import { adaptState } from "../storage/backend/adapt-state.ts";
+import type { DurableState, StateOwner } from "../storage/durable-state.ts";
 import { serverTime } from "../storage/server-time.ts";
+import { snapshotPosition } from "../storage/snapshot-position.ts";
 import { standaloneConsensus } from "../storage/standalone-consensus.ts";
 import type { Store } from "../storage/store.ts";
 import { type Control, createControl } from "./control/control.ts";
@@ -15,47 +15,57 @@ import { createInspection, type Inspection } from "./control/inspection.ts";
 import { etcdOptionTable } from "./etcd-option-table.ts";
 import type { EtcdOptions, StopOptions } from "./etcd-options.ts";
 import {
-  type EtcdCluster,
+  type EtcdClusterHandle,
   type EtcdClusterOptions,
   startEtcdCluster,
 } from "./members/etcd-cluster.ts";
 import { mergeObjects } from "./merge-objects.ts";
+import { openState } from "./open-state.ts";
 import { startServer } from "./start-server.ts";
 
 /** A running etcd-compatible server, which a program can also inspect and control directly. */
 export interface EtcdServer extends Inspection, Control, AsyncDisposable {
-  /** The first address it listens on, as `http://127.0.0.1:PORT` or `https://…`. */
+  /** The first client URL, such as `http://127.0.0.1:PORT`. */
   readonly endpoint: string;
   readonly endpoints: readonly string[];
-  /** The requests of clients and the responses. Throws an Error when none are kept. */
+  /** The recorded requests and responses. Using it throws if `history` was false. */
   readonly history: RequestHistory;
-  /** The store itself, for reading only: its time is that of the last request. */
+  /** The underlying store, for reading only. Its clock is as of the last request. */
   readonly core: Etcd;
   /**
-   * Closes the port and every connection. The state is lost, or in the `stateFile`; rejects with StateFileError when
-   * that cannot be written.
+   * Closes the ports and all connections, and saves the state if `stateFile` is set. Rejects with
+   * StateFileError if that fails.
    */
   stop(options?: StopOptions): Promise<void>;
 }
 
 /**
- * Starts a server, by default on a free port in real time. Rejects with Node's error (EADDRINUSE …) when an address is
- * not available, and with StateFileError when `stateFile` or `dataDir` is unusable; then nothing stays open.
+ * Starts an etcd-compatible server in this process, by default on a free port and in real time. With
+ * `members` it starts a cluster. Rejects with Node's error, such as EADDRINUSE, if an address is
+ * unavailable, and with StateFileError if `stateFile` or `dataDir` is unusable.
+ *
+ * @example
+ * await using etcd = await startEtcd({ clock: "virtual" });
+ * const client = new Etcd3({ hosts: etcd.endpoint });
+ * await client.lease(10, { autoKeepAlive: false }).put("lock").value("me");
+ * await etcd.advance("11s"); // The lease expires, and the key with it.
  */
-export function startEtcd(options: EtcdClusterOptions): Promise<EtcdCluster>;
+export function startEtcd(options: EtcdClusterOptions): Promise<EtcdClusterHandle>;
 export function startEtcd(options?: EtcdOptions): Promise<EtcdServer>;
-export function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer | EtcdCluster> {
+export function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer | EtcdClusterHandle> {
   const { members } = options;
-  return members === undefined ? startAlone(options) : startEtcdCluster({ ...options, members });
+  return members === undefined
+    ? startStandalone(options)
+    : startEtcdCluster({ ...options, members });
 }
 
-async function startAlone(options: EtcdOptions): Promise<EtcdServer> {
+async function startStandalone(options: EtcdOptions): Promise<EtcdServer> {
   checkOptions("startEtcd", options, etcdOptionTable);
   const { log = silentLog } = options;
   const time = serverTime(options.clock);
   const { clock } = time;
   if (time.mode === "virtual") log("warn", "time is virtual: it only changes when it is advanced");
-  const random = options.random ?? chance(options.seed);
+  const random = options.random ?? createRandom(options.seed);
   const name = options.name ?? "default";
   const peerUrls = options.peerUrls ?? ["http://localhost:2380"];
   const identity = memberIdentity(peerUrls, options.clusterToken ?? "etcd-cluster");
@@ -68,7 +78,7 @@ async function startAlone(options: EtcdOptions): Promise<EtcdServer> {
     self,
     connect: ({ observed }) => standaloneConsensus(observed, self.id),
     load: async (store) => {
-      durable = await openState(options, { store, log });
+      durable = await openState(options, toStateOwner(store, options));
       return durable;
     },
   });
@@ -86,25 +96,20 @@ async function startAlone(options: EtcdOptions): Promise<EtcdServer> {
   );
 }
 
-function openState(
-  options: EtcdOptions,
-  parts: { readonly store: Store; readonly log: Log },
-): Promise<DurableState> {
-  const { stateFile: path, dataDir, electionTimeoutMs, startSignal: signal } = options;
-  const beforeWait = () => requireFreePorts(options);
-  const waitClock = createRealClock();
-  return openDurableState({
-    ...parts,
-    path,
-    dataDir,
-    electionTimeoutMs,
-    waitClock,
-    signal,
-    beforeWait,
-  });
+function toStateOwner(store: Store, { electionTimeoutMs }: EtcdOptions): StateOwner {
+  return {
+    restore(restored) {
+      const state = adaptState(restored, { memberId: store.memberId, electionTimeoutMs });
+      store.applyAsServer((core) => core.importState(state));
+      return store.core.counts.keys;
+    },
+    snapshot: () => ({
+      state: store.applyAsServer((core) => core.exportState()),
+      position: snapshotPosition(store),
+    }),
+  };
 }
 
-/** Randomness from a seed, or from the system. */
-function chance(seed: number | undefined): Random {
+function createRandom(seed: number | undefined): Random {
   return seed === undefined ? createSystemRandom() : createSeededRandom(seed);
 }

@@ -58,11 +58,14 @@ export function parseDump(text: string): EtcdState {
 type Line = Readonly<Record<string, unknown>>;
 
 function parseLine(line: string, number: number): Line {
+  let value: unknown;
   try {
-    return decodeValue(JSON.parse(line)) as Line;
+    value = decodeValue(JSON.parse(line));
   } catch {
     throw new Error(`load: line ${number} is not JSON`);
   }
+  if (typeof value === "object" && value !== null) return value as Line;
+  throw new Error(`load: line ${number} is not a JSON object`);
 }
 
 function encodeValue(value: unknown, name = ""): unknown {

@@ -1,62 +1,74 @@
 import { constants } from "node:fs";
 import { access } from "node:fs/promises";
 import { dirname } from "node:path";
+import type { EtcdState } from "@leaderlab/etcd-core";
 import { realPathForWriting } from "@leaderlab/files";
 import { errorMessage } from "../common/log.ts";
-import { adaptState } from "./backend/adapt-state.ts";
 import type { RestoredState } from "./backend/decode-buckets.ts";
+import type { SnapshotPosition } from "./backend/encode-buckets.ts";
 import { hasMemberFolder, loadMemberFolder } from "./backend/member-folder.ts";
 import { loadStateFile, saveStateFile } from "./backend/state-file.ts";
 import { StateFileError } from "./backend/state-file-error.ts";
-import { snapshotPosition } from "./snapshot-position.ts";
 import {
   ensureStateFileLock,
   lockStateFile,
   type StateFileLockOptions,
 } from "./state-file-lock.ts";
-import type { Store } from "./store.ts";
 
-export interface DurableStateOptions extends StateFileLockOptions {
-  /** Where the state is loaded from, and written to; undefined: it is lost with the server. */
-  readonly path: string | undefined;
-  /** The data directory of a real etcd, whose state is loaded when `path` has none. */
-  readonly dataDir: string | undefined;
-  readonly store: Store;
-  /** Default 1 second, as in etcd. */
-  readonly electionTimeoutMs?: number | undefined;
+/** A store's content, and the raft position at which it was exported. */
+export interface StateSnapshot {
+  readonly state: EtcdState;
+  readonly position: SnapshotPosition;
 }
 
-/** A state that survives a graceful stop of its server, if it has a file. */
+/** The server or cluster whose state is persisted. */
+export interface StateOwner {
+  /** Adopts a state from a file, and returns its number of keys. Throws if it is inconsistent. */
+  restore(restored: RestoredState): number;
+  snapshot(): StateSnapshot;
+}
+
+export interface DurableStateOptions extends StateFileLockOptions {
+  /** The file to load and save. If undefined, the state is not saved. */
+  readonly path: string | undefined;
+  /** A real etcd's data directory, which is loaded if `path` does not exist yet. */
+  readonly dataDir: string | undefined;
+  readonly owner: StateOwner;
+}
+
+/** A locked state file, which is written when its owner stops. */
 export interface DurableState {
-  /** Writes the state and gives the file up; only once, however often it is called. Rejects with StateFileError. */
+  /** Saves the state and releases the lock. Later calls have no effect. Rejects with StateFileError. */
   save(): Promise<void>;
-  /** Gives the file up as it is. */
+  /** Releases the lock without saving. */
   release(): void;
 }
 
 /**
- * Loads the state of the last run, or else that of a real etcd. Rejects with StateFileError when it is damaged, when
- * the folder to write to is not writable, and when another server uses the file; see `lockStateFile`.
+ * Locks the state file and loads it, or else a real etcd's data directory. Rejects with
+ * StateFileError if the state is corrupt, the directory is not writable, or the lock times out.
  */
 export async function openDurableState(options: DurableStateOptions): Promise<DurableState> {
   if (options.path === undefined) {
-    await loadMember(options.dataDir, options);
+    await loadDataDir(options.dataDir, options);
     return { save: async () => {}, release: () => {} };
   }
-  const path = await findStateFile(options.path);
+  const path = await resolveStateFile(options.path);
   let lock = await lockStateFile(path, options);
   const release = () => lock.release();
   try {
-    await loadLast(path, options);
+    await loadPrevious(path, options);
   } catch (error) {
     release();
     throw error;
   }
   const save = async () => {
-    // Whoever removed the folder meanwhile did not mean what is still in memory.
-    await findStateFile(path);
+    // The directory may have been deleted while the server ran. Recreate it rather than lose the state.
+    await resolveStateFile(path);
     lock = await ensureStateFileLock(path, lock, options.waitClock);
-    await saveTo(path, options);
+    const { state, position } = options.owner.snapshot();
+    await saveStateFile(path, state, position);
+    options.log("info", "wrote the snapshot for the next run", { path, revision: state.revision });
   };
   let saving: Promise<void> | undefined;
   return {
@@ -68,55 +80,42 @@ export async function openDurableState(options: DurableStateOptions): Promise<Du
   };
 }
 
-async function loadLast(path: string, options: DurableStateOptions): Promise<void> {
-  const { store, log, dataDir = dirname(options.path ?? path) } = options;
-  const last = await loadStateFile(path);
-  if (last !== undefined) {
-    takeOver(last, path, options);
-    log("info", "restored the snapshot of the last run", { path, ...contentOf(store) });
-  } else if (!(await loadMember(dataDir, options))) {
+async function loadPrevious(path: string, options: DurableStateOptions): Promise<void> {
+  const { owner, log, dataDir = dirname(options.path ?? path) } = options;
+  const previous = await loadStateFile(path);
+  if (previous !== undefined) {
+    const fields = restore(previous, path, owner);
+    log("info", "restored the snapshot of the last run", { path, ...fields });
+  } else if (!(await loadDataDir(dataDir, options))) {
     log("info", "no snapshot yet: starting empty", { path });
   }
 }
 
-/** Whether there is the state of a real etcd, which is loaded then. */
-async function loadMember(
+/** Loads a real etcd's data directory, and returns whether there was one. */
+async function loadDataDir(
   dataDir: string | undefined,
-  options: DurableStateOptions,
+  { owner, log }: DurableStateOptions,
 ): Promise<boolean> {
   if (dataDir === undefined || !hasMemberFolder(dataDir)) return false;
-  takeOver(await loadMemberFolder(dataDir), dataDir, options);
+  const fields = restore(await loadMemberFolder(dataDir), dataDir, owner);
   const message = "restored the state of a real etcd, whose files stay as they are";
-  options.log("info", message, { "data-dir": dataDir, ...contentOf(options.store) });
+  log("info", message, { "data-dir": dataDir, ...fields });
   return true;
 }
 
-async function saveTo(path: string, { store, log }: DurableStateOptions): Promise<void> {
-  const state = store.applyAsServer((core) => core.exportState());
-  await saveStateFile(path, state, snapshotPosition(store));
-  log("info", "wrote the snapshot for the next run", { path, revision: state.revision });
-}
-
-const contentOf = ({ core: { revision, counts } }: Store) => ({ revision, keys: counts.keys });
-
-function takeOver(
-  restored: RestoredState,
-  place: string,
-  { store, electionTimeoutMs }: DurableStateOptions,
-): void {
+/** Hands the state to its owner, and returns the fields to log. */
+function restore(restored: RestoredState, path: string, owner: StateOwner) {
   try {
-    const state = adaptState(restored, { memberId: store.memberId, electionTimeoutMs });
-    store.applyAsServer((core) => core.importState(state));
+    return { revision: restored.state.revision, keys: owner.restore(restored) };
   } catch (error) {
-    const reason = errorMessage(error);
     throw new StateFileError(
-      `${place} holds no state that can be: ${reason}. It was left as it is`,
+      `${path} holds an inconsistent state: ${errorMessage(error)}. It was left as it is`,
     );
   }
 }
 
-/** The real path of the file; a folder that cannot be written is reported at the start, not at the end. */
-async function findStateFile(path: string): Promise<string> {
+/** Resolves symlinks and checks that the directory is writable, so that startup fails rather than shutdown. */
+async function resolveStateFile(path: string): Promise<string> {
   try {
     const found = realPathForWriting(path);
     await access(dirname(found), constants.W_OK | constants.X_OK);

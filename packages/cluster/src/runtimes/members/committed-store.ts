@@ -1,6 +1,12 @@
 import type { Clock } from "@leaderlab/clock";
 import type { WatchResult } from "@leaderlab/election";
-import { createEtcd, type Etcd, EtcdError } from "@leaderlab/etcd-core";
+import {
+  createEtcd,
+  type Etcd,
+  EtcdError,
+  type EtcdState,
+  type MemberStore,
+} from "@leaderlab/etcd-core";
 import type { Operation } from "@leaderlab/etcd-member";
 import type { ObserverClient } from "../cluster-runtime.ts";
 import { toCoreRange, toCoreRead, toPortRange, toPortWatch } from "../memory/etcd-conversions.ts";
@@ -12,13 +18,21 @@ import { StreamInbox } from "../memory/stream-inbox.ts";
  */
 export class CommittedStore {
   readonly core: Etcd;
+  readonly #store: MemberStore;
   readonly #clock: Clock;
   #index = 0;
 
   constructor(clock: Clock, maxTxnOps: number, wrapCore: (core: Etcd) => Etcd) {
     this.#clock = clock;
-    this.core = wrapCore(createEtcd({ nowMs: clock.now(), maxTxnOps, peers: [] }));
+    this.#store = createEtcd({ nowMs: clock.now(), maxTxnOps, peers: [] });
+    this.core = wrapCore(this.#store);
   }
+
+  /** Starts over from `state`, because the cluster was restored and has a new log. */
+  readonly restore = (state: EtcdState): void => {
+    this.#index = 0;
+    this.#store.catchUpWith(state);
+  };
 
   /** Called for each member; all have the same operations at the same index. */
   readonly apply = (index: number, { work }: Operation): void => {

@@ -3,10 +3,12 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import {
   type ClientUrlMapper,
   type ClusterHooks,
-  type ClusterMember,
+  type ClusterMemberHandle,
   type ControllableEtcd,
-  type EtcdCluster,
+  checkDump,
+  type EtcdClusterHandle,
   type Inspection,
+  type MemberStartOptions,
   startEtcdCluster,
 } from "@leaderlab/etcd-server";
 import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
@@ -41,13 +43,14 @@ type GivenMembers = Pick<ControllableEtcd, "startMembers" | "maxTxnOps" | "grace
 /** The lab's own etcd with several members in this process, each on a port of its own. */
 export class SocketsMembers implements OwnEtcd {
   readonly endpoint: EtcdEndpoint;
-  readonly #members = new Map<bigint, SocketsMember>();
-  readonly #cluster: EtcdCluster;
+  readonly #members = new WeakMap<ClusterMemberHandle, SocketsMember>();
+  readonly #cluster: EtcdClusterHandle;
   readonly #agreed: CommittedStore;
   readonly #options: SocketsMembersOptions;
+  #nextDump: string | undefined;
 
   private constructor(
-    cluster: EtcdCluster,
+    cluster: EtcdClusterHandle,
     agreed: CommittedStore,
     options: SocketsMembersOptions,
   ) {
@@ -59,11 +62,13 @@ export class SocketsMembers implements OwnEtcd {
 
   /** Clients may add members, which can then be started here. */
   get members(): readonly SocketsMember[] {
-    for (const member of this.#cluster.members) {
-      if (this.#members.has(member.id)) continue;
-      this.#members.set(member.id, new SocketsMember(member, this.#cluster, this.#options));
-    }
-    return [...this.#members.values()];
+    return this.#cluster.members.map((member) => {
+      const known = this.#members.get(member);
+      if (known !== undefined) return known;
+      const created = new SocketsMember(member, this.#cluster, this.#options);
+      this.#members.set(member, created);
+      return created;
+    });
   }
 
   /** Rejects with Node's error (EADDRINUSE …) when a port is not available. */
@@ -76,6 +81,7 @@ export class SocketsMembers implements OwnEtcd {
       network: new PeerConnections(network),
       mapClientUrls: options.mapClientUrls,
       onOperation: agreed.apply,
+      onRestore: agreed.restore,
       onChange: ({ id }) => {
         const member = started?.members.find((one) => one.id === id);
         if (member !== undefined) wanted.onChange(member);
@@ -92,7 +98,7 @@ export class SocketsMembers implements OwnEtcd {
 
   get store(): EtcdStore | undefined {
     const { leader } = this.#cluster;
-    return leader && shownStore(leader.inspection);
+    return leader && shownStore(leader.inspection, () => this.#cluster.dump());
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {
@@ -106,7 +112,23 @@ export class SocketsMembers implements OwnEtcd {
   }
 
   async start(): Promise<void> {
-    await Promise.all(this.members.map((member) => member.start()));
+    const dump = this.#nextDump;
+    this.#nextDump = undefined;
+    if (dump === undefined) {
+      await Promise.all(this.members.map((member) => member.start()));
+      return;
+    }
+    await this.#cluster.load(dump);
+    await Promise.all(this.members.map(({ endpoint }) => this.#options.onStart(endpoint.address)));
+  }
+
+  startNextWith(dump: string): void {
+    try {
+      checkDump(dump);
+    } catch (error) {
+      throw new FaultError(error instanceof Error ? error.message : String(error));
+    }
+    this.#nextDump = dump;
   }
 
   strike(fault: RpcFault): Undo {
@@ -126,13 +148,13 @@ export class SocketsMembers implements OwnEtcd {
 function startMembers(
   { clock, random, port, wanted }: SocketsMembersOptions,
   hooks: ClusterHooks,
-): Promise<EtcdCluster> {
+): Promise<EtcdClusterHandle> {
   const place = { clock, random, port, history: false, access: etcdAccess } as const;
   return startEtcdCluster({ members: wanted.count, ...place, ...etcdLimits }, hooks);
 }
 
 /** Members change what they store only together, for a client. */
-function shownStore(inspection: Inspection): EtcdStore {
+function shownStore(inspection: Inspection, dump: () => string): EtcdStore {
   const refuse = () => {
     throw new FaultError(
       "an etcd of several members is changed by its clients only, such as etcdctl; start it with one member",
@@ -144,18 +166,22 @@ function shownStore(inspection: Inspection): EtcdStore {
     put: refuse,
     delete: refuse,
     expireLease: refuse,
-    dump: refuse,
+    dump,
   };
 }
 
 class SocketsMember implements OwnMember {
   readonly name: string;
   readonly id: bigint;
-  readonly #member: ClusterMember;
-  readonly #cluster: EtcdCluster;
+  readonly #member: ClusterMemberHandle;
+  readonly #cluster: EtcdClusterHandle;
   readonly #options: SocketsMembersOptions;
 
-  constructor(member: ClusterMember, cluster: EtcdCluster, options: SocketsMembersOptions) {
+  constructor(
+    member: ClusterMemberHandle,
+    cluster: EtcdClusterHandle,
+    options: SocketsMembersOptions,
+  ) {
     this.#member = member;
     this.#cluster = cluster;
     this.#options = options;
@@ -165,8 +191,9 @@ class SocketsMember implements OwnMember {
 
   /** Its address is empty before its first start. */
   get endpoint(): EtcdEndpoint {
-    const address = this.#member.endpoint.replace("http://", "");
-    return { address, isTls: false, insecureSkipVerify: false };
+    const address = this.#member.endpoint.replace(/^https?:\/\//, "");
+    const isTls = this.#member.endpoint.startsWith("https:");
+    return { address, isTls, insecureSkipVerify: isTls };
   }
 
   get isRunning(): boolean {
@@ -199,9 +226,14 @@ class SocketsMember implements OwnMember {
     this.#options.onStop(this.endpoint.address);
   }
 
-  async start(): Promise<void> {
+  async wipe(): Promise<void> {
+    await this.kill();
+    await this.#member.wipe();
+  }
+
+  async start(options?: MemberStartOptions): Promise<void> {
     if (this.isRunning) return;
-    await this.#member.start();
+    await this.#member.start(options);
     await this.#options.onStart(this.endpoint.address);
   }
 

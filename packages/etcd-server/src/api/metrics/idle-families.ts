@@ -2,8 +2,8 @@ import { type MetricFamily, singleMetric } from "@leaderlab/golang";
 import { exponentialBounds, Histogram } from "./instruments.ts";
 
 /**
- * etcd's metrics of things that do not exist here: a disk, peers, a v2 store, a proxy. They stay at 0, so that
- * dashboards and alerts find them.
+ * Returns etcd's metrics for components that do not exist here, such as the disk and the v2 store.
+ * They are exported as 0, so that dashboards and alerts still find them.
  */
 export function idleFamilies(): readonly MetricFamily[] {
   const numbers = idleNumbers.map(([type, name, help]) => singleMetric(type, name, help, 0));
@@ -19,15 +19,15 @@ export function idleFamilies(): readonly MetricFamily[] {
   return [...numbers, ...histograms];
 }
 
-const noDisk = "There is no disk.";
-const noStoreV2 = "There is no store of version 2.";
+const noDisk = "Always 0: there is no disk.";
+const noStoreV2 = "Always 0: there is no v2 store.";
 const noProxy = "Always 0: not a proxy.";
-const onlyMember = "There is one member.";
+const notSimulated = "Always 0: not simulated.";
 
 const idleNumbers: readonly (readonly ["counter" | "gauge", string, string])[] = [
   ["gauge", "etcd_disk_defrag_inflight", noDisk],
   ["gauge", "etcd_disk_wal_write_bytes_total", noDisk],
-  ["gauge", "etcd_mvcc_db_open_read_transactions", "Reads that are under way; none ever waits."],
+  ["gauge", "etcd_mvcc_db_open_read_transactions", "Always 0: reads are synchronous."],
   ["counter", "etcd_debugging_store_expires_total", noStoreV2],
   ["counter", "etcd_debugging_store_watch_requests_total", noStoreV2],
   ["gauge", "etcd_debugging_store_watchers", noStoreV2],
@@ -36,14 +36,9 @@ const idleNumbers: readonly (readonly ["counter" | "gauge", string, string])[] =
   ["gauge", "etcd_grpc_proxy_cache_misses_total", noProxy],
   ["counter", "etcd_grpc_proxy_events_coalescing_total", noProxy],
   ["gauge", "etcd_grpc_proxy_watchers_coalescing_total", noProxy],
-  ["counter", "etcd_server_heartbeat_send_failures_total", onlyMember],
-  ["counter", "etcd_server_learner_promote_successes", onlyMember],
-  ["counter", "etcd_server_proposals_failed_total", onlyMember],
-  ["gauge", "etcd_server_proposals_pending", onlyMember],
-  ["counter", "etcd_server_read_indexes_failed_total", onlyMember],
-  ["counter", "etcd_server_slow_read_indexes_total", onlyMember],
+  ["counter", "etcd_server_heartbeat_send_failures_total", notSimulated],
   ["counter", "etcd_server_slow_apply_total", noDisk],
-  ["gauge", "etcd_server_snapshot_apply_in_progress_total", onlyMember],
+  ["gauge", "etcd_server_snapshot_apply_in_progress_total", notSimulated],
 ];
 
 const commits = exponentialBounds(0.001, 2, 14);

@@ -5,6 +5,7 @@ import { HealthMetrics } from "./health-metrics.ts";
 import { idleFamilies } from "./idle-families.ts";
 import { OperationMetrics } from "./operation-metrics.ts";
 import { processFamilies } from "./process-metrics.ts";
+import { raftFamilies } from "./raft-families.ts";
 import { storeFamilies } from "./store-families.ts";
 
 /** All metrics of one server. */
@@ -30,6 +31,7 @@ export function createMetrics(options: { readonly isExtensive?: boolean } = {}):
       ...operations.families(),
       ...health.families(),
       ...storeFamilies(store),
+      ...raftFamilies(store),
       ...idleFamilies(),
       ...processFamilies(),
     ],

@@ -2,7 +2,7 @@ import { type MetricFamily, type Sample, singleMetric } from "@leaderlab/golang"
 import { version } from "../../common/version.ts";
 import type { Store } from "../../storage/store.ts";
 
-/** The current figures of a store and its only member. */
+/** Returns the metrics about a member's role, its keys and its leases. */
 export function storeFamilies(store: Store): readonly MetricFamily[] {
   return [...memberFamilies(store), ...mvccFamilies(store), ...leaseFamilies(store)];
 }
@@ -10,7 +10,7 @@ export function storeFamilies(store: Store): readonly MetricFamily[] {
 function memberFamilies({ core, memberId, consensus }: Store): readonly MetricFamily[] {
   const id = memberId.toString(16);
   const { leaderId, isLearner, leaderChanges, commitIndex, appliedIndex } = consensus.position;
-  const one = (name: string, help: string, labels: Record<string, string>): MetricFamily => ({
+  const info = (name: string, help: string, labels: Record<string, string>): MetricFamily => ({
     type: "gauge",
     name,
     help,
@@ -19,17 +19,16 @@ function memberFamilies({ core, memberId, consensus }: Store): readonly MetricFa
   const gauge = (name: string, help: string, value: number) =>
     singleMetric("gauge", name, help, value);
   return [
-    one("etcd_cluster_version", "The cluster's version, as a label.", {
+    info("etcd_cluster_version", "The cluster's version, as a label.", {
       cluster_version: core.clusterVersion.version.replace(/\.0$/, ""),
     }),
-    one("etcd_server_version", "The version of etcd that is served, as a label.", {
+    info("etcd_server_version", "The simulated etcd version, as a label.", {
       server_version: version,
     }),
-    one("etcd_server_go_version", "What runs the server, as a label: there is no Go.", {
+    info("etcd_server_go_version", "The Node version, as a label.", {
       server_go_version: `none (Node ${process.version})`,
     }),
-    one("etcd_server_id", "The member's id, as a label.", { server_id: id }),
-    one("etcd_network_known_peers", "Members that each member knows.", { Local: id, Remote: id }),
+    info("etcd_server_id", "The member's id, as a label.", { server_id: id }),
     {
       type: "gauge",
       name: "etcd_server_feature_enabled",
@@ -37,21 +36,25 @@ function memberFamilies({ core, memberId, consensus }: Store): readonly MetricFa
       samples: features.map(featureSample),
     },
     gauge("etcd_server_has_leader", "Whether the cluster has a leader.", leaderId === 0n ? 0 : 1),
-    gauge("etcd_server_is_leader", "Whether this member leads.", leaderId === memberId ? 1 : 0),
-    gauge("etcd_server_is_learner", "Whether this member learns only.", isLearner ? 1 : 0),
+    gauge(
+      "etcd_server_is_leader",
+      "Whether this member is the leader.",
+      leaderId === memberId ? 1 : 0,
+    ),
+    gauge("etcd_server_is_learner", "Whether this member is a learner.", isLearner ? 1 : 0),
     singleMetric(
       "counter",
       "etcd_server_leader_changes_seen_total",
-      "Leaders that were elected.",
+      "Total leader changes seen.",
       leaderChanges,
     ),
-    gauge("etcd_server_proposals_committed_total", "Entries of the log.", commitIndex),
-    gauge("etcd_server_proposals_applied_total", "Entries that were applied.", appliedIndex),
-    gauge("etcd_server_quota_backend_bytes", "The most bytes that may be stored.", core.quotaBytes),
+    gauge("etcd_server_proposals_committed_total", "Total raft entries committed.", commitIndex),
+    gauge("etcd_server_proposals_applied_total", "Total raft entries applied.", appliedIndex),
+    gauge("etcd_server_quota_backend_bytes", "The backend quota.", core.quotaBytes),
   ];
 }
 
-/** etcd's defaults: flags that change them have no effect here. */
+/** The feature gates at etcd's defaults, since setting them has no effect here. */
 const features = [
   ["AllAlpha", "ALPHA", 0],
   ["AllBeta", "BETA", 0],
@@ -72,15 +75,15 @@ function mvccFamilies({ core, watchTraffic }: Store): readonly MetricFamily[] {
   const { counts, totals } = core;
   const { queuedEvents, sentEvents } = watchTraffic;
   const rows: readonly (readonly ["counter" | "gauge", string, string, number])[] = [
-    ["counter", "etcd_mvcc_range_total", "Reads of ranges.", totals.ranges],
+    ["counter", "etcd_mvcc_range_total", "Total range reads.", totals.ranges],
     ["counter", "etcd_mvcc_put_total", "Puts.", totals.puts],
     ["counter", "etcd_mvcc_delete_total", "Deletions.", totals.deletes],
-    ["counter", "etcd_mvcc_txn_total", "Groups of more than one operation.", totals.txns],
-    ["gauge", "etcd_mvcc_db_total_size_in_bytes", "Bytes that are stored.", core.sizeBytes],
+    ["counter", "etcd_mvcc_txn_total", "Total multi-operation transactions.", totals.txns],
+    ["gauge", "etcd_mvcc_db_total_size_in_bytes", "Allocated database size.", core.sizeBytes],
     [
       "gauge",
       "etcd_mvcc_db_total_size_in_use_in_bytes",
-      "Bytes that are in use.",
+      "Database size in use.",
       core.sizeInUseBytes,
     ],
     ["gauge", "etcd_debugging_mvcc_keys_total", "Keys.", counts.keys],
@@ -108,14 +111,14 @@ function mvccFamilies({ core, watchTraffic }: Store): readonly MetricFamily[] {
     [
       "gauge",
       "etcd_debugging_mvcc_slow_watcher_total",
-      "Watchers that are behind.",
+      "Unsynced watchers.",
       counts.unsyncedWatchers,
     ],
     ["counter", "etcd_debugging_mvcc_events_total", "Events that were sent.", sentEvents],
     [
       "gauge",
       "etcd_debugging_mvcc_pending_events_total",
-      "Events that wait to be sent.",
+      "Events waiting to be sent.",
       queuedEvents - sentEvents,
     ],
     [
@@ -128,12 +131,14 @@ function mvccFamilies({ core, watchTraffic }: Store): readonly MetricFamily[] {
   return rows.map((row) => singleMetric(...row));
 }
 
-function leaseFamilies({ core: { totals } }: Store): readonly MetricFamily[] {
+function leaseFamilies({ core: { totals }, consensus }: Store): readonly MetricFamily[] {
+  // In a cluster, only the leader that revoked an expired lease counts it.
+  const expired = consensus.stats?.leasesExpired ?? totals.leasesExpired;
   const rows = [
     ["etcd_debugging_lease_granted_total", "Leases that were granted.", totals.leasesGranted],
-    ["etcd_debugging_lease_revoked_total", "Leases that have ended.", totals.leasesRevoked],
+    ["etcd_debugging_lease_revoked_total", "Leases that were revoked.", totals.leasesRevoked],
     ["etcd_debugging_lease_renewed_total", "Renewals of leases.", totals.leasesRenewed],
-    ["etcd_debugging_server_lease_expired_total", "Leases that expired.", totals.leasesExpired],
+    ["etcd_debugging_server_lease_expired_total", "Leases that expired.", expired],
   ] as const;
   return rows.map(([name, help, value]) => singleMetric("counter", name, help, value));
 }

@@ -1,3 +1,4 @@
+import { computeMinLeaseTtl } from "../../common/min-lease-ttl.ts";
 import type { EtcdConfig, TlsConfig } from "./etcd-config.ts";
 import type { Settings } from "./settings.ts";
 
@@ -7,6 +8,8 @@ const defaultCluster = "default=http://localhost:2380";
 export function buildConfig(settings: Settings): EtcdConfig {
   const name = settings.text("name");
   const peerUrls = settings.urls("initial-advertise-peer-urls").map((url) => url.text);
+  const heartbeatIntervalMs = settings.number("heartbeat-interval");
+  const electionTimeoutMs = settings.number("election-timeout");
   return {
     members: settings.number("members"),
     readyFile: settings.text("ready-file"),
@@ -32,8 +35,9 @@ export function buildConfig(settings: Settings): EtcdConfig {
     snapshotOnExit: settings.flag("snapshot-on-exit"),
     maxRequestBytes: settings.number("max-request-bytes"),
     maxConcurrentStreams: settings.number("max-concurrent-streams"),
-    minLeaseTtlSeconds: minLeaseTtlSeconds(settings),
-    electionTimeoutMs: settings.number("election-timeout"),
+    minLeaseTtlSeconds: computeMinLeaseTtl(heartbeatIntervalMs, electionTimeoutMs),
+    heartbeatIntervalMs,
+    electionTimeoutMs,
     watchProgressIntervalMs: settings.number(settings.current("watch-progress-notify-interval")),
     keepalive: {
       minPingIntervalMs: minPingIntervalMs(settings.number("grpc-keepalive-min-time")),
@@ -62,16 +66,6 @@ function initialCluster(settings: Settings, name: string, peerUrls: readonly str
   const given = settings.text("initial-cluster");
   if (name === "default" || given !== defaultCluster) return given;
   return peerUrls.map((url) => `${name}=${url}`).join(",");
-}
-
-/**
- * Returns 1.5 election timeouts, rounded up to whole seconds. Mirrors: etcd server/etcdserver
- * NewServer.
- */
-function minLeaseTtlSeconds(settings: Settings): number {
-  const heartbeatMs = settings.number("heartbeat-interval");
-  const electionTicks = Math.trunc(settings.number("election-timeout") / heartbeatMs);
-  return Math.ceil((Math.trunc((3 * electionTicks) / 2) * heartbeatMs) / 1000);
 }
 
 /**

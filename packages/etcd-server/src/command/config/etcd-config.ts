@@ -35,6 +35,7 @@ export interface EtcdConfig {
   readonly maxConcurrentStreams: number;
   /** The shortest lease that etcd grants: 1.5 election timeouts, rounded up to whole seconds. */
   readonly minLeaseTtlSeconds: number;
+  readonly heartbeatIntervalMs: number;
   readonly electionTimeoutMs: number;
   readonly watchProgressIntervalMs: number;
   readonly keepalive: KeepaliveConfig;

@@ -58,7 +58,9 @@ export function flagsFromEnvironment(
       throw new FlagError(configTexts.shadowedVariable, "logged");
     }
     if (!variable.startsWith("ETCD_")) continue;
-    log("warn", configTexts.unknownVariable, { "environment-variable": `${variable}=${text}` });
+    // Unlike etcd, keep secrets such as Bitnami's ETCD_ROOT_PASSWORD out of the log.
+    const shown = /PASSWORD|SECRET/.test(variable) ? "[redacted]" : text;
+    log("warn", configTexts.unknownVariable, { "environment-variable": `${variable}=${shown}` });
   }
   if (lastError !== undefined) throw lastError;
   return set;

@@ -69,9 +69,9 @@ async function selfSigned(config: EtcdConfig, { clock, random, log }: AutoTlsDep
     extendedKeyUsage: ["serverAuth"],
     serialNumber: random.nextBytes(16),
   });
-  writeFileSync(certFile, files.cert, { mode: 0o644 });
+  writeTlsFile(certFile, files.cert, 0o644);
   log("info", "created cert file", { path: certFile });
-  writeFileSync(keyFile, files.key, { mode: 0o600 });
+  writeTlsFile(keyFile, files.key, 0o600);
   log("info", "created key file", { path: keyFile });
   return autoTls;
 }
@@ -98,6 +98,14 @@ function makeFolder(folder: string, log: Log): void {
       log("warn", "cannot create cert directory", { error });
       throw new FlagError(error);
     }
+  }
+}
+
+function writeTlsFile(path: string, pem: string, mode: number): void {
+  try {
+    writeFileSync(path, pem, { mode });
+  } catch (error) {
+    throw new FlagError(goTexts.path("open", path, goErrorReason(error)));
   }
 }
 

@@ -1,3 +1,4 @@
+import { hasSeveralVoters } from "../../storage/backend/adapt-state.ts";
 import { formatDump, parseDump } from "../../storage/dump-text.ts";
 import type { ServerTime, TimeMode } from "../../storage/server-time.ts";
 import type { Store } from "../../storage/store.ts";
@@ -74,7 +75,9 @@ export function createControl({ store, time, faults }: ControlDeps): Control {
     },
     dump: () => formatDump(store.applyAsServer((core) => core.exportState())),
     load(text) {
-      const state = parseDump(text);
+      const dumped = parseDump(text);
+      const membership = { members: [], removedIds: [] };
+      const state = hasSeveralVoters(dumped) ? { ...dumped, membership } : dumped;
       store.applyAsServer((core) => core.importState(state));
     },
     put: (key, value) =>

@@ -4,43 +4,61 @@ import type { InjectedFault } from "../control/faults.ts";
 import type { Inspection } from "../control/inspection.ts";
 import type { StopOptions } from "../etcd-options.ts";
 
-/** A member of a cluster in this process. It can be killed, and started again with everything that it had on its disk. */
+/** Options for `ClusterMember.start`. */
+export interface MemberStartOptions {
+  /**
+   * etcd's --initial-cluster-state, which matters only after `wipe`. Default: "new" for an initial
+   * member, and "existing" for one that was added.
+   */
+  readonly initialClusterState?: "new" | "existing";
+}
+
+/** A member of an in-process cluster. It keeps its data when it is killed and restarted. */
 export interface ClusterMember {
-  /** `etcd-2` */
+  /** The member's name, such as `etcd-2`. */
   readonly name: string;
   readonly id: bigint;
-  /** `http://127.0.0.1:PORT`; the same after a restart. Empty before the first start. */
+  /** The client URL, which stays the same across restarts. It is empty before the first start. */
   readonly endpoint: string;
   readonly isRunning: boolean;
-  /** Whether it is frozen. */
+  /** Whether the member is frozen by `pause`. */
   readonly isPaused: boolean;
-  /** Whether it says that it leads. For a moment two members may. */
+  /** Whether the member believes that it is the leader. After a partition, two briefly may. */
   readonly isLeader: boolean;
   readonly isLearner: boolean;
-  /** The id of the member that leads, as this one knows it; undefined when it knows none. */
+  /** The id of the leader as this member knows it, or undefined if it knows none. */
   readonly leaderId: bigint | undefined;
-  /** The number of the election that it knows last; 0 while it does not run. */
+  /** The member's current raft term, or 0 while it is stopped. */
   readonly term: number;
-  /** What it answers to a client that accepts old data. Throws an Error while it does not run. */
+  /** Reads the member's own store, like a serializable read. Throws while it is stopped. */
   readonly inspection: Inspection;
-  /** The requests of clients and the responses, since its last start. */
+  /** The requests and responses since the member's last start. */
   readonly history: RequestHistory;
-  /** Ends it like `kill -9`. Has no effect if it does not run. */
+  /** Stops the member like `kill -9`. Does nothing if it is already stopped. */
   kill(): Promise<void>;
-  /** Ends it like SIGTERM: a leader hands over first. A frozen one continues before that. */
+  /** Stops the member like SIGTERM: it resumes if frozen, and a leader first transfers leadership. */
   stop(options?: StopOptions): Promise<void>;
   /**
-   * Starts it again, or for the first time if it was added while the cluster runs. Resolves when its port is open; it
-   * answers as soon as there is a quorum. Has no effect if it runs. Rejects when it was removed from the cluster, and
-   * with Node's error when its port is taken.
+   * Starts a stopped or newly added member. It resolves once the port is open, and the member serves
+   * clients as soon as there is a quorum. Rejects if the member was removed or its port is in use.
    */
-  start(): Promise<void>;
-  /** Freezes it like SIGSTOP: its connections stay open, and nothing is answered. */
+  start(options?: MemberStartOptions): Promise<void>;
+  /** Freezes the member like SIGSTOP. Its connections stay open, but it answers nothing. */
   pause(): void;
-  /** Lets it continue. */
+  /** Resumes a frozen member, like SIGCONT. */
   resume(): void;
-  /** Makes it the leader. Rejects when nobody leads, when it may not, and when it has not taken over in 7 seconds. */
+  /** Transfers leadership to this member. Rejects if there is no leader or the transfer times out. */
   moveLeader(): Promise<void>;
-  /** Injects a fault into its answers until it is undone, or the process ends. */
+  /** Injects a fault into this member's calls, until it is undone or the member stops. */
   injectFault(fault: Fault): InjectedFault;
+}
+
+/** A member as `startEtcd` returns it. `ClusterMember` stays smaller, because programs implement it. */
+export interface ClusterMemberHandle extends ClusterMember {
+  /**
+   * Kills the member and erases its data, like a lost disk. As in etcd, it usually cannot rejoin under
+   * its old id: `start` rejects with "has already been bootstrapped", or the member panics if it is
+   * started as "existing". To recover, remove it from the cluster and add a new member.
+   */
+  wipe(): Promise<void>;
 }

@@ -207,16 +207,14 @@ test("an added learner gets every key when it is started, and can be promoted", 
 
 test("options that do not go with several members are refused by name", async () => {
   const refused: readonly (readonly [EtcdOptions, RegExp])[] = [
-    [
-      { stateFile: "a.db" },
-      /^stateFile cannot be combined with several members: members keep their/,
-    ],
-    [{ dataDir: "a" }, /^dataDir cannot be combined with several members/],
-    [{ listen: [] }, /^listen cannot be combined .*: each member has one port: give port or ports/],
+    [{ listen: [] }, /^listen: members need an address for client traffic/],
+    [{ listen: [{ port: 0 }, { port: 0 }] }, /^listen: pass one address, or one for each of the 3/],
+    [{ listen: [{ socketPath: "a" }] }, /^listen: members cannot use Unix sockets/],
     [{ name: "a" }, /^name cannot be combined .*: members are called etcd-1/],
     [{ peerUrls: [] }, /^peerUrls cannot be combined/],
-    [{ clientCertAuth: true }, /^clientCertAuth cannot be combined/],
-    [{ electionTimeoutMs: 5000 }, /^electionTimeoutMs cannot be combined/],
+    [{ heartbeatIntervalMs: 0 }, /^heartbeatIntervalMs: a positive integer/],
+    [{ electionTimeoutMs: 499 }, /^electionTimeoutMs: from 500 \(five heartbeats\) to 50000/],
+    [{ electionTimeoutMs: 50_001 }, /^electionTimeoutMs: from 500/],
     [{ ports: [1, 2] }, /^ports: one for each of the 3 members, not 2/],
     [{ advertiseClientUrls: ["http://a:1"] }, /^advertiseClientUrls: one for each/],
     [{ port: 65_534 }, /^port: the ports after 65534 are too few for 3 members/],

@@ -1,5 +1,5 @@
 import { createSeededRandom, createSystemRandom, type Random } from "@leaderlab/clock";
-import type { Member as MemberFacts } from "@leaderlab/etcd-core";
+import type { EtcdState, Member as MemberInfo } from "@leaderlab/etcd-core";
 import {
   foundingDisk,
   joiningDisk,
@@ -8,8 +8,11 @@ import {
   PeerNetwork,
 } from "@leaderlab/etcd-member";
 import { checkOptions } from "@leaderlab/options";
-import { listFounders, maxMembers, memberName } from "../../common/founders.ts";
+import { listFounders, memberName } from "../../common/founders.ts";
 import { computeClusterId, memberIdentity } from "../../common/member-identity.ts";
+import { computeMinLeaseTtl } from "../../common/min-lease-ttl.ts";
+import { formatDump, parseDump } from "../../storage/dump-text.ts";
+import type { DurableState, StateOwner } from "../../storage/durable-state.ts";
 import {
   type ServerTime,
   serverTime,
@@ -18,103 +21,91 @@ import {
 } from "../../storage/server-time.ts";
 import { etcdOptionTable } from "../etcd-option-table.ts";
 import type { EtcdOptions, StopOptions } from "../etcd-options.ts";
-import type { ClusterMember } from "./cluster-member.ts";
+import { openState } from "../open-state.ts";
+import { checkClusterOptions } from "./check-cluster-options.ts";
+import type { ClusterMember, ClusterMemberHandle } from "./cluster-member.ts";
+import { exportNewestState, toBootstrapState } from "./cluster-state.ts";
+import { memberAddresses } from "./member-addresses.ts";
 import { MemberHost, type MemberHostOptions } from "./member-host.ts";
 
-/** Options of a cluster: those of a server, which each member has, and the number of members. */
+/** Options for a cluster: the number of members, and the server options that they all share. */
 export interface EtcdClusterOptions extends EtcdOptions {
   readonly members: number;
 }
 
-/** An etcd of several members in this process, each with a port of its own. */
+/** An etcd cluster whose members all run in this process, each on its own port. */
 export interface EtcdCluster extends AsyncDisposable {
-  /** One for each member that was started: `http://127.0.0.1:PORT`. */
+  /** The client URL of each member that has been started. */
   readonly endpoints: readonly string[];
-  /** Those that founded the cluster, then those that were added. */
+  /** The initial members, followed by those that clients have added. */
   readonly members: readonly ClusterMember[];
-  /** By its number, from 1, or its name. Throws a RangeError for an unknown one. */
+  /** Returns a member by name or by number, counting from 1. Throws a RangeError if there is none. */
   member(which: number | string): ClusterMember;
-  /** The member that leads; undefined during an election, and without a quorum. */
+  /** The current leader, or undefined during an election and without a quorum. */
   readonly leader: ClusterMember | undefined;
-  /** The link between two members, by their numbers or names. */
+  /** Returns the network link between two members, given by number or name. */
   peerLink(one: number | string, other: number | string): PeerLink;
-  /** How time runs here, for all members alike. */
+  /** How the clock runs. All members share it. */
   readonly time: TimeMode;
-  /** Advances stopped time, as `EtcdServer.advance` does. */
+  /** Advances a paused or virtual clock, like `EtcdServer.advance`. */
   advance(duration: number | string): Promise<void>;
   setSpeed(speed: number): void;
-  /** Ends all members; their state is lost. */
+  /** Stops all members, and saves the state if `stateFile` is set. Rejects with StateFileError. */
   stop(options?: StopOptions): Promise<void>;
 }
 
-/** What a lab knows and decides about its members. */
+/** A cluster as `startEtcd` returns it, with backup and restore. */
+export interface EtcdClusterHandle extends EtcdCluster {
+  readonly members: readonly ClusterMemberHandle[];
+  member(which: number | string): ClusterMemberHandle;
+  readonly leader: ClusterMemberHandle | undefined;
+  /** Serialises the state of the most up-to-date member, like `EtcdServer.dump`. It needs no quorum. */
+  dump(): string;
+  /**
+   * Restores a dump as in disaster recovery: it kills every member, and bootstraps the initial members
+   * as a new cluster with that state. Clients must reconnect, and leases get their full TTL. Resolves
+   * when every member serves again. An invalid dump rejects before anything is changed.
+   */
+  load(text: string): Promise<void>;
+}
+
+/** Lets a lab observe the members and replace the network between them. */
 export interface ClusterHooks
   extends Partial<Pick<MemberHostOptions, "network" | "onOperation" | "onChange">>,
-    Pick<EtcdOptions, "mapClientUrls"> {}
+    Pick<EtcdOptions, "mapClientUrls"> {
+  /** Called when the raft log starts over from `state`, before any operation of the new log. */
+  readonly onRestore?: (state: EtcdState) => void;
+}
 
-/** Options that do not go with several members, and why. */
-const refused = {
-  stateFile: "members keep their state in memory, and lose it with this process",
-  dataDir: "members begin without keys",
-  listen: "each member has one port: give port or ports",
-  peerUrls: "members talk within this process",
-  name: "members are called etcd-1, etcd-2 …",
-  clientCertAuth: "members serve without TLS",
-  electionTimeoutMs: "members vote with etcd's default times",
-} as const satisfies { readonly [option in keyof EtcdOptions]?: string };
-
-const lastPort = 65_535;
-
-/** How long the first election and the announcements of all members may take. */
-const longestStartMs = 60_000;
-
-/** Starts a cluster, and resolves when it has a leader and every member answers. */
+/** Starts a cluster, and resolves when it has a leader and every member serves clients. */
 export async function startEtcdCluster(
   options: EtcdClusterOptions,
   hooks: ClusterHooks = {},
-): Promise<EtcdCluster> {
+): Promise<EtcdClusterHandle> {
   checkOptions("startEtcd", options, etcdOptionTable);
-  checkClusterOptions(options);
-  const time = serverTime(options.clock);
-  const cluster = new RaftCluster(options, time, hooks);
-  try {
-    await cluster.start();
-  } catch (error) {
-    await cluster.stop();
-    throw error;
-  }
+  checkClusterOptions(options, options.members);
+  const cluster = new RaftCluster(options, serverTime(options.clock), hooks);
+  await cluster.start();
   return cluster;
 }
 
-function checkClusterOptions(options: EtcdClusterOptions): void {
-  const { members, port = 0, ports, advertiseClientUrls } = options;
-  if (!Number.isInteger(members) || members < 1 || members > maxMembers) {
-    throw new RangeError(`members: a whole number from 1 to ${maxMembers}, not ${members}`);
-  }
-  for (const [option, reason] of Object.entries(refused)) {
-    if (options[option as keyof EtcdOptions] === undefined) continue;
-    throw new RangeError(`${option} cannot be combined with several members: ${reason}`);
-  }
-  for (const [option, list] of Object.entries({ ports, advertiseClientUrls })) {
-    if (list === undefined || list.length === members) continue;
-    throw new RangeError(`${option}: one for each of the ${members} members, not ${list.length}`);
-  }
-  if (port + members - 1 > lastPort) {
-    throw new RangeError(`port: the ports after ${port} are too few for ${members} members`);
-  }
-}
-
-class RaftCluster implements EtcdCluster {
+class RaftCluster implements EtcdClusterHandle {
   readonly #options: EtcdClusterOptions;
   readonly #time: ServerTime;
   readonly #hooks: ClusterHooks;
   readonly #links: PeerNetwork;
-  readonly #founders: readonly MemberFacts[];
+  readonly #founders: readonly MemberInfo[];
   readonly #members: MemberHost[] = [];
+  readonly #stopped = new AbortController();
+  #durableState: DurableState | undefined;
+  /** Settles when every pending `load` has finished. */
+  #loading: Promise<unknown> = Promise.resolve();
 
   constructor(options: EtcdClusterOptions, time: ServerTime, hooks: ClusterHooks) {
+    const { heartbeatIntervalMs, electionTimeoutMs } = options;
+    const minLeaseTtlSeconds = computeMinLeaseTtl(heartbeatIntervalMs, electionTimeoutMs);
     this.#hooks = hooks;
-    this.#options = { mapClientUrls: hooks.mapClientUrls, ...options };
+    this.#options = { mapClientUrls: hooks.mapClientUrls, minLeaseTtlSeconds, ...options };
     this.#time = time;
     this.#links = new PeerNetwork(time.clock);
     const token = options.clusterToken ?? "etcd-cluster";
@@ -124,11 +115,11 @@ class RaftCluster implements EtcdCluster {
       return { id, name, peerUrls, clientUrls: [], isLearner: false };
     });
     const voters = this.#founders.map(({ id }) => id);
-    for (const facts of this.#founders) this.#add(facts, foundingDisk(voters));
+    for (const founder of this.#founders) this.#add(founder, foundingDisk(voters));
   }
 
   get members(): readonly MemberHost[] {
-    this.#meetAdded();
+    this.#discoverAddedMembers();
     return this.#members;
   }
 
@@ -137,7 +128,7 @@ class RaftCluster implements EtcdCluster {
   }
 
   get leader(): MemberHost | undefined {
-    // A leader that was cut off may believe for a moment that it still leads: the newer term is right.
+    // A partitioned leader briefly believes that it still leads, so prefer the highest term.
     const leaders = this.#members.filter(({ isLeader, isPaused }) => isLeader && !isPaused);
     return leaders.sort((a, b) => (b.member?.term ?? 0) - (a.member?.term ?? 0))[0];
   }
@@ -167,44 +158,93 @@ class RaftCluster implements EtcdCluster {
     this.#time.setSpeed(speed);
   }
 
-  /** Starts all, and waits until each answers. Time that is stopped is moved meanwhile. */
-  async start(): Promise<void> {
-    const { startSignal } = this.#options;
-    startSignal?.throwIfAborted();
-    await Promise.all(this.#members.map((member) => member.start()));
-    const waiting = new AbortController();
-    const signal = AbortSignal.any([waiting.signal, ...(startSignal ? [startSignal] : [])]);
-    const late = this.#time.clock.sleep(longestStartMs, signal).then(() => {
-      throw new Error(`no leader for ${longestStartMs / 1000} seconds`);
+  dump(): string {
+    return formatDump(exportNewestState(this.#members).state);
+  }
+
+  async load(text: string): Promise<void> {
+    const { state } = toBootstrapState(parseDump(text), this.#founders);
+    const { signal } = this.#stopped;
+    const loading = this.#loading.then(async () => {
+      await Promise.all(this.#members.map((member) => member.kill()));
+      signal.throwIfAborted();
+      this.#restore(state);
+      await this.#startMembers(signal);
     });
-    const ready = Promise.all(this.#members.map(({ untilReady }) => untilReady));
-    await whileTimePasses(this.#time, Promise.race([ready, late])).finally(() => waiting.abort());
+    this.#loading = loading.catch(() => {});
+    await loading;
+  }
+
+  /** Loads any saved state and starts every member. If that fails, nothing stays open. */
+  async start(): Promise<void> {
+    const options = this.#options;
+    options.startSignal?.throwIfAborted();
+    const owner: StateOwner = {
+      restore: (restored) => {
+        const { state, keyCount } = toBootstrapState(restored.state, this.#founders);
+        this.#restore(state);
+        return keyCount;
+      },
+      snapshot: () => exportNewestState(this.#members),
+    };
+    const listen = this.#members.flatMap((_, index) => memberAddresses(options, index));
+    const durableState = await openState(options, owner, { listen });
+    try {
+      await this.#startMembers(options.startSignal);
+    } catch (error) {
+      await this.stop().finally(() => durableState.release());
+      throw error;
+    }
+    this.#durableState = durableState;
   }
 
   async stop(options: StopOptions = {}): Promise<void> {
-    const { graceMs } = options;
-    const end = (member: MemberHost) =>
-      graceMs === undefined ? member.kill() : member.leave(options);
-    await Promise.all(this.#members.map(end));
+    this.#stopped.abort(new Error("the cluster is stopped"));
+    await this.#loading;
+    const stopMember = (member: MemberHost) =>
+      options.graceMs === undefined ? member.kill() : member.leave(options);
+    await Promise.all(this.#members.map(stopMember));
+    await this.#durableState?.save();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
   }
 
-  /** Clients may have added members: they can be started here. */
-  #meetAdded(): void {
+  /** Starts every member and waits until all serve clients, advancing the clock if it is stopped. */
+  async #startMembers(abortSignal: AbortSignal | undefined): Promise<void> {
+    await Promise.all(this.#members.map((member) => member.start()));
+    const timeoutMs = Math.max(60_000, 20 * (this.#options.electionTimeoutMs ?? 0));
+    const done = new AbortController();
+    const signal = AbortSignal.any([done.signal, ...(abortSignal ? [abortSignal] : [])]);
+    const timeout = this.#time.clock.sleep(timeoutMs, signal).then(() => {
+      throw new Error(`no leader for ${timeoutMs / 1000} seconds`);
+    });
+    const ready = Promise.all(this.#members.map(({ untilReady }) => untilReady));
+    await whileTimePasses(this.#time, Promise.race([ready, timeout])).finally(() => done.abort());
+  }
+
+  /** Gives the initial members new disks with `state`, and forgets the others. All must be stopped. */
+  #restore(state: EtcdState): void {
+    const voters = this.#founders.map(({ id }) => id);
+    this.#members.length = voters.length;
+    for (const member of this.#members) member.reset(foundingDisk(voters, state));
+    this.#hooks.onRestore?.(state);
+  }
+
+  /** Creates a stopped host for each member that a client has added with MemberAdd. */
+  #discoverAddedMembers(): void {
     const known = new Set(this.#members.map(({ id }) => id));
-    const facts = this.#members.flatMap(({ member }) => member?.core.members.list() ?? []);
-    for (const added of facts) {
+    const listed = this.#members.flatMap(({ member }) => member?.core.members.list() ?? []);
+    for (const added of listed) {
       if (known.has(added.id)) continue;
       known.add(added.id);
       this.#add({ ...added, name: memberName(this.#members.length) }, joiningDisk());
     }
   }
 
-  #add(facts: MemberFacts, disk: MemberDisk): void {
-    const { port = 0, ports, seed, random, advertiseClientUrls } = this.#options;
+  #add(facts: MemberInfo, disk: MemberDisk): void {
+    const { seed, random, advertiseClientUrls } = this.#options;
     const index = this.#members.length;
     const founders = this.#founders;
     this.#members.push(
@@ -214,19 +254,25 @@ class RaftCluster implements EtcdCluster {
         founders,
         clusterId: computeClusterId(founders.map(({ id }) => id)),
         options: this.#options,
-        port: ports === undefined ? (port === 0 ? 0 : port + index) : (ports[index] ?? 0),
+        listen: memberAddresses(this.#options, index),
         advertisedUrl: advertiseClientUrls?.[index],
         time: this.#time,
-        random: random ?? chanceOf(seed, index),
+        random: random ?? createMemberRandom(seed, index),
         network: this.#links,
         ...this.#hooks,
         leader: () => this.leader?.member,
+        responsivePeers: () =>
+          this.#members.flatMap(({ member, isPaused }) => (member && !isPaused ? [member] : [])),
+        onWipe: () => {
+          if (!this.#members.every(({ isWiped }) => isWiped)) return;
+          this.#hooks.onRestore?.(exportNewestState(this.#members).state);
+        },
       }),
     );
   }
 }
 
-/** Each member draws its own numbers. */
-function chanceOf(seed: number | undefined, index: number): Random {
+/** Gives each member its own random sequence, so that election timeouts differ. */
+function createMemberRandom(seed: number | undefined, index: number): Random {
   return seed === undefined ? createSystemRandom() : createSeededRandom(seed + index * 2 ** 32);
 }

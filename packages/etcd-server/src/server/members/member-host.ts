@@ -1,6 +1,7 @@
 import { createHostClock, type HostClock, type Random } from "@leaderlab/clock";
-import type { Etcd, Member as MemberInfo } from "@leaderlab/etcd-core";
+import type { Etcd, EtcdState, Member as MemberInfo } from "@leaderlab/etcd-core";
 import {
+  joiningDisk,
   type Member,
   type MemberDisk,
   MemberLifecycle,
@@ -10,15 +11,18 @@ import {
 } from "@leaderlab/etcd-member";
 import type { RequestHistory } from "@leaderlab/rpc";
 import { Freezer } from "../../api/listeners/freezer.ts";
+import type { ListenAddress } from "../../api/listeners/listeners.ts";
 import { describeError, errorMessage, type Log, silentLog } from "../../common/log.ts";
 import { type ServerTime, whileTimePasses } from "../../storage/server-time.ts";
 import type { Fault } from "../control/fault.ts";
 import type { InjectedFault } from "../control/faults.ts";
 import { createInspection, type Inspection } from "../control/inspection.ts";
 import type { EtcdOptions, StopOptions } from "../etcd-options.ts";
+import { pinPorts } from "../pin-ports.ts";
 import { logPublished, logServing } from "../ready-log.ts";
 import { type ServedStore, startServer } from "../start-server.ts";
-import type { ClusterMember } from "./cluster-member.ts";
+import { bootstrapEmptyDisk } from "./bootstrap-empty-disk.ts";
+import type { ClusterMember, ClusterMemberHandle, MemberStartOptions } from "./cluster-member.ts";
 import { toBackendDeps, toMemberOptions } from "./member-backend.ts";
 import { LeaderLog, memberLog } from "./member-log.ts";
 
@@ -29,8 +33,8 @@ export interface MemberHostOptions {
   /** The members that bootstrapped the cluster. */
   readonly founders: readonly MemberInfo[];
   readonly options: EtcdOptions;
-  /** The client port. With 0 the system picks one at the first start, and restarts reuse it. */
-  readonly port: number;
+  /** Port 0 is replaced with a free port at the first start, which restarts then reuse. */
+  readonly listen: readonly ListenAddress[];
   /** The client URL in the member list. Default: the address that the member listens on. */
   readonly advertisedUrl: string | undefined;
   readonly time: ServerTime;
@@ -42,6 +46,10 @@ export interface MemberHostOptions {
   readonly onChange?: (member: ClusterMember) => void;
   /** Returns the leader's process, or undefined if there is no leader. */
   readonly leader: () => Member | undefined;
+  /** Returns the processes of the members that are running and not frozen. */
+  readonly responsivePeers: () => readonly Member[];
+  /** Called after this member's disk was erased. */
+  readonly onWipe: () => void;
 }
 
 /** The state that exists only while a member is running. */
@@ -53,26 +61,33 @@ interface Running {
 }
 
 /** A cluster member that serves clients on a port, and can be killed, frozen and restarted. */
-export class MemberHost implements ClusterMember {
+export class MemberHost implements ClusterMemberHandle {
   readonly name: string;
   readonly id: bigint;
   readonly #config: MemberHostOptions;
   readonly #log: Log;
-  readonly #lifecycle: MemberLifecycle;
+  #lifecycle: MemberLifecycle;
+  #disk: MemberDisk;
+  #isWiped = false;
   #running: Running | undefined;
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> = Promise.resolve();
-  #endpoint = "";
+  #endpoints: readonly string[] = [];
   #untilReady: Promise<void> = Promise.resolve();
 
   constructor(config: MemberHostOptions) {
-    const { facts, options, time, random, network, onOperation } = config;
-    const { id, name } = facts;
     this.#config = config;
-    this.name = name;
-    this.id = id;
-    this.#log = memberLog(name, options.log ?? silentLog);
-    this.#lifecycle = new MemberLifecycle({
+    this.name = config.facts.name;
+    this.id = config.facts.id;
+    this.#log = memberLog(this.name, config.options.log ?? silentLog);
+    this.#disk = config.disk;
+    this.#lifecycle = this.#createLifecycle();
+  }
+
+  #createLifecycle(): MemberLifecycle {
+    const { options, time, random, network, onOperation } = this.#config;
+    const { id, name } = this;
+    return new MemberLifecycle({
       ...toMemberOptions(options, time),
       ...(onOperation && { onOperation }),
       id,
@@ -97,7 +112,16 @@ export class MemberHost implements ClusterMember {
   }
 
   get endpoint(): string {
-    return this.#endpoint;
+    return this.#endpoints[0] ?? "";
+  }
+
+  get disk(): MemberDisk {
+    return this.#disk;
+  }
+
+  /** Whether the member has not started since its disk was erased. */
+  get isWiped(): boolean {
+    return this.#isWiped;
   }
 
   get isRunning(): boolean {
@@ -141,12 +165,12 @@ export class MemberHost implements ClusterMember {
     return this.#requireRunning().served.history;
   }
 
-  start(): Promise<void> {
+  start(options: MemberStartOptions = {}): Promise<void> {
     if (this.#lifecycle.isRemoved || this.#isUnknownToLeader) {
       return Promise.reject(new Error(`${this.name} was removed from the cluster`));
     }
     if (this.isRunning) return Promise.resolve();
-    this.#starting ??= this.#boot().finally(() => {
+    this.#starting ??= this.#boot(options).finally(() => {
       this.#starting = undefined;
     });
     return this.#starting;
@@ -169,6 +193,27 @@ export class MemberHost implements ClusterMember {
       await whileTimePasses(this.#config.time, this.#lifecycle.handOver());
     }
     this.#exit(running);
+  }
+
+  async wipe(): Promise<void> {
+    // A concurrent `start` may win the race against `kill`.
+    while (this.isRunning || this.#starting !== undefined) await this.kill();
+    this.#disk = joiningDisk();
+    this.#isWiped = true;
+    this.#config.onWipe();
+  }
+
+  /** Gives a stopped member the disk of a new cluster, even if the old one had removed it. */
+  reset(disk: MemberDisk): void {
+    this.#disk = disk;
+    this.#isWiped = false;
+    this.#lifecycle = this.#createLifecycle();
+  }
+
+  /** Returns the member's store as it is now or was when it stopped, or undefined if it has none. */
+  exportState(): EtcdState | undefined {
+    const store = this.#running?.served.store;
+    return store?.applyAsServer((core) => core.exportState()) ?? this.#disk.state;
   }
 
   /** Stops the member without a leadership transfer, for when the whole cluster shuts down. */
@@ -216,8 +261,9 @@ export class MemberHost implements ClusterMember {
     return this.#running;
   }
 
-  async #boot(): Promise<void> {
+  async #boot({ initialClusterState }: MemberStartOptions): Promise<void> {
     await this.#stopping;
+    if (this.#isWiped) this.#bootstrapEmptyDisk(initialClusterState);
     const { options, time } = this.#config;
     const lifecycle = this.#lifecycle;
     const clock = createHostClock(time.clock);
@@ -232,9 +278,9 @@ export class MemberHost implements ClusterMember {
       markReady = resolve;
     });
     const served = await startServer(
-      { ...options, port: this.#port, log: this.#log },
+      { ...options, listen: pinPorts(this.#config.listen, this.#endpoints), log: this.#log },
       {
-        ...toBackendDeps({ ...this.#config, lifecycle, clock, onLeader }),
+        ...toBackendDeps({ ...this.#config, disk: this.#disk, lifecycle, clock, onLeader }),
         freezer,
         untilReady: this.#untilReady,
         load: async () => ({ release: () => lifecycle.kill() }),
@@ -242,15 +288,21 @@ export class MemberHost implements ClusterMember {
     );
     const { member } = lifecycle;
     if (member === undefined) throw new Error(`${this.name} started without a raft process`);
-    this.#endpoint = served.endpoints[0] ?? "";
+    this.#endpoints = served.endpoints;
     this.#running = { clock, member, served, freezer };
     this.#notifyChange();
     void this.#publish(served.endpoints).then(markReady);
   }
 
-  get #port(): number {
-    const [port] = this.#endpoint.split(":").slice(-1);
-    return port ? Number(port) : this.#config.port;
+  #bootstrapEmptyDisk(state: MemberStartOptions["initialClusterState"]): void {
+    const { founders, responsivePeers } = this.#config;
+    try {
+      this.#disk = bootstrapEmptyDisk(this.id, founders, responsivePeers(), state);
+      this.#isWiped = false;
+    } catch (error) {
+      this.#log("error", "bootstrap failed", { error: errorMessage(error) });
+      throw error;
+    }
   }
 
   async #publish(endpoints: readonly string[]): Promise<void> {
@@ -262,7 +314,9 @@ export class MemberHost implements ClusterMember {
     });
     if (!isPublished) return;
     logPublished({ name: this.name, advertiseClientUrls, memberId: this.id, clusterId }, this.#log);
-    logServing({}, new URL(this.#endpoint).host, this.#log);
+    for (const [index, endpoint] of endpoints.entries()) {
+      logServing(this.#config.listen[index] ?? {}, endpoint.replace(/^\w+:\/\//, ""), this.#log);
+    }
   }
 
   /** Whether the member was removed while it was stopped, so that it has not been told. */

@@ -18,7 +18,8 @@ export function adaptState(
     electionTimeoutMs,
   }: { readonly memberId: bigint; readonly electionTimeoutMs?: number | undefined },
 ): EtcdState {
-  const isSameCluster = state.membership.members.some(({ id }) => id === memberId);
+  const isSameCluster =
+    !hasSeveralVoters(state) && state.membership.members.some(({ id }) => id === memberId);
   return {
     ...state,
     leases: promoteLeases(state.leases, electionTimeoutMs),
@@ -28,4 +29,9 @@ export function adaptState(
       : { version: bootstrapVersion, downgradeTarget: undefined },
     proposals: isSameCluster ? Math.max(0, raftIndex - freshRaftIndex) : 0,
   };
+}
+
+/** Returns whether the state comes from a cluster that a standalone server cannot continue. */
+export function hasSeveralVoters({ membership }: Pick<EtcdState, "membership">): boolean {
+  return membership.members.filter(({ isLearner }) => !isLearner).length > 1;
 }

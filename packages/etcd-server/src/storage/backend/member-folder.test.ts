@@ -115,7 +115,8 @@ test("a database of an etcd before 3.5 is refused with what to do", async () => 
 test("a folder without a database is refused by name", async () => {
   await assert.rejects(startEtcd({ clock: "virtual", dataDir }), {
     name: "StateFileError",
-    message: /member belongs to a real etcd, but its database cannot be read: ENOENT.*choose another/,
+    message:
+      /member belongs to a real etcd, but its database cannot be read: ENOENT.*choose another/,
   });
 });
 

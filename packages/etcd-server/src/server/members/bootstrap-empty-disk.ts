@@ -1,0 +1,31 @@
+import type { Member as MemberInfo } from "@leaderlab/etcd-core";
+import { foundingDisk, joiningDisk, type Member, type MemberDisk } from "@leaderlab/etcd-member";
+import { configTexts } from "../../common/config-texts.ts";
+
+/**
+ * Returns the disk that a member starts with after it has lost its data, or throws etcd's error.
+ * `state` defaults to the value that the member was first started with.
+ *
+ * With "new", the member refuses to start if a peer remembers it, because it has forgotten its
+ * votes and the entries that it acknowledged. With "existing" there is no such check, and raft
+ * panics when the leader refers to one of those entries.
+ *
+ * Mirrors: bootstrapNewClusterNoWAL and bootstrapExistingClusterNoWAL in etcd
+ * server/etcdserver/bootstrap.go.
+ */
+export function bootstrapEmptyDisk(
+  id: bigint,
+  founders: readonly MemberInfo[],
+  peers: readonly Member[],
+  state: "new" | "existing" | undefined,
+): MemberDisk {
+  const voters = founders.map((founder) => founder.id);
+  if (state === "existing" || (state === undefined && !voters.includes(id))) {
+    if (peers.length === 0) throw new Error(configTexts.noPeers);
+    return joiningDisk();
+  }
+  if (peers.some(({ core }) => core.members.get(id)?.clientUrls.length)) {
+    throw new Error(`member ${id.toString(16)} has already been bootstrapped`);
+  }
+  return voters.includes(id) ? foundingDisk(voters) : joiningDisk();
+}
