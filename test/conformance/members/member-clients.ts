@@ -20,6 +20,8 @@ export interface CallOptions {
   readonly needsLeader?: boolean;
   /** Gives up after this time. */
   readonly limitMs?: number;
+  /** The auth token to send. */
+  readonly token?: string;
 }
 
 /** Longer than any call takes that ends by itself. */
@@ -43,7 +45,10 @@ export class MemberClients implements Disposable {
     const stop = new AbortController();
     const limit = this.#clock.setTimer(limitMs, () => stop.abort());
     const startedAt = this.#clock.now();
-    const outcome = await grpcCaller(needsLeader ? requiringLeader(client) : client)(ask, stop);
+    const outcome = await grpcCaller(needsLeader ? requiringLeader(client) : client)(ask, {
+      signal: stop.signal,
+      token: options.token,
+    });
     limit.cancel();
     if (isConnectionLost(outcome) && this.#current.get(member) === client) this.forget(member);
     const endedAt = this.#clock.now();

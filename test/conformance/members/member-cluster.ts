@@ -8,8 +8,8 @@ export interface MemberCluster extends AsyncDisposable {
   readonly members: readonly Member[];
   /** The connections between two members, in both directions. */
   link(one: number, other: number): MemberLink;
-  /** A fourth member that is on nobody's list yet. */
-  spare(): Promise<SpareMember>;
+  /** Prepares a member that has not been added yet. `replaced` lists the members that were removed. */
+  spare(replaced?: readonly Member[]): Promise<SpareMember>;
 }
 
 /** One member: a process, or something that behaves like one. */
@@ -18,12 +18,16 @@ export interface Member {
   readonly name: string;
   /** `http://127.0.0.1:PORT` */
   readonly endpoint: string;
-  /** What `--listen-metrics-urls` names, if there is such a port: it answers before the member serves clients. */
-  readonly metricsUrl?: string;
+  /** The URL from `--listen-metrics-urls`, which answers before the member serves clients. */
+  readonly metricsUrl: string;
   /** As SIGKILL does; resolves when the member is gone. */
   kill(): Promise<void>;
   /** Starts it again with its data; resolves when its port accepts connections, which may be long before it answers. */
-  start(): Promise<void>;
+  start(initialClusterState?: "new" | "existing"): Promise<void>;
+  /** Kills the member and erases its data directory. */
+  wipe(): Promise<void>;
+  /** Everything that the member has logged since its last start. */
+  readonly log: string;
   /** As SIGSTOP does: its connections stay open. */
   pause(): void;
   resume(): void;
@@ -47,4 +51,11 @@ export interface MemberLink {
   delay(delayMs: number): void;
   /** What was held arrives, and nothing is late any more. */
   heal(): void;
+}
+
+/** Settings that differ from etcd's defaults, for all members. */
+export interface MemberSettings {
+  readonly quotaBytes?: number;
+  readonly heartbeatIntervalMs?: number;
+  readonly electionTimeoutMs?: number;
 }

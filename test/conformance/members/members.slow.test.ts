@@ -18,9 +18,7 @@ test(`three members, on ${targetName}`, { ...membersNeeds, concurrency, timeout 
       t.test(incident.name, { timeout }, async (t) => {
         const reasonOf = ({ sentence }: Finding) =>
           isOurs ? differences[incident.name]?.[sentence] : undefined;
-        const isExpected = (finding: Finding) =>
-          finding.problem === undefined || reasonOf(finding) !== undefined;
-        const { findings, tooLateMs } = await playIncident(incident, isExpected, t.signal);
+        const { findings, tooLateMs } = await playIncident(incident, t.signal);
         for (const finding of findings) {
           const { sentence, problem } = finding;
           const reason = reasonOf(finding);
@@ -28,7 +26,7 @@ test(`three members, on ${targetName}`, { ...membersNeeds, concurrency, timeout 
           await t.test(sentence, { skip }, (t) => {
             if (problem === undefined) return;
             if (tooLateMs === undefined) throw problem;
-            t.skip(`the machine kept etcd waiting for ${Math.round(tooLateMs)} ms`);
+            t.skip(`inconclusive: the machine kept etcd waiting for ${Math.round(tooLateMs)} ms`);
           });
         }
       }),

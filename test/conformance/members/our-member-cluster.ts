@@ -1,24 +1,47 @@
 import { type Clock, createVirtualClock, type VirtualClock } from "@leaderlab/clock";
-import { type ClusterMember, type EtcdCluster, startEtcd } from "@leaderlab/etcd-server";
-import type { Member, MemberCluster, SpareMember } from "./member-cluster.ts";
+import {
+  type ClusterMemberHandle,
+  type EtcdClusterHandle,
+  startEtcd,
+} from "@leaderlab/etcd-server";
+import { freePort } from "../../harness/free-port.ts";
+import type { Member, MemberCluster, MemberSettings, SpareMember } from "./member-cluster.ts";
 
 /** Starts three members of ours in this process. */
-export async function startOurMembers(clock: Clock): Promise<MemberCluster> {
-  const etcd = await startEtcd({ members: 3, clock });
+export async function startOurMembers(
+  clock: Clock,
+  settings: MemberSettings,
+): Promise<MemberCluster> {
+  const host = "127.0.0.1";
+  const metricsPorts = [await freePort(), await freePort(), await freePort()];
+  const logs = new Map<string, string>();
+  const etcd = await startEtcd({
+    ...settings,
+    members: 3,
+    clock,
+    listen: [
+      { host, port: 0 },
+      ...metricsPorts.map((port) => ({ host, port, serves: "metrics" as const })),
+    ],
+    log(_level, message, { member, error = "" } = {}) {
+      logs.set(String(member), `${logs.get(String(member)) ?? ""}${message} ${error}\n`);
+    },
+  });
+  const shared = { clock, etcd, logs, metricsPorts };
   return {
     clock,
-    members: [1, 2, 3].map((number) => new OurMember(clock, number, () => etcd.member(number))),
+    members: [1, 2, 3].map((number) => new OurMember(number, shared)),
     link: (one, other) => etcd.peerLink(one, other),
-    spare: async () => new OurSpareMember(clock, etcd),
+    spare: async () => new OurSpareMember(shared),
     [Symbol.asyncDispose]: () => etcd.stop(),
   };
 }
 
 /** The same, in a time that goes as fast as this process can follow. */
-export async function startOurMembersQuickly(): Promise<MemberCluster> {
+export async function startOurMembersQuickly(settings: MemberSettings): Promise<MemberCluster> {
   const clock = createVirtualClock();
   const pace = keepMoving(clock);
-  const cluster = await startOurMembers(clock);
+  const cluster = await startOurMembers(clock, settings);
   return {
     ...cluster,
     [Symbol.asyncDispose]: async () => {
@@ -50,16 +73,26 @@ const graceMs = 7000;
 /** How often a member is asked whether it still runs. */
 const pollMs = 20;
 
+interface SharedState {
+  readonly clock: Clock;
+  readonly etcd: EtcdClusterHandle;
+  /** Each member's log, by name. */
+  readonly logs: Map<string, string>;
+  readonly metricsPorts: readonly number[];
+}
+
 class OurMember implements Member {
   readonly number: number;
-  readonly #clock: Clock;
-  /** A member that will be added is not there yet. */
-  readonly #find: () => ClusterMember;
+  readonly #shared: SharedState;
 
-  constructor(clock: Clock, number: number, find: () => ClusterMember) {
-    this.#clock = clock;
+  constructor(number: number, shared: SharedState) {
     this.number = number;
-    this.#find = find;
+    this.#shared = shared;
+  }
+
+  /** Looks the member up on each use, because a spare one exists only after MemberAdd. */
+  #find(): ClusterMemberHandle {
+    return this.#shared.etcd.member(this.number);
   }
 
   get name(): string {
@@ -74,8 +107,21 @@ class OurMember implements Member {
     return this.#find().kill();
   }
 
-  start(): Promise<void> {
-    return this.#find().start();
+  get metricsUrl(): string {
+    return `http://127.0.0.1:${this.#shared.metricsPorts[this.number - 1]}`;
+  }
+
+  get log(): string {
+    return this.#shared.logs.get(this.name) ?? "";
+  }
+
+  wipe(): Promise<void> {
+    return this.#find().wipe();
+  }
+
+  start(initialClusterState?: "new" | "existing"): Promise<void> {
+    this.#shared.logs.delete(this.name);
+    return this.#find().start(initialClusterState && { initialClusterState });
   }
 
   pause(): void {
@@ -91,16 +137,16 @@ class OurMember implements Member {
   }
 
   async ended(): Promise<void> {
-    while (this.#find().isRunning) await this.#clock.sleep(pollMs);
+    while (this.#find().isRunning) await this.#shared.clock.sleep(pollMs);
   }
 }
 
 class OurSpareMember extends OurMember implements SpareMember {
   readonly peerUrl: string;
 
-  constructor(clock: Clock, etcd: EtcdCluster) {
-    const number = etcd.members.length + 1;
-    super(clock, number, () => etcd.member(number));
+  constructor(shared: SharedState) {
+    const number = shared.etcd.members.length + 1;
+    super(number, shared);
     this.peerUrl = `http://localhost:${number}2380`;
   }
 }

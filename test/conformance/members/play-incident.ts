@@ -4,11 +4,8 @@ import type { MemberCluster } from "./member-cluster.ts";
 import { type Fact, Scene } from "./scene.ts";
 import { startMembers } from "./start-members.ts";
 
-/** On a busy machine members miss heartbeats and elect a leader when none was lost. */
-const mostTries = 2;
-
-/** When members wait so long for a processor, half an election timeout, nothing can be said about them. */
-const tooLateMs = 5 * tickMs;
+/** Members that are starved for this long miss heartbeats, and may elect a leader for no reason. */
+const tooLateMs = tickMs;
 
 /** What came of an incident. */
 export interface Playing {
@@ -24,26 +21,16 @@ export interface Finding {
   readonly problem: unknown;
 }
 
-/**
- * Plays an incident on members of its own. When facts are not as expected and the machine was busy, it is played again.
- */
-export async function playIncident(
-  incident: Incident,
-  isExpected: (finding: Finding) => boolean,
-  signal: AbortSignal,
-): Promise<Playing> {
-  for (let tries = 1; ; tries++) {
-    await using cluster = await startNext(incident, signal);
-    using scene = new Scene(cluster);
-    await incident.play(scene).catch((error) => {
-      scene.check("it can be played to its end", Promise.reject(error));
-    });
-    const findings = await Promise.all(scene.facts.map(lookAt));
-    const { lateMs } = scene;
-    if (tries === mostTries || lateMs < tickMs || findings.every(isExpected)) {
-      return { findings, tooLateMs: lateMs < tooLateMs ? undefined : lateMs };
-    }
-  }
+/** Plays an incident once, on a new cluster. */
+export async function playIncident(incident: Incident, signal: AbortSignal): Promise<Playing> {
+  await using cluster = await startNext(incident, signal);
+  using scene = new Scene(cluster);
+  await incident.play(scene).catch((error) => {
+    scene.check("it can be played to its end", Promise.reject(error));
+  });
+  const findings = await Promise.all(scene.facts.map(lookAt));
+  const { lateMs } = scene;
+  return { findings, tooLateMs: lateMs < tooLateMs ? undefined : lateMs };
 }
 
 async function lookAt({ sentence, check }: Fact): Promise<Finding> {

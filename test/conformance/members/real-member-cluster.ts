@@ -1,7 +1,7 @@
 import { createRealClock } from "@leaderlab/clock/real";
 import { temporaryFolder } from "../../harness/temporary-folder.ts";
 import { HeldLink } from "./held-link.ts";
-import type { MemberCluster } from "./member-cluster.ts";
+import type { MemberCluster, MemberSettings } from "./member-cluster.ts";
 import { RealMember, type RealMemberOptions } from "./real-member.ts";
 import { socketOwner } from "./socket-owner.ts";
 
@@ -9,6 +9,7 @@ import { socketOwner } from "./socket-owner.ts";
 export async function startRealMembers(
   program: string,
   signal: AbortSignal,
+  settings: MemberSettings,
 ): Promise<MemberCluster> {
   const clock = createRealClock();
   const folder = temporaryFolder();
@@ -37,6 +38,7 @@ export async function startRealMembers(
       clock,
       linkOf,
       signal,
+      settings,
     });
     all.push(member);
     return member;
@@ -48,9 +50,12 @@ export async function startRealMembers(
     clock,
     members,
     link,
-    spare: async () => {
+    spare: async (replaced = []) => {
       const spare = await plan();
-      spare.join(all, "existing");
+      spare.join(
+        all.filter((member) => !replaced.includes(member)),
+        "existing",
+      );
       return spare;
     },
     [Symbol.asyncDispose]: async () => {

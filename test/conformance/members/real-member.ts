@@ -1,8 +1,10 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
 import { TestProcess } from "../../harness/child-process.ts";
 import { freePort } from "../../harness/free-port.ts";
 import type { HeldLink } from "./held-link.ts";
-import type { SpareMember } from "./member-cluster.ts";
+import type { MemberSettings, SpareMember } from "./member-cluster.ts";
 import { PeerRelay } from "./peer-relay.ts";
 
 export interface RealMemberOptions {
@@ -15,6 +17,7 @@ export interface RealMemberOptions {
   /** The link to the member with this connection's other end. */
   readonly linkOf: (to: number, remotePort: number) => HeldLink | undefined;
   readonly signal: AbortSignal;
+  readonly settings: MemberSettings;
 }
 
 /** A process of a real etcd behind a relay that can cut it off from other members. */
@@ -69,7 +72,17 @@ export class RealMember implements SpareMember, AsyncDisposable {
     this.#clusterState = state;
   }
 
-  async start(): Promise<void> {
+  get log(): string {
+    return this.#process?.output ?? "";
+  }
+
+  async wipe(): Promise<void> {
+    await this.kill();
+    rmSync(join(this.#options.folder, this.name), { recursive: true, force: true });
+  }
+
+  async start(initialClusterState = this.#clusterState): Promise<void> {
+    this.#clusterState = initialClusterState;
     await this.#relay.open();
     const { program, folder, signal } = this.#options;
     const started = new TestProcess([program, ...this.#flags()], {
@@ -114,6 +127,11 @@ export class RealMember implements SpareMember, AsyncDisposable {
   }
 
   #flags(): string[] {
+    const {
+      quotaBytes = 0,
+      heartbeatIntervalMs = 100,
+      electionTimeoutMs = 1000,
+    } = this.#options.settings;
     return [
       `--name=${this.name}`,
       `--data-dir=${this.name}`,
@@ -124,6 +142,9 @@ export class RealMember implements SpareMember, AsyncDisposable {
       `--initial-advertise-peer-urls=${this.peerUrl}`,
       `--initial-cluster=${this.#cluster}`,
       `--initial-cluster-state=${this.#clusterState}`,
+      `--quota-backend-bytes=${quotaBytes}`,
+      `--heartbeat-interval=${heartbeatIntervalMs}`,
+      `--election-timeout=${electionTimeoutMs}`,
       "--unsafe-no-fsync",
     ];
   }

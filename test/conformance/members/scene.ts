@@ -79,14 +79,13 @@ export class Scene implements Disposable {
   }
 
   /** Gets a path of its metrics port. */
-  async getMetrics(member: Member, path: string): Promise<HttpEnding> {
-    if (member.metricsUrl === undefined) throw new Error(`${member.name} has no metrics port`);
+  getMetrics(member: Member, path: string): Promise<HttpEnding> {
     return getUrl(this.clock, this.#lateness, member.metricsUrl + path);
   }
 
   /** The answer to a call that must succeed. */
-  async answerOf(member: Member, ask: Ask): Promise<Plain> {
-    const { outcome } = await this.ask(member, ask);
+  async answerOf(member: Member, ask: Ask, options?: CallOptions): Promise<Plain> {
+    const { outcome } = await this.ask(member, ask, options);
     if ("answer" in outcome) return outcome.answer;
     throw new Error(`${member.name} refused ${ask.rpc}: ${JSON.stringify(outcome.refusal)}`);
   }

@@ -2,7 +2,7 @@ import { createRealClock } from "@leaderlab/clock/real";
 import { etcdVersion } from "../../harness/default-etcd.ts";
 import { realEtcd } from "../../harness/etcd-target.ts";
 import { type SkipOptions, unavailable } from "../../harness/required-part.ts";
-import type { MemberCluster } from "./member-cluster.ts";
+import type { MemberCluster, MemberSettings } from "./member-cluster.ts";
 import { startOurMembers, startOurMembersQuickly } from "./our-member-cluster.ts";
 import { startRealMembers } from "./real-member-cluster.ts";
 import { namesSocketOwners } from "./socket-owner.ts";
@@ -20,13 +20,16 @@ function needs(): SkipOptions {
 export interface StartOptions {
   /** Default: the time of ours goes as fast as it can. */
   readonly isOnMachineTime?: boolean;
+  readonly settings?: MemberSettings;
 }
 
 /** Starts three members of the target. */
 export function startMembers(
   signal: AbortSignal,
-  { isOnMachineTime = false }: StartOptions = {},
+  { isOnMachineTime = false, settings = {} }: StartOptions = {},
 ): Promise<MemberCluster> {
-  if (realEtcd !== undefined) return startRealMembers(realEtcd, signal);
-  return isOnMachineTime ? startOurMembers(createRealClock()) : startOurMembersQuickly();
+  if (realEtcd !== undefined) return startRealMembers(realEtcd, signal, settings);
+  return isOnMachineTime
+    ? startOurMembers(createRealClock(), settings)
+    : startOurMembersQuickly(settings);
 }

@@ -45,3 +45,20 @@ export const watchedLeaderStopped: Incident = {
     scene.took("another one leads then", stoppedAt, scene.clock.now(), [6900, 11_000]);
   },
 };
+
+/** SIGTERM, when no follower can take over. */
+export const leaderStoppedAlone: Incident = {
+  name: "the leader is stopped while its followers are frozen",
+  play: async (scene) => {
+    const { leader, followers } = await scene.roles();
+    for (const follower of followers) follower.pause();
+    const stoppedAt = scene.clock.now();
+    await leader.stop();
+    scene.took(
+      "it gives up the transfer after 7 s, and exits",
+      stoppedAt,
+      scene.clock.now(),
+      [6900, 9500],
+    );
+  },
+};
