@@ -142,7 +142,7 @@ test("etcd stops and starts once however often it is asked, and not before its o
   const { etcd } = cluster;
   assert.throws(() => etcd.store, /keys are not available/);
   assert.throws(() => etcd.member("etcd-1"), /there is no etcd-1: this etcd has one member/);
-  await assert.rejects(etcd.load(""), /requires a single-member etcd/);
+  await assert.rejects(etcd.load(""), /requires an etcd on real sockets/);
   await assert.rejects(
     cluster.openProgramLink("app"),
     /a simulated cluster has no network addresses; use the sockets runtime/,
