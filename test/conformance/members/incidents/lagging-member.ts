@@ -46,6 +46,8 @@ export const leaseAtNewLeader: Incident = {
     const { leader: successor } = await scene.roles(followers);
     const renewal = scene.ask(successor, keepAlive({ ID }));
     scene.fact("the new leader renews it", renewal, answered(within(3000), { TTL: 600 }));
+    // Until its first commit, etcd 3.6 reports the lease as missing from TimeToLive. Ours waits.
+    await renewal;
     const remaining = scene.ask(successor, timeToLive({ ID }));
     scene.fact(
       "the new leader knows its TTL",
