@@ -1,3 +1,13 @@
+/**
+ * Everything that `leaderlab/contract` exports: checks, contracts, rules and report formats.
+ *
+ * @example
+ * const probe = { command: "lncli state | grep -q SERVER_ACTIVE" };
+ * for (const { name, run } of probeContract({ lncli }).cases) test(name, () => run(probe));
+ *
+ * @module
+ */
+
 export * from "./check/index.ts";
 export * from "./contracts/index.ts";
 export * from "./findings/rules/index.ts";

@@ -5,7 +5,7 @@ import { commandsIn, isEndless, readScript, ShellSyntaxError } from "./scripts.t
 
 const node = { state: "SERVER_ACTIVE", spaces: 2 } as const;
 
-test("former functions still return their results at once", () => {
+test("deprecated functions are still synchronous", () => {
   assert.equal(judgeScript("lncli state | grep -q SERVER_ACTIVE", node), "yes");
   assert.equal(judgeScript("lncli state | grep -q LOCKED", node), "no");
   assert.equal(judgeCommand(["lncli", "state"], { ...node, state: "nothing-listening" }), "no");

@@ -1,3 +1,13 @@
+/**
+ * `leaderlab/contract/lab`: simulated nodes on real ports, each held in a chosen state.
+ *
+ * @example
+ * await using lab = await startHeldLab({ clock, random });
+ * const { ports } = await lab.hold("LOCKED");
+ *
+ * @module
+ */
+
 export type { HeldPlace } from "./deprecated.ts";
 export {
   type HeldLab,

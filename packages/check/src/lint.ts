@@ -1,3 +1,12 @@
+/**
+ * `leaderlab/contract/lint`: lints and fixes files without running anything on this machine.
+ *
+ * @example
+ * const { findings } = await judgeFile({ file: "probe.sh", text }, { contract: "serving" });
+ *
+ * @module
+ */
+
 export {
   type FixedFile,
   proposeFixes,

@@ -1,3 +1,12 @@
+/**
+ * Runs a proxy in front of clusters that fail over.
+ *
+ * @example
+ * const verdicts = await checkProxy({ clock, random, proxy: { kind: "leader-proxy" }, subject: "proxy" });
+ *
+ * @module
+ */
+
 export {
   type CheckProxiesOptions,
   checkProxies,

@@ -1,3 +1,12 @@
+/**
+ * Runs one probe against every node state, using real shells on this machine.
+ *
+ * @example
+ * const { rows } = await truthTable(probe, lab, { clock, random, contract: "serving" });
+ *
+ * @module
+ */
+
 export { durationsOf, timeoutFinding } from "./findings/probes/timeout-finding.ts";
 export { expectedOf } from "./model/deployment/expectations.ts";
 export { slownessOf } from "./play/run/machine-speed.ts";

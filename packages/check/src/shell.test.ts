@@ -60,7 +60,7 @@ async function ends(rows: readonly (readonly [text: string, end: number | "waiti
 
 const url = "https://localhost:8080/v1/state";
 
-test("curl ends as curl does", async () => {
+test("curl has its real exit codes", async () => {
   await ends([
     [`curl -sk ${url} | grep -q SERVER_ACTIVE`, 0],
     [`curl -s ${url}`, 60],
@@ -77,7 +77,7 @@ test("curl ends as curl does", async () => {
   assert.equal((await play(`curl -sk ${url}`, "hanging")).outcome, "waiting");
 });
 
-test("time passes in the lab", async () => {
+test("sleeps and timeouts use virtual time", async () => {
   const { durationMs } = await play("sleep 2m; sleep 0.5");
   assert.equal(durationMs, 120_500);
   await ends([
@@ -92,7 +92,7 @@ test("time passes in the lab", async () => {
   ]);
 });
 
-test("programs are found behind others, and by variables", async () => {
+test("programs are found inside wrappers and through variables", async () => {
   for (const text of [
     "docker compose exec -T lnd lncli state",
     "kubectl exec lnd-0 -c lnd -- lncli state",
@@ -109,7 +109,7 @@ test("programs are found behind others, and by variables", async () => {
   }
 });
 
-test("a program that is not known is named with its line, and nothing of lnd is no question", async () => {
+test("an unknown program is reported with its line, and other servers do not count as lnd", async () => {
   const { unknown, asksLnd } = await play("echo a\nmy-check && exit 0");
   assert.deepEqual([...unknown.keys()], ["my-check"]);
   assert.equal(asksLnd, false);

@@ -43,7 +43,7 @@ spec:
 const lint = (argv: readonly string[], options?: FakeTerminalOptions) =>
   runAt(["check", "--lint-only", ...argv], options);
 
-test("a command that breaks a rule ends with 1, is shown with its position, and nothing is run", async () => {
+test("a command that breaks a rule exits with 1 and is shown with its position, without being run", async () => {
   const { ending, stdout, stderr } = await lint(["--command", script]);
   assert.deepEqual(ending, { code: 1 });
   assert.match(stdout, /command:1:\d+: error PROBE001: /);
@@ -52,13 +52,13 @@ test("a command that breaks a rule ends with 1, is shown with its position, and 
   assert.equal(stderr, "");
 });
 
-test("one that breaks none ends with 0", async () => {
+test("a command that breaks no rule exits with 0", async () => {
   const good = "curl -s -k https://localhost:8080/v1/state | jq -r .state | grep -qx SERVER_ACTIVE";
   const { ending, stdout } = await lint(["--command", good]);
   assert.deepEqual(ending, { code: 0 }, stdout);
 });
 
-test("a manifest comes from standard input, and its positions are in -", async () => {
+test("a manifest can be read from standard input", async () => {
   const typed = manifest(script).split("\n").slice(0, -1);
   const { ending, stdout } = await lint(["-"], { typed });
   assert.deepEqual(ending, { code: 1 });
@@ -170,7 +170,7 @@ test("a folder's files are checked; those that have nothing to do with lnd are c
   }
 });
 
-test("a bad command line ends with 2 and shows the flags", async () => {
+test("a bad command line exits with 2 and shows the flags", async () => {
   for (const argv of [
     [],
     ["--format=xml", "x"],
@@ -217,7 +217,7 @@ test("a part that could not be judged never holds: exit code 2, with what it wou
   }
 });
 
-test("a wrong --kind gives a sentence, also for what looks like an lnd.conf in part", async () => {
+test("a wrong --kind gives a one-line error, even for a file that partly looks like an lnd.conf", async () => {
   const values = ["image: {name: lnd}", "lndConf: |", "  bitcoin.active=true"];
   for (const kind of ["script", "lnd.conf", "haproxy", "kubernetes", "dockerfile"]) {
     const { ending, seen } = await lint([`--kind=${kind}`, "-"], { typed: values });
@@ -252,7 +252,7 @@ test("with several commands, no source line is shown", async () => {
   assert.doesNotMatch(stdout, /\^+\n/);
 });
 
-test("a check is quiet about running commands on this machine unless it does, for a program", async (t) => {
+test("machine-readable formats warn about running commands only when a real shell is used", async (t) => {
   const path = join(tempFolder(t), "other.yaml");
   writeFileSync(path, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\n");
   for (const [flags, isWarned] of Object.entries({

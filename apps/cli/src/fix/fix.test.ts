@@ -70,7 +70,7 @@ test("fix reports what it leaves and why, and exits with 1", async () => {
   });
 });
 
-test("fix ends with 2 for what it cannot read", async () => {
+test("fix exits with 2 for a file that it cannot read", async () => {
   await inFolder(async (path, folder) => {
     for (const argv of [
       [],

@@ -200,7 +200,7 @@ test("a URL with a path is the kubelet's probe, at the default port of its schem
   assert.match((await checkUrl("lnd", lintOnly)).problems.join(), /^--url takes a URL such as/);
 });
 
-test("a proxy is only read if it cannot fail over, cannot be started here, or runs programs", async () => {
+test("a proxy is linted but not started if it cannot fail over, cannot be started here, or runs programs", async () => {
   const reasonOf = async ([kind, nodes, text = "", more]: [
     string,
     number,
@@ -243,7 +243,7 @@ test("a proxy is only read if it cannot fail over, cannot be started here, or ru
   ]);
 });
 
-test("only probes with known results that matter on a standby are played over time", async () => {
+test("scenarios only run probes whose results are known and matter on a standby", async () => {
   const playedOf = async ([roles, standbys, known = roles]: [
     string,
     ("none" | "ready")?,
@@ -371,7 +371,7 @@ test("nothing of a file runs on this machine unless a shell is named", async () 
   }
 });
 
-test("a named shell runs the probes of a manifest, and scripts only when anything may run", async () => {
+test("a named shell runs the probes of a manifest, and scripts only with runsAnything", async () => {
   const shells = ["dash"] as const;
   const found = await decide("pod.yaml", pod, { shells });
   assert.equal(found.runs, 1);

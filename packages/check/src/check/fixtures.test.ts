@@ -65,7 +65,7 @@ test("a field of getinfo that lnd always has is found once it answers, which may
   );
 });
 
-test("an lnd.conf is known by its name, also when every setting in it is a comment", async () => {
+test("an lnd.conf is recognised by its name, also when every setting in it is a comment", async () => {
   const linted = await judgeFile(
     { file: "sample-lnd.conf", text: "[cluster]\n; cluster.id=a\n" },
     { contract: "serving" },
@@ -112,7 +112,7 @@ test("invalid YAML in a manifest is reported as such, with its position", async 
   );
 });
 
-test("YAML of another kind is refused with the kinds that there are", async () => {
+test("YAML of another kind is refused with a list of the supported kinds", async () => {
   assert.throws(
     () => fileKindOf({ file: "x.yaml", text: "a: 1\n" }),
     /name one with --kind: kubernetes/,

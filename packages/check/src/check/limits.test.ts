@@ -12,7 +12,7 @@ const lint = async (text: string, kind?: string) =>
     { contract: "serving", ...(kind !== undefined && { kind }) },
   );
 
-test("a file of any kind is refused above its limit, before it is looked at", async () => {
+test("a file of any kind is refused above its limit, before it is parsed", async () => {
   await assert.rejects(async () => await lint("a".repeat(maxSourceBytes + 1)), /larger than 4 MiB/);
   for (const { name } of fileKinds) {
     if (/^(kubernetes|compose|envoy|traefik|kustomization|helm-values)$/.test(name)) continue;
@@ -24,7 +24,7 @@ test("a file of any kind is refused above its limit, before it is looked at", as
   }
 });
 
-test("whatever a file is said to be, it is read or refused in one sentence", async () => {
+test("any file is parsed or rejected with a one-line error under any --kind", async () => {
   const pieces = [
     "{",
     "[",
@@ -73,7 +73,7 @@ test("aliases that multiply are refused", async () => {
   );
 });
 
-test("UTF-16 is read as YAML and refused by name as anything else; old Macs' line ends are refused", async () => {
+test("UTF-16 is accepted for YAML only, and CR line endings are rejected", async () => {
   const compose = "services:\r\n  lnd:\r\n    image: lnd\r\n";
   const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, "utf16le");
   const settings = { contract: "serving" } as const;

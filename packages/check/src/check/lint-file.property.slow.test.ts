@@ -116,7 +116,7 @@ const json = fc.letrec<{ node: unknown; probe: unknown }>((tie) => ({
   ),
 }));
 
-test("no value in the place of another makes the linter crash", async () => {
+test("no substituted value makes the linter crash", async () => {
   const pods = fc
     .record({ node: json.node, probe: json.probe, place: fc.nat({ max: 5 }) })
     .map(({ node, probe, place }) => {
@@ -194,7 +194,7 @@ test("a field unknown to Kubernetes is reported, with its position and the likel
   );
 });
 
-test("fixing leaves everything else of a file byte for byte, and is done once", async () => {
+test("fixing leaves the rest of a file unchanged, and is idempotent", async () => {
   const noise = fc.constantFrom(
     "# words: [\r\n",
     "# é ☃\n",

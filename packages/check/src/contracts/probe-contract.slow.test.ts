@@ -40,7 +40,7 @@ test("a probe of the status alone fails in a standby's states, with a message th
   assert.ok(!found.has("states/SERVER_ACTIVE"));
 });
 
-test("what cannot be run fails every case with the reason", async () => {
+test("a probe that cannot run fails every case with the reason", async () => {
   const contract = probeContract();
   const found = await failures(contract, { url: "ftp://localhost/v1/state" });
   assert.equal(found.size, contract.cases.length);

@@ -10,7 +10,7 @@ test("a proxy's contract has a case for each scenario, or for those that are nam
   assert.deepEqual(named, ["it finds the leader in the scenario: failover by a graceful stop"]);
 });
 
-test("a file that is no proxy's configuration fails by name", async () => {
+test("a file that is not a proxy configuration is rejected by name", async () => {
   const [first] = proxyContract().cases;
   const config = { file: "wait.sh", text: "lncli state\n" };
   await assert.rejects(async () => first?.run({ config }), /wait\.sh is a script file: no proxy/);

@@ -4,11 +4,11 @@ import type { HeldState, TrafficContract } from "../model/check-report.ts";
 import type { ProbeRole } from "../model/deployment/probe.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 
-/** A check that people really use, and what is known of it. */
+/** A real-world probe, with its expected results. */
 export interface Fixture {
   /** For example `F1`; an added letter marks a variant. */
   readonly id: string;
-  /** Where checks like this one are found, and what they show. */
+  /** Where probes like this one are found, and what they demonstrate. */
   readonly description: string;
   readonly kind: "kubernetes" | "compose" | "script";
   readonly source: SourceText;
@@ -16,20 +16,23 @@ export interface Fixture {
   readonly role: ProbeRole;
   /** The contract that its author intended. */
   readonly contract: TrafficContract;
-  /** Every rule that it breaks, each once, in order; empty for a correct one. */
+  /** The rules that it breaks, in order and without duplicates. Empty for a correct probe. */
   readonly rules: readonly RuleId[];
-  /** Its results in lnd's six states: `+` it passes, `-` it does not, `?` that depends on the machine. */
+  /** Its results in lnd's six states: `+` passes, `-` fails, `?` depends on the machine. */
   readonly states: string;
-  /** In the other states, if not the default: migrating like WAITING_TO_START, the rest `-`. */
+  /**
+   * Its results in the other states. Default: `migrating` as WAITING_TO_START, and `-` for the
+   * rest.
+   */
   readonly others?: { readonly [S in HeldState]?: string };
-  /** Runs whose variant has these words, where the results in the six states differ. The first match counts. */
+  /** Results that differ for runs whose variant contains these words. The first match applies. */
   readonly variants?: readonly (readonly [words: string, states: string])[];
 }
 
 const read = (path: string) =>
   readFileSync(new URL(`../../../../test/data/${path}`, import.meta.url), "utf8");
 
-/** Checks found in public repositories, rewritten. Missing numbers are findings that are not about a check. */
+/** Probes rewritten from ones in public repositories. */
 export const fixtures: readonly Fixture[] = read("fixtures.jsonl")
   .trimEnd()
   .split("\n")

@@ -32,7 +32,7 @@ export const hostileText: fc.Arbitrary<string> = fc
   })
   .map((parts) => parts.join(""));
 
-/** Reports in which every text is hostile. */
+/** Reports whose every string contains characters that need escaping. */
 export const hostileReports: fc.Arbitrary<readonly CheckReport[]> = fc.array(
   fc
     .tuple(hostileText, hostileText, hostileText, hostileText, fc.boolean())

@@ -2,7 +2,7 @@ import type { ProxyFormat } from "../formats/proxies/proxy-format.ts";
 import type { ProxiedPool } from "../model/deployment/proxied-pool.ts";
 import { edited, textIn } from "./source-ranges.ts";
 
-/** The first pool of a configuration, with each aspect as a short text. */
+/** Summarizes the first pool of a configuration, with one short string per aspect. */
 export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file = "f") {
   const [pool] = format.read({ file, text }).pools;
   if (pool === undefined) throw new Error(`no pool in ${text}`);
@@ -21,7 +21,7 @@ export function poolFacts(format: Pick<ProxyFormat, "read">, text: string, file 
   };
 }
 
-/** `GET /v1/state tls :8080 macaroon /REGEX/ !TEXT`, or the kind of a check without a request. */
+/** Describes a health check, such as `GET /v1/state tls :8080 macaroon /REGEX/ !TEXT`. */
 function checkOf({ check }: ProxiedPool): string {
   const port = "port" in check ? [`:${check.port}`] : [];
   if (check.kind !== "http") return [check.kind, ...port].join(" ");

@@ -1,7 +1,7 @@
 import { judgeFile } from "../check/judge-file.ts";
 import type { TrafficContract } from "../model/check-report.ts";
 
-/** The rules that a text breaks and where, in order: `PROXY001 line 3`. */
+/** Lists the rules that a text breaks, such as `PROXY001 line 3`. */
 export async function rulesFoundIn(
   kind: { readonly name: string },
   text: string,

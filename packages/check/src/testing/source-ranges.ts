@@ -3,18 +3,18 @@ import { SourceError } from "../model/files/source-error.ts";
 import { SourcePositions } from "../model/files/source-positions.ts";
 import type { Edit, Position } from "../model/finding.ts";
 
-/** The part of a text that a position covers. */
+/** Returns the part of a text that a position covers. */
 export function textIn(text: string, position: Position | undefined): string | undefined {
   return position && text.slice(...new SourcePositions({ file: "", text }).offsetsOf(position));
 }
 
-/** A text after these edits. */
+/** Applies edits to a text. */
 export function edited(text: string, edits: readonly (Edit | undefined)[] = []): string {
   const possible = edits.filter((edit) => edit !== undefined);
   return applyEdits({ file: "", text }, possible);
 }
 
-/** Why a text cannot be read, as `MESSAGE @ MARKED TEXT`; undefined if it can. */
+/** Returns a text's parse error as `MESSAGE @ MARKED TEXT`, or undefined if it has none. */
 export function errorIn(text: string, read: (text: string) => unknown): string | undefined {
   try {
     read(text);
@@ -25,7 +25,7 @@ export function errorIn(text: string, read: (text: string) => unknown): string |
   }
 }
 
-/** A position on one line, for findings that a test makes up. */
+/** Creates a single-line position for test findings. */
 export function onLine(line: number, column = 1, endColumn = 2, file = "a.yaml"): Position {
   return { file, line, column, endLine: line, endColumn };
 }

@@ -1,7 +1,7 @@
 import type { HeldState } from "../model/check-report.ts";
 import type { HttpReply, HttpRequest, PlayedNode } from "../play/lab/played-node.ts";
 
-/** A node with fixed answers, which records what it is asked. */
+/** A node with fixed responses that records its calls. */
 export interface StubNode extends PlayedNode {
   readonly requests: HttpRequest[];
   readonly commands: (readonly string[])[];

@@ -77,7 +77,7 @@ test("a patch shows what changes, with three lines around it", async () => {
   );
 });
 
-test("a script's own lncli, with its flags and what wraps it, is what asks", async () => {
+test("a fix keeps the script's lncli flags and wrappers", async () => {
   const fixed = async (text: string) =>
     (await proposeFixes({ file: "x.sh", text }, { contract: "serving" })).text;
   assert.equal(
@@ -96,7 +96,7 @@ test("a script's own lncli, with its flags and what wraps it, is what asks", asy
   );
 });
 
-test("a script is rewritten to ask lnd the way it did, unless it does something else too", async () => {
+test("a script is rewritten to query lnd with the same client, unless it does something else too", async () => {
   const rewritten = async (text: string) => {
     const deployment = readScriptFile(
       { file: "f", text },

@@ -149,7 +149,7 @@ test("a fix changes only the words of an HAProxy backend that are wrong", async 
   );
 });
 
-test("HAProxy's words have its quotes and escapes, and errors have their place", async () => {
+test("HAProxy's words have its quotes and escapes, and errors have a position", async () => {
   const read = (text: string) => readHaproxy({ file: "f", text });
   const [section] = read(String.raw`global${"\r\n"}  a\ b 'c\n "' "d\t#" \s e#f`).sections;
   const words = section?.lines[0]?.words.map(({ text }) => text);
@@ -242,7 +242,7 @@ test("a fix of nginx adds TLS and longer timeouts in the layout of the file", ()
   assert.match(http("proxy_pass http://a;").pool.fixes.PROXY007?.advice ?? "", /^Write `https/);
 });
 
-test("directives end at a semicolon or at the end of a line, and errors have their place", async () => {
+test("directives end at a semicolon or at the end of a line, and errors have a position", async () => {
   const shape = (all: readonly Directive[]): string =>
     all
       .map(

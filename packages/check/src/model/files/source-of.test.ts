@@ -77,7 +77,7 @@ test("an edit of a script is written in the style of its YAML scalar, or not at 
   ]);
 });
 
-test("YAML's merges, nulls and errors keep their places", async () => {
+test("YAML's merges, nulls and errors keep their positions", async () => {
   const read = (text: string) => readYaml({ file: "f", text });
   const [root] = read(
     "---\n---\n~\n---\n{<<: [{a: 1, b: 1}, {b: 2, c: 0x10}], a: 3, '<<': true, d}",
@@ -102,7 +102,7 @@ test("YAML's merges, nulls and errors keep their places", async () => {
   );
 });
 
-test("TOML's tables have the places of their keys, and are nested at most 50 levels deep", () => {
+test("TOML's tables have the positions of their keys, and are nested at most 50 levels deep", () => {
   const read = (text: string) => readToml({ file: "f", text });
   const text = "[[a.bb]]\nc.dd = 'x'";
   const list = findEntry(nodeAt(read(text), "a"), "bb");

@@ -36,7 +36,7 @@ test("aliases that expand to more than the limit are refused, not expanded", () 
   assert.throws(() => read(`${levels.join("\n")}\n`), /more than \d+ values/);
 });
 
-test("what is no YAML is refused with its place", () => {
+test("invalid YAML is rejected with its position", () => {
   for (const [text, line] of [
     ["a: 1\na: 2\n", 2],
     ["a: [1\n", 2],
@@ -56,7 +56,7 @@ test("for a chart that is not rendered, the message says how to render it", () =
   assert.throws(() => read("a: {{ .Values.a }}: b: {{\n"), /helm template/);
 });
 
-test("what is nested too deeply is refused", () => {
+test("excessive nesting is rejected", () => {
   assert.throws(() => read("[".repeat(100_000)), SourceError);
   assert.throws(() => read(`${"[".repeat(200)}${"]".repeat(200)}`), SourceError);
 });

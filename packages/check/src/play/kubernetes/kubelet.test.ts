@@ -88,7 +88,7 @@ test("a call that takes longer than a period skips ticks", async () => {
   assert.deepEqual(asked, [0, 3000, 6000, 9000]);
 });
 
-test("nothing is asked before the initial delay, which counts from each start", async () => {
+test("no probe runs before the initial delay, which counts from each start", async () => {
   const { clock, asked, kubelet } = contained({
     role: "readiness",
     timings: { initialDelayMs: 25_000 },
@@ -152,7 +152,7 @@ test("liveness recovers after one success, whatever its threshold is", async () 
   assert.deepEqual(log, ["0 ready"]);
 });
 
-test("what does not end within its grace period is killed", async () => {
+test("a container that outlives its grace period is killed", async () => {
   const clock = createVirtualClock();
   const log: string[] = [];
   new Kubelet({
@@ -168,7 +168,7 @@ test("what does not end within its grace period is killed", async () => {
   assert.deepEqual(log, ["stop", "kill"]);
 });
 
-test("a crash loop waits 10 s, doubled up to 5 min, and is forgiven after 10 min", () => {
+test("a crash loop waits 10 s, doubled up to 5 min, and is reset after 10 min", () => {
   const loop = new CrashLoop();
   const waits = Array.from({ length: 8 }, (_value, index) => loop.waitAfterEnd(index * 1000));
   assert.deepEqual(waits, [0, 10_000, 20_000, 40_000, 80_000, 160_000, 300_000, 300_000]);

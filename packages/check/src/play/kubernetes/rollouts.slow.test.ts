@@ -142,12 +142,12 @@ test("D2: a Deployment gets stuck with its defaults", async () => {
   }
 });
 
-test("D3: one that may lack all but one pod replaces every standby", async () => {
+test("D3: a Deployment with maxUnavailable of all but one pod replaces every standby", async () => {
   const found = await updated(deployment(3, { maxUnavailable: 2 }));
   assert.deepEqual(found, { left: 1, standbysLeft: 0, hasOutage: false });
 });
 
-test("D4: one that may lack every pod replaces all at once", async () => {
+test("D4: a Deployment with maxUnavailable of 100% replaces all at once", async () => {
   for (const control of [{ maxUnavailable: "100%" }, { update: "Recreate" }] as const) {
     const found = await updated(deployment(3, control));
     assert.deepEqual(found, { left: 0, standbysLeft: 0, hasOutage: true });
@@ -189,7 +189,7 @@ for (const [name, budget, standby, leader] of [
   });
 }
 
-test("V1, V2: a Service leads to standbys, and gives them names, only with publishNotReadyAddresses", async () => {
+test("V1, V2: a Service routes to standbys, and gives them names, only with publishNotReadyAddresses", async () => {
   const services = [true, false].map((publishesNotReady) => ({
     workloads: [0],
     publishesNotReady,

@@ -161,7 +161,7 @@ test("a disruption budget lets a pod go while more are ready than it needs", () 
   assert.equal(evictable("1- 1- 1-", { minAvailable: 0 }), "");
 });
 
-test("a Service leads to ready pods, and a pod is available once it has been ready for long enough", () => {
+test("a Service routes to ready pods, and a pod is available once it has been ready for long enough", () => {
   const pods = podsIn("1+ 1- 1x");
   const reached = (workloads: number[], publishesNotReady: boolean) =>
     listEndpoints({ workloads, publishesNotReady }, pods).map(({ ordinal }) => ordinal);

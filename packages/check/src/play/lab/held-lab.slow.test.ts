@@ -58,7 +58,7 @@ const seen: readonly (readonly [HeldState, RegExp | string])[] = [
 ];
 
 for (const [state, reply] of seen) {
-  test(`a node that is held as ${state} is seen so`, async () => {
+  test(`a node held in ${state} reports that state`, async () => {
     const node = await lab.node(state);
     const body = await ask(node);
     if (typeof reply === "string") assert.equal(body, reply);
@@ -112,7 +112,7 @@ test("a node is held at the given ports until it is released", async () => {
   assert.equal(await ask(third), "ECONNREFUSED");
 });
 
-test("a connection to a stopped leader stays", async () => {
+test("a connection to a stopped leader stays open", async () => {
   const node = await lab.node("stopped-leader");
   const socket = connect(node.ports.rest, "127.0.0.1");
   await new Promise((resolve) => socket.once("connect", resolve));

@@ -70,7 +70,7 @@ test("a replaced leader that keeps running may stay ready until its probe has fa
   assert.equal(judged("b 110 S+, a 300 W").times, "0/24 190/221 0/24 190/ 0/");
 });
 
-test("the demands name the leader that was not ready", () => {
+test("the requirements name the leader that was not ready", () => {
   const unready = "-a was not ready minutes after it began to serve";
   const { details, times } = judged("a 100 D, b 150 S", { wasReady: false });
   assert.deepEqual(

@@ -79,7 +79,7 @@ test("a readiness probe that passes only at SERVER_ACTIVE passes every scenario"
   assert.deepEqual(broken(verdicts), [], why(verdicts));
 });
 
-test("and so it does with a liveness probe that passes wherever lnd answers", async () => {
+test("adding a liveness probe that passes whenever lnd responds also passes every scenario", async () => {
   const verdicts = await verdictsOf(
     [
       { role: "readiness", yes: serving },
@@ -110,7 +110,7 @@ test("a probe that never passes is broken: no node becomes ready", async () => {
   );
 });
 
-test("a probe of a port has more than one ready all the time", async () => {
+test("a TCP probe makes several nodes ready all the time", async () => {
   const verdicts = await verdictsOf([{ role: "readiness", yes: answering }], ["long wait"]);
   assert.deepEqual(broken(verdicts), ["long wait"]);
   assert.equal(verdicts[0] && measure(verdicts[0], "more than one ready"), 100 * 60_000);
@@ -135,7 +135,7 @@ test("a liveness probe that asks for SERVER_ACTIVE restarts every standby, again
   assert.equal(restarted.size, 2, "both standbys");
 });
 
-test("a startup budget of 90 minutes makes an end of a standby that waits for longer", async () => {
+test("a startup budget of 90 minutes kills a standby that waits longer", async () => {
   const startup = { periodMs: 10_000, failureThreshold: 540 };
   const rows = (failureThreshold: number): readonly Row[] => [
     { role: "startup", yes: serving, timings: { ...startup, failureThreshold } },

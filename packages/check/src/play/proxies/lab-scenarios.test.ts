@@ -154,7 +154,7 @@ test("a call over gRPC recognises a follower, and closes its connection", {
   await closed;
 });
 
-test("clients ask every 400 ms, and note how each stream ends", async (context) => {
+test("clients send a request every 400 ms, and record how each stream ends", async (context) => {
   const clock = createVirtualClock();
   const { server, endpoint } = await serve(context, ({ url }, response) => {
     if (url === "/v1/getinfo") response.end('{"alias":"lnd-1"}');
@@ -176,7 +176,7 @@ test("clients ask every 400 ms, and note how each stream ends", async (context) 
   await once(server.close(), "close");
 });
 
-test("a port that stops cuts its connections", async () => {
+test("stopping a listener closes its connections", async () => {
   let accept: (socket: Socket) => void = () => {};
   const accepted = new Promise<Socket>((resolve) => {
     accept = resolve;
@@ -199,7 +199,7 @@ test("a free port is below the range for outgoing connections, and never the exc
   );
 });
 
-test("a wait ends at its limit, and a limit of tasks starts them in order", async () => {
+test("a wait times out, and a concurrency limit starts tasks in order", async () => {
   const clock = createVirtualClock();
   const waits = [9, 11].map((ms) => withTimeout(clock, 10, (signal) => clock.sleep(ms, signal)));
   await assert.rejects(

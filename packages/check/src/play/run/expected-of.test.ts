@@ -22,7 +22,7 @@ test("traffic goes only to SERVER_ACTIVE, or to every state of a leader", () => 
   }
 });
 
-test("no state in which lnd works is one to restart it in", () => {
+test("a liveness probe must pass in every state in which lnd is healthy", () => {
   assert.deepEqual(statesWith("liveness", "serving", "yes"), [
     ...heldStates.slice(0, 7),
     "syncing",

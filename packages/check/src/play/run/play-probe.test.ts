@@ -56,7 +56,7 @@ test("from 200 to 399 is success, and the rest is not", async () => {
   }
 });
 
-test("path, query and headers are asked as they are written, by a kube-probe", async () => {
+test("path, query and headers are sent as written, with the kube-probe user agent", async () => {
   let seen: HttpRequest | undefined;
   const headers = [
     ["X-A", "1"],

@@ -12,7 +12,7 @@ const late: ProbeRun = {
 };
 const early: ProbeRun = { ...late, outcome: "success", exitCode: 0, durationMs: 10 };
 
-test("a run that was late is made again, until it is not or has been late three times", async () => {
+test("a run that timed out is retried at most twice", async () => {
   const retries = new TimeoutRetries();
   const made: string[] = [];
   const replies = [late, early];
@@ -30,7 +30,7 @@ test("a run that was late is made again, until it is not or has been late three 
   assert.deepEqual([once.run, never.run, fine.run], [early, late, early]);
 });
 
-test("a probe that is late wherever it is tried is not tried everywhere", async () => {
+test("a probe that always times out is not retried in every state", async () => {
   const retries = new TimeoutRetries();
   let made = 0;
   for (let count = 0; count < 50; count++) {
@@ -43,7 +43,7 @@ test("a probe that is late wherever it is tried is not tried everywhere", async 
   assert.equal(made, 6);
 });
 
-test("only runs that stay late one after the other end the repetitions", async () => {
+test("only consecutive confirmed timeouts stop the retries", async () => {
   const retries = new TimeoutRetries();
   const runs = [late, late, early, late, late, late, early].map((again) =>
     retries.toRetriable(late, async () => again),

@@ -98,7 +98,7 @@ test("a probe that cannot be run names what is missing", async () => {
   );
 });
 
-test("another port in the probe is one that lnd was given", async () => {
+test("an unknown port in a probe is assumed to be lnd's", async () => {
   const table = await truthTable(probe({ ...state, port: 443 }), lab, settings);
   assert.ok(statesOf(table, "yes").includes("SERVER_ACTIVE"));
 });

@@ -208,7 +208,7 @@ test("a loop is endless once it repeats itself, and a counting one skips to just
   assert.deepEqual(forecasts("", 25, 0, { hasClock: true }), leaps);
 });
 
-test("the lab's time stops at the first limit, and ends only what that limit covers", async () => {
+test("virtual time stops at the first deadline, and ends only that scope", async () => {
   const time = new VirtualTime();
   const pass = (ms: number) => async () => time.pass(ms);
   assert.equal(await time.within(10, pass(9)), undefined);
@@ -221,7 +221,7 @@ test("the lab's time stops at the first limit, and ends only what that limit cov
   );
 });
 
-test("a held node is asked each question once, until a call changes it", async () => {
+test("a held node's responses are cached until a call modifies it", async () => {
   const node = stubNode("LOCKED");
   const one = { ...nodes, node: async () => node };
   const options = { env: new Map(), stdin: "", spaces: 2 } as const;

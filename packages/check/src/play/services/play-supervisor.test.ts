@@ -27,7 +27,7 @@ test("a node that counts as started when it runs is left alone", async () => {
   assert.ok(looks[1]?.includes("active, WAITING_TO_START: waiting"));
 });
 
-test("a standby that has to report its start is ended at the limit, the leader is not", async () => {
+test("with Type=notify, a standby is killed at the start timeout but the leader is not", async () => {
   const { ends } = await playSupervisor({ ...plan, startsWhen: "notified" });
   assert.ok(ends.every(({ isStandby }) => isStandby));
   assert.deepEqual(ends[0], { reason: "start timeout", afterMs: 90_000, isStandby: true });
@@ -39,7 +39,7 @@ test("a standby that has to report its start is ended at the limit, the leader i
   assert.deepEqual((await playSupervisor(forever)).ends, []);
 });
 
-test("a command after the start that fails on a standby ends it", async () => {
+test("an ExecStartPost command that fails on a standby stops it", async () => {
   const { ends } = await playSupervisor({ ...plan, afterStart: "fail", restart: "no" });
   assert.deepEqual(
     ends.map(({ reason, isStandby }) => [reason, isStandby]),
@@ -47,7 +47,7 @@ test("a command after the start that fails on a standby ends it", async () => {
   );
 });
 
-test("a leader that has stopped in an outage of etcd is only started again by a policy for every end", async () => {
+test("a leader that has stopped in an outage of etcd is restarted only with Restart=always", async () => {
   assert.ok((await playSupervisor({ ...plan, restart: "on-failure" })).givenUp > 0);
 });
 
@@ -108,7 +108,7 @@ test("a supervisor ends a node at its limits, kills it 90 s later, and restarts 
   ]);
 });
 
-test("a unit's finding names whom systemd ends, and points at the setting that causes it", async () => {
+test("a unit's finding names the node that systemd stops, and points at the setting that causes it", async () => {
   const positions = new Map(
     ["ExecStart", "Type", "WatchdogSec"].map((name, index) => [name, onLine(index + 1)]),
   );

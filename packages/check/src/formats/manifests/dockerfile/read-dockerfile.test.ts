@@ -25,7 +25,7 @@ HEALTHCHECK --interval=10s --timeout=3s --retries=5 \\
   assert.equal(containers[0]?.image, "lightninglabs/lnd:v0.18.5-beta");
 });
 
-test("what is found in it has its place in the file", async () => {
+test("findings have their position in the Dockerfile", async () => {
   const { findings } = await lint(
     "FROM lightninglabs/lnd:v0.18.5-beta\nHEALTHCHECK CMD lncli state >/dev/null || exit 1\n",
   );
@@ -49,7 +49,7 @@ test("an image without a healthcheck of an lnd has no probe", async () => {
   );
 });
 
-test("a script of the build's folder is judged in place of its call", async () => {
+test("a script from the build context is judged in place of its call", async () => {
   const text = 'FROM lnd\nCOPY ["check.sh", "/bin/"]\nHEALTHCHECK CMD /bin/check.sh\n';
   const readFile = (path: string) => (path === "check.sh" ? "#!/bin/sh\nlncli state\n" : undefined);
   const { findings } = await judgeFile(

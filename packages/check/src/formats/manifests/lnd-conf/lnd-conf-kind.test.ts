@@ -10,7 +10,7 @@ import { readConf } from "./read-conf.ts";
 
 const elected = "[cluster]\ncluster.enable-leader-election=true\ncluster.id=lnd-1\n";
 
-test("lnd's own times go together", async () => {
+test("lnd's default timings are consistent", async () => {
   assert.deepEqual(await rulesFoundIn(lndConfKind, elected), []);
 });
 
@@ -32,7 +32,7 @@ test("a lease that expires before a leader notices is reported with the numbers,
   });
 });
 
-test("times that lnd cannot use are reported where they are, and variables are not", async () => {
+test("invalid timings are reported with their position, but variables are not", async () => {
   const ttl = (value: string) => `${elected}cluster.leader-session-ttl=${value}\n`;
   assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("90s")), ["TIME001 line 4"]);
   assert.deepEqual(await rulesFoundIn(lndConfKind, ttl("$(TTL)")), []);
@@ -40,7 +40,7 @@ test("times that lnd cannot use are reported where they are, and variables are n
   assert.deepEqual(await rulesFoundIn(lndConfKind, noTime), ["TIME001 line 5"]);
 });
 
-test("a node without an id is warned of, one without an election is not", async () => {
+test("a missing cluster.id is a warning only with leader election", async () => {
   const text = "cluster.enable-leader-election=1\n";
   assert.deepEqual(await rulesFoundIn(lndConfKind, text), ["TIME002 line 1"]);
   assert.deepEqual(await rulesFoundIn(lndConfKind, "bitcoin.mainnet=true\n"), []);
@@ -56,7 +56,7 @@ test("of two files with the same id, the second is reported", () => {
   );
 });
 
-test("an option that lnd does not have is named with the one that is meant", async () => {
+test("an unknown option is reported with a suggestion", async () => {
   const text =
     "protocol.no-anchors=1\n[cluster]\nenable-leader-election=1\ndb.etcd.certfile=/a\ndev.unsafeconnect=1\n";
   const { findings } = await judgeFile(
@@ -71,7 +71,7 @@ test("an option that lnd does not have is named with the one that is meant", asy
   ]);
 });
 
-test("the edits of TIME001 leave times that fit, and add lines only to a file", () => {
+test("the edits of TIME001 produce consistent timings, and add lines only to a file", () => {
   const findingsIn = (text: string, isFile: boolean) =>
     judgeSettings({ subject: "", isFile, entries: readConf({ file: "f", text }) });
   for (const setting of ["cluster.leader-session-ttl=30", "healthcheck.leader.interval=5m"]) {

@@ -150,7 +150,7 @@ test(
   },
 );
 
-test("what a command started outside of its group is gone with the room", async () => {
+test("what a command started outside of its group is killed with the sandbox", async () => {
   const other = await ExecSandbox.open(settings);
   const options = { node, ports: node.ports, limitMs: 20_000, variant: { spaces: 2 } } as const;
   const script = "mkfifo f; setsid sh -c 'echo $$ >f; exec sleep 1000' >/dev/null 2>&1 & cat f";
@@ -179,7 +179,7 @@ test("without bash, Node takes the place of lncli", async () => {
   await server.stop();
 });
 
-test("the desk refuses requests without a token, and requests without end", async () => {
+test("the lncli server rejects requests without a token, and oversized ones", async () => {
   const server = await startLncliServer(settings.lncli ?? assert.fail(), random);
   const { port, leave } = server.admit({ node, ports: node.ports, spaces: 2 });
   const before = calls.length;

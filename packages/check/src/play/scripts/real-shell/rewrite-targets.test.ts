@@ -39,17 +39,17 @@ const cases = [
 ] as const;
 
 for (const [given, expected] of cases) {
-  test(`${given} is led to the node`, () => assert.equal(led(given), expected));
+  test(`${given} is redirected to the node`, () => assert.equal(led(given), expected));
 }
 
-test("other ports are the author's when they are named", () => {
+test("custom ports are redirected when they are configured", () => {
   assert.equal(
     led("nc -z lnd 8080; nc -z lnd 11009", { rest: 443, rpc: 11_009 }),
     "nc -z lnd 8080; nc -z 127.0.0.1 30002",
   );
 });
 
-test("lncli's flags for the author's node are replaced, and all others stay", () => {
+test("lncli's flags for the user's node are replaced, and all others stay", () => {
   const node = { lndDir: "/absent", macaroonPath: "/absent/admin.macaroon" };
   const given =
     "--rpcserver a:1 -n simnet --no-macaroons --tlscertpath=/c --chain=b --macaroonpath /m state --lnddir x";

@@ -53,13 +53,13 @@ test("a program that is not there fails, and is named", async () => {
   assert.deepEqual([inShell.outcome, inShell.exitCode], ["failure", 127]);
 });
 
-test("output without end is cut, and the command is ended at its limit", async () => {
+test("endless output is truncated, and the command is killed at its timeout", async () => {
   const endless = await run("yes", 300);
   assert.deepEqual([endless.outcome, endless.exitCode], ["timeout", null]);
   assert.equal(endless.output.length, 1000);
 });
 
-test("a command that ignores SIGTERM is ended at its limit", async () => {
+test("a command that ignores SIGTERM is killed at its timeout", async () => {
   const stubborn = await run("trap '' TERM INT HUP; while :; do sleep 1; done", 200);
   assert.equal(stubborn.outcome, "timeout");
 });
@@ -86,7 +86,7 @@ test("nothing of this process's environment is seen, and nothing can be read", a
   assert.match(output, new RegExp(`${folder}$`));
 });
 
-test("a run that is called off ends at once", async () => {
+test("an aborted run ends immediately", async () => {
   const calling = new AbortController();
   const running = run("sleep 1000", 60_000, calling.signal);
   calling.abort(new Error("called off"));

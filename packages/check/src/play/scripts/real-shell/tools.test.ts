@@ -12,7 +12,7 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 
 const check = (script: string) => () => checkPrograms(["sh", "-c", script], folder);
 
-test("a program that probes use and that is not there is named, with where it comes from", () => {
+test("a missing program is reported with how to install it", () => {
   for (const script of [
     "curl -s x",
     "set -e; curl x | jq .state",

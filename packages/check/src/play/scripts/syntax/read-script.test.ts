@@ -10,7 +10,7 @@ async function written(text: string): Promise<readonly string[]> {
   return commands.filter(({ kind }) => kind === "simple").map(({ range }) => text.slice(...range));
 }
 
-test("each command has its place, also behind comments and heredocs that look like it", async () => {
+test("each command has its range, even after comments and heredocs that look like it", async () => {
   const text = `# lncli state
 x=$(lncli state |
   grep -o WAITING)
@@ -31,7 +31,7 @@ fi`;
   assert.equal(last?.range[0], text.lastIndexOf("lncli state"));
 });
 
-test("words are read as a shell reads them, with their places", async () => {
+test("words are read as a shell reads them, with their ranges", async () => {
   for (const [text, words] of [
     [`a 'b "c' "d 'e" f\\ g`, ["a", 'b "c', "d 'e", "f g"]],
     [`x"y"'z'`, ["xyz"]],
@@ -61,7 +61,7 @@ test("loops, functions and groups reach from their first word to their last", as
   }
 });
 
-test("invalid syntax is refused with its place", async () => {
+test("invalid syntax is rejected with its position", async () => {
   for (const [text, line] of [
     ["a 'b", 1],
     ["a\nif b; then c", 2],
@@ -76,7 +76,7 @@ test("invalid syntax is refused with its place", async () => {
   }
 });
 
-test("each part of a word has its kind, its quoting and its place", async () => {
+test("each part of a word has its kind, its quoting and its range", async () => {
   const text = `a ~/x"$v \${w:-{1}}"'q'$((1 + (2)))$(b c)\`d\` <(e) {1,2} *.log ""`;
   const [command] = (await readScript(text)).items;
   assert.ok(command?.kind === "simple");
