@@ -133,11 +133,10 @@ export function createRouter(options: RouterOptions): Router {
     converse(endpoint, call) {
       const each = unwrapAnswerEach(endpoint.handler);
       if (each === undefined) return undefined;
-      const opened = CallInterceptors.open(factories, call);
       return createConversation(
         (request) => each(request, call),
         () => guard(call),
-        opened,
+        CallInterceptors.open(factories, call),
       );
     },
     admit,
