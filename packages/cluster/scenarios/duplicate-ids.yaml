@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: duplicate-ids
-title: Two nodes with the same --cluster.id both believe that they lead, forever
+title: Two nodes with the same --cluster.id both keep leading indefinitely
 about: >
-  The health check compares the leader's id with the node's own. A deposed node whose successor bears the same id never
-  learns that it is deposed.
+  The health check compares the leader's ID with the node's own, so a deposed node whose successor has the same ID
+  never learns that it was deposed.
 nodes: 2
 ttl: 3s
 healthCheck: { interval: 2s }

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-frozen-leader
-title: A frozen leader keeps a renewal waiting for 7 s, longer than a lease of 5 s lasts
+title: A frozen etcd leader blocks a lease renewal for 7 s, which outlasts a 5 s lease
 about: >
-  The client's own member is well. It has passed the renewal on to the leader, whose connection is open and silent, and
-  other renewals wait behind it. A lease of 15 s lasts long enough.
+  The client's member is healthy, but it has forwarded the renewal to a leader that never responds, and later renewals
+  queue behind it. A 15 s lease survives.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

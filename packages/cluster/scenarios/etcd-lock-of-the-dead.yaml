@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-lock-of-the-dead
-title: The lock of a dead client, with a lease of 6 s, is held for 12 s, because etcd's leader changed after 4 s
+title: A dead client's 6 s lock is held for 12 s, because etcd's leader changed after 4 s
 about: >
-  Only the leader counts how long a lease has left. A new one gives each lease its whole TTL again, and one second more.
+  Only the leader tracks a lease's remaining time. A new leader resets every lease to its full TTL plus one second.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-long-outage
-title: An etcd outage longer than the TTL makes a follower lead without a key, and then ends every leader
+title: After an etcd outage longer than the TTL, a follower leads without a key, and then both nodes exit
 about: >
-  Both nodes give their leases up meanwhile. etcd gives the leases a whole TTL again when it starts, then deletes both
-  keys; the follower sees its predecessor go and leads, with no key in etcd. No leader can show that it leads any more.
+  Both nodes stop renewing their leases during the outage. On restart, etcd resets the leases to their full TTL and
+  later deletes both keys. The follower sees its predecessor's key disappear and becomes leader without a key. Both
+  nodes then fail their health checks.
 nodes: 2
 ttl: 3s
 lnd:

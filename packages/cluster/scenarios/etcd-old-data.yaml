@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-old-data
-title: A member that is cut off answers serializable reads with old data for as long as the cut lasts
+title: A partitioned member serves stale serializable reads for as long as the partition lasts
 nodes: 1
 startsNodes: false
 etcdMembers: 3

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-one-link-cut
-title: A follower that only the leader cannot reach has no leader for as long as the cut lasts
+title: A follower that is partitioned only from the leader has no leader until the partition heals
 about: >
-  Both still reach the third member, so the leader keeps its quorum, and nobody votes for the lonely follower. No
-  election helps, and none comes.
+  Both can still reach the third member, so the leader keeps its quorum and the follower cannot win a pre-vote. No
+  election takes place.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

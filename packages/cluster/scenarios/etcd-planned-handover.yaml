@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-planned-handover
-title: A planned change of etcd's leader takes a moment, and a write that arrives in it is refused or hangs for 7 s
+title: A write sent during an etcd leadership transfer is rejected or hangs for 7 s
 about: >
-  The leader refuses writes while it hands over. What another member has passed on to it is lost, and that member waits.
+  The leader drops proposals during the transfer. A write that another member forwarded is lost, and that member waits
+  until its request times out.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-quorum-lost
-title: A write without a quorum fails after 7 s, and has taken place when the members are back
+title: A write without a quorum times out after 7 s, but is applied once the quorum returns
 about: >
-  The leader has the write in its log, and nobody to confirm it. When a second member returns, the entry is still there
-  and is committed with the next one. Only a read can tell.
+  The leader has appended the write to its log but cannot commit it. When a second member returns, the entry is
+  committed after all. The client can find out only by reading the key.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-restart-alone
-title: A member that restarts alone, with all its data, accepts connections and answers nothing until a second one runs
+title: A member that restarts without a quorum accepts connections but serves nothing until a second member is up
 nodes: 1
 startsNodes: false
 etcdMembers: 3

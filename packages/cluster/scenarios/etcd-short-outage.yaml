@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-short-outage
-title: An outage of etcd that nodes reconnect from within two thirds of the TTL, with no health check in between, changes nothing
+title: A short etcd outage is harmless if nodes reconnect within two thirds of the TTL and no health check runs
 about: >
-  Keep-alives go out every third of the TTL, so a lease can be that old when etcd stops. An outage of more than two thirds
-  can therefore end a lease, and a health check of the leader that begins during an outage ends the leader after 5 s.
-  Reconnecting counts too: lnd dials again about 1, 2.6, 5.2 and 9.3 s after it was first refused.
+  Keep-alives are sent every third of the TTL, so a lease can be that old when etcd stops. A longer outage can expire
+  a lease, and a leader health check that starts during the outage stops the leader after 5 s. Reconnect backoff adds
+  to the outage: lnd redials about 1, 2.6, 5.2 and 9.3 s after the first refusal.
 nodes: 2
 ttl: 8s
 steps:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-silent-watch
-title: A watch on a member that is cut off is silent without an error, unless it requires a leader
+title: A watch on a partitioned member goes silent without an error, unless it requires a leader
 about: >
-  A watch that requires a leader ends 2 to 3 s after its member has lost it. The silent one gets everything that it
-  missed when the cut is over.
+  A watch that requires a leader fails 2 to 3 s after its member loses the leader. The silent watch catches up when
+  the partition heals.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

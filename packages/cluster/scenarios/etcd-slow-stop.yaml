@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-slow-stop
-title: A planned restart of etcd takes 7 s longer than it looks, and outlasts a short lease
+title: A graceful etcd restart takes 7 s longer than expected, which outlasts a short lease
 about: >
-  After SIGTERM a real etcd refuses new connections at once, but takes 7 s to end while any client has a stream open. Only
-  then can it start again. stopMs is that time; without it the lab's etcd ends at once.
+  After SIGTERM, real etcd refuses new connections immediately but takes 7 s to exit while any client has a stream
+  open, and it cannot restart until then. stopMs models that delay; without it, the lab's etcd exits immediately.
 nodes: 2
 ttl: 5s
 steps:

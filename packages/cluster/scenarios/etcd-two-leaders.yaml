@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-two-leaders
-title: A leader that is cut off still says that it leads for 1 to 2 s, perhaps beside the new one
+title: A partitioned etcd leader claims leadership for another 1 to 2 s, possibly alongside the new one
 about: >
-  There is one leader for each term, not for each moment. What a quorum confirms is right all the time: a linearizable
-  read on the old leader gets no answer.
+  Raft guarantees one leader per term, not one at any moment. Linearizable reads stay correct because they need a
+  quorum: on the old leader, they time out.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

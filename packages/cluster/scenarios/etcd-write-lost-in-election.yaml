@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-write-lost-in-election
-title: A write that was on its way to a leader that died hangs for 7 s, though a new one leads after 1 to 2 s
+title: A write forwarded to a leader that died hangs for 7 s, although a new leader is elected in 1 to 2 s
 about: >
-  A member passes a write to the leader once. What is lost with the leader is not sent again; a later write is answered
-  at once.
+  A member forwards a write to the leader only once and does not retry if it is lost. A later write succeeds
+  immediately.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

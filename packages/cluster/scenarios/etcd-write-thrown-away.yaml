@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: etcd-write-thrown-away
-title: A write on a leader that is cut off fails after 7 s, and is gone when the link heals
+title: A write on a partitioned leader times out after 7 s, and is discarded when the partition heals
 about: >
-  It is the same error as without a quorum, with the opposite end. The others have elected a new leader meanwhile, and
-  its log replaces what only the old one had.
+  The client sees the same error as in etcd-quorum-lost, but the outcome is the opposite. The other members have
+  elected a new leader, whose log overwrites the old leader's uncommitted entries.
 nodes: 1
 startsNodes: false
 etcdMembers: 3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: killed-leader
-title: A killed leader (kill -9) keeps the first place until its lease expires
+title: A killed leader (kill -9) blocks the election until its lease expires
 nodes: 2
 ttl: 3s
 steps:

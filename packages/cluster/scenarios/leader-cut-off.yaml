@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: leader-cut-off
-title: A leader that is cut off from etcd still serves until its health check, and its shutdown hangs on the database
+title: A leader that is partitioned from etcd keeps serving until its health check, and then hangs in its shutdown
 about: >
-  The connection stays open and carries nothing. The lease runs out and the next node leads; the old one notices at its
-  next health check, and then waits for database reads (30 s) and for its resignation (5 s).
+  The connection stays open but passes no traffic. The lease expires and the next node takes over. The old leader
+  notices at its next health check, and then waits for database reads (30 s) and for its resignation (5 s).
 nodes: 2
 ttl: 3s
 healthCheck: { interval: 4s, timeout: 2s }

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: member-of-leader-cut-off
-title: The member of the leading lnd is cut off from the others, and two lnds are active for 40 s
+title: The lnd leader's etcd member is partitioned from the others, causing 40 s of split brain
 about: >
-  lnd-1 still reaches its member. The majority deletes its key and elects lnd-2. lnd-1 notices at its next health check,
-  and its shutdown waits for the database.
+  lnd-1 can still reach its member. The majority expires its key, and lnd-2 is elected. lnd-1 notices at its next
+  health check, and its shutdown then blocks on the database.
 nodes: 2
 ttl: 5s
 healthCheck: { interval: 10s }
 etcdMembers: 3
-# A release build of lnd spends about this long on hashing its password; a simulated one hardly any time.
+# A release build of lnd takes about this long to hash its password; a simulated node takes almost no time.
 lnd: { "*": ["--sim.delay=LOCKED:1200ms", "--sim.delay=UNLOCKED:1100ms"] }
 startsNodes: false
 steps:

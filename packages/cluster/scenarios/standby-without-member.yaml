@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: standby-without-member
-title: The member of the waiting lnd dies and nobody notices, then the leading lnd dies and nobody takes over
+title: A standby's etcd member dies unnoticed, so no node takes over when the leader dies
 about: >
-  lnd-2 says WAITING_TO_START all the time, but its key is gone. When its member is back, gRPC's backoff keeps it
-  disconnected for about 11 s more. Then it believes itself elected, without a key, and exits after its next health check.
+  lnd-2 keeps reporting WAITING_TO_START although its key has expired. After its member returns, gRPC's backoff keeps
+  it disconnected for about 11 s more. It then considers itself elected, without a key, and exits after its next
+  health check.
 nodes: 2
 ttl: 5s
 healthCheck: { interval: 10s }
 etcdMembers: 3
-# A release build of lnd spends about this long on hashing its password; a simulated one hardly any time.
+# A release build of lnd takes about this long to hash its password; a simulated node takes almost no time.
 lnd: { "*": ["--sim.delay=LOCKED:1200ms", "--sim.delay=UNLOCKED:1100ms"] }
 startsNodes: false
 steps:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: stopped-leader
-title: A stopped leader (SIGTERM) resigns, and the next one leads at once
+title: A stopped leader (SIGTERM) resigns, and the next node takes over immediately
 nodes: 2
 ttl: 10s
 steps:

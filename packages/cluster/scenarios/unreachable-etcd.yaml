@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: unreachable-etcd
-title: A node that cannot reach etcd at its start waits forever, without a message
+title: A node that cannot reach etcd at startup waits indefinitely, without an error
 nodes: 1
 ttl: 3s
 startsNodes: false

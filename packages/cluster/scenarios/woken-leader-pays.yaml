@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: woken-leader-pays
-title: A leader that wakes up and pays after its successor has paid loses the channel
-about: |
-  Two leaders write to one database. Each has its own copy of the channel in memory. The peer sees that the one that
-  slept offers an old state, takes it for a loss of data, and closes the channel by force.
+title: A paused leader that resumes and pays after its successor has paid loses the channel
+about: >
+  Two leaders write to one database, each with its own in-memory copy of the channel. The resumed leader offers an
+  outdated channel state, which the peer treats as data loss, so the peer force-closes the channel.
 nodes: 2
 ttl: 3s
 peers: [bob]

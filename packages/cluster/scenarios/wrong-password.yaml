@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=./scenario.schema.json
 scenario: wrong-password
-title: With a wrong unlock password, followers under a supervisor pass the lead around, and none serves
+title: With a wrong unlock password, supervised followers crash-loop through the leadership and none serves
 nodes: 3
 ttl: 3s
 wrongPassword: [lnd-2, lnd-3]

@@ -1,3 +1,5 @@
+import { MemoryRuntime } from "../runtimes/memory/memory-runtime.ts";
+import { startClusterOn } from "./start-cluster.ts";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
@@ -96,13 +98,10 @@ test("stop() stops everything although a member cannot restart or a node fails t
 });
 
 test("a cluster whose flags are rejected leaves no etcd behind", async () => {
-  const listeners = () =>
-    process.getActiveResourcesInfo().filter((name) => name === "TCPServerWrap").length;
-  const before = listeners();
-  await assert.rejects(startCluster({ lndFlags: () => ["--nonsense"] }), /nonsense/);
-  // Handles are released at the end of an event loop turn.
-  for (let turn = 0; turn < 2; turn++) await new Promise(setImmediate);
-  assert.ok(listeners() <= before);
+const runtime = new MemoryRuntime({ seed: 1 });
+await assert.rejects(startClusterOn(runtime, { lndFlags: () => ["--nonsense"] }), /nonsense/);
+const read = runtime.connectObserver().get({ key: Buffer.from("a") });
+await assert.rejects(runtime.finish(read), { code: "UNAVAILABLE" });
 });
 
 test("probing a node that has never run fails the probe, not the process", async () => {

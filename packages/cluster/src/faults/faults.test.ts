@@ -214,7 +214,7 @@ test("latency varies only by its jitter", () => {
   assert.ok(Math.max(...draws(7)) - Math.min(...draws(7)) > 20);
 });
 
-test("with limited bandwidth a piece waits for those before it, separately in each direction", () => {
+test("with limited bandwidth a chunk waits for those before it, separately in each direction", () => {
   const spec = { kind: "bandwidth", link: "a:b", bytesPerSecond: 1000 } as const;
   const judge = faultKinds.bandwidth.toxic(spec).openJudge?.(createSeededRandom(1));
   assert.deepEqual(judge?.(piece(0)), { delayMs: 100 });
@@ -262,7 +262,7 @@ test("a lost packet is sent again after 200 ms, then twice as late each time, te
   );
 });
 
-test("a draw below the rate overtakes or corrupts a piece, and corruption always changes the byte", () => {
+test("a draw below the rate overtakes or corrupts a chunk, and corruption always changes the byte", () => {
   const judge = faultKinds.reorder.toxic({ rate: 0.5, delayMs: 9 }).openJudge?.(drawing(0.49, 0.5));
   assert.deepEqual([judge?.(somePiece), judge?.(somePiece)], [{ delayMs: 9 }, "pass"]);
   const corrupted = (...draws: number[]) =>
@@ -273,7 +273,7 @@ test("a draw below the rate overtakes or corrupts a piece, and corruption always
   );
 });
 
-test("jitter goes both ways, and never makes a piece arrive early", () => {
+test("jitter goes both ways, and never makes a chunk arrive early", () => {
   const judge = faultKinds.latency
     .toxic({ latencyMs: 10, jitterMs: 20 })
     .openJudge?.(drawing(0, 0.5, 0.75));

@@ -46,7 +46,7 @@ test("a lease may seem to end 2 ms early, and no more", () => {
   }
 });
 
-test("an acknowledged renewal promises the whole TTL again, and a refused one nothing", () => {
+test("an acknowledged renewal promises the full TTL again, and a refused one nothing", () => {
   for (const [ttlSeconds, expected] of [
     [10, early(7500)],
     [1, []],
@@ -113,7 +113,7 @@ test("a key that was written again without its lease still belongs to that lease
   ]);
 });
 
-test("a restart promises the whole TTL, and a loaded state only what was left", () => {
+test("a restart promises the full TTL, and a loaded state only what was left", () => {
   for (const [isRestart, earlyMs] of [
     [true, 9000],
     [false, 5000],
@@ -222,8 +222,8 @@ test("a checked stream forwards progress requests, cancellations and its end to 
 });
 
 const waiting: Contender = {
-  ...{ name: "a", status: "running", isElected: false, isPaused: false },
-  ...{ leaseId: 1n, keyRevision: 2 },
+  name: "a", status: "running", isElected: false, isPaused: false,
+  leaseId: 1n, keyRevision: 2,
 };
 const first: KeyRecord = { key: "p/1", value: "a", lease: 1n, createRevision: 2 };
 
@@ -235,7 +235,7 @@ function election(node: Partial<Contender> = {}) {
   };
   const reports: string[] = [];
   const checker = new ElectionChecker({
-    ...{ timeline, nodes: () => [now.node], oldest: () => now.oldest },
+    timeline, nodes: () => [now.node], oldest: () => now.oldest,
     report: ({ message }) => reports.push(message),
   });
   /** What is newly reported when etcd's time reaches these moments. */
@@ -247,7 +247,7 @@ function election(node: Partial<Contender> = {}) {
 }
 const late = (seconds: number) => [`a is first in the queue for ${seconds} s and not elected`];
 
-test("the first in the queue has 60 s to be elected, is looked at once a second, and is reported once", () => {
+test("the first in the queue has 60 s to be elected, is checked once a second, and is reported once", () => {
   const { look } = election();
   assert.deepEqual(look(0, 59_000, 59_999), []);
   assert.deepEqual(look(60_000), late(60));
@@ -298,7 +298,7 @@ test("an election is out of order only while an older key exists", () => {
   ]);
 });
 
-test("only the key of a running node that is not resigning is protected, and 100 violations are the most", () => {
+test("only the key of a running node that is not resigning is protected, and 100 violations are the limit", () => {
   const violationsOf = (node: Partial<Contender> & { isResigning?: boolean }, times = 1) => {
     const timeline = createTimeline(createVirtualClock());
     const nodes = () => [{ ...waiting, isResigning: false, ...node }];

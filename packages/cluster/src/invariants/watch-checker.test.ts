@@ -5,7 +5,7 @@ import { KeyLog } from "./key-log.ts";
 import { WatchChecker } from "./watch-checker.ts";
 
 const record = (key: string, modRevision: number, more: Partial<KeyValue> = {}): KeyValue => ({
-  ...{ key, value: "v", lease: 1n, version: 1, createRevision: modRevision, modRevision },
+  key, value: "v", lease: 1n, version: 1, createRevision: modRevision, modRevision,
   ...more,
 });
 const revisionsSince = (log: KeyLog, from: number) => log.since(from)?.map((one) => one.revision);
@@ -58,7 +58,7 @@ function watched() {
   const respond = (response: Partial<WatchResponse>, takesMore = true) =>
     stream.onResponse({ revision, watchId: 0n, events: [], ...response }, takesMore);
   return {
-    ...{ checker, stream, respond },
+    checker, stream, respond,
     watch(request: Partial<WatchCreateRequest> = {}, response: Partial<WatchResponse> = {}) {
       stream.onCreate({ key: "p/a", rangeEnd: "", ...request }, revision);
       respond({ created: true, ...response });
@@ -116,7 +116,7 @@ test("an event that is skipped, repeated or of another type is reported once", (
   }
 });
 
-test("a watcher is owed the keys from its key up to, but not including, the end of its range", () => {
+test("a watcher must receive the keys from its key up to, but not including, the end of its range", () => {
   const cases = [
     ["", ["p/b"]],
     ["p/d", ["p/b", "p/c"]],
@@ -133,7 +133,7 @@ test("a watcher is owed the keys from its key up to, but not including, the end 
   }
 });
 
-test("a watcher is owed the changes from its start revision, past or future", () => {
+test("a watcher must receive the changes from its start revision, past or future", () => {
   const cases = [
     [undefined, 9],
     [6, 6],
@@ -174,7 +174,7 @@ test("watchers with filters, of other keys, from before the check, and refused o
   }
 });
 
-test("a watcher that has ended is owed nothing, however it ended", () => {
+test("a watcher that has ended must receive nothing, however it ended", () => {
   const endings: readonly ((one: Watched) => void)[] = [
     ({ stream }) => stream.onCancel(0n),
     ({ stream }) => stream.close(),

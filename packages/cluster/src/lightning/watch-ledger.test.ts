@@ -53,7 +53,7 @@ async function watching() {
   return { ledger, timeline, recorded };
 }
 
-test("blocks that are mined in one go are one event, which does not count their rewards", async () => {
+test("blocks that are mined together are one event, which does not count their rewards", async () => {
   const { ledger, recorded } = await watching();
   const mine = (height: number, count: number) =>
     ledger.onEvent({
@@ -96,7 +96,7 @@ test("a channel is recorded when it opens, when its balances or its status chang
       from: "01234567",
       to: "b",
     },
-    ...{ capacity: 10_000, fromBalance: 6000, toBalance: 3000, inFlight: 0 },
+    capacity: 10_000, fromBalance: 6000, toBalance: 3000, inFlight: 0,
   };
   assert.deepEqual(await change({}), [pending]);
   assert.deepEqual(await change({ status: "open" }), [

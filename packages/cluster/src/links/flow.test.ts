@@ -36,8 +36,8 @@ function flowing(filter?: (bytes: Buffer) => Buffer[]) {
   const toxics = new LinkToxics();
   const counted = { bytes: 0, resets: 0 };
   const flow = new Flow({
-    ...{ direction: "toServer", clock, toxics, filter },
-    ...{ source: source as unknown as Socket, sink: sink as unknown as Socket },
+    direction: "toServer", clock, toxics, filter,
+    source: source as unknown as Socket, sink: sink as unknown as Socket,
     judges: new ConnectionToxics(toxics, createSeededRandom(1)),
     onBytes: (bytes) => {
       counted.bytes += bytes;
@@ -48,7 +48,7 @@ function flowing(filter?: (bytes: Buffer) => Buffer[]) {
   });
   toxics.onChange(() => flow.rejudge());
   return {
-    ...{ clock, source, sink, counted },
+    clock, source, sink, counted,
     add: (toxic: Toxic, direction: DirectedToxic["direction"] = "both") =>
       toxics.add({ toxic, direction }),
     send: (what: string | number) =>
@@ -100,7 +100,7 @@ test("the source is paused above 256 KiB of waiting bytes, and read again at hal
   assert.equal(source.isReading, true);
 });
 
-test("a piece is due exactly after its delay, and never overtakes a slower one", async () => {
+test("a chunk is due exactly after its delay, and never overtakes a slower one", async () => {
   const { add, send, within, clock } = flowing();
   const delays = [50, 10, 51];
   add({ openJudge: () => () => ({ delayMs: delays.shift() ?? 0 }) });
@@ -109,7 +109,7 @@ test("a piece is due exactly after its delay, and never overtakes a slower one",
   assert.deepEqual([await within(49), await within(1), await within(1)], [[], ["a", "b"], ["c"]]);
 });
 
-test("a change of toxics never delays a waiting piece further, and their removal frees it", async () => {
+test("a change of toxics never delays a waiting chunk further, and their removal frees it", async () => {
   const { add, send, within, sink } = flowing();
   const undo = add(always({ delayMs: 100 }));
   send("a");
@@ -122,7 +122,7 @@ test("a change of toxics never delays a waiting piece further, and their removal
   assert.deepEqual(sink.done, ["b"]);
 });
 
-test("a toxic sees the size and time of each piece; the end has no size, and only it closes slowly", async () => {
+test("a toxic sees the size and time of each chunk; the end has no size, and only it closes slowly", async () => {
   const { add, send, source, within } = flowing();
   const seen: LinkChunk[] = [];
   add({ openJudge: () => (piece) => (seen.push(piece) > 0 ? "pass" : "hold"), closeDelayMs: 30 });
@@ -223,8 +223,8 @@ test("a registry refuses an unknown link with the known ones, and messages of a 
   const registry = new LinkRegistry();
   const linkFrom = (from: string, readsGrpc: boolean) =>
     new Link({
-      ...{ name: { from, to: "etcd" }, readsGrpc },
-      ...{ clock: createVirtualClock(), random: createSeededRandom(1) },
+      name: { from, to: "etcd" }, readsGrpc,
+      clock: createVirtualClock(), random: createSeededRandom(1),
     });
   const add = (from: string) => () =>
     registry.addToxic({

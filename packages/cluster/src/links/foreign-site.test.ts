@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isFromForeignSite } from "./foreign-site.ts";
 
-test("programs on this machine and a server's own page are no foreign site", () => {
+test("programs on this machine and a server's own page are not cross-site", () => {
   for (const host of ["127.0.0.1:2379", "localhost", "LocalHost:80", "[::1]:2379", "[::1]"]) {
     assert.equal(isFromForeignSite({ host }), false, host);
     assert.equal(isFromForeignSite({ host, origin: `http://${host}` }), false, host);

@@ -47,7 +47,7 @@ test("a free port is one that no outgoing connection takes while the relay is sh
   assert.ok(port >= 10_000 && port < 32_768, `${port}`);
 });
 
-test("a blackhole keeps connections open and is partitioned; when undone, everything arrives", async () => {
+test("a blackhole keeps connections open and passes nothing; when undone, everything arrives", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
   const undo = bench.inject({ kind: "blackhole" });
@@ -61,7 +61,7 @@ test("a blackhole keeps connections open and is partitioned; when undone, everyt
   await client.ended;
 });
 
-test("corruption changes one byte of a piece, and only while it is active", async () => {
+test("corruption changes one byte of a chunk, and only while it is active", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
   const undo = bench.inject({ kind: "corrupt", rate: 1, direction: "toServer" });
@@ -121,7 +121,7 @@ test("reset cuts open connections on both sides, and each new one, until it is u
   await connected(bench);
 });
 
-test("latency delays each piece, and keeps their order", async () => {
+test("latency delays each chunk, and keeps their order", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
   bench.inject({ kind: "latency", latencyMs: 100, direction: "toServer" });
@@ -189,7 +189,7 @@ test("a slow close keeps a finished connection open for a while", async () => {
   await client.ended;
 });
 
-test("a link that is partitioned slows the sender down: its buffer is limited, and nothing is lost", async () => {
+test("a partitioned link slows the sender down: its buffer is limited, and nothing is lost", async () => {
   await using bench = await startRelayHarness();
   const { client, server } = await connected(bench);
   const undo = bench.inject({ kind: "blackhole" });

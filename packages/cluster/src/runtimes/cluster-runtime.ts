@@ -11,184 +11,190 @@ import type { ProgramLink } from "./program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "./runtime-proxy.ts";
 
 /**
- * What a cluster's parts run on and talk over: real sockets in real time, or a network in memory on a virtual clock.
- * etcd, election and nodes are the same code on both; only their surroundings differ.
+ * The environment that a cluster runs in: real sockets in real time, or an in-memory network on a
+ * virtual clock. etcd, the election and the nodes run the same code in both.
  */
 export interface ClusterRuntime {
   readonly kind: "sockets" | "memory";
-  /** The time of the whole cluster; each host has its own clock based on it. */
+  /** The cluster's clock, from which each host's clock is derived. */
   readonly clock: Clock;
   readonly time: TimeControl;
   /**
-   * Starts the cluster's own etcd. Rejects with Node's error when its port is in use. `wrapCore` wraps the core of this
-   * process and of each later one; with several members, the store of what they have agreed on.
+   * Starts the built-in etcd. Rejects with Node's error if its port is in use. `wrapCore` wraps the
+   * state machine on every start; with several members, it wraps the store of committed entries.
    */
   startEtcd(
     wrapCore: (core: Etcd) => Etcd,
     use: HistoryUse,
     members?: MembersWanted,
   ): Promise<OwnEtcd>;
-  /** The host of a node, by its index: files, ports and clock. Called once for each. */
+  /** Creates the host for the node at `index`. Called once per node. */
   createHost(name: string, index: number, plan: HostPlan): Host;
-  /** A client of etcd for the lab itself, as an observer: faults on links do not affect it. */
+  /** Creates an etcd client for the lab's own use, which link faults do not affect. */
   connectObserver(endpoint: EtcdEndpoint): ObserverClient;
-  /** A client of etcd for a program outside of the cluster, over the link `NAME:etcd`. It connects at the first call. */
+  /** Creates an etcd client for a program outside the cluster. It connects lazily. */
   connectClient(name: string, endpoint: EtcdEndpoint, options?: ClientOptions): ObserverClient;
   /**
-   * Starts a proxy in front of all hosts, with the links `proxy:NAME`, `proxy:etcd` and `client:proxy`. Called once,
-   * when every host has been created and none has been booted. Rejects with Node's error when a port of it is taken.
+   * Starts a proxy in front of all hosts, with the links `proxy:NAME`, `proxy:etcd` and
+   * `client:proxy`. Must be called after the hosts are created and before any is booted. Rejects
+   * with Node's error if a port is in use.
    */
   startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy>;
   /**
-   * Opens addresses of etcd for a program that the lab did not start as a node, over the link `NAME:etcd`. Only on real
-   * sockets. Rejects with a FaultError for a name that is taken or unusable.
+   * Opens dedicated etcd endpoints for an external program, over the link `NAME:etcd`. Only
+   * available on real sockets. Rejects with a FaultError if the name is invalid or already in use.
    */
   openProgramLink?(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink>;
   /** Adds a toxic to the matching links. Throws a FaultError for an unknown link. */
   addToxic(applied: AppliedToxic): Undo | Promise<Undo>;
-  /**
-   * Waits for something that takes the cluster's time: on a virtual clock, which only changes while it is moved,
-   * time is moved on meanwhile.
-   */
+  /** Awaits `work`, advancing a virtual or paused clock until it settles. */
   finish<T>(work: Promise<T>): Promise<T>;
   /**
-   * Only with real time: from now on, time in which this process does not run is not counted, and the listener gets its
-   * length.
+   * Starts excluding periods in which this process is suspended from the cluster's clock, and
+   * reports the duration of each. Only available in real time.
    */
   onStandstill?(listener: (durationMs: number) => void): void;
   /**
-   * Only with real time: makes it run at least as fast as the machine's, even while it is being advanced, so that
-   * everything can end.
+   * Makes the clock run at least at real-time speed, even during an advance, so that the cluster
+   * can shut down. Only available in real time.
    */
   finishEarly?(): void;
-  /** Stops the rest, after nodes and etcd have ended. */
+  /** Releases the remaining resources, after the nodes and etcd have stopped. */
   close?(): Promise<void>;
 }
 
-/** Which part of etcd's history its clients still need. */
+/** Describes how much of etcd's history clients may still need. */
 export interface HistoryUse {
-  /** The create revisions of the keys with which running nodes have joined the election. */
+  /** Returns the create revisions of the running nodes' election keys. */
   readonly keyRevisions: () => readonly number[];
-  /** How long a client other than these nodes may be cut off from etcd. */
+  /** The longest time that any other client may be disconnected from etcd, in milliseconds. */
   readonly cutOffMs: number;
 }
 
-/** The options of a host, with its password decided. */
+/** Host options with the default password filled in. */
 export type HostPlan = HostOptions & { readonly unlockPassword: string };
 
-/** The differences between a host and the others. */
+/** Per-host settings. */
 export interface HostOptions {
-  /** The content of its password file, if that is not the wallet's password. */
+  /** The contents of the host's password file. Default: the wallet's password. */
   readonly unlockPassword?: string;
-  /** Only on real sockets: the addresses of its ports; default: free ports of 127.0.0.1. */
+  /** The node's listen addresses on real sockets. Default: free ports on 127.0.0.1. */
   readonly listen?: { readonly host: string; readonly rpcPort: number; readonly restPort: number };
 }
 
-/** What one node runs on: a separate machine, as the node sees it. */
+/** The machine that one node runs on. */
 export interface Host {
-  /** For the node's files. */
+  /** The folder for the node's files. */
   readonly folder: string;
-  /** The file with the wallet's password. */
+  /** The path of the wallet's password file. */
   readonly passwordFile: string;
-  /** The addresses of its ports, as far as they are known before it runs. */
+  /** The configured gRPC address. Its port is 0 if the OS is to choose one. */
   readonly rpcAddress: string;
   readonly restAddress: string;
-  /** The clock of its current process, which can be frozen and drift. */
+  /** The current process's clock, which can be paused and can drift. */
   readonly clock: HostClock;
-  /** Starts a new process, with a new clock that drifts like the last one. Returns what the node runs on. */
+  /** Returns the environment for a new process. Its clock inherits the previous one's drift. */
   boot(): Pick<HostedNodeParts, "clock" | "random" | "machine">;
-  /** Freezes the process as SIGSTOP does: none of its timers fires, and nothing that arrives is read. */
+  /** Pauses the process, like SIGSTOP. Its timers stop, and incoming data is left unread. */
   pause(): void | Promise<void>;
-  /** Lets it continue, as SIGCONT does. */
+  /** Resumes the process, like SIGCONT. */
   resume(): void | Promise<void>;
-  /** Reads the node's flags as lnd would on this host. Throws an Error that says which flag is refused. */
+  /** Parses the node's flags as lnd would on this host. Throws if a flag is invalid. */
   readConfig(flags: readonly string[]): LndConfig;
-  /** The content of one of the node's files. Throws what node:fs throws. */
+  /** Reads one of the node's files. Throws the same errors as node:fs. */
   readFile(path: string): Buffer;
-  /** A client of the node's gRPC at an address, over the link `client:NAME`. It connects at the first call. */
+  /** Creates a gRPC client for the node, over the link `client:NAME`. It connects lazily. */
   connect(node: Pick<WalletlessNode, "rpcAddress" | "tlsCertPath">): RpcClient;
-  /** Creates a wallet as a person would, with `lncli create`. Rejects when the node refuses or is gone. */
+  /** Creates a wallet, like `lncli create`. Rejects if the node refuses or is down. */
   createWallet(node: WalletlessNode): Promise<void>;
 }
 
-/** A node that waits for its wallet. */
+/** A node that is waiting for a wallet to be created. */
 export interface WalletlessNode {
   readonly rpcAddress: string;
   readonly tlsCertPath: string;
   readonly password: string;
 }
 
-/** An etcd of several members. */
+/** Options for a multi-member etcd. */
 export interface MembersWanted {
   readonly count: number;
-  /** Called when one starts, ends, is frozen or continues, and when it knows another leader or none. */
+  /**
+   * Called when a member starts, stops, pauses or resumes, and when its view of the leader changes.
+   */
   readonly onChange: (member: OwnMember) => void;
 }
 
-/** A member of the cluster's own etcd, as a process. */
+/** Controls one member of the built-in etcd. */
 export interface OwnMember {
-  /** `etcd-2` */
+  /** The member's name, such as `etcd-2`. */
   readonly name: string;
   readonly endpoint: EtcdEndpoint;
   readonly isRunning: boolean;
   readonly isPaused: boolean;
-  /** The member that leads, as this one knows it; null when it knows none, and while it does not run. */
+  /** The leader according to this member. Null if it knows of none or is not running. */
   readonly leader: string | null;
-  /** The number of the election that it knows last. */
+  /** The latest raft term that this member has seen. */
   readonly term: number;
-  /** Ends it like a crash; it keeps its disk. Has no effect if it does not run. */
+  /** Kills the member, keeping its data. Does nothing if it is not running. */
   kill(): Promise<void>;
-  /** Ends it like SIGTERM: a leader hands over first. */
+  /** Stops the member gracefully, like SIGTERM. A leader transfers leadership first. */
   stop(): Promise<void>;
-  /** Starts it again. Has no effect if it runs. */
+/** Restarts the member. Does nothing if it is already running. */
   start(options?: { readonly initialClusterState?: "new" | "existing" }): Promise<void>;
   /** Kills the member and erases its data, like `ClusterMember.wipe`. Available only on sockets. */
   wipe?(): Promise<void>;
-  /** Freezes it as SIGSTOP does. */
+  /** Pauses the member, like SIGSTOP. */
   pause(): void;
   resume(): void;
-  /** Makes it the leader. Rejects with an Error that says why not. */
+  /** Transfers leadership to this member. Rejects if that is not possible. */
   moveLeader(): Promise<void>;
 }
 
-/** The cluster's own etcd. */
+/** The built-in etcd, whose life cycle the cluster manages. */
 export interface OwnEtcd {
-  /** Its members; undefined for a single one. */
+  /** The members. Undefined for a single-member etcd. */
   readonly members?: readonly OwnMember[];
-  /** With members: a client that sees what they have agreed on, whichever of them is dead or cut off. */
+  /**
+   * Creates a client that sees all committed entries, even while some members are down or
+   * partitioned. Only available with several members.
+   */
   observe?(): ObserverClient;
   readonly endpoint: EtcdEndpoint;
-  /** What it stores; undefined while it is down, and in memory. Several members only show it. */
+  /**
+   * Direct access to the data. Undefined in a simulation and while etcd is down. It is read-only
+   * with several members.
+   */
   readonly store?: EtcdStore | undefined;
-  /** What is left of a lease as etcd itself knows it; undefined when it is gone. */
+  /** Returns a lease's remaining TTL in milliseconds, or undefined if it has expired. */
   leaseRemainingMs(lease: bigint): number | undefined;
-  /** Ends the process, as a crash does, and keeps its state. A second time it does nothing. */
+  /** Stops etcd abruptly, keeping its data. Does nothing if it is already stopped. */
   stop(): Promise<void>;
-  /** Starts a process with the state of the last one. While one runs it does nothing. */
+  /** Restarts etcd with its data. Does nothing if it is already running. */
   start(): Promise<void>;
-  /** The next process starts with the state of this dump instead. Throws a FaultError for text that is none. */
+  /** Makes the next start load this dump. Throws a FaultError if the dump is invalid. */
   startNextWith?(dump: string): void;
-  /** Lets it refuse or delay requests. */
+  /** Makes etcd reject or delay requests. */
   strike(fault: RpcFault): Undo | Promise<Undo>;
-  /** Ends it for good. */
+  /** Shuts etcd down permanently. */
   close(): Promise<void>;
 }
 
-/** How a client of etcd differs from others. */
+/** Options for an etcd client. */
 export interface ClientOptions {
-  /** Its watches end when their member has no leader, as with Go's `WithRequireLeader`. */
+  /** Whether watches fail when their member has no leader, as with Go's `WithRequireLeader`. */
   readonly requireLeader?: boolean;
-  /** How long a call waits for a connection; default: as the election's client. */
+  /** How long a call waits for a connection, in milliseconds. Default: 10,000. */
   readonly dialTimeoutMs?: number;
 }
 
-/** Connects a program to a member of etcd, by its name. */
+/** Connects the named client to an etcd member. */
 export type ConnectEtcd = (
   client: string,
   options: ClientOptions & { readonly member: string },
 ) => ObserverClient;
 
-/** A client that can be closed. */
+/** An etcd client that the caller must close. */
 export interface ObserverClient extends EtcdClient {
   close(): void;
 }

@@ -1,8 +1,8 @@
-/** The addresses of etcd for one program, over a link of its own, which faults can affect. */
+/** Dedicated etcd endpoints for one external program, so that faults can target it alone. */
 export interface ProgramLink {
-  /** `worker-1`: its link is `worker-1:etcd`. */
+  /** The program's name. A program named `worker-1` has the link `worker-1:etcd`. */
   readonly name: string;
-  /** `127.0.0.1:PORT`, one for each member of etcd. */
+  /** One `127.0.0.1:PORT` address per etcd member. */
   readonly endpoints: readonly string[];
   /** Returns the link's traffic counters, which show whether the program really uses it. */
   stats?(): {
@@ -11,6 +11,6 @@ export interface ProgramLink {
     readonly acceptedConnections: number;
     readonly openConnections: number;
   };
-  /** Closes these addresses, and resets the connections to them. */
+  /** Closes the endpoints and resets their connections. */
   close(): Promise<void>;
 }

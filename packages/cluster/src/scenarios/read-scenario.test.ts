@@ -34,7 +34,7 @@ test("a mistake is reported with what the field takes, or which one was meant", 
   assert.equal(readError(`scenario: x\n${rest}  []\n`), "x.yaml:1:1: title: is missing");
 });
 
-test("a text that takes more than a scenario has is refused with its place", () => {
+test("a text that takes more than a scenario has is refused with its position", () => {
   const wrong: readonly (readonly [string, RegExp])[] = [
     [`${head}${doubled}`, /^x\.yaml:1:1: Excessive alias count/],
     [`${head}steps: ${"[".repeat(10_000)}`, /^x\.yaml:1:1: .*nested more than 50 levels/],
@@ -63,7 +63,7 @@ function problemsOf(text: string, schema?: z.ZodType): readonly string[] {
   return [];
 }
 
-test("of several forms, the mistakes of the closest one are reported, at the nearest place that exists", () => {
+test("of several forms, the mistakes of the closest one are reported, at the nearest position that exists", () => {
   const expecting = (text: string) => problemsOf(`${head}steps: []\nexpect:\n  - ${text}\n`);
   assert.deepEqual(expecting("{ event: { kind: a }, time: 1 }"), [
     "x:5:5: expect.0: unknown field time (did you mean times?)",
@@ -81,7 +81,7 @@ test("of several forms, the mistakes of the closest one are reported, at the nea
   ]);
 });
 
-test("broken YAML is reported with its place, and ten mistakes are the most", () => {
+test("broken YAML is reported with its position, and ten mistakes are the limit", () => {
   assert.deepEqual(problemsOf("a: 1\na: 2\n"), ["x:2:1: Map keys must be unique"]);
   assert.deepEqual(problemsOf(""), ["x:1:1: expected object, not null"]);
   assert.equal(problemsOf(`[${"1,".repeat(11)}]`, z.array(z.string())).length, 10);

@@ -19,7 +19,7 @@ test("a timeline that was written is read back as it was", () => {
   assert.equal(writeTimeline(events, { seed: 7, options: { nodes: 3 }, schedule: [] }), text);
 });
 
-test("what is wrong with a timeline file is reported with its place", () => {
+test("what is wrong with a timeline file is reported with its position", () => {
   const [header = "", first = "", second = ""] = written().split("\n");
   const wrong: readonly (readonly [string, RegExp])[] = [
     ["", /^run\.jsonl:1:1: /],

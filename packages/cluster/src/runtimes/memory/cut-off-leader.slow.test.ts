@@ -52,7 +52,7 @@ test("a leader that is cut off from its state in etcd ends 35 s after its failed
   assert.ok(overlap?.kind === "windowClosed" && overlap.durationMs > 35 * second);
 });
 
-test("a cut-off leader lets an invoice wait for 30 s and finds no root key, and none at once while it resigns", async () => {
+test("a cut-off leader blocks an invoice for 30 s and finds no root key, and none at once while it resigns", async () => {
   await using cluster = await cutOff();
   const waiting = askForInvoice(cluster);
   await cluster.time.advance(31 * second);
@@ -69,7 +69,7 @@ test("a cut-off leader lets an invoice wait for 30 s and finds no root key, and 
   });
 });
 
-test("an invoice that a cut-off leader lets wait is added when the link heals in time", async () => {
+test("an invoice that a cut-off leader blocks is added when the link heals in time", async () => {
   await using cluster = await cutOff();
   const waiting = askForInvoice(cluster);
   await cluster.time.advance(6 * second);

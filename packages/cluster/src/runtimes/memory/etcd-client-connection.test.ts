@@ -25,7 +25,7 @@ import { VirtualTime } from "./virtual-time.ts";
 
 const range = { key: toBytes("k") };
 const watch = (call: number, more = {}): EtcdRequest => ({
-  ...{ call, method: "Watch" },
+  call, method: "Watch",
   request: { range, startRevision: 0, ...more },
 });
 const renewal = (call: number): EtcdRequest => ({
@@ -41,8 +41,8 @@ function served(isMember: boolean, overrides: Partial<EtcdOfConnections> = {}) {
   const state = { knowsLeader: true, isClosed: false, isForgotten: false };
   const replies: string[] = [];
   const end: ConnectionEnd = {
-    ...{ peer: "client", isClosed: false, ask: () => undefined },
-    ...{ onMessage: () => {}, onAsk: () => undefined, onClose: () => {} },
+    peer: "client", isClosed: false, ask: () => undefined,
+    onMessage: () => {}, onAsk: () => undefined, onClose: () => {},
     close: () => Object.assign(state, { isClosed: true }),
     send(message, content) {
       const reply = message as EtcdReply;
@@ -51,7 +51,7 @@ function served(isMember: boolean, overrides: Partial<EtcdOfConnections> = {}) {
     },
   };
   const etcd: EtcdOfConnections = {
-    ...{ clock: createHostClock(clock), core, renewsAtOnce: !isMember },
+    clock: createHostClock(clock), core, renewsAtOnce: !isMember,
     monitor: isMember ? new LeaderMonitor(clock, () => state.knowsLeader) : undefined,
     outcome: () => ({ delayMs: 0, refusal: undefined }),
     apply: (work) => work(core),

@@ -20,38 +20,49 @@ import type { LeaderMonitor } from "./leader-monitor.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
 import type { RequestEffect } from "./rpc-faults.ts";
 
-/** An etcd, as the connections of its clients see it. What needs other members answers later. */
+/**
+ * The etcd server behind a client connection. Operations that involve other members return
+ * promises.
+ */
 export interface EtcdOfConnections {
   /** The clock of its current process. */
   readonly clock: HostClock;
   readonly core: Etcd;
-  /** Whether it renews leases without asking anybody, or refusing or delaying some requests. */
+  /**
+   * Whether leases can be renewed synchronously, which requires a single member and no active
+   * faults.
+   */
   readonly renewsAtOnce: boolean;
-  /** Undefined when it answers clients: a member that has started does so when it is in touch with a quorum. */
+  /**
+   * Resolves once a newly started member has reached a quorum. Undefined if it is already serving.
+   */
   readonly untilServing?: Promise<void> | undefined;
   /** Undefined for a single member, which always leads. */
   readonly monitor?: LeaderMonitor | undefined;
-  /** The effect of faults on a request. */
+  /** Returns the effect of the active faults on a request. */
   outcome(method: string): RequestEffect;
-  /** Runs work on the core, at the current time. */
+  /** Advances the state machine to the current time and runs `work` on it. */
   apply<T>(work: (core: Etcd) => T): T;
   answer(
     request: EtcdUnaryRequest,
     context?: RequestContext,
   ): EtcdUnaryResponse | Promise<EtcdUnaryResponse>;
-  /** Renews a lease, and returns its TTL in seconds; 0 when it is gone. */
+  /** Renews a lease and returns its TTL in seconds, or 0 if it has expired. */
   renew(lease: bigint, context?: RequestContext): number | Promise<number>;
   forget(client: EtcdClientConnection): void;
 }
 
-/** A client's connection, seen from etcd. */
+/** The server side of a client's connection to the simulated etcd. */
 export class EtcdClientConnection {
   readonly #etcd: EtcdOfConnections;
   readonly #endpoint: ConnectionEnd;
   readonly #watches = new Map<number, WatchStream>();
-  /** Streams that end without a leader, with what leaves the monitor. */
-  readonly #led = new Map<number, () => void>();
-  /** The last renewal of each keep-alive stream: etcd answers one at a time. */
+  /**
+   * The streams that require a leader, each with the function that unsubscribes it from the
+   * monitor.
+   */
+  readonly #leaderSubscriptions = new Map<number, () => void>();
+  /** The latest renewal on each keep-alive stream. etcd processes them one at a time. */
   readonly #renewals = new Map<number, Promise<unknown>>();
 
   /** Calls that a cluster member has not finished. Aborting one keeps it from being proposed later. */
@@ -60,7 +71,7 @@ export class EtcdClientConnection {
   constructor(etcd: EtcdOfConnections, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
     this.#endpoint = endpoint;
-    endpoint.onMessage = (message) => this.#take(message as EtcdRequest);
+    endpoint.onMessage = (message) => this.#onRequest(message as EtcdRequest);
     endpoint.onAsk = (request) => this.#renewAtOnce(request as EtcdRequest);
     endpoint.onClose = () => this.close();
   }
@@ -70,23 +81,23 @@ export class EtcdClientConnection {
     this.#etcd.forget(this);
     for (const stream of this.#watches.values()) stream.close();
     this.#watches.clear();
-    for (const leave of this.#led.values()) leave();
-    this.#led.clear();
+    for (const unsubscribe of this.#leaderSubscriptions.values()) unsubscribe();
+    this.#leaderSubscriptions.clear();
     this.#renewals.clear();
     for (const controller of this.#cancelable.values()) controller.abort();
     this.#cancelable.clear();
   }
 
-  #take(request: EtcdRequest): unknown {
+  #onRequest(request: EtcdRequest): unknown {
     const { untilServing } = this.#etcd;
-    if (untilServing !== undefined) return untilServing.then(() => void this.#take(request));
+    if (untilServing !== undefined) return untilServing.then(() => void this.#onRequest(request));
     if (request.method === "cancel") return this.#cancel(request.call);
     const { delayMs, refusal } = this.#etcd.outcome(request.method);
-    if (delayMs === 0) return this.#goOn(request, refusal);
-    return this.#etcd.clock.setTimer(delayMs, () => this.#goOn(request, refusal));
+    if (delayMs === 0) return this.#proceed(request, refusal);
+    return this.#etcd.clock.setTimer(delayMs, () => this.#proceed(request, refusal));
   }
 
-  #goOn(
+  #proceed(
     request: Exclude<EtcdRequest, { method: "cancel" }>,
     refusal: RequestEffect["refusal"],
   ): unknown {
@@ -94,7 +105,10 @@ export class EtcdClientConnection {
     return this.#reply({ call: request.call, refused: refusal });
   }
 
-  /** A request only settles promises of watchers, and without a new revision there are none to notify. */
+  /**
+   * Handles a request. Returns `nothingSettled` if there is no new revision, since no watcher is
+   * woken then.
+   */
   #answer(request: Exclude<EtcdRequest, { method: "cancel" }>): unknown {
     const { revision } = this.#etcd.core;
     try {
@@ -109,17 +123,17 @@ export class EtcdClientConnection {
         } else this.#reply({ call, answer });
       }
     } catch (error) {
-      this.#reply({ call: request.call, refused: refusalOf(error) });
+      this.#reply({ call: request.call, refused: toWireError(error) });
     }
-    // With several members the answer comes later, from promises.
-    const isOver = this.#etcd.monitor === undefined && this.#etcd.core.revision === revision;
-    return isOver ? nothingSettled : undefined;
+    // With several members, the response arrives asynchronously.
+    const isQuiet = this.#etcd.monitor === undefined && this.#etcd.core.revision === revision;
+    return isQuiet ? nothingSettled : undefined;
   }
 
   #keepAlive({ call, request: { lease } }: RequestOf<"LeaseKeepAlive">): void {
     const content = { kind: "keepAlive", lease } as const;
     if (this.#etcd.monitor !== undefined) {
-      this.#lead(call);
+      this.#requireLeader(call);
       const renewal = this.#renewNext(call, lease);
       this.#replyLater(call, renewal, (one) => ({ ttlSeconds: one }), content);
       return;
@@ -130,7 +144,7 @@ export class EtcdClientConnection {
     } else this.#endpoint.send({ call, ttlSeconds } satisfies EtcdReply, content);
   }
 
-  /** Renews a lease when everything that came before on its stream is answered. */
+  /** Renews a lease once all earlier requests on its stream have been answered. */
   #renewNext(call: number, lease: bigint): Promise<number> {
     const context = this.#context(call);
     const renew = async () => this.#etcd.renew(lease, context);
@@ -140,16 +154,19 @@ export class EtcdClientConnection {
     return renewal;
   }
 
-  /** Ends a stream when its member has no leader. Throws `noLeader` if it has none now. */
-  #lead(call: number): void {
+  /**
+   * Arranges for a stream to fail when the member loses its leader. Throws `noLeader` if it has
+   * none now.
+   */
+  #requireLeader(call: number): void {
     const { monitor } = this.#etcd;
-    if (monitor === undefined || this.#led.has(call)) return;
+    if (monitor === undefined || this.#leaderSubscriptions.has(call)) return;
     if (!monitor.knowsLeader) throw new EtcdError("noLeader");
-    const leave = monitor.onLost(() => {
-      this.#reply({ call, refused: refusalOf(new EtcdError("noLeader")) });
+    const unsubscribe = monitor.onLost(() => {
+      this.#reply({ call, refused: toWireError(new EtcdError("noLeader")) });
       this.#cancel(call);
     });
-    this.#led.set(call, leave);
+    this.#leaderSubscriptions.set(call, unsubscribe);
   }
 
   #replyLater<T>(
@@ -160,11 +177,11 @@ export class EtcdClientConnection {
   ): void {
     answer.then(
       (one) => this.#endpoint.send({ call, ...body(one) } satisfies EtcdReply, content),
-      (error) => this.#reply({ call, refused: refusalOf(error) }),
+      (error) => this.#reply({ call, refused: toWireError(error) }),
     );
   }
 
-  /** Keep-alives are most of what reaches etcd, and undisturbed ones have no other effect than this. */
+  /** The fast path for keep-alives, which make up most of etcd's traffic. */
   #renewAtOnce(request: EtcdRequest): EtcdReply | undefined {
     if (request.method !== "LeaseKeepAlive" || !this.#etcd.renewsAtOnce) return undefined;
     const { call } = request;
@@ -172,13 +189,13 @@ export class EtcdClientConnection {
       const ttlSeconds = this.#etcd.renew(request.request.lease);
       return ttlSeconds instanceof Promise ? undefined : { call, ttlSeconds };
     } catch (error) {
-      return { call, refused: refusalOf(error) };
+      return { call, refused: toWireError(error) };
     }
   }
 
   #watch({ call, request }: RequestOf<"Watch">): void {
     const { range, startRevision, requireLeader } = request;
-    if (requireLeader === true) this.#lead(call);
+    if (requireLeader === true) this.#requireLeader(call);
     const stream = this.#etcd.apply((core) =>
       core.openWatchStream({
         push: (response) => {
@@ -201,8 +218,8 @@ export class EtcdClientConnection {
   #cancel(call: number): unknown {
     this.#watches.get(call)?.close();
     this.#watches.delete(call);
-    this.#led.get(call)?.();
-    this.#led.delete(call);
+    this.#leaderSubscriptions.get(call)?.();
+    this.#leaderSubscriptions.delete(call);
     this.#renewals.delete(call);
     this.#cancelable.get(call)?.abort();
     this.#cancelable.delete(call);
@@ -222,8 +239,8 @@ export class EtcdClientConnection {
   }
 }
 
-/** etcd's refusal as the client receives it. Throws any other error. */
-function refusalOf(error: unknown) {
+/** Converts an EtcdError to the error that the client receives. Rethrows any other error. */
+function toWireError(error: unknown) {
   if (!(error instanceof EtcdError)) throw error;
   return { code: error.code, text: error.message };
 }
@@ -235,21 +252,21 @@ const compacted = {
   text: "etcdserver: mvcc: required revision has been compacted",
 } as const;
 
-/** The answer of a store. */
-export function answerOf(core: Etcd, question: EtcdUnaryRequest): EtcdUnaryResponse {
-  switch (question.method) {
+/** Executes a unary request on the state machine. */
+export function answerOf(core: Etcd, call: EtcdUnaryRequest): EtcdUnaryResponse {
+  switch (call.method) {
     case "Range":
-      return toPortRange(core.range(toCoreRead(question.request)));
+      return toPortRange(core.range(toCoreRead(call.request)));
     case "Txn":
-      return toPortTxn(core.txn(toCoreTxn(question.request)));
+      return toPortTxn(core.txn(toCoreTxn(call.request)));
     case "DeleteRange": {
-      const { revision, deleted } = core.deleteRange(toCoreRange(question.request));
+      const { revision, deleted } = core.deleteRange(toCoreRange(call.request));
       return { revision, deleted };
     }
     case "LeaseGrant":
-      return core.leaseGrant(0n, question.request.ttlSeconds);
+      return core.leaseGrant(0n, call.request.ttlSeconds);
     case "LeaseRevoke":
-      core.leaseRevoke(question.request.lease);
+      core.leaseRevoke(call.request.lease);
       return {};
   }
 }

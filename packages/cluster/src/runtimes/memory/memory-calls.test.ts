@@ -47,7 +47,7 @@ function lab(latencyMs = 1) {
   return { clock, network, hostOf, client, server, received, accepted, unlisten, addToxic, open };
 }
 
-test("a request is answered without travel time only on a near, idle, healthy connection", async () => {
+test("a request is answered without latency only on a low-latency, idle, healthy connection", async () => {
   type Lab = ReturnType<typeof lab>;
   const cases: readonly (readonly [number, (one: Lab, end: ConnectionEnd) => unknown, boolean])[] =
     [

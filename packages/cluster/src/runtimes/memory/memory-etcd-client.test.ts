@@ -129,7 +129,7 @@ test("a watch from a compacted revision fails as such, and an aborted one throws
   assert.equal(etcd.core.counts.watchStreams, 0, "etcd has heard that no client is interested");
 });
 
-test("a keep-alive renews a lease and returns 0 for one that is gone; after a restart a lease has its whole TTL", async () => {
+test("a keep-alive renews a lease and returns 0 for one that is gone; after a restart a lease has its full TTL", async () => {
   const { client, clock, etcd, settled } = lab();
   const lease = await settled(client.grant(10));
   await settled(client.txn(put("v", lease.id)));

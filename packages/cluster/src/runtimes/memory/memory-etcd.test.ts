@@ -26,7 +26,7 @@ test("a lease that is renewed right after a restart of etcd ends after its TTL",
   assert.deepEqual(etcd.core.leases(), []);
 });
 
-test("streams that need a leader end once, at the third look in a row without one", async () => {
+test("streams that need a leader end once, at the third check in a row without one", async () => {
   const clock = createVirtualClock();
   const monitor = new LeaderMonitor(clock, () => clock.now() === 3000);
   const ended: number[] = [];

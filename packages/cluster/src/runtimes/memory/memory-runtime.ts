@@ -27,9 +27,8 @@ import { type DialOutcome, MemoryNetwork, type NetworkSpeed } from "./memory-net
 import { startMemoryProxy } from "./start-memory-proxy.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
-/** What a simulation needs. */
 export interface MemoryRuntimeOptions {
-  /** The same seed, with the same nodes, options and calls, gives the same timeline byte for byte. */
+  /** The random seed. The same seed, options and calls produce a byte-identical timeline. */
   readonly seed: number;
   readonly network?: NetworkSpeed;
   /** Wraps each node's connection to etcd; for tests only. */
@@ -37,14 +36,14 @@ export interface MemoryRuntimeOptions {
 }
 
 const etcdAddress = "10.0.0.1:2379";
-/** How far time is moved at once while members of an etcd hold their first election. */
+/** The step by which the clock is advanced while etcd's members hold their first election. */
 const electionStepMs = 100;
-/** Enough for lnd's largest transaction, as in its guide. */
+/** Large enough for lnd's biggest transaction, as lnd's etcd guide recommends. */
 const maxTxnOps = 16_384;
 
 /**
- * Runs a cluster without sockets, files, threads and real time: one virtual clock, one network in memory, and
- * randomness from one seed.
+ * Runs a cluster without sockets, files, threads or real time. It uses one virtual clock, an
+ * in-memory network, and randomness derived from one seed.
  */
 export class MemoryRuntime implements ClusterRuntime {
   readonly kind = "memory";
@@ -53,14 +52,14 @@ export class MemoryRuntime implements ClusterRuntime {
   readonly #options: MemoryRuntimeOptions;
   readonly #time: VirtualTime;
   readonly #network: MemoryNetwork;
-  /** The host of clients and probes. */
+  /** The host that clients and probes run on. */
   readonly #client: NetworkHost;
   readonly #hosts = new Map<string, MemoryHost>();
   /** Called for each request that reaches a node through the proxy. */
   #onProxied: (node: string) => void = () => {};
   #hasProxy = false;
   #members: readonly OwnMember[] = [];
-  /** The host of the lab itself. */
+  /** The host that the lab's own observer runs on. */
   readonly #observer: NetworkHost;
 
   constructor(options: MemoryRuntimeOptions) {
@@ -84,8 +83,8 @@ export class MemoryRuntime implements ClusterRuntime {
     const limitHistory = createHistoryLimit(clock, use);
     const random = forkRandom(this.#options.seed, "etcd");
     const network = this.#network;
-    const place = { network, address: etcdAddress };
-    const etcd = new MemoryEtcd({ clock, random, ...place, maxTxnOps, wrapCore, limitHistory });
+    const location = { network, address: etcdAddress };
+    const etcd = new MemoryEtcd({ clock, random, ...location, maxTxnOps, wrapCore, limitHistory });
     return {
       endpoint: { address: etcdAddress, isTls: false, insecureSkipVerify: false },
       leaseRemainingMs: (lease) => etcd.core.leaseRemainingMs(lease),
@@ -96,7 +95,7 @@ export class MemoryRuntime implements ClusterRuntime {
     };
   }
 
-  /** Moves time on until the members have elected one of them. */
+  /** Starts the members, and advances the clock until they have elected a leader. */
   async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
     const members = new MemoryMembers({
       clock: this.clock,
@@ -114,10 +113,10 @@ export class MemoryRuntime implements ClusterRuntime {
   createHost(name: string, index: number, { unlockPassword }: HostPlan): MemoryHost {
     const { seed, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
-    const places = { network: this.#network, clientHost: this.#client };
-    const parts = { clock, seed, password: unlockPassword, wrapConnection, ...places };
+    const networking = { network: this.#network, clientHost: this.#client };
+    const shared = { clock, seed, password: unlockPassword, wrapConnection, ...networking };
     const onProxied = () => this.#onProxied(name);
-    const host = new MemoryHost({ name, index, ...parts, onProxied });
+    const host = new MemoryHost({ name, index, ...shared, onProxied });
     this.#hosts.set(name, host);
     return host;
   }
@@ -154,21 +153,24 @@ export class MemoryRuntime implements ClusterRuntime {
     return this.#network.addToxic(applied);
   }
 
-  /** A fault on a link that is never used would have no effect. */
+  /**
+   * Throws a FaultError for a link that never carries traffic, since a fault on it would do
+   * nothing.
+   */
   #requireLink(link: LinkName): void {
     const { from, to } = link;
     const isProxy = (name: string) => name === "proxy" && this.#hasProxy;
     const isNode = (name: string) => this.#hosts.has(name);
-    const isTaken =
+    const isUsed =
       to === "etcd"
         ? from === "*" || isNode(from) || isProxy(from)
         : isNode(to)
           ? ["*", "client"].includes(from) || isProxy(from)
           : isProxy(to) && ["*", "client"].includes(from);
-    if (isTaken) return;
-    const ofProxy = this.#hasProxy ? ", proxy:etcd, proxy:NODE, client:proxy" : "";
+    if (isUsed) return;
+    const proxyLinks = this.#hasProxy ? ", proxy:etcd, proxy:NODE, client:proxy" : "";
     throw new FaultError(
-      `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${ofProxy}, and * for ` +
+      `unknown link ${formatLinkName(link)}; in memory the links are NODE:etcd, client:NODE${proxyLinks}, and * for ` +
         `every client of one; the nodes are ${nodeNames([...this.#hosts.keys()])}`,
     );
   }
@@ -178,7 +180,7 @@ export class MemoryRuntime implements ClusterRuntime {
   }
 }
 
-/** The first few of them. */
+/** Lists the first few node names. */
 function nodeNames(names: readonly string[]): string {
   const [shown, more] = [names.slice(0, 3).join(", "), names.length > 3 ? " …" : ""];
   return `${shown}${more}`;

@@ -25,7 +25,7 @@ const storyOf = (cluster: Cluster, from = 0) =>
 const activeNodes = (cluster: Cluster) =>
   cluster.nodes.flatMap(({ name, state }) => (state === "SERVER_ACTIVE" ? [name] : []));
 
-test("a leader that is cut off from etcd serves on beside the next one, and its shutdown hangs on the database", async () => {
+test("a leader that is cut off from etcd keeps serving beside the next one, and its shutdown hangs on the database", async () => {
   await using cluster = await serving();
   const before = cluster.timeline.events.length;
   await inject(cluster, { kind: "blackhole", link: "lnd-1:etcd" });

@@ -63,7 +63,7 @@ test("the lab's etcd answers programs on this machine, by each of its names", as
   }
 });
 
-test("gRPC's clients, which are no web pages, may call the lab's etcd by any name", async () => {
+test("gRPC's clients, which are not web pages, may call the lab's etcd by any name", async () => {
   const session = connect(`http://${etcd.endpoint.address}`);
   for (const authority of ["localhost", "etcd:2379", "#initially=[http://127.0.0.1:2379]"]) {
     const stream = session.request({

@@ -18,29 +18,34 @@ import type { EtcdEndpoint } from "../node-flags.ts";
 export interface OwnEtcdOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** Stores its state while it is down. */
+  /** The folder in which etcd's state is saved while it is stopped. */
   readonly folder: string;
-  /** 0 for a free one. */
+  /** The client port, or 0 for a free one. */
   readonly port: number;
-  /** Called when its process ends and begins, so that its port refuses connections meanwhile. */
+  /** Called when etcd stops and starts, so that the relays refuse connections in between. */
   readonly onStop: () => void;
   readonly onStart: () => Promise<void>;
-  /** Wraps the core of each process. */
+  /** Wraps the state machine each time etcd starts. */
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper;
-  /** Starts its processes; default: an etcd with the lab's own settings. */
+  /** A custom way to start etcd. Default: start it with the lab's settings. */
   readonly given?: Pick<ControllableEtcd, "startServer" | "graceMs"> | undefined;
 }
 
-/** Enough for lnd's largest transaction, as in its guide. */
+/** Large enough for lnd's biggest transaction, as lnd's etcd guide recommends. */
 export const etcdLimits = { maxTxnOps: 16_384, maxRequestBytes: 104_857_600 } as const;
-/** etcd's defaults accept everything; here one request of a web page could delete the leader's key. */
+/**
+ * Rejects cross-site requests. With etcd's defaults, any web page could delete the leader's key.
+ */
 export const etcdAccess = { cors: ["*"], hostWhitelist: ["*"], isRefused: isFromForeignSite };
 
-/** How long clients may take to leave when the lab ends. */
+/** How long clients get to disconnect when the lab stops. */
 export const graceMs = 100;
 
-/** The lab's own etcd in this process, which can be stopped and started like a separate process. */
+/**
+ * The built-in single-member etcd on real sockets. It runs in this process, but can be stopped and
+ * restarted like a separate one.
+ */
 export class SocketsEtcd implements OwnEtcd {
   readonly endpoint: EtcdEndpoint;
   readonly #options: OwnEtcdOptions;
@@ -83,7 +88,7 @@ export class SocketsEtcd implements OwnEtcd {
   async start(): Promise<void> {
     if (this.#server !== undefined) return;
     const server = await startServer(this.#options, this.#endpoints);
-    // Before the first client can watch: a state is not replaced under a watcher.
+    // Load the dump before any client can connect, because a load fails while there are watchers.
     if (this.#nextDump !== undefined) server.load(this.#nextDump);
     this.#nextDump = undefined;
     this.#server = server;
@@ -117,7 +122,10 @@ export class SocketsEtcd implements OwnEtcd {
   }
 }
 
-/** Injects a fault into what etcd answers, and converts a refused one to a FaultError. */
+/**
+ * Injects a fault into a server and returns its undo function. Throws a FaultError if the fault is
+ * invalid.
+ */
 export function injectInto(
   server: Pick<EtcdServer, "injectFault">,
   { code, addHitCounter, ...rest }: RpcFault,
@@ -132,7 +140,10 @@ export function injectInto(
   }
 }
 
-/** `endpoints`: those of the last process, whose ports this one has, too. */
+/**
+ * Starts a server. After a restart, `endpoints` holds the previous addresses, whose ports are
+ * reused.
+ */
 function startServer(options: OwnEtcdOptions, endpoints: readonly string[]): Promise<EtcdServer> {
   const { clock, random, folder, wrapCore, mapClientUrls, given } = options;
   const stateFile = join(folder, "etcd.db");

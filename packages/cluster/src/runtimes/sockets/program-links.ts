@@ -7,28 +7,28 @@ import type { Relay } from "../../links/relay.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
 
-export interface ProgramLinksParts {
+export interface ProgramLinksDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly registry: LinkRegistry;
 }
 
-/** The most programs that can have a link at the same time. */
+/** The maximum number of programs with a link. */
 const maxPrograms = 100;
 
-/** The links of programs that the lab did not start as nodes, to its etcd. */
+/** Manages the links between external programs and etcd. */
 export class ProgramLinks {
-  readonly #parts: ProgramLinksParts;
-  /** By the name of the program: a relay for each address of etcd. */
+  readonly #deps: ProgramLinksDeps;
+  /** Each program's relays, keyed by the etcd address that they forward to. */
   readonly #relays = new Map<string, ReadonlyMap<string, Relay>>();
 
-  constructor(parts: ProgramLinksParts) {
-    this.#parts = parts;
+  constructor(deps: ProgramLinksDeps) {
+    this.#deps = deps;
   }
 
-  /** Rejects with a FaultError for a name that is taken, or that no link can have. */
+  /** Opens a program's link. Rejects with a FaultError if the name is invalid or already in use. */
   async open(name: string, etcd: readonly EtcdEndpoint[]): Promise<ProgramLink> {
-    const { clock, random, registry } = this.#parts;
+    const { clock, random, registry } = this.#deps;
     const link = parseLinkName(`${name}:etcd`);
     if (link === undefined || name === "*") {
       throw new FaultError(`"${name}" is not a valid program name: use letters, digits, . _ and -`);
@@ -87,17 +87,17 @@ export class ProgramLinks {
     return relay ? [`${scheme}://${relay.address.host}:${relay.address.port}`] : [];
   };
 
-  /** No process listens at this address of etcd, or (without one) at any. */
+  /** Refuses connections to the etcd at `address`, or to all members if it is omitted. */
   shut(address?: string): void {
-    for (const relay of this.#at(address)) relay.shut();
+    for (const relay of this.#relaysTo(address)) relay.shut();
   }
 
-  /** One does again. */
+  /** Reverts `shut`. */
   async reopen(address?: string): Promise<void> {
-    for (const relay of this.#at(address)) await relay.open();
+    for (const relay of this.#relaysTo(address)) await relay.open();
   }
 
-  #at(address: string | undefined): readonly Relay[] {
+  #relaysTo(address: string | undefined): readonly Relay[] {
     return [...this.#relays.values()].flatMap((relays) =>
       [...relays].flatMap(([to, relay]) => (address === undefined || to === address ? relay : [])),
     );

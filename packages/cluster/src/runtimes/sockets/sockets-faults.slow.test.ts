@@ -72,7 +72,7 @@ async function probeState(name: string) {
   }
 }
 
-test("a leader that is cut off from etcd is replaced, and serves on beside the next one", {
+test("a leader that is cut off from etcd is replaced, and keeps serving beside the next one", {
   timeout,
 }, async () => {
   await using _cut = await cluster.inject({ kind: "blackhole", link: "lnd-1:etcd" });
@@ -82,7 +82,7 @@ test("a leader that is cut off from etcd is replaced, and serves on beside the n
   assert.equal(await probeState("lnd-1"), "SERVER_ACTIVE");
 });
 
-test("a leader whose keep-alives get lost loses its lease, while it reads and writes on", {
+test("a leader whose keep-alives get lost loses its lease, while it keeps reading and writing", {
   timeout,
 }, async () => {
   await using _lost = await cluster.inject({ kind: "dropKeepAlives", link: "lnd-1:etcd" });
@@ -91,7 +91,7 @@ test("a leader whose keep-alives get lost loses its lease, while it reads and wr
   assert.equal(cluster.node("lnd-1").state, "SERVER_ACTIVE");
 });
 
-test("a follower that hears no events of its watch does not see its predecessor go", {
+test("a follower that receives no watch events does not see its predecessor go", {
   timeout,
 }, async () => {
   const fault = await cluster.inject({ kind: "dropWatchEvents", link: "lnd-2:etcd" });
@@ -146,7 +146,7 @@ test("a link to a node's clients can be cut, and the node does not notice", {
   assert.equal(cluster.snapshot().leader, "lnd-1");
 });
 
-test("etcd that comes back within the TTL has lost nothing: leases have their whole TTL, the leader leads on", {
+test("etcd that comes back within the TTL has lost nothing: leases have their full TTL, the leader keeps leading", {
   timeout,
 }, async () => {
   // A busy machine may take seconds to start etcd again; the lab's time must not run meanwhile.
@@ -169,7 +169,7 @@ test("etcd that comes back within the TTL has lost nothing: leases have their wh
   assert.deepEqual(broken, []);
 });
 
-test("an error of etcd's own reaches the nodes, as often as was said", { timeout }, async () => {
+test("an error of etcd's own reaches the nodes, as often as configured", { timeout }, async () => {
   await using fault = await cluster.inject({
     kind: "rpcError",
     method: "LeaseKeepAlive",
@@ -200,7 +200,7 @@ test("what this cluster does not have is refused by name", { timeout }, async ()
   assert.deepEqual(cluster.faults, []);
 });
 
-test("a lab whose process stood still for longer than the TTL leads on, and says so once", {
+test("a lab whose process was suspended for longer than the TTL keeps leading, and says so once", {
   timeout,
 }, async () => {
   const seq = seqNow();

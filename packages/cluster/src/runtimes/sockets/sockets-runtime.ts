@@ -33,30 +33,29 @@ import { SocketsHost } from "./sockets-host.ts";
 import { SocketsTime } from "./sockets-time.ts";
 import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
 
-/** What the runtime on real sockets needs. */
 export interface SocketsRuntimeOptions {
-  /** A `ScaledClock` if its time is to be controlled. */
+  /** The cluster's clock. It must be a `ScaledClock` for time control to work. */
   readonly clock: Clock;
   readonly random: Random;
-  /** For the nodes' files. */
+  /** The folder for the nodes' files. */
   readonly folder: string;
-  /** An etcd that runs already: then none is started. */
+  /** The endpoints of an external etcd. If given, no etcd is started. */
   readonly etcd?: readonly EtcdEndpoint[];
-  /** An etcd that a command line describes, instead of one with the lab's own settings. */
+  /** An etcd configured on the command line, to start instead of the default one. */
   readonly givenEtcd?: ControllableEtcd;
-  /** The port of the cluster's own etcd; 0 for a free one. */
+  /** The built-in etcd's port, or 0 for a free one. */
   readonly etcdPort?: number;
-  /** The first node's ports, the others follow; 0 for free ones. */
+  /** The first node's gRPC port; the other nodes use the following ones. 0 picks free ports. */
   readonly rpcPort?: number;
   readonly restPort?: number;
   /** Called when everything has stopped. */
   readonly onClose?: () => void;
 }
 
-/** How long a client of etcd that was refused a connection waits at most, in real time, before it tries again. */
+/** The longest reconnect backoff of an etcd client, in real time. */
 const longestBackoffMs = 1200;
 
-/** Everything on 127.0.0.1, in the time of the given clock, with a link between any two parts. */
+/** Runs a cluster on real sockets on 127.0.0.1, with a link between every pair of components. */
 export class SocketsRuntime implements ClusterRuntime {
   readonly kind = "sockets";
   readonly clock: Clock;
@@ -68,7 +67,7 @@ export class SocketsRuntime implements ClusterRuntime {
   readonly #hosts: SocketsHost[] = [];
   readonly #programs: ProgramLinks;
   #proxy: SocketsProxy | undefined;
-  /** Carries what the members of an etcd say to each other. */
+  /** Carries the raft traffic between etcd members. */
   #peerNetwork: MemoryNetwork | undefined;
   #ownMembers: SocketsMembers | undefined;
 
@@ -117,13 +116,14 @@ export class SocketsRuntime implements ClusterRuntime {
         for (const { machine } of this.#hosts) await machine.openEtcd();
         await this.#proxy?.etcdRelay?.open();
         await this.#programs.reopen();
-        // Time that is moved would otherwise end every lease before the first client tries again.
+        // Hold the clock until clients have reconnected. Otherwise an advance would expire all
+        // their leases first.
         void this.#work.track(createRealClock().sleep(longestBackoffMs));
       },
     });
   }
 
-  async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
+  async #startMembers(wrapCore: (core: Etcd) => Etcd, membersOptions: MembersWanted): Promise<OwnEtcd> {
     const { clock, random, etcdPort: port = 0, givenEtcd: given } = this.#options;
     const seed = random.nextUint32();
     this.#peerNetwork = new MemoryNetwork({ clock, seed, speed: { latencyMs: 0 } });
@@ -137,7 +137,7 @@ export class SocketsRuntime implements ClusterRuntime {
       network: this.#peerNetwork,
       wrapCore,
       mapClientUrls: this.#programs.mapClientUrls,
-      wanted,
+      membersOptions,
       onStop: (address) => {
         for (const machine of machinesOn(address)) machine.shutEtcd();
         this.#programs.shut(address);
@@ -158,12 +158,12 @@ export class SocketsRuntime implements ClusterRuntime {
   createHost(name: string, index: number, options: HostPlan): Host {
     const { clock, random, folder, rpcPort = 0, restPort = 0 } = this.#options;
     const { listen } = options;
-    const addressOf = (first: number) => `127.0.0.1:${first === 0 ? 0 : first + index}`;
-    const place = {
+    const listenAddress = (first: number) => `127.0.0.1:${first === 0 ? 0 : first + index}`;
+    const paths = {
       folder: nodeFolder(folder, name),
       passwordFile: this.#writePasswordFile(name, options),
-      rpcAddress: listen === undefined ? addressOf(rpcPort) : `${listen.host}:${listen.rpcPort}`,
-      restAddress: listen === undefined ? addressOf(restPort) : `${listen.host}:${listen.restPort}`,
+      rpcAddress: listen === undefined ? listenAddress(rpcPort) : `${listen.host}:${listen.rpcPort}`,
+      restAddress: listen === undefined ? listenAddress(restPort) : `${listen.host}:${listen.restPort}`,
     };
     const host = new SocketsHost(
       {
@@ -174,7 +174,7 @@ export class SocketsRuntime implements ClusterRuntime {
         work: this.#work,
         certificate: this.#certificate,
       },
-      place,
+      paths,
     );
     this.#hosts.push(host);
     return host;
@@ -200,8 +200,8 @@ export class SocketsRuntime implements ClusterRuntime {
 
   async startProxy(options: RuntimeProxyOptions): Promise<RuntimeProxy> {
     const { clock, random } = this.#options;
-    const parts = { clock, random, registry: this.#registry, hosts: this.#hosts, options };
-    this.#proxy = await startSocketsProxy(parts);
+    const deps = { clock, random, registry: this.#registry, hosts: this.#hosts, options };
+    this.#proxy = await startSocketsProxy(deps);
     return this.#proxy;
   }
 
@@ -213,7 +213,7 @@ export class SocketsRuntime implements ClusterRuntime {
     return this.#registry.addToxic(applied);
   }
 
-  /** Stopped time runs meanwhile: otherwise nothing would come to an end. */
+  /** Resumes a paused clock while waiting, since the work could not finish otherwise. */
   async finish<T>(work: Promise<T>): Promise<T> {
     if (this.time.mode !== "paused") return work;
     this.time.resume();
