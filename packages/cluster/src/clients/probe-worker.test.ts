@@ -16,10 +16,18 @@ function probing(results: string, { timings, durationMs = 0, isAsync, ...parts }
   const calls: number[] = [];
   const verdicts: string[] = [];
   const worker = new ProbeWorker({
-    clock, role: "readiness", startedMs: () => 0, hasTurn: () => true, ...parts,
+    clock,
+    role: "readiness",
+    startedMs: () => 0,
+    hasTurn: () => true,
+    ...parts,
     timings: {
-      periodMs: 100, timeoutMs: 50, failureThreshold: 2, successThreshold: 2,
-      initialDelayMs: 0, ...timings,
+      periodMs: 100,
+      timeoutMs: 50,
+      failureThreshold: 2,
+      successThreshold: 2,
+      initialDelayMs: 0,
+      ...timings,
     },
     answer() {
       const isSuccess = (results[calls.push(clock.now()) - 1] ?? results.at(-1)) === "+";

@@ -1,13 +1,13 @@
-import { MemoryRuntime } from "../runtimes/memory/memory-runtime.ts";
-import { startClusterOn } from "./start-cluster.ts";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { test } from "node:test";
 import { probeState } from "../clients/probe-state.ts";
+import { MemoryRuntime } from "../runtimes/memory/memory-runtime.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import { startCluster } from "./cluster.ts";
 import type { Cluster } from "./running-cluster.ts";
+import { startClusterOn } from "./start-cluster.ts";
 import { startMemoryCluster } from "./start-memory-cluster.ts";
 
 async function put(cluster: Cluster, suffix: string | Buffer, value: string) {
@@ -98,10 +98,10 @@ test("stop() stops everything although a member cannot restart or a node fails t
 });
 
 test("a cluster whose flags are rejected leaves no etcd behind", async () => {
-const runtime = new MemoryRuntime({ seed: 1 });
-await assert.rejects(startClusterOn(runtime, { lndFlags: () => ["--nonsense"] }), /nonsense/);
-const read = runtime.connectObserver().get({ key: Buffer.from("a") });
-await assert.rejects(runtime.finish(read), { code: "UNAVAILABLE" });
+  const runtime = new MemoryRuntime({ seed: 1 });
+  await assert.rejects(startClusterOn(runtime, { lndFlags: () => ["--nonsense"] }), /nonsense/);
+  const read = runtime.connectObserver().get({ key: Buffer.from("a") });
+  await assert.rejects(runtime.finish(read), { code: "UNAVAILABLE" });
 });
 
 test("probing a node that has never run fails the probe, not the process", async () => {

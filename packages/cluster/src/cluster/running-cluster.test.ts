@@ -30,10 +30,18 @@ test("a snapshot shows the leader, the queue with its leases, and each fault wit
   await cluster.time.advance(100);
   const { nodes, queue, faults, ...rest } = cluster.snapshot();
   assert.deepEqual(rest, {
-    unixMs: cluster.clock.unixNow(), seq: cluster.timeline.events.length, leader: "lnd-1",
-    electionPrefix: "ns/vote", sessionTtlSeconds: 3, time: { mode: "virtual", speed: 0 },
-    etcdEndpoints: ["http://10.0.0.1:2379"], isEtcdRunning: true, isOwnEtcd: true,
-    postgres: null, proxy: null, members: [],
+    unixMs: cluster.clock.unixNow(),
+    seq: cluster.timeline.events.length,
+    leader: "lnd-1",
+    electionPrefix: "ns/vote",
+    sessionTtlSeconds: 3,
+    time: { mode: "virtual", speed: 0 },
+    etcdEndpoints: ["http://10.0.0.1:2379"],
+    isEtcdRunning: true,
+    isOwnEtcd: true,
+    postgres: null,
+    proxy: null,
+    members: [],
     links: ["lnd-1:etcd", "client:lnd-1", "lnd-2:etcd", "client:lnd-2"],
   });
   assert.deepEqual(

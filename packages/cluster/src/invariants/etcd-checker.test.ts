@@ -222,8 +222,12 @@ test("a checked stream forwards progress requests, cancellations and its end to 
 });
 
 const waiting: Contender = {
-  name: "a", status: "running", isElected: false, isPaused: false,
-  leaseId: 1n, keyRevision: 2,
+  name: "a",
+  status: "running",
+  isElected: false,
+  isPaused: false,
+  leaseId: 1n,
+  keyRevision: 2,
 };
 const first: KeyRecord = { key: "p/1", value: "a", lease: 1n, createRevision: 2 };
 
@@ -235,7 +239,9 @@ function election(node: Partial<Contender> = {}) {
   };
   const reports: string[] = [];
   const checker = new ElectionChecker({
-    timeline, nodes: () => [now.node], oldest: () => now.oldest,
+    timeline,
+    nodes: () => [now.node],
+    oldest: () => now.oldest,
     report: ({ message }) => reports.push(message),
   });
   /** What is newly reported when etcd's time reaches these moments. */

@@ -5,7 +5,12 @@ import { KeyLog } from "./key-log.ts";
 import { WatchChecker } from "./watch-checker.ts";
 
 const record = (key: string, modRevision: number, more: Partial<KeyValue> = {}): KeyValue => ({
-  key, value: "v", lease: 1n, version: 1, createRevision: modRevision, modRevision,
+  key,
+  value: "v",
+  lease: 1n,
+  version: 1,
+  createRevision: modRevision,
+  modRevision,
   ...more,
 });
 const revisionsSince = (log: KeyLog, from: number) => log.since(from)?.map((one) => one.revision);
@@ -58,7 +63,9 @@ function watched() {
   const respond = (response: Partial<WatchResponse>, takesMore = true) =>
     stream.onResponse({ revision, watchId: 0n, events: [], ...response }, takesMore);
   return {
-    checker, stream, respond,
+    checker,
+    stream,
+    respond,
     watch(request: Partial<WatchCreateRequest> = {}, response: Partial<WatchResponse> = {}) {
       stream.onCreate({ key: "p/a", rangeEnd: "", ...request }, revision);
       respond({ created: true, ...response });

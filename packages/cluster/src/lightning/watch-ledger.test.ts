@@ -96,7 +96,10 @@ test("a channel is recorded when it opens, when its balances or its status chang
       from: "01234567",
       to: "b",
     },
-    capacity: 10_000, fromBalance: 6000, toBalance: 3000, inFlight: 0,
+    capacity: 10_000,
+    fromBalance: 6000,
+    toBalance: 3000,
+    inFlight: 0,
   };
   assert.deepEqual(await change({}), [pending]);
   assert.deepEqual(await change({ status: "open" }), [

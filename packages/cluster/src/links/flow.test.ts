@@ -36,8 +36,12 @@ function flowing(filter?: (bytes: Buffer) => Buffer[]) {
   const toxics = new LinkToxics();
   const counted = { bytes: 0, resets: 0 };
   const flow = new Flow({
-    direction: "toServer", clock, toxics, filter,
-    source: source as unknown as Socket, sink: sink as unknown as Socket,
+    direction: "toServer",
+    clock,
+    toxics,
+    filter,
+    source: source as unknown as Socket,
+    sink: sink as unknown as Socket,
     judges: new ConnectionToxics(toxics, createSeededRandom(1)),
     onBytes: (bytes) => {
       counted.bytes += bytes;
@@ -48,7 +52,10 @@ function flowing(filter?: (bytes: Buffer) => Buffer[]) {
   });
   toxics.onChange(() => flow.rejudge());
   return {
-    clock, source, sink, counted,
+    clock,
+    source,
+    sink,
+    counted,
     add: (toxic: Toxic, direction: DirectedToxic["direction"] = "both") =>
       toxics.add({ toxic, direction }),
     send: (what: string | number) =>
@@ -223,8 +230,10 @@ test("a registry refuses an unknown link with the known ones, and messages of a 
   const registry = new LinkRegistry();
   const linkFrom = (from: string, readsGrpc: boolean) =>
     new Link({
-      name: { from, to: "etcd" }, readsGrpc,
-      clock: createVirtualClock(), random: createSeededRandom(1),
+      name: { from, to: "etcd" },
+      readsGrpc,
+      clock: createVirtualClock(),
+      random: createSeededRandom(1),
     });
   const add = (from: string) => () =>
     registry.addToxic({

@@ -56,8 +56,12 @@ test("a standalone link is cut and restored over HTTP, with the playground's API
 async function linkWithFaults() {
   const anyPort = { host: "127.0.0.1", port: 0 };
   const link = await startStandaloneLink({
-    name: { from: "a", to: "b" }, listen: anyPort, to: anyPort, control: anyPort,
-    clock: createVirtualClock(), random: createSeededRandom(1),
+    name: { from: "a", to: "b" },
+    listen: anyPort,
+    to: anyPort,
+    control: anyPort,
+    clock: createVirtualClock(),
+    random: createSeededRandom(1),
   });
   for (const kind of ["blackhole", "dropWatchEvents"] as const)
     await link.inject({ kind, link: "a:b" });

@@ -29,7 +29,7 @@ export interface ClusterRuntime {
     members?: MembersWanted,
   ): Promise<OwnEtcd>;
   /** Creates the host for the node at `index`. Called once per node. */
-  createHost(name: string, index: number, plan: HostPlan): Host;
+  createHost(name: string, index: number, plan: ResolvedHostOptions): Host;
   /** Creates an etcd client for the lab's own use, which link faults do not affect. */
   connectObserver(endpoint: EtcdEndpoint): ObserverClient;
   /** Creates an etcd client for a program outside the cluster. It connects lazily. */
@@ -72,7 +72,7 @@ export interface HistoryUse {
 }
 
 /** Host options with the default password filled in. */
-export type HostPlan = HostOptions & { readonly unlockPassword: string };
+export type ResolvedHostOptions = HostOptions & { readonly unlockPassword: string };
 
 /** Per-host settings. */
 export interface HostOptions {

@@ -23,9 +23,17 @@ test("a node gets etcd's flags if it needs etcd, and those of TLS and a login as
   const etcd = { address: "e:1", isTls: false, insecureSkipVerify: true };
   const flagsOf = (options: Partial<NodeFlagsOptions>) =>
     nodeFlags({
-      name: "n", lndDir: "d", passwordFile: "p", rpcAddress: "r", restAddress: "r",
-      etcd, database: { backend: "etcd" }, namespace: "", electionPrefix: "p",
-      sessionTtlSeconds: 1, ...options,
+      name: "n",
+      lndDir: "d",
+      passwordFile: "p",
+      rpcAddress: "r",
+      restAddress: "r",
+      etcd,
+      database: { backend: "etcd" },
+      namespace: "",
+      electionPrefix: "p",
+      sessionTtlSeconds: 1,
+      ...options,
     })
       .flatMap((flag) => /^--(?:db\.etcd|db\.postgres|cluster(?=\.id))\.(.*)/.exec(flag)?.[1] ?? [])
       .join(" ");

@@ -18,12 +18,19 @@ const serves = (node: string) => ({ kind: "state", node, state: "SERVER_ACTIVE" 
 test("a scenario's settings become the cluster's options, with a node's own flags last", () => {
   const { lndFlags, hosts, ...options } = scenarioCluster(
     buildScenario({
-      ttl: "20m", etcdMembers: 3, proxy: true, healthCheck: { attempts: 2 },
-      lnd: { "lnd-2": ["--own"], "*": ["--all"] }, wrongPassword: ["lnd-2"],
+      ttl: "20m",
+      etcdMembers: 3,
+      proxy: true,
+      healthCheck: { attempts: 2 },
+      lnd: { "lnd-2": ["--own"], "*": ["--all"] },
+      wrongPassword: ["lnd-2"],
     }),
   );
   assert.deepEqual(options, {
-    nodes: 2, sessionTtlSeconds: 1200, startsNodes: true, etcdMembers: 3,
+    nodes: 2,
+    sessionTtlSeconds: 1200,
+    startsNodes: true,
+    etcdMembers: 3,
     proxy: { timings: { checkIntervalMs: 2000 } },
   });
   const shared = ["--healthcheck.leader.attempts=2", "--all"];
@@ -74,7 +81,10 @@ test("a run advances in seconds until its last step or a limit, and does extra s
 
 test("a scenario fails with its failed step or expectation, and its clients and supervisor end with it", async () => {
   const scenario = buildScenario({
-    invoices: "1s", probes: true, supervised: true, wrongPassword: ["lnd-2"],
+    invoices: "1s",
+    probes: true,
+    supervised: true,
+    wrongPassword: ["lnd-2"],
     steps: [{ await: serves("lnd-1"), etcd: { watch: "k" } }, { restart: "lnd-2" }, { undo: "x" }],
     expect: [
       { event: { kind: "nodeStarted", node: "lnd-2" }, times: 2 },
@@ -182,7 +192,10 @@ test("a liveness probe stops a node at its third failure; it starts again after 
   const { nodes, clock, timeline } = cluster;
   await cluster.time.advance(1000 - clock.now());
   const stop = startLivenessProbes({
-    nodes, clock, timeline, settings: { periodMs: 2000 },
+    nodes,
+    clock,
+    timeline,
+    settings: { periodMs: 2000 },
     accepts: (state) => state === "SERVER_ACTIVE",
   });
   await cluster.time.advance(28_000);

@@ -47,7 +47,9 @@ test("a suggestion comes with what its simulation measured, and an impossible on
 });
 
 const quick = {
-  ...present, ttlSeconds: 3, takeover: { minMs: 1000, maxMs: 1000 },
+  ...present,
+  ttlSeconds: 3,
+  takeover: { minMs: 1000, maxMs: 1000 },
   leaderCheck: { ...present.leaderCheck, intervalMs: 5000 },
 };
 

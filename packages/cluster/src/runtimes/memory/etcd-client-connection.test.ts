@@ -11,9 +11,9 @@ import { PeerConnections } from "../members/peer-connections.ts";
 import { recordMembers } from "../members/record-members.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import {
-  answerOf,
+  type EtcdBackend,
   EtcdClientConnection,
-  type EtcdOfConnections,
+  executeRequest,
 } from "./etcd-client-connection.ts";
 import type { EtcdReply, EtcdRequest } from "./etcd-messages.ts";
 import { LeaderMonitor } from "./leader-monitor.ts";
@@ -25,7 +25,8 @@ import { VirtualTime } from "./virtual-time.ts";
 
 const range = { key: toBytes("k") };
 const watch = (call: number, more = {}): EtcdRequest => ({
-  call, method: "Watch",
+  call,
+  method: "Watch",
   request: { range, startRevision: 0, ...more },
 });
 const renewal = (call: number): EtcdRequest => ({
@@ -35,14 +36,18 @@ const renewal = (call: number): EtcdRequest => ({
 });
 
 /** etcd's side of a connection whose client the test plays. */
-function served(isMember: boolean, overrides: Partial<EtcdOfConnections> = {}) {
+function served(isMember: boolean, overrides: Partial<EtcdBackend> = {}) {
   const clock = createVirtualClock(undefined, { settle: "microtasks" });
   const core = createEtcd();
   const state = { knowsLeader: true, isClosed: false, isForgotten: false };
   const replies: string[] = [];
   const end: ConnectionEnd = {
-    peer: "client", isClosed: false, ask: () => undefined,
-    onMessage: () => {}, onAsk: () => undefined, onClose: () => {},
+    peer: "client",
+    isClosed: false,
+    ask: () => undefined,
+    onMessage: () => {},
+    onAsk: () => undefined,
+    onClose: () => {},
     close: () => Object.assign(state, { isClosed: true }),
     send(message, content) {
       const reply = message as EtcdReply;
@@ -50,12 +55,14 @@ function served(isMember: boolean, overrides: Partial<EtcdOfConnections> = {}) {
       replies.push(`${reply.call} ${what}${content ? ` as ${content.kind}` : ""}`);
     },
   };
-  const etcd: EtcdOfConnections = {
-    clock: createHostClock(clock), core, renewsAtOnce: !isMember,
+  const etcd: EtcdBackend = {
+    clock: createHostClock(clock),
+    core,
+    renewsAtOnce: !isMember,
     monitor: isMember ? new LeaderMonitor(clock, () => state.knowsLeader) : undefined,
     outcome: () => ({ delayMs: 0, refusal: undefined }),
     apply: (work) => work(core),
-    answer: (request) => answerOf(core, request),
+    answer: (request) => executeRequest(core, request),
     renew: () => 5,
     forget: () => Object.assign(state, { isForgotten: true }),
     ...overrides,

@@ -24,7 +24,7 @@ import type { RequestEffect } from "./rpc-faults.ts";
  * The etcd server behind a client connection. Operations that involve other members return
  * promises.
  */
-export interface EtcdOfConnections {
+export interface EtcdBackend {
   /** The clock of its current process. */
   readonly clock: HostClock;
   readonly core: Etcd;
@@ -54,7 +54,7 @@ export interface EtcdOfConnections {
 
 /** The server side of a client's connection to the simulated etcd. */
 export class EtcdClientConnection {
-  readonly #etcd: EtcdOfConnections;
+  readonly #etcd: EtcdBackend;
   readonly #endpoint: ConnectionEnd;
   readonly #watches = new Map<number, WatchStream>();
   /**
@@ -68,7 +68,7 @@ export class EtcdClientConnection {
   /** Calls that a cluster member has not finished. Aborting one keeps it from being proposed later. */
   readonly #cancelable = new Map<number, AbortController>();
 
-  constructor(etcd: EtcdOfConnections, endpoint: ConnectionEnd) {
+  constructor(etcd: EtcdBackend, endpoint: ConnectionEnd) {
     this.#etcd = etcd;
     this.#endpoint = endpoint;
     endpoint.onMessage = (message) => this.#onRequest(message as EtcdRequest);
@@ -253,20 +253,20 @@ const compacted = {
 } as const;
 
 /** Executes a unary request on the state machine. */
-export function answerOf(core: Etcd, call: EtcdUnaryRequest): EtcdUnaryResponse {
-  switch (call.method) {
+export function executeRequest(core: Etcd, unary: EtcdUnaryRequest): EtcdUnaryResponse {
+  switch (unary.method) {
     case "Range":
-      return toPortRange(core.range(toCoreRead(call.request)));
+      return toPortRange(core.range(toCoreRead(unary.request)));
     case "Txn":
-      return toPortTxn(core.txn(toCoreTxn(call.request)));
+      return toPortTxn(core.txn(toCoreTxn(unary.request)));
     case "DeleteRange": {
-      const { revision, deleted } = core.deleteRange(toCoreRange(call.request));
+      const { revision, deleted } = core.deleteRange(toCoreRange(unary.request));
       return { revision, deleted };
     }
     case "LeaseGrant":
-      return core.leaseGrant(0n, call.request.ttlSeconds);
+      return core.leaseGrant(0n, unary.request.ttlSeconds);
     case "LeaseRevoke":
-      core.leaseRevoke(call.request.lease);
+      core.leaseRevoke(unary.request.lease);
       return {};
   }
 }

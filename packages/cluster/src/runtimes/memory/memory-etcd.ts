@@ -8,9 +8,9 @@ import {
 import { createEtcd, type Etcd, promoteLeases } from "@leaderlab/etcd-core";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import {
-  answerOf,
+  type EtcdBackend,
   EtcdClientConnection,
-  type EtcdOfConnections,
+  executeRequest,
 } from "./etcd-client-connection.ts";
 import type { EtcdUnaryRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
 import type { NetworkHost } from "./memory-connection.ts";
@@ -36,7 +36,7 @@ export interface MemoryEtcdOptions {
  * ones. After a restart it still has its keys, and every lease is reset to its full TTL, because
  * etcd does not persist the remaining time.
  */
-export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
+export class MemoryEtcd implements NetworkHost, EtcdBackend {
   readonly name = "etcd";
   readonly address: string;
   readonly #options: MemoryEtcdOptions;
@@ -116,7 +116,7 @@ export class MemoryEtcd implements NetworkHost, EtcdOfConnections {
   }
 
   answer(request: EtcdUnaryRequest): EtcdUnaryResponse {
-    return this.apply((core) => answerOf(core, request));
+    return this.apply((core) => executeRequest(core, request));
   }
 
   /** Renews a lease and returns its TTL in seconds, or 0 if it has expired. */

@@ -23,9 +23,9 @@ import {
 } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import {
-  answerOf,
+  type EtcdBackend,
   EtcdClientConnection,
-  type EtcdOfConnections,
+  executeRequest,
 } from "./etcd-client-connection.ts";
 import { toCoreRange, toCoreRead, toCoreTxn } from "./etcd-conversions.ts";
 import type { EtcdUnaryRequest, EtcdUnaryResponse } from "./etcd-messages.ts";
@@ -54,7 +54,7 @@ export interface MemoryMemberOptions {
 }
 
 /** A simulated etcd member that serves clients on the in-memory network. */
-export class MemoryMember implements NetworkHost, EtcdOfConnections {
+export class MemoryMember implements NetworkHost, EtcdBackend {
   /** The same host name as a standalone etcd, so that a node's link to it is named the same. */
   readonly name = "etcd";
   /** Always false, because a renewal may have to be forwarded to the leader. */
@@ -187,12 +187,12 @@ export class MemoryMember implements NetworkHost, EtcdOfConnections {
     if (request.method === "Range") {
       admission.validate(toAdmitted(request));
       if (request.request.serializable !== true) await member.confirmRead();
-      return this.apply((core) => answerOf(core, request));
+      return this.apply((core) => executeRequest(core, request));
     }
     const noSpace = admitWrite(member, admission, toAdmitted(request));
     if (noSpace !== undefined) return noSpace;
     if (request.method !== "LeaseGrant") {
-      return member.propose((core) => answerOf(core, request), 0, context);
+      return member.propose((core) => executeRequest(core, request), 0, context);
     }
     const id = this.#nextLeaseId();
     return member.propose((core) => core.leaseGrant(id, request.request.ttlSeconds), 0, context);

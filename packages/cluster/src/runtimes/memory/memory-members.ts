@@ -13,7 +13,7 @@ import type { MemoryNetwork } from "./memory-network.ts";
 export interface MemoryMembersOptions {
   readonly clock: Clock;
   /** Returns the source of randomness for the member with this name. */
-  readonly randomOf: (name: string) => Random;
+  readonly createRandom: (name: string) => Random;
   readonly network: MemoryNetwork;
   readonly maxTxnOps: number;
   readonly wrapCore: (core: Etcd) => Etcd;
@@ -27,7 +27,7 @@ export class MemoryMembers implements OwnEtcd {
   readonly #hosts: readonly MemoryMember[];
   readonly #committed: CommittedStore;
 
-  constructor({ clock, randomOf, network, maxTxnOps, wrapCore, wanted }: MemoryMembersOptions) {
+  constructor({ clock, createRandom, network, maxTxnOps, wrapCore, wanted }: MemoryMembersOptions) {
     const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
     const peers = new PeerConnections(network);
     const founders = Array.from({ length: wanted.count }, (_, index) => {
@@ -48,7 +48,7 @@ export class MemoryMembers implements OwnEtcd {
         address,
         maxTxnOps,
         disk: foundingDisk(voters),
-        random: randomOf(facts.name),
+        random: createRandom(facts.name),
         onOperation: committed.apply,
         onChange: () => {
           const member = members[index];

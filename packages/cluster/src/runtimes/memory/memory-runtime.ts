@@ -8,10 +8,10 @@ import type {
   ClientOptions,
   ClusterRuntime,
   HistoryUse,
-  HostPlan,
   MembersWanted,
   OwnEtcd,
   OwnMember,
+  ResolvedHostOptions,
 } from "../cluster-runtime.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
@@ -103,14 +103,14 @@ export class MemoryRuntime implements ClusterRuntime {
       maxTxnOps,
       wrapCore,
       wanted,
-      randomOf: (name) => forkRandom(this.#options.seed, name),
+      createRandom: (name) => forkRandom(this.#options.seed, name),
     });
     this.#members = members.members;
     while (!members.isReady) await this.#time.advance(electionStepMs);
     return members;
   }
 
-  createHost(name: string, index: number, { unlockPassword }: HostPlan): MemoryHost {
+  createHost(name: string, index: number, { unlockPassword }: ResolvedHostOptions): MemoryHost {
     const { seed, wrapConnection = (connection) => connection } = this.#options;
     const { clock } = this;
     const networking = { network: this.#network, clientHost: this.#client };

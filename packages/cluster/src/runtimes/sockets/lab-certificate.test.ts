@@ -38,8 +38,13 @@ const requestAt = (nowMs: number, days = 420): CertificateRequest => ({
 function addNode(name: string, extraDomains: readonly string[] = []) {
   const [certPath, keyPath] = [join(folder, name, "tls.cert"), join(folder, name, "tls.key")];
   lab.setNode(name, {
-    certPath, keyPath, extraDomains, extraIps: [],
-    autoRefresh: false, disableAutofill: false, certDurationMs: 420 * dayMs,
+    certPath,
+    keyPath,
+    extraDomains,
+    extraIps: [],
+    autoRefresh: false,
+    disableAutofill: false,
+    certDurationMs: 420 * dayMs,
   });
   /** Starts the node without a certificate. */
   return async (nowMs = startMs, days?: number) => {

@@ -229,7 +229,9 @@ test("a peer serves under its name, and ends without leaving a timer, although i
 
 test("a peer's payment is recorded from its first attempt in flight to its end, if it was wanted", async () => {
   const inFlight = (payment_hash: string, to: string, status = "IN_FLIGHT") => ({
-    payment_hash, status: "IN_FLIGHT", value_sat: "5",
+    payment_hash,
+    status: "IN_FLIGHT",
+    value_sat: "5",
     htlcs: [{ status, route: { hops: [{ pub_key: "hop" }, { pub_key: to }] } }],
   });
   const ended = (payment_hash: string, status: string) => ({ payment_hash, status, htlcs: [] });

@@ -14,10 +14,10 @@ import type {
   ClusterRuntime,
   HistoryUse,
   Host,
-  HostPlan,
   MembersWanted,
   ObserverClient,
   OwnEtcd,
+  ResolvedHostOptions,
 } from "../cluster-runtime.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
 import { MemoryNetwork } from "../memory/memory-network.ts";
@@ -86,7 +86,7 @@ export class SocketsRuntime implements ClusterRuntime {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
   }
 
-  #writePasswordFile(name: string, { unlockPassword }: HostPlan): string {
+  #writePasswordFile(name: string, { unlockPassword }: ResolvedHostOptions): string {
     const path = join(this.#options.folder, `wallet-password-of-${name}`);
     writeFileSync(path, `${unlockPassword}\n`, { mode: 0o600 });
     return path;
@@ -123,7 +123,7 @@ export class SocketsRuntime implements ClusterRuntime {
     });
   }
 
-  async #startMembers(wrapCore: (core: Etcd) => Etcd, membersOptions: MembersWanted): Promise<OwnEtcd> {
+  async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
     const { clock, random, etcdPort: port = 0, givenEtcd: given } = this.#options;
     const seed = random.nextUint32();
     this.#peerNetwork = new MemoryNetwork({ clock, seed, speed: { latencyMs: 0 } });
@@ -137,7 +137,7 @@ export class SocketsRuntime implements ClusterRuntime {
       network: this.#peerNetwork,
       wrapCore,
       mapClientUrls: this.#programs.mapClientUrls,
-      membersOptions,
+      wanted,
       onStop: (address) => {
         for (const machine of machinesOn(address)) machine.shutEtcd();
         this.#programs.shut(address);
@@ -155,15 +155,17 @@ export class SocketsRuntime implements ClusterRuntime {
     return this.#programs.open(name, etcd);
   }
 
-  createHost(name: string, index: number, options: HostPlan): Host {
+  createHost(name: string, index: number, options: ResolvedHostOptions): Host {
     const { clock, random, folder, rpcPort = 0, restPort = 0 } = this.#options;
     const { listen } = options;
     const listenAddress = (first: number) => `127.0.0.1:${first === 0 ? 0 : first + index}`;
     const paths = {
       folder: nodeFolder(folder, name),
       passwordFile: this.#writePasswordFile(name, options),
-      rpcAddress: listen === undefined ? listenAddress(rpcPort) : `${listen.host}:${listen.rpcPort}`,
-      restAddress: listen === undefined ? listenAddress(restPort) : `${listen.host}:${listen.restPort}`,
+      rpcAddress:
+        listen === undefined ? listenAddress(rpcPort) : `${listen.host}:${listen.rpcPort}`,
+      restAddress:
+        listen === undefined ? listenAddress(restPort) : `${listen.host}:${listen.restPort}`,
     };
     const host = new SocketsHost(
       {

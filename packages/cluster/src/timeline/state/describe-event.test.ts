@@ -90,8 +90,13 @@ test("fees are in satoshis, and a channel shows its balances only while it is op
   const channel = {
     kind: "channelChanged",
     status: "open",
-    channelPoint: "t:0", from: "a", to: "b",
-    capacity: 10, fromBalance: 6, toBalance: 3, inFlight: 0,
+    channelPoint: "t:0",
+    from: "a",
+    to: "b",
+    capacity: 10,
+    fromBalance: 6,
+    toBalance: 3,
+    inFlight: 0,
   } as const;
   const mined = { kind: "blocksMined", height: 9, transactions: 0 } as const;
   assertWords([

@@ -16,7 +16,9 @@ const key = (
   node: string,
   lease = node,
 ) => ({
-  kind, node, lease,
+  kind,
+  node,
+  lease,
 });
 const serves = (node: string): EventBody => ({ kind: "state", node, state: "SERVER_ACTIVE" });
 const ready = (node: string, isReady = true): EventBody => ({
@@ -95,8 +97,14 @@ test("of two members that claim to lead, the newer term wins, unless that member
 test("payments are listed until they end, channels until they are closed, nodes while they are ready", () => {
   const payment = (name: string) => ({ payment: name, from: "a", to: "b", satoshis: 1 });
   const channel = (channelPoint: string, status: "open" | "closing" | "closed") => ({
-    channelPoint, status, from: "a", to: "b",
-    capacity: 9, fromBalance: 5, toBalance: 3, inFlight: 1,
+    channelPoint,
+    status,
+    from: "a",
+    to: "b",
+    capacity: 9,
+    fromBalance: 5,
+    toBalance: 3,
+    inFlight: 1,
   });
   const state = after(
     ...["p", "q"].map((name) => ({ kind: "paymentSent", ...payment(name) }) as const),
@@ -164,7 +172,9 @@ test("harm is the longest period of each kind, and endless once an open one has 
   assert.equal(meter.harm(7000, 3000).twoLeadersMs, Number.POSITIVE_INFINITY);
   const misled = meterOf(serves("a"), ready("a"), ready("a", false)).harm(9000, 1);
   assert.deepEqual(worstHarm([{ harm: misled }, { harm: meter.harm(5000, 2000) }]), {
-    noInvoiceMs: 0, twoLeadersMs: 2000, wrongTrafficMs: 1000,
+    noInvoiceMs: 0,
+    twoLeadersMs: 2000,
+    wrongTrafficMs: 1000,
   });
 });
 
