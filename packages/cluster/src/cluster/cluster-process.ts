@@ -1,4 +1,4 @@
-import type { OwnMember } from "../runtimes/cluster-runtime.ts";
+import type { ManagedMember } from "../runtimes/cluster-runtime.ts";
 
 /** A process that can be killed, stopped, paused and restarted: an lnd node or an etcd member. */
 export interface ClusterProcess {
@@ -16,7 +16,7 @@ export interface ClusterProcess {
 }
 
 /** Adapts an etcd member to the `ClusterProcess` interface. */
-export function toClusterProcess(member: OwnMember): ClusterProcess {
+export function toClusterProcess(member: ManagedMember): ClusterProcess {
   return {
     name: member.name,
     kill: () => member.kill(),

@@ -1,5 +1,5 @@
 import { FaultError } from "../faults/fault-kind.ts";
-import type { OwnEtcd, OwnMember } from "../runtimes/cluster-runtime.ts";
+import type { ManagedEtcd, ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { EtcdStore } from "../runtimes/etcd-store.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 
@@ -22,21 +22,21 @@ export interface EtcdProcess {
    */
   load(dump: string): Promise<void>;
   /** The members, if there are several. Each can be killed, started, paused or made the leader. */
-  readonly members: readonly OwnMember[];
+  readonly members: readonly ManagedMember[];
   /** Returns the member with this name. Throws a FaultError if there is none. */
-  member(name: string): OwnMember;
+  member(name: string): ManagedMember;
 }
 
 /** Controls `etcd` and records its starts and stops. `onLoaded` is called after a dump is loaded. */
 export function createEtcdProcess(
-  etcd: OwnEtcd | undefined,
+  etcd: ManagedEtcd | undefined,
   timeline: Timeline,
   onLoaded: () => void,
 ): EtcdProcess {
   let isRunning = true;
   const serialize = createSerializer();
 
-  const own = (): OwnEtcd => {
+  const own = (): ManagedEtcd => {
     if (etcd !== undefined) return etcd;
     throw new FaultError("this cluster uses an external etcd: stop and start it there");
   };
@@ -87,7 +87,7 @@ export function createEtcdProcess(
   };
 }
 
-function findMember(members: readonly OwnMember[], name: string): OwnMember {
+function findMember(members: readonly ManagedMember[], name: string): ManagedMember {
   const found = members.find((member) => member.name === name);
   if (found !== undefined) return found;
   const names = members.map((member) => member.name).join(", ");

@@ -1,5 +1,5 @@
 import { FaultError, type FaultTargets } from "../faults/fault-kind.ts";
-import type { ClusterRuntime, OwnEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
 
@@ -9,7 +9,7 @@ export interface FaultTargetsDeps {
   node(name: string): ClusterNode;
   readonly process: EtcdProcess;
   /** Undefined when etcd is external. */
-  readonly etcd: OwnEtcd | undefined;
+  readonly etcd: ManagedEtcd | undefined;
   /** Aborts when the cluster begins to stop. */
   readonly ending: AbortSignal;
 }
@@ -55,7 +55,7 @@ export function createFaultTargets(deps: FaultTargetsDeps): FaultTargets {
     isEtcdRunning: (name) => (name === undefined ? process : process.member(name)).isRunning,
     strikeRpc(fault) {
       if (etcd === undefined) throw new FaultError("this cluster uses an external etcd");
-      return etcd.strike(fault);
+      return etcd.injectFault(fault);
     },
   };
 }

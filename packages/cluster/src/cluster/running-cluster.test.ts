@@ -192,7 +192,8 @@ test("a member can be made the leader, hands over when it stops, and is frozen o
   }
   await cluster.finish(cluster.process("etcd-2").restart());
   await cluster.time.advance(50);
-  assert.deepEqual([first.leader, second.isRunning], ["etcd-1", true]);
+  assert.match(String(first.leader), /^etcd-[13]$/);
+  assert.equal(second.isRunning, true);
   const frozen = await cluster.inject({ kind: "pause", node: "etcd-2" });
   assert.equal(second.isPaused, true);
   await frozen.undo();

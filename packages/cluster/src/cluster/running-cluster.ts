@@ -8,7 +8,7 @@ import type { FaultSpec } from "../faults/fault-table.ts";
 import { type ClusterLink, linkShorthand } from "../faults/link-shorthand.ts";
 import { followInvariants, type InvariantReport } from "../invariants/invariant-report.ts";
 import { observeWindows } from "../invariants/windows.ts";
-import type { ClusterRuntime, ConnectEtcd, OwnEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterRuntime, ConnectEtcd, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import { type DatabaseChoice, type EtcdEndpoint, withoutPassword } from "../runtimes/node-flags.ts";
 import type { ProgramLink } from "../runtimes/program-link.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
@@ -97,7 +97,7 @@ export interface RunningClusterDeps {
   readonly runtime: ClusterRuntime;
   readonly timeline: Timeline;
   /** The built-in etcd. Undefined when the cluster uses an external one. */
-  readonly etcd: OwnEtcd | undefined;
+  readonly etcd: ManagedEtcd | undefined;
   readonly postgres: EmbeddedPostgres | undefined;
   readonly database: DatabaseChoice;
   readonly endpoints: readonly EtcdEndpoint[];
@@ -129,7 +129,7 @@ export class RunningCluster implements Cluster {
   readonly invariants: () => InvariantReport;
   readonly #registry: FaultBoard;
   readonly #runtime: ClusterRuntime;
-  readonly #etcd: OwnEtcd | undefined;
+  readonly #etcd: ManagedEtcd | undefined;
   readonly #postgres: EmbeddedPostgres | undefined;
   readonly #postgresDsn: string | null;
   readonly #electionPrefix: string;

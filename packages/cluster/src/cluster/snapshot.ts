@@ -1,7 +1,7 @@
 import type { OverrideSettings, WalletState } from "@leaderlab/lnd-sim";
 import type { ActiveFault } from "../faults/active-fault.ts";
 import { describeFault, type FaultSpec } from "../faults/fault-table.ts";
-import type { OwnMember } from "../runtimes/cluster-runtime.ts";
+import type { ManagedMember } from "../runtimes/cluster-runtime.ts";
 import type { TimeControl, TimeMode } from "../time/time-control.ts";
 import type { NodeStatus } from "../timeline/node-status.ts";
 import type { MemberState } from "../timeline/state/member-state.ts";
@@ -115,7 +115,7 @@ export interface SnapshotSources {
   readonly faults: readonly ActiveFault[];
   readonly time: Pick<TimeControl, "mode" | "speed">;
   readonly isEtcdRunning: boolean;
-  readonly members: readonly OwnMember[];
+  readonly members: readonly ManagedMember[];
   /** The link names of external programs. */
   readonly programs: readonly string[];
   readonly isOwnEtcd: boolean;
@@ -165,7 +165,7 @@ export function describeCluster(
   };
 }
 
-function listPeerLinks(members: readonly OwnMember[]): readonly string[] {
+function listPeerLinks(members: readonly ManagedMember[]): readonly string[] {
   return members.flatMap(({ name }, index) =>
     members.slice(index + 1).map((other) => `${name}:${other.name}`),
   );

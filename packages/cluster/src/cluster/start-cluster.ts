@@ -8,7 +8,7 @@ import type {
   ClusterRuntime,
   HistoryUse,
   HostOptions,
-  OwnMember,
+  ManagedMember,
 } from "../runtimes/cluster-runtime.ts";
 import type { DatabaseChoice, EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { ProxySettings } from "../runtimes/runtime-proxy.ts";
@@ -18,7 +18,7 @@ import { awaitCampaign } from "./await-campaign.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterPeers } from "./cluster-peers.ts";
 import { type Cluster, RunningCluster } from "./running-cluster.ts";
-import { listEndpoints, recordEndpoints, startOwnEtcd } from "./start-own-etcd.ts";
+import { listEndpoints, recordEndpoints, startManagedEtcd } from "./start-managed-etcd.ts";
 
 /** Options that apply to both runtimes. */
 export interface AnyClusterOptions {
@@ -93,7 +93,7 @@ export async function startClusterOn(
   };
   const use = describeHistoryUse(() => nodes, sessionTtlSeconds);
   const start = { runtime, timeline, use, wrapCore, members: options.etcdMembers ?? 1 };
-  const etcd = given === undefined ? await startOwnEtcd(start) : undefined;
+  const etcd = given === undefined ? await startManagedEtcd(start) : undefined;
   const endpoints = given ?? listEndpoints(etcd);
   recordEndpoints(timeline, given ?? endpoints.slice(0, 1));
   let started: StartedDatabase | undefined;
@@ -201,7 +201,7 @@ interface NodeContext {
   readonly index: number;
   readonly endpoints: readonly EtcdEndpoint[];
   /** The etcd members, in the same order as `endpoints`. Empty for a single-member etcd. */
-  readonly members: readonly OwnMember[];
+  readonly members: readonly ManagedMember[];
   readonly database: DatabaseChoice;
   readonly timeline: Timeline;
   readonly lightning: LightningNetwork;

@@ -1,5 +1,5 @@
 import type { EmbeddedPostgres } from "../database/embedded-postgres.ts";
-import type { ClusterRuntime, OwnEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterRuntime, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { EtcdProcess } from "./etcd-process.ts";
 
@@ -9,7 +9,7 @@ export interface StopClusterDeps {
   /** The nodes and the peers. */
   readonly nodes: readonly ClusterNode[];
   readonly process: EtcdProcess;
-  readonly etcd: Pick<OwnEtcd, "close"> | undefined;
+  readonly etcd: Pick<ManagedEtcd, "close"> | undefined;
   readonly postgres: EmbeddedPostgres | undefined;
   readonly proxy: { stop(): Promise<void> } | undefined;
   undoFaults(): Promise<void>;

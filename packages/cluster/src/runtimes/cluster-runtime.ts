@@ -26,8 +26,8 @@ export interface ClusterRuntime {
   startEtcd(
     wrapCore: (core: Etcd) => Etcd,
     use: HistoryUse,
-    members?: MembersWanted,
-  ): Promise<OwnEtcd>;
+    members?: MembersOptions,
+  ): Promise<ManagedEtcd>;
   /** Creates the host for the node at `index`. Called once per node. */
   createHost(name: string, index: number, plan: ResolvedHostOptions): Host;
   /** Creates an etcd client for the lab's own use, which link faults do not affect. */
@@ -117,16 +117,16 @@ export interface WalletlessNode {
 }
 
 /** Options for a multi-member etcd. */
-export interface MembersWanted {
+export interface MembersOptions {
   readonly count: number;
   /**
    * Called when a member starts, stops, pauses or resumes, and when its view of the leader changes.
    */
-  readonly onChange: (member: OwnMember) => void;
+  readonly onChange: (member: ManagedMember) => void;
 }
 
 /** Controls one member of the built-in etcd. */
-export interface OwnMember {
+export interface ManagedMember {
   /** The member's name, such as `etcd-2`. */
   readonly name: string;
   readonly endpoint: EtcdEndpoint;
@@ -140,7 +140,7 @@ export interface OwnMember {
   kill(): Promise<void>;
   /** Stops the member gracefully, like SIGTERM. A leader transfers leadership first. */
   stop(): Promise<void>;
-/** Restarts the member. Does nothing if it is already running. */
+  /** Restarts the member. Does nothing if it is already running. */
   start(options?: { readonly initialClusterState?: "new" | "existing" }): Promise<void>;
   /** Kills the member and erases its data, like `ClusterMember.wipe`. Available only on sockets. */
   wipe?(): Promise<void>;
@@ -152,9 +152,9 @@ export interface OwnMember {
 }
 
 /** The built-in etcd, whose life cycle the cluster manages. */
-export interface OwnEtcd {
+export interface ManagedEtcd {
   /** The members. Undefined for a single-member etcd. */
-  readonly members?: readonly OwnMember[];
+  readonly members?: readonly ManagedMember[];
   /**
    * Creates a client that sees all committed entries, even while some members are down or
    * partitioned. Only available with several members.
@@ -175,7 +175,7 @@ export interface OwnEtcd {
   /** Makes the next start load this dump. Throws a FaultError if the dump is invalid. */
   startNextWith?(dump: string): void;
   /** Makes etcd reject or delay requests. */
-  strike(fault: RpcFault): Undo | Promise<Undo>;
+  injectFault(fault: RpcFault): Undo | Promise<Undo>;
   /** Shuts etcd down permanently. */
   close(): Promise<void>;
 }

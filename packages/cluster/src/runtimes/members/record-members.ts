@@ -1,7 +1,7 @@
 import type { Timeline } from "../../timeline/timeline.ts";
-import type { OwnMember } from "../cluster-runtime.ts";
+import type { ManagedMember } from "../cluster-runtime.ts";
 
-type MemberStatus = Pick<OwnMember, "isRunning" | "isPaused" | "leader" | "term">;
+type MemberStatus = Pick<ManagedMember, "isRunning" | "isPaused" | "leader" | "term">;
 
 const neverStarted: MemberStatus = { isRunning: false, isPaused: false, leader: null, term: 0 };
 
@@ -9,7 +9,7 @@ const neverStarted: MemberStatus = { isRunning: false, isPaused: false, leader: 
  * Returns a callback that appends an event to the timeline for each change in a member since its
  * last call.
  */
-export function recordMembers(timeline: Timeline): (member: OwnMember) => void {
+export function recordMembers(timeline: Timeline): (member: ManagedMember) => void {
   const lastStatus = new Map<string, MemberStatus>();
   return (member) => {
     const { name, endpoint, isRunning, isPaused, leader, term } = member;

@@ -5,7 +5,7 @@ import { toBytes } from "@leaderlab/election";
 import { createEtcd, EtcdError } from "@leaderlab/etcd-core";
 import type { MemberProcess } from "@leaderlab/etcd-member";
 import { createTimeline } from "../../timeline/timeline.ts";
-import type { OwnMember } from "../cluster-runtime.ts";
+import type { ManagedMember } from "../cluster-runtime.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
 import { recordMembers } from "../members/record-members.ts";
@@ -314,7 +314,7 @@ test("only what has changed about a member is recorded; a new term without a lea
   ] as const;
   for (const [change, expected] of changes) {
     const count = timeline.events.length;
-    record(Object.assign(member, change) as unknown as OwnMember);
+    record(Object.assign(member, change) as unknown as ManagedMember);
     assert.equal(
       timeline.events
         .slice(count)

@@ -39,16 +39,16 @@ test("streams that need a leader end once, at the third check in a row without o
 test("faults of etcd match a method by any of its names, add their delays, and end after their count", () => {
   const refuses = (method: string) => {
     const faults = new RpcFaults(createSeededRandom(1));
-    faults.strike({ method, code: "UNAVAILABLE" });
+    faults.injectFault({ method, code: "UNAVAILABLE" });
     return faults.judge("Txn").refusal !== undefined;
   };
   const names = ["*", "Txn", "KV/Txn", "KV/*", "etcdserverpb.KV/Txn", "/etcdserverpb.KV/*"];
   assert.deepEqual([...names, "Range", "Lease/*", "Lease/Txn"].filter(refuses), names);
   const faults = new RpcFaults({ ...createSeededRandom(1), nextFloat: () => 0.5 });
-  faults.strike({ method: "*", delayMs: 5, count: 3 });
-  faults.strike({ method: "*", delayMs: 7, count: 2, rate: 0.51 });
-  faults.strike({ method: "*", code: "INTERNAL", count: 1 });
-  const undo = faults.strike({ method: "*", delayMs: 100, rate: 0.5 });
+  faults.injectFault({ method: "*", delayMs: 5, count: 3 });
+  faults.injectFault({ method: "*", delayMs: 7, count: 2, rate: 0.51 });
+  faults.injectFault({ method: "*", code: "INTERNAL", count: 1 });
+  const undo = faults.injectFault({ method: "*", delayMs: 100, rate: 0.5 });
   assert.deepEqual(faults.judge("Txn"), {
     delayMs: 12,
     refusal: { code: "INTERNAL", text: "injected fault" },

@@ -101,8 +101,8 @@ export class MemoryEtcd implements NetworkHost, EtcdBackend {
   }
 
   /** Makes etcd reject or delay the requests of a method. */
-  strike(fault: RpcFault): Undo {
-    return this.#faults.strike(fault);
+  injectFault(fault: RpcFault): Undo {
+    return this.#faults.injectFault(fault);
   }
 
   /** Advances the state machine to the current time and runs `work` on it. */

@@ -164,8 +164,8 @@ export class MemoryMember implements NetworkHost, EtcdBackend {
     this.#options.onChange();
   }
 
-  strike(fault: RpcFault): Undo {
-    return this.#faults.strike(fault);
+  injectFault(fault: RpcFault): Undo {
+    return this.#faults.injectFault(fault);
   }
 
   outcome(method: string) {

@@ -3,7 +3,12 @@ import type { Etcd } from "@leaderlab/etcd-core";
 import { foundingDisk, transferLeadership } from "@leaderlab/etcd-member";
 import type { RpcFault, Undo } from "../../faults/fault-kind.ts";
 import { leadingMember } from "../../timeline/state/member-state.ts";
-import type { MembersWanted, ObserverClient, OwnEtcd, OwnMember } from "../cluster-runtime.ts";
+import type {
+  ManagedEtcd,
+  ManagedMember,
+  MembersOptions,
+  ObserverClient,
+} from "../cluster-runtime.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
@@ -17,12 +22,12 @@ export interface MemoryMembersOptions {
   readonly network: MemoryNetwork;
   readonly maxTxnOps: number;
   readonly wrapCore: (core: Etcd) => Etcd;
-  readonly wanted: MembersWanted;
+  readonly wanted: MembersOptions;
 }
 
 /** A simulated etcd cluster on the in-memory network. */
-export class MemoryMembers implements OwnEtcd {
-  readonly members: readonly OwnMember[];
+export class MemoryMembers implements ManagedEtcd {
+  readonly members: readonly ManagedMember[];
   readonly endpoint: EtcdEndpoint;
   readonly #hosts: readonly MemoryMember[];
   readonly #committed: CommittedStore;
@@ -85,8 +90,8 @@ export class MemoryMembers implements OwnEtcd {
     for (const host of this.#hosts) host.start();
   }
 
-  strike(fault: RpcFault): Undo {
-    const undos = this.#hosts.map((host) => host.strike(fault));
+  injectFault(fault: RpcFault): Undo {
+    const undos = this.#hosts.map((host) => host.injectFault(fault));
     return () => {
       for (const undo of undos) void undo();
     };
@@ -102,7 +107,7 @@ export class MemoryMembers implements OwnEtcd {
   }
 }
 
-class SimulatedMember implements OwnMember {
+class SimulatedMember implements ManagedMember {
   readonly name: string;
   readonly endpoint: EtcdEndpoint;
   readonly #host: MemoryMember;

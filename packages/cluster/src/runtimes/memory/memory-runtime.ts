@@ -8,9 +8,9 @@ import type {
   ClientOptions,
   ClusterRuntime,
   HistoryUse,
-  MembersWanted,
-  OwnEtcd,
-  OwnMember,
+  ManagedEtcd,
+  ManagedMember,
+  MembersOptions,
   ResolvedHostOptions,
 } from "../cluster-runtime.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
@@ -58,7 +58,7 @@ export class MemoryRuntime implements ClusterRuntime {
   /** Called for each request that reaches a node through the proxy. */
   #onProxied: (node: string) => void = () => {};
   #hasProxy = false;
-  #members: readonly OwnMember[] = [];
+  #members: readonly ManagedMember[] = [];
   /** The host that the lab's own observer runs on. */
   readonly #observer: NetworkHost;
 
@@ -76,8 +76,8 @@ export class MemoryRuntime implements ClusterRuntime {
   async startEtcd(
     wrapCore: (core: Etcd) => Etcd,
     use: HistoryUse,
-    wanted?: MembersWanted,
-  ): Promise<OwnEtcd> {
+    wanted?: MembersOptions,
+  ): Promise<ManagedEtcd> {
     const { clock } = this;
     if (wanted !== undefined) return this.#startMembers(wrapCore, wanted);
     const limitHistory = createHistoryLimit(clock, use);
@@ -90,13 +90,16 @@ export class MemoryRuntime implements ClusterRuntime {
       leaseRemainingMs: (lease) => etcd.core.leaseRemainingMs(lease),
       stop: async () => etcd.stop(),
       start: async () => etcd.start(),
-      strike: (fault) => etcd.strike(fault),
+      injectFault: (fault) => etcd.injectFault(fault),
       close: async () => etcd.stop(),
     };
   }
 
   /** Starts the members, and advances the clock until they have elected a leader. */
-  async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
+  async #startMembers(
+    wrapCore: (core: Etcd) => Etcd,
+    wanted: MembersOptions,
+  ): Promise<ManagedEtcd> {
     const members = new MemoryMembers({
       clock: this.clock,
       network: this.#network,

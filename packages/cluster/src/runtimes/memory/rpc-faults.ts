@@ -37,7 +37,7 @@ export class RpcFaults {
    * Activates a fault and returns a function that undoes it. It also ends after affecting `count`
    * requests.
    */
-  strike(fault: RpcFault): Undo {
+  injectFault(fault: RpcFault): Undo {
     const counter = { hits: 0 };
     this.#active.set(fault, counter);
     fault.addHitCounter?.(() => counter.hits);

@@ -12,13 +12,18 @@ import {
   startEtcdCluster,
 } from "@leaderlab/etcd-server";
 import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
-import type { MembersWanted, ObserverClient, OwnEtcd, OwnMember } from "../cluster-runtime.ts";
+import type {
+  ManagedEtcd,
+  ManagedMember,
+  MembersOptions,
+  ObserverClient,
+} from "../cluster-runtime.ts";
 import type { EtcdStore } from "../etcd-store.ts";
 import { CommittedStore } from "../members/committed-store.ts";
 import { PeerConnections } from "../members/peer-connections.ts";
 import type { MemoryNetwork } from "../memory/memory-network.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
-import { etcdAccess, etcdLimits, graceMs, injectInto } from "./own-etcd.ts";
+import { etcdAccess, etcdLimits, graceMs, injectInto } from "./sockets-etcd.ts";
 
 /** What an etcd of several members on sockets needs. */
 export interface SocketsMembersOptions {
@@ -30,7 +35,7 @@ export interface SocketsMembersOptions {
   readonly network: MemoryNetwork;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper;
-  readonly wanted: MembersWanted;
+  readonly wanted: MembersOptions;
   /** Called with the address of a member when its process ends and begins, so that its port refuses connections. */
   readonly onStop: (address: string) => void;
   readonly onStart: (address: string) => Promise<void>;
@@ -41,7 +46,7 @@ export interface SocketsMembersOptions {
 type GivenMembers = Pick<ControllableEtcd, "startMembers" | "maxTxnOps" | "graceMs">;
 
 /** The lab's own etcd with several members in this process, each on a port of its own. */
-export class SocketsMembers implements OwnEtcd {
+export class SocketsMembers implements ManagedEtcd {
   readonly endpoint: EtcdEndpoint;
   readonly #members = new WeakMap<ClusterMemberHandle, SocketsMember>();
   readonly #cluster: EtcdClusterHandle;
@@ -131,7 +136,7 @@ export class SocketsMembers implements OwnEtcd {
     this.#nextDump = dump;
   }
 
-  strike(fault: RpcFault): Undo {
+  injectFault(fault: RpcFault): Undo {
     const running = this.#cluster.members.filter(({ isRunning }) => isRunning);
     if (running.length === 0) throw new FaultError("etcd is down: it can do nothing wrong");
     const undos = running.map((member) => injectInto(member, fault));
@@ -170,7 +175,7 @@ function shownStore(inspection: Inspection, dump: () => string): EtcdStore {
   };
 }
 
-class SocketsMember implements OwnMember {
+class SocketsMember implements ManagedMember {
   readonly name: string;
   readonly id: bigint;
   readonly #member: ClusterMemberHandle;

@@ -14,9 +14,9 @@ import type {
   ClusterRuntime,
   HistoryUse,
   Host,
-  MembersWanted,
+  ManagedEtcd,
+  MembersOptions,
   ObserverClient,
-  OwnEtcd,
   ResolvedHostOptions,
 } from "../cluster-runtime.ts";
 import { requirePeerLink } from "../members/require-peer-link.ts";
@@ -25,10 +25,10 @@ import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import { LabCertificate } from "./lab-certificate.ts";
-import { SocketsEtcd } from "./own-etcd.ts";
 import { SocketsMembers } from "./own-members.ts";
 import { PendingWork } from "./pending-work.ts";
 import { ProgramLinks } from "./program-links.ts";
+import { SocketsEtcd } from "./sockets-etcd.ts";
 import { SocketsHost } from "./sockets-host.ts";
 import { SocketsTime } from "./sockets-time.ts";
 import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
@@ -69,7 +69,7 @@ export class SocketsRuntime implements ClusterRuntime {
   #proxy: SocketsProxy | undefined;
   /** Carries the raft traffic between etcd members. */
   #peerNetwork: MemoryNetwork | undefined;
-  #ownMembers: SocketsMembers | undefined;
+  #members: SocketsMembers | undefined;
 
   constructor(options: SocketsRuntimeOptions) {
     const { clock, folder } = options;
@@ -95,8 +95,8 @@ export class SocketsRuntime implements ClusterRuntime {
   async startEtcd(
     wrapCore: (core: Etcd) => Etcd,
     _use: HistoryUse,
-    members?: MembersWanted,
-  ): Promise<OwnEtcd> {
+    members?: MembersOptions,
+  ): Promise<ManagedEtcd> {
     const { clock, random, folder, etcdPort: port = 0, givenEtcd: given } = this.#options;
     if (members !== undefined) return this.#startMembers(wrapCore, members);
     return SocketsEtcd.start({
@@ -123,7 +123,10 @@ export class SocketsRuntime implements ClusterRuntime {
     });
   }
 
-  async #startMembers(wrapCore: (core: Etcd) => Etcd, wanted: MembersWanted): Promise<OwnEtcd> {
+  async #startMembers(
+    wrapCore: (core: Etcd) => Etcd,
+    wanted: MembersOptions,
+  ): Promise<ManagedEtcd> {
     const { clock, random, etcdPort: port = 0, givenEtcd: given } = this.#options;
     const seed = random.nextUint32();
     this.#peerNetwork = new MemoryNetwork({ clock, seed, speed: { latencyMs: 0 } });
@@ -147,7 +150,7 @@ export class SocketsRuntime implements ClusterRuntime {
         await this.#programs.reopen(address);
       },
     });
-    this.#ownMembers = etcd;
+    this.#members = etcd;
     return etcd;
   }
 
@@ -209,7 +212,7 @@ export class SocketsRuntime implements ClusterRuntime {
 
   addToxic(applied: AppliedToxic): Undo {
     if (isPeerLink(applied.link)) {
-      requirePeerLink(applied, this.#ownMembers?.members ?? []);
+      requirePeerLink(applied, this.#members?.members ?? []);
       return this.#peerNetwork?.addToxic(applied) ?? (() => {});
     }
     return this.#registry.addToxic(applied);

@@ -11,11 +11,11 @@ import {
 } from "@leaderlab/etcd-server";
 import { FaultError, type RpcFault, type Undo } from "../../faults/index.ts";
 import { isFromForeignSite } from "../../links/foreign-site.ts";
-import type { OwnEtcd } from "../cluster-runtime.ts";
+import type { ManagedEtcd } from "../cluster-runtime.ts";
 import type { EtcdStore } from "../etcd-store.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 
-export interface OwnEtcdOptions {
+export interface SocketsEtcdOptions {
   readonly clock: Clock;
   readonly random: Random;
   /** The folder in which etcd's state is saved while it is stopped. */
@@ -46,16 +46,16 @@ export const graceMs = 100;
  * The built-in single-member etcd on real sockets. It runs in this process, but can be stopped and
  * restarted like a separate one.
  */
-export class SocketsEtcd implements OwnEtcd {
+export class SocketsEtcd implements ManagedEtcd {
   readonly endpoint: EtcdEndpoint;
-  readonly #options: OwnEtcdOptions;
+  readonly #options: SocketsEtcdOptions;
   readonly #endpoints: readonly string[];
   #server: EtcdServer | undefined;
   #nextDump: string | undefined;
   /** Faults that must be injected again after a restart. */
   readonly #faults = new Set<{ readonly fault: RpcFault; undo: () => void }>();
 
-  private constructor(options: OwnEtcdOptions, server: EtcdServer) {
+  private constructor(options: SocketsEtcdOptions, server: EtcdServer) {
     this.#options = options;
     this.#server = server;
     this.#endpoints = server.endpoints;
@@ -65,7 +65,7 @@ export class SocketsEtcd implements OwnEtcd {
   }
 
   /** Rejects with Node's error (EADDRINUSE …) when the port is not available. */
-  static async start(options: OwnEtcdOptions): Promise<SocketsEtcd> {
+  static async start(options: SocketsEtcdOptions): Promise<SocketsEtcd> {
     return new SocketsEtcd(options, await startServer(options, []));
   }
 
@@ -105,7 +105,7 @@ export class SocketsEtcd implements OwnEtcd {
     this.#nextDump = dump;
   }
 
-  strike(fault: RpcFault): Undo {
+  injectFault(fault: RpcFault): Undo {
     if (this.#server === undefined)
       throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
     const injected = { fault, undo: injectInto(this.#server, fault) };
@@ -144,7 +144,10 @@ export function injectInto(
  * Starts a server. After a restart, `endpoints` holds the previous addresses, whose ports are
  * reused.
  */
-function startServer(options: OwnEtcdOptions, endpoints: readonly string[]): Promise<EtcdServer> {
+function startServer(
+  options: SocketsEtcdOptions,
+  endpoints: readonly string[],
+): Promise<EtcdServer> {
   const { clock, random, folder, wrapCore, mapClientUrls, given } = options;
   const stateFile = join(folder, "etcd.db");
   if (given !== undefined)

@@ -1,5 +1,5 @@
 import type { Etcd } from "@leaderlab/etcd-core";
-import type { ClusterRuntime, HistoryUse, OwnEtcd } from "../runtimes/cluster-runtime.ts";
+import type { ClusterRuntime, HistoryUse, ManagedEtcd } from "../runtimes/cluster-runtime.ts";
 import { recordMembers } from "../runtimes/members/record-members.ts";
 import type { EtcdEndpoint } from "../runtimes/node-flags.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -16,7 +16,7 @@ export interface StartEtcdOptions {
 const maxMembers = 7;
 
 /** Starts the cluster's built-in etcd. Throws a RangeError unless it has 1 to 7 members. */
-export async function startOwnEtcd(options: StartEtcdOptions): Promise<OwnEtcd> {
+export async function startManagedEtcd(options: StartEtcdOptions): Promise<ManagedEtcd> {
   const { runtime, timeline, use, wrapCore, members: count } = options;
   if (!Number.isInteger(count) || count < 1 || count > maxMembers) {
     throw new RangeError(`etcdMembers must be an integer from 1 to ${maxMembers}, not ${count}`);
@@ -29,7 +29,7 @@ export async function startOwnEtcd(options: StartEtcdOptions): Promise<OwnEtcd> 
 }
 
 /** Returns the client endpoint of each member. */
-export function listEndpoints(etcd: OwnEtcd | undefined): readonly EtcdEndpoint[] {
+export function listEndpoints(etcd: ManagedEtcd | undefined): readonly EtcdEndpoint[] {
   if (etcd === undefined) return [];
   return etcd.members?.map(({ endpoint }) => endpoint) ?? [etcd.endpoint];
 }

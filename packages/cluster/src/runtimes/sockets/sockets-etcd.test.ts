@@ -11,7 +11,7 @@ import { createSeededRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { toBytes } from "@leaderlab/election";
 import { startCluster } from "../../cluster/cluster.ts";
-import { SocketsEtcd } from "./own-etcd.ts";
+import { SocketsEtcd } from "./sockets-etcd.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "leaderlab-etcd-"));
 let etcd: SocketsEtcd;
