@@ -12,31 +12,31 @@ import {
   refreshBackupFile,
 } from "./channel-backup.ts";
 
-const backupOf = (seed: number) =>
+const getBackup = (seed: number) =>
   createChannelBackup(createNodeKeys(Buffer.alloc(16, seed), 1), createSeededRandom(seed));
 
 test("an empty backup has 45 bytes, and only its own wallet can read it", () => {
-  const sealed = backupOf(1).seal();
+  const sealed = getBackup(1).seal();
   assert.equal(sealed.length, 45);
-  assert.equal(backupOf(1).isOwn(sealed), true);
-  assert.equal(backupOf(2).isOwn(sealed), false);
-  assert.equal(backupOf(1).isOwn(Buffer.alloc(3)), false);
-  assert.equal(backupOf(1).isOwn(Buffer.alloc(30)), false);
+  assert.equal(getBackup(1).isOwn(sealed), true);
+  assert.equal(getBackup(2).isOwn(sealed), false);
+  assert.equal(getBackup(1).isOwn(Buffer.alloc(3)), false);
+  assert.equal(getBackup(1).isOwn(Buffer.alloc(30)), false);
 });
 
 test("a folder with another wallet's backup is refused, and the file stays unchanged", () => {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-backup-"));
   try {
     const path = join(folder, "channel.backup");
-    refreshBackupFile(diskFiles, path, backupOf(1));
+    refreshBackupFile(diskFiles, path, getBackup(1));
     const first = readFileSync(path);
     assert.equal(statSync(path).size, 45);
     assert.throws(
-      () => refreshBackupFile(diskFiles, path, backupOf(2)),
+      () => refreshBackupFile(diskFiles, path, getBackup(2)),
       /^Error: unable to start server: .*chacha20poly1305: message authentication failed$/,
     );
     assert.deepEqual(readFileSync(path), first);
-    const backup = backupOf(1);
+    const backup = getBackup(1);
     backup.seal();
     refreshBackupFile(diskFiles, path, backup);
     assert.notDeepEqual(readFileSync(path), first);

@@ -1,4 +1,5 @@
 import type { Random } from "@leaderlab/clock";
+import { goReadError } from "@leaderlab/golang";
 import type { Channel, Ledger } from "@leaderlab/ledger";
 import {
   type Files,
@@ -149,6 +150,7 @@ function readIfExists(files: Pick<Files, "read">, path: string): Buffer | undefi
     return files.read(path);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw error;
+    const reason = `unable to refresh backup file: ${goReadError(path, error)}`;
+    throw new Error(startupTexts.serverStart(reason), { cause: error });
   }
 }

@@ -79,5 +79,5 @@ test("changes during a write are written together after it, and those that faile
   assert.deepEqual(saves[2]?.toSorted(), names);
 });
 
-/** Lets every promise that can settle do so. */
+/** Waits for pending promises to settle. */
 const turn = () => new Promise((resolve) => setImmediate(resolve));

@@ -20,14 +20,14 @@ const { endpoints } = implement(lightning, {
 const router = createRouter({ implementations: [], onFault: () => {} });
 const call = { signal: new AbortController().signal } as Call;
 
-function endpointOf(name: string) {
+function findEndpoint(name: string) {
   const found = endpoints.find(({ method }) => method.name === name);
   assert.ok(found);
   return refuseFields(found, rules);
 }
 
 const open = async (request: object) =>
-  router.answerUnary(endpointOf("BatchOpenChannel"), request, call);
+  router.answerUnary(findEndpoint("BatchOpenChannel"), request, call);
 
 test("a field that is not simulated is refused by name, also in a list of messages", async () => {
   await assert.rejects(open({ label: "0" }), {
@@ -47,7 +47,7 @@ test("every request of a stream is checked", async () => {
   async function* requests() {
     yield* [{ accept: true }, { zero_conf: true }];
   }
-  const stream = router.answerBidi(endpointOf("ChannelAcceptor"), requests(), call);
+  const stream = router.answerBidi(findEndpoint("ChannelAcceptor"), requests(), call);
   const responses = stream[Symbol.asyncIterator]();
   assert.equal((await responses.next()).done, false);
   await assert.rejects(responses.next(), /ChannelAcceptor with zero_conf/);

@@ -51,11 +51,11 @@ const half = (changes: Partial<IncomingPayment> = {}) =>
 /** The two parts of an AMP payment. */
 function ampParts(setId: string): readonly [IncomingPayment, IncomingPayment] {
   const shares = [word("a"), word("b")] as const;
-  const partOf = (childIndex: 0 | 1) => {
+  const makePart = (childIndex: 0 | 1) => {
     const share = { setId, share: shares[childIndex], childIndex };
     return half({ amp: share, hash: sha256Hex(childPreimage(combineShares(shares), share)) });
   };
-  return [partOf(0), partOf(1)];
+  return [makePart(0), makePart(1)];
 }
 
 const after = (invoice: InvoiceRecord, ...payments: IncomingPayment[]) =>

@@ -13,8 +13,8 @@ function createBook(serverStarted?: Promise<void>) {
   return { clock, store, book: new InvoiceRegistry(store, clock, serverStarted) };
 }
 
-/** The states that a subscriber to one invoice receives, until the stream ends. */
-async function statesOf(book: InvoiceRegistry, { hash }: NewInvoice): Promise<string[]> {
+/** Collects the states that a single-invoice subscription yields. */
+async function collectStates(book: InvoiceRegistry, { hash }: NewInvoice): Promise<string[]> {
   const states: string[] = [];
   for await (const { state } of book.follow(hash, new AbortController().signal)) states.push(state);
   return states;
@@ -35,22 +35,22 @@ const pay = (book: InvoiceRegistry, { hash, paymentAddr }: NewInvoice) =>
 test("a subscriber to an invoice that is not there yet waits for it, and its stream ends when it is settled", async () => {
   const { book, clock } = createBook();
   const invoice = draftTestInvoice(clock);
-  const states = statesOf(book, invoice);
+  const states = collectStates(book, invoice);
   await book.add(invoice);
   assert.deepEqual(await pay(book, invoice), {
     outcome: "settled",
     preimage: preimage.toString("hex"),
   });
   assert.deepEqual(await states, ["OPEN", "SETTLED"]);
-  assert.deepEqual(await statesOf(book, invoice), ["SETTLED"]);
+  assert.deepEqual(await collectStates(book, invoice), ["SETTLED"]);
 });
 
 test("an invoice that is not paid in its time is canceled, and its subscribers receive that at that moment", async () => {
   const { book, clock } = createBook();
   const invoice = draftTestInvoice(clock);
-  const waiting = statesOf(book, invoice);
+  const waiting = collectStates(book, invoice);
   await book.add(invoice);
-  const late = statesOf(book, invoice);
+  const late = collectStates(book, invoice);
   await clock.advance(60_000);
   assert.deepEqual(
     [await waiting, await late],
@@ -66,7 +66,7 @@ test("settling or canceling again has no effect, and a settled invoice cannot be
   const secret = { kind: "hash", hash: Buffer.from(draftTestInvoice(clock).hash, "hex") } as const;
   const held = draftTestInvoice(clock, secret);
   await book.add(held);
-  const states = statesOf(book, held);
+  const states = collectStates(book, held);
   const paid = pay(book, held);
   for await (const { state } of book.follow(held.hash, new AbortController().signal)) {
     if (state === "ACCEPTED") break;
@@ -97,7 +97,7 @@ test("a hold invoice is canceled before the blocks come at which its payment end
   const { book, clock } = createBook();
   const invoice = { ...draftTestInvoice(clock), isHold: true, preimage: "" };
   await book.add(invoice);
-  const states = statesOf(book, invoice);
+  const states = collectStates(book, invoice);
   const paying = pay(book, invoice);
   for (let turn = 0; (await book.find(invoice.hash))?.state === "OPEN"; turn++)
     assert.ok(turn < 100);

@@ -4,7 +4,7 @@ import { createMemoryStore, createNodeKeys } from "@leaderlab/lnd-node";
 import { networkParams } from "../chain/network-params.ts";
 import { type AddressBook, createAddressBook } from "./addresses.ts";
 
-/** Nodes of one wallet on one database. */
+/** Creates address books that share one wallet and one database. */
 function createNodes() {
   const store = createMemoryStore();
   const keys = createNodeKeys(Buffer.alloc(16, 1), 1);

@@ -28,7 +28,7 @@ for (const { key } of [bob, picky]) lab.ledger.connect(alice.key, key);
 const toBob = { node_pubkey: bob.keyBytes, local_funding_amount: 100_000 };
 let lastId = 0;
 
-/** Begins to open a channel from a PSBT, which takes no coins. */
+/** Starts opening a channel from a PSBT, which needs no coins in the wallet. */
 function propose(request: lnd.OpenChannelRequestInput = {}, shim: lnd.PsbtShimInput = {}) {
   const pending_chan_id = Buffer.concat([bytes(31, 0), bytes(1, ++lastId)]);
   const funding_shim = { psbt_shim: { pending_chan_id, ...shim } };

@@ -47,7 +47,7 @@ const field = (kind: number, words: readonly number[]) => [
 ];
 const [hashField, descriptionField] = [field(1, toWords(bytes(32))), field(13, [])];
 
-/** A request of these fields, as a client sees it decoded. */
+/** Encodes a payment request with these fields, and returns it decoded. */
 function decode(...fields: (readonly number[])[]) {
   const words = [0, 0, 0, 0, 0, 0, 1, ...fields.flat()];
   const { signature, recoveryId } = signDigest(secret, sha256("lnbc", toBytes(words, true)));

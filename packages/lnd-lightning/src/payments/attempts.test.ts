@@ -44,8 +44,8 @@ const payment: PaymentRecord = {
   failureReason: "FAILURE_REASON_NONE",
 };
 
-/** From a over b to c, for a fee of 10. */
-function routeOf(amountMsat: number | bigint, last: Partial<PaymentHop> = {}) {
+/** A route from a through b to c, with a fee of 10. */
+function makeRoute(amountMsat: number | bigint, last: Partial<PaymentHop> = {}) {
   const hop = { chanId: "1", forwardMsat: String(amountMsat), expiry: 0 };
   const hops = [
     { ...hop, pubKey: "b" },
@@ -62,7 +62,7 @@ const failure = (code: AttemptFailure["code"], sourceIndex: number) => ({
 });
 
 function attempt(amountMsat: number, changes: Partial<PaymentAttempt> = {}): PaymentAttempt {
-  const route = routeOf(amountMsat, inParts);
+  const route = makeRoute(amountMsat, inParts);
   return {
     id: 1,
     route,
@@ -81,18 +81,18 @@ const failed = (amountMsat: number, ...why: Parameters<typeof failure>) =>
 test("an attempt must fit the earlier ones, and cannot exceed the amount", () => {
   const begun = { ...payment, attempts: [attempt(600)] };
   const many = Array<PaymentAttempt>(1100).fill(attempt(1, { status: "FAILED" }));
-  checkAttempt(begun, routeOf(400, inParts));
-  checkAttempt({ ...payment, attempts: many.slice(1) }, routeOf(1000));
+  checkAttempt(begun, makeRoute(400, inParts));
+  checkAttempt({ ...payment, attempts: many.slice(1) }, makeRoute(1000));
   for (const [before, route, text] of [
-    [{ ...begun, status: "SUCCEEDED" }, routeOf(1), /already paid/],
-    [{ ...begun, preimage: "03" }, routeOf(1), /has settled htlcs/],
-    [withReason(begun, "FAILURE_REASON_ERROR"), routeOf(1), /has failure reason/],
-    [{ ...payment, attempts: many }, routeOf(1000), /at most 1100 attempts/],
-    [{ ...payment, attempts: [attempt(1, { route: routeOf(1) })] }, routeOf(1, inParts), /non-MPP/],
-    [begun, routeOf(1, { ...inParts, paymentAddr: "09" }), /address mismatch/],
-    [begun, routeOf(1, { ...inParts, totalMsat: "9" }), /total amount mismatch/],
-    [payment, routeOf(999), /doesn't match payment amount/],
-    [begun, routeOf(401, inParts), /attempted=1001 mSAT, payment amount=1000/],
+    [{ ...begun, status: "SUCCEEDED" }, makeRoute(1), /already paid/],
+    [{ ...begun, preimage: "03" }, makeRoute(1), /has settled htlcs/],
+    [withReason(begun, "FAILURE_REASON_ERROR"), makeRoute(1), /has failure reason/],
+    [{ ...payment, attempts: many }, makeRoute(1000), /at most 1100 attempts/],
+    [{ ...payment, attempts: [attempt(1, { route: makeRoute(1) })] }, makeRoute(1, inParts), /non-MPP/],
+    [begun, makeRoute(1, { ...inParts, paymentAddr: "09" }), /address mismatch/],
+    [begun, makeRoute(1, { ...inParts, totalMsat: "9" }), /total amount mismatch/],
+    [payment, makeRoute(999), /doesn't match payment amount/],
+    [begun, makeRoute(401, inParts), /attempted=1001 mSAT, payment amount=1000/],
   ] as const) {
     assert.throws(() => checkAttempt(before, route), text);
   }
@@ -122,19 +122,19 @@ test("only the payee's refusal and the payer's own wrong expiry end a payment; a
     ["EXPIRY_TOO_SOON", 1, undefined],
     ["UNKNOWN_NEXT_PEER", 0, undefined],
   ] as const) {
-    assert.equal(failedAttempt(failure(code, sourceIndex), routeOf(1), undefined).reason, reason);
+    assert.equal(failedAttempt(failure(code, sourceIndex), makeRoute(1), undefined).reason, reason);
   }
   for (const [blindedAt, sourceIndex, code] of [
     [0, 0, "MPP_TIMEOUT"],
     [0, 1, "INVALID_ONION_BLINDING"],
     [1, 2, "MPP_TIMEOUT"],
   ] as const) {
-    const hops = routeOf(1).hops.map((hop, at) =>
+    const hops = makeRoute(1).hops.map((hop, at) =>
       at === blindedAt ? { ...hop, blindingPoint: "02" } : hop,
     );
     const result = failedAttempt(
       failure("MPP_TIMEOUT", sourceIndex),
-      { ...routeOf(1), hops },
+      { ...makeRoute(1), hops },
       undefined,
     );
     assertHas(result.failure, { code, sourceIndex });
@@ -222,7 +222,7 @@ test("mission control keeps successes below failures, and a failure fades by hal
 test("an attempt is stored only if its payment is as it was planned, and payments are listed across pages", async () => {
   const store = createPaymentStore(createMemoryStore(), () => 0);
   const planned = await store.begin(payment);
-  const first = { route: routeOf(500, inParts), hash: "01", startUnixMs: 0 };
+  const first = { route: makeRoute(500, inParts), hash: "01", startUnixMs: 0 };
   assertHas(await store.attempt(planned, first), { attempts: [{ id: 1, endUnixMs: 0 }] });
   assertHas(await store.attempt(planned, first), { attempts: [{ id: 1 }] });
   await assert.rejects(store.attemptManually(payment, first, false), /in transition/);

@@ -20,10 +20,10 @@ const { AddHoldInvoice, SettleInvoice, LookupInvoiceV2, HtlcModifier } = lnd.inv
 
 const lab = await startPaymentLab(["--accept-keysend", "--accept-amp"]);
 
-const partsOf = ({ htlcs }: lnd.Payment) =>
+const getParts = ({ htlcs }: lnd.Payment) =>
   htlcs.map(({ status, route }) => `${status} ${route?.hops.at(-1)?.amt_to_forward}`);
 
-/** dave's invoice, which must have this many HTLCs. */
+/** Returns Dave's invoice, and asserts its number of HTLCs. */
 async function withHtlcs(r_hash: Buffer, count: number): Promise<lnd.Invoice> {
   await settle();
   const invoice = await lab.dave.call(LookupInvoice, { r_hash });
@@ -51,7 +51,7 @@ test("a payment that fits no channel is halved, within max_parts and one fee lim
     "FAILURE_REASON_NO_ROUTE",
   );
   const paid = await alice.pay({ payment_request });
-  assert.deepEqual(partsOf(paid), ["SUCCEEDED 350000", "SUCCEEDED 350000"]);
+  assert.deepEqual(getParts(paid), ["SUCCEEDED 350000", "SUCCEEDED 350000"]);
   assert.equal(paid.fee_msat, "2700");
   const { htlcs, amt_paid_sat } = await dave.call(LookupInvoice, { r_hash });
   assert.deepEqual(
@@ -68,7 +68,7 @@ test("a payment that fits no channel is halved, within max_parts and one fee lim
   const stuck = alice.pay({ payment_request: small.payment_request, ...limits });
   await withHtlcs(small.r_hash, 1);
   await lab.network.advance("120s");
-  assert.deepEqual(partsOf(await stuck), ["FAILED 1000"]);
+  assert.deepEqual(getParts(await stuck), ["FAILED 1000"]);
 });
 
 test("parts from SendToRouteV2 wait for each other, and cannot exceed the total", async () => {
@@ -119,7 +119,7 @@ test("held parts survive a crash of payer, forwarder and payee, and move each sa
       no_inflight_updates: true,
     })
     .next();
-  assert.deepEqual(partsOf(paid), Array(3).fill("SUCCEEDED 1000"));
+  assert.deepEqual(getParts(paid), Array(3).fill("SUCCEEDED 1000"));
   assert.deepEqual(await balances(), [payer - 3_003_003, payee + 3_000_000]);
 });
 

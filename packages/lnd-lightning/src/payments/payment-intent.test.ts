@@ -42,7 +42,7 @@ const direct: routerrpc.SendPaymentRequest = {
 };
 
 const keysend = { "5482373484": Buffer.alloc(32) };
-/** What lnd refuses, with its words. */
+/** Requests that lnd rejects, with its messages. */
 const refusals: readonly (readonly [Partial<routerrpc.SendPaymentRequest>, string])[] = [
   [{ time_pref: 1.5 }, "time preference out of range"],
   [{ time_pref: -1.1 }, "time preference out of range"],
@@ -81,16 +81,16 @@ test("a payment with invalid limits or records is refused in lnd's words", () =>
 
 test("of several errors, the one that lnd checks first is reported", () => {
   const faults = { time_pref: 2, cltv_limit: 5000, fee_limit_sat: "1", fee_limit_msat: "1" };
-  const refusalOf = (request: Partial<routerrpc.SendPaymentRequest>) => {
+  const getError = (request: Partial<routerrpc.SendPaymentRequest>) => {
     try {
       return readIntent({ ...direct, ...request }, payer).hash;
     } catch (error) {
       return (error as Error).message;
     }
   };
-  assert.match(refusalOf(faults), /time preference/);
-  assert.match(refusalOf({ ...faults, time_pref: 0 }), /total time lock/);
-  assert.match(refusalOf({ ...faults, time_pref: 0, cltv_limit: 0 }), /mutually exclusive/);
+  assert.match(getError(faults), /time preference/);
+  assert.match(getError({ ...faults, time_pref: 0 }), /total time lock/);
+  assert.match(getError({ ...faults, time_pref: 0, cltv_limit: 0 }), /mutually exclusive/);
 });
 
 test("sufficient limits are accepted, also for a payment request", () => {
@@ -104,16 +104,16 @@ test("sufficient limits are accepted, also for a payment request", () => {
 });
 
 test("a payment is split only when its payee is known to take parts", () => {
-  const partsOf = (changes: Partial<routerrpc.SendPaymentRequest>) =>
+  const getParts = (changes: Partial<routerrpc.SendPaymentRequest>) =>
     readIntent({ ...direct, ...changes }, payer).limits?.maxParts;
   const withAddress = ["TLV_ONION_OPT", "PAYMENT_ADDR_OPT"] as const;
   assert.deepEqual(
     [
-      partsOf({}),
-      partsOf({ dest_features: [...withAddress, "MPP_OPT"], payment_addr: none }),
-      partsOf({ dest_features: [...withAddress, "MPP_OPT"] }),
-      partsOf({ dest_features: [...withAddress, "AMP_REQ"], max_parts: 3 }),
-      partsOf({ amp: true }),
+      getParts({}),
+      getParts({ dest_features: [...withAddress, "MPP_OPT"], payment_addr: none }),
+      getParts({ dest_features: [...withAddress, "MPP_OPT"] }),
+      getParts({ dest_features: [...withAddress, "AMP_REQ"], max_parts: 3 }),
+      getParts({ amp: true }),
     ],
     [1, 1, 16, 3, 16],
   );
@@ -128,7 +128,7 @@ test("a payment is split only when its payee is known to take parts", () => {
   });
   const bits = [14, 16, 17, 30, 31];
   assert.deepEqual(
-    bits.map((bit) => partsOf(paying([bit]))),
+    bits.map((bit) => getParts(paying([bit]))),
     [1, 16, 16, 16, 16],
   );
 });

@@ -45,7 +45,7 @@ function createLab() {
 
 type Lab = ReturnType<typeof createLab>;
 
-/** Adds an invoice of 1000 and gives what pays it. */
+/** Adds an invoice for 1000 and returns a payment for it. */
 async function addInvoice(lab: Lab, secret: InvoiceSecret): Promise<NewPayment> {
   const invoice = await lab.invoices.add(draftTestInvoice(lab.clock, secret));
   return {
@@ -60,7 +60,7 @@ async function addInvoice(lab: Lab, secret: InvoiceSecret): Promise<NewPayment> 
   };
 }
 
-/** Every change of a payment. */
+/** Collects every change to a payment. */
 async function outcomes({ payments }: Lab, { hash: id }: PaymentRecord): Promise<string[]> {
   const seen: string[] = [];
   for await (const { status, failureReason } of payments.track(id, new AbortController().signal)) {

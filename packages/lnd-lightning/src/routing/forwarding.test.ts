@@ -32,7 +32,7 @@ async function routeToCarol() {
   return route as lnd.RouteInput & { readonly total_time_lock: number };
 }
 
-const keyOf = (request: lnd.routerrpc.ForwardHtlcInterceptRequest) => ({
+const toKey = (request: lnd.routerrpc.ForwardHtlcInterceptRequest) => ({
   incoming_circuit_key: { ...request.incoming_circuit_key },
 });
 
@@ -168,7 +168,7 @@ test("an invalid answer ends an interceptor's stream, and its HTLC is forwarded"
       onion_blob: bytes(1366, 0),
     });
     assert.equal(await bob.bidi(router.HtlcInterceptor).ending(), "interceptor already exists");
-    interceptor.send({ ...keyOf(request), ...response });
+    interceptor.send({ ...toKey(request), ...response });
     assert.ok((await interceptor.ending()).includes(text), interceptor.end);
     assertHas(await failure, { failure_source_index: 2 });
   }
@@ -187,7 +187,7 @@ test("an HTLC is not offered within 22 blocks of its expiry, and fails 19 blocks
   assertHas(await failure, { code: "TEMPORARY_CHANNEL_FAILURE" });
 
   const refused = probe(route);
-  interceptor.send({ ...keyOf(await interceptor.one()), action: "FAIL" });
+  interceptor.send({ ...toKey(await interceptor.one()), action: "FAIL" });
   assertHas(await refused, { code: "TEMPORARY_CHANNEL_FAILURE" });
   interceptor.close();
   assert.equal(await interceptor.ending(), "OK");
@@ -202,7 +202,7 @@ test("a payment whose client has left begins no more attempts, if it is cancelab
     const states = send(alice, { ...(await bill(carol, { value: 5 })), cancelable });
     const request = await interceptor.one();
     states.cancel();
-    interceptor.send({ ...keyOf(request), action: "FAIL" });
+    interceptor.send({ ...toKey(request), action: "FAIL" });
     assertHas((await alice.stream(router.TrackPaymentV2, request).take()).at(-1), {
       failure_reason,
     });
@@ -212,7 +212,7 @@ test("a payment whose client has left begins no more attempts, if it is cancelab
 });
 
 test("a private invoice has a hint with the peer's policy, once for each channel", async () => {
-  const hintsOf = async (request: lnd.InvoiceInput, node = dave) =>
+  const getHints = async (request: lnd.InvoiceInput, node = dave) =>
     (
       await node.call(
         ln.LookupInvoice,
@@ -225,11 +225,11 @@ test("a private invoice has a hint with the peer's policy, once for each channel
     fee_base_msat: 1000,
     cltv_expiry_delta: 80,
   };
-  assertHas(await hintsOf({ value: 1 }), [{ hop_hints: [hop] }]);
+  assertHas(await getHints({ value: 1 }), [{ hop_hints: [hop] }]);
   const route_hints = [{ hop_hints: [{ ...hop, fee_base_msat: 7 }] }];
-  assertHas(await hintsOf({ route_hints }), route_hints);
+  assertHas(await getHints({ route_hints }), route_hints);
   // Payers could not find dave, who has no public channel.
-  assert.deepEqual(await hintsOf({}, carol), []);
+  assert.deepEqual(await getHints({}, carol), []);
   const toCarol = {
     node_id: bob.key,
     chan_id: second.id,

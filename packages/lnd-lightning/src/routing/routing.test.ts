@@ -22,11 +22,11 @@ const { SendToRouteV2, HtlcInterceptor, EstimateRouteFee, ResetMissionControl } 
 
 const lab = await startPaymentLab();
 
-const nodesOf = (route?: lnd.Route | null) => route?.hops.map(({ pub_key }) => pub_key);
+const getNodes = (route?: lnd.Route | null) => route?.hops.map(({ pub_key }) => pub_key);
 const query = async (request: lnd.QueryRoutesRequestInput) =>
   (await lab.alice.call(QueryRoutes, { pub_key: lab.dave.key, amt: 1000, ...request })).routes[0];
 
-/** Sends 1000 satoshis over bob to dave, who has no invoice for them. */
+/** Sends 1000 satoshis through Bob to Dave, who has no matching invoice. */
 async function probe({ alice, bob, dave }: PaymentLab, change: lnd.RouteInput = {}) {
   const route = { ...(await alice.routeThrough([bob, dave], { amt_msat: 1_000_000 })), ...change };
   const { failure } = await alice.call(SendToRouteV2, { payment_hash: Buffer.alloc(32), route });
@@ -62,7 +62,7 @@ test("a node pays itself in a circle, and loses only the fees", async () => {
   const { payment_request } = await alice.call(AddInvoice, { value: 1000 });
   await assert.rejects(alice.pay({ payment_request }), /self-payments not allowed/);
   const paid = await alice.pay({ payment_request, allow_self_payment: true, ...ends });
-  assert.deepEqual(nodesOf(paid.htlcs[0]?.route), nodesOf(found));
+  assert.deepEqual(getNodes(paid.htlcs[0]?.route), getNodes(found));
   assert.equal(await alice.balanceMsat(), balance - 3003);
 
   await lab.network.advance("48h");
@@ -78,15 +78,15 @@ test("a node pays itself in a circle, and loses only the fees", async () => {
 test("QueryRoutes keeps to what a request ignores and limits", async () => {
   const { alice, bob, carol, dave } = lab;
   const edge = { channel_id: await bob.channelTo(dave), direction_reverse: bob.key > dave.key };
-  assert.deepEqual(nodesOf(await query({})), [bob.key, dave.key]);
+  assert.deepEqual(getNodes(await query({})), [bob.key, dave.key]);
   for (const request of [
     { ignored_nodes: [bob.keyBytes] },
     { ignored_pairs: [{ from: alice.keyBytes, to: bob.keyBytes }] },
     { ignored_edges: [edge] },
   ]) {
-    assert.deepEqual(nodesOf(await query(request)), [carol.key, dave.key]);
+    assert.deepEqual(getNodes(await query(request)), [carol.key, dave.key]);
   }
-  assert.deepEqual(nodesOf(await query({ source_pub_key: carol.key })), [dave.key]);
+  assert.deepEqual(getNodes(await query({ source_pub_key: carol.key })), [dave.key]);
   await assert.rejects(query({ cltv_limit: 159 }), /unable to find a path/);
   await assert.rejects(query({ fee_limit: { fixed: 1 } }), /unable to find a path/);
 });

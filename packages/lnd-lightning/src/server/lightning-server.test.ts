@@ -12,7 +12,7 @@ const folder = "/lnd/data/chain/bitcoin/regtest";
 const password = Buffer.from("12345678");
 const clock = createVirtualClock();
 
-/** Kills the node's process, if there is one, and gives the next one a second. */
+/** Kills the node's process if it has one, starts a new one, and advances the clock by a second. */
 async function run(node: MemoryNode, ...flags: string[]) {
   await node.process?.kill();
   node.log.length = 0;
@@ -22,7 +22,7 @@ async function run(node: MemoryNode, ...flags: string[]) {
 }
 
 const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
-const exitOf = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
+const getExit = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
 
 function assertLogged({ log }: MemoryNode, lines: readonly string[]): void {
   const found = log.flatMap((line) => lines.filter((item) => line.startsWith(item)));
@@ -47,7 +47,7 @@ test("a migration delays the start, and a node without peers for neutrino never 
   ]);
   void migrating.process.stop();
   await clock.advance(1000);
-  assert.match(exitOf(migrating)?.message ?? "", /wallet password listeners: shutting down$/);
+  assert.match(getExit(migrating)?.message ?? "", /wallet password listeners: shutting down$/);
 
   const node = await start("--noseedbackup", "--bitcoin.node=neutrino", "--alias=ann");
   assertHas(await node.call(ln.GetInfo), {
@@ -63,7 +63,7 @@ test("a migration delays the start, and a node without peers for neutrino never 
   await node.refuses(ln.DisconnectPeer, {}, [[{}, "still in the process of starting"]]);
   await node.call(ln.StopDaemon);
   await clock.advance(1000);
-  assert.deepEqual(exitOf(node), { code: 0 });
+  assert.deepEqual(getExit(node), { code: 0 });
   assert.equal(node.files.has(`${folder}/channel.backup`), false);
 });
 

@@ -12,7 +12,7 @@ import {
   hex,
   kit,
   ln,
-  scriptOf,
+  toScript,
 } from "../testing/memory-lab.ts";
 
 const { GetBestBlock, GetBlock, GetBlockHash, GetBlockHeader } = lnd.chainKit.methods;
@@ -52,7 +52,7 @@ test("a subscriber to blocks gets the tip, or what it has missed, and then each 
 test("a confirmation is reported at the wanted depth, for a transaction or a script", async () => {
   await lab.fund(node, 50_000);
   const { txid } = await spend();
-  const script = hex(scriptOf(foreignAddress));
+  const script = hex(toScript(foreignAddress));
   const height = lab.height() + 1;
   const register = (request: lnd.chainrpc.ConfRequestInput) =>
     node.stream(notifier.RegisterConfirmationsNtfn, { num_confs: 1, script, ...request });

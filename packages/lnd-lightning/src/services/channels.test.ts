@@ -25,7 +25,7 @@ const [alice, bob, carol] = [
 const first = await lab.open(alice, bob, { push_sat: 100_000, memo: "first" });
 const onward = await lab.open(bob, carol, { local_funding_amount: 500_000 });
 const hidden = await lab.open(carol, alice, { local_funding_amount: 200_000, private: true });
-const idsOf = async (node: MemoryNode, request: lnd.ListChannelsRequestInput) =>
+const getIds = async (node: MemoryNode, request: lnd.ListChannelsRequestInput) =>
   (await node.call(ln.ListChannels, request)).channels.map(({ chan_id }) => chan_id);
 
 test("each side sees a channel with its own balance first; the funder pays the commitment", async () => {
@@ -66,7 +66,7 @@ test("each side sees a channel with its own balance first; the funder pays the c
   assertHas((await bob.call(ln.ListChannels, { peer: alice.keyBytes })).channels, [
     { local_balance: "100000", remote_balance: own, initiator: false, memo: "", peer_alias: "" },
   ]);
-  assert.deepEqual(await idsOf(alice, { private_only: true }), [hidden.id]);
+  assert.deepEqual(await getIds(alice, { private_only: true }), [hidden.id]);
   assertHas((await alice.call(ln.ListAliases)).alias_maps, [
     { base_scid: first.id, aliases: channels[0]?.alias_scids ?? [] },
     { base_scid: hidden.id },
@@ -335,7 +335,7 @@ test("peers exchange custom messages, and their channels are inactive while they
   });
   await alice.call(ln.DisconnectPeer, { pub_key: bob.key.toUpperCase() });
   assert.deepEqual(await events.one(), { pub_key: bob.key, type: "PEER_OFFLINE" });
-  assert.deepEqual(await idsOf(alice, { active_only: true }), [hidden.id]);
+  assert.deepEqual(await getIds(alice, { active_only: true }), [hidden.id]);
   assertHas((await alice.call(ln.ListChannels, { inactive_only: true })).channels, [
     { uptime: "0" },
   ]);

@@ -10,7 +10,7 @@ import {
   hex,
   kit,
   ln,
-  scriptOf,
+  toScript,
 } from "../testing/memory-lab.ts";
 import type { MemoryNode } from "../testing/memory-node.ts";
 
@@ -157,7 +157,7 @@ test("a cooperative close pays both sides, and its transaction is labelled with 
     local_close_output: {
       amount_sat: "50000",
       is_local: true,
-      pk_script: hex(scriptOf(foreignAddress)),
+      pk_script: hex(toScript(foreignAddress)),
     },
     remote_close_output: { is_local: false },
   });

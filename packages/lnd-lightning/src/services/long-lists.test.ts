@@ -26,7 +26,7 @@ before(async () => {
   }
 });
 
-/** The most items between two turns of the event loop. */
+/** Returns the largest number of items processed without yielding to the event loop. */
 async function longestRun(items: AsyncIterable<unknown>): Promise<number> {
   let [run, longest, isDone] = [0, 0, false];
   const turn = () => {

@@ -10,12 +10,12 @@ import {
   hex,
   kit,
   ln,
-  scriptOf,
+  toScript,
 } from "../testing/memory-lab.ts";
 import type { MemoryNode } from "../testing/memory-node.ts";
 
 const lab = await createChainLab();
-const foreignScript = hex(scriptOf(foreignAddress));
+const foreignScript = hex(toScript(foreignAddress));
 const toForeign = { addr: foreignAddress, amount: 10_000 };
 const reversed = (text: string) => hex(text).reverse();
 const shown = (node: MemoryNode, txid: string) => node.call(kit.GetTransaction, { txid });
@@ -59,7 +59,7 @@ test("a transaction shows what the wallet gained or lost, its fee, and which par
     block_hash: lab.ledger.chain.blockAt(lab.height() - 1)?.hash ?? "",
   });
   await news.take();
-  lab.ledger.fund(scriptOf(foreignAddress), 5000n);
+  lab.ledger.fund(toScript(foreignAddress), 5000n);
   assert.deepEqual(await news.take(), []);
   await node.refuses(kit.GetTransaction, {}, [[{ txid: "00" }, "transaction not found"]]);
 });
@@ -148,20 +148,20 @@ test("a fee estimate takes the largest coin, or exactly the named ones, and spen
   const node = await lab.start("--coin-selection-strategy=random");
   const [small, large] = [await lab.fund(node, 50_000), await lab.fund(node, 60_000)];
   const request = { AddrToAmount: { [foreignAddress]: 10_000 }, target_conf: 1 };
-  const inputsOf = async (more: lnd.EstimateFeeRequestInput) =>
+  const getInputs = async (more: lnd.EstimateFeeRequestInput) =>
     (await node.call(ln.EstimateFee, { ...request, ...more })).inputs.map(
       (input) => input.txid_str,
     );
   const drawn = async (more: lnd.EstimateFeeRequestInput) => {
     const seen = new Set<string>();
-    for (let round = 0; round < 10; round++) seen.add(String(await inputsOf(more)));
+    for (let round = 0; round < 10; round++) seen.add(String(await getInputs(more)));
     return seen;
   };
   const largest = { coin_selection_strategy: "STRATEGY_LARGEST" } as const;
   assert.deepEqual(await drawn(largest), new Set([large.txid]));
   assert.deepEqual(await drawn({}), new Set([small.txid, large.txid]));
-  assert.deepEqual(await inputsOf({ inputs: [small.outpoint] }), [small.txid]);
-  assert.equal((await inputsOf({ inputs: [small.outpoint, large.outpoint] })).length, 2);
+  assert.deepEqual(await getInputs({ inputs: [small.outpoint] }), [small.txid]);
+  assert.equal((await getInputs({ inputs: [small.outpoint, large.outpoint] })).length, 2);
   assertHas(await node.call(ln.EstimateFee, request), { sat_per_vbyte: "1" });
   assertHas(await node.call(kit.EstimateFee, { conf_target: 1 }), { sat_per_kw: "253" });
   await node.refuses(kit.EstimateFee, {}, [[{}, "must be greater than 0"]]);
@@ -299,16 +299,16 @@ test("a PSBT is funded with the requested change and lock, and published only wh
 test("coin_select needs outputs, a place for change, locked inputs and a bearable fee", async () => {
   const node = await lab.start();
   const { txid, outpoint } = await lab.fund(node, 100_000);
-  const output = { script: scriptOf(foreignAddress), amount: 10_000n };
-  const psbtOf = (inputs: { txid: string; index: number }[], outputs = [output]) =>
+  const output = { script: toScript(foreignAddress), amount: 10_000n };
+  const makePsbt = (inputs: { txid: string; index: number }[], outputs = [output]) =>
     lab.ledger.psbt.create({ inputs, outputs });
-  const [psbt, own] = [psbtOf([]), { txid, index: outpoint.output_index }];
-  const foreign = psbtOf([{ txid, index: 9 }]);
+  const [psbt, own] = [makePsbt([]), { txid, index: outpoint.output_index }];
+  const foreign = makePsbt([{ txid, index: 9 }]);
   await node.refuses(kit.FundPsbt, { coin_select: { psbt, add: true }, sat_per_vbyte: 2 }, [
-    [{ coin_select: { psbt: psbtOf([own], []), add: true } }, "no outputs specified"],
+    [{ coin_select: { psbt: makePsbt([own], []), add: true } }, "no outputs specified"],
     [{ coin_select: { psbt } }, "unknown change output type"],
     [{ coin_select: { psbt, existing_output_index: 1 } }, "index out of range: 1"],
-    [{ coin_select: { psbt: psbtOf([own]), add: true } }, "is not locked"],
+    [{ coin_select: { psbt: makePsbt([own]), add: true } }, "is not locked"],
     [{ coin_select: { psbt: foreign, add: true } }, "error estimating input weight"],
     [{ max_fee_ratio: 1.01 }, "between 0.00 and 1.00 got 1.01"],
     [{ max_fee_ratio: -1 }, "between 0.00 and 1.00 got -1.00"],
@@ -321,7 +321,7 @@ test("coin_select needs outputs, a place for change, locked inputs and a bearabl
   ]);
   const coin_select = { psbt, existing_output_index: 0 };
   const funded = await node.call(kit.FundPsbt, { coin_select, sat_per_vbyte: 2, max_fee_ratio: 1 });
-  // All that the fee of 110 vbytes leaves goes to the existing output.
+  // Everything but the fee for 110 vbytes goes to the existing output.
   assertHas(lab.ledger.psbt.read(funded.funded_psbt).outputs, [{ amount: 99_780n }]);
   assertHas(await node.call(kit.SignPsbt, funded), { signed_inputs: [0] });
 });

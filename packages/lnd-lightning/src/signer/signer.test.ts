@@ -14,7 +14,7 @@ import {
   hex,
   kit,
   ln,
-  scriptOf,
+  toScript,
 } from "../testing/memory-lab.ts";
 import { revocationSecret } from "./signing-keys.ts";
 
@@ -254,7 +254,7 @@ test("an input is signed with the key that its descriptor names, by locator or b
 
 test("the witness of a wallet's address names its sighash type, except for taproot's default", async () => {
   const spend = async (type: lnd.AddressType, sighash: number) => {
-    const script = hex(scriptOf((await node.call(ln.NewAddress, { type })).address));
+    const script = hex(toScript((await node.call(ln.NewAddress, { type })).address));
     const response = await node.call(signer.ComputeInputScript, spending(script, { sighash }));
     const { witness = [], sig_script } = response.input_scripts[0] ?? {};
     return { script, signature: witness[0] ?? bytes(0), own: witness[1] ?? bytes(0), sig_script };
@@ -364,18 +364,18 @@ test("an imported script tree is built as btcd builds it, and a leaf with its pr
   const branch = (...pair: Buffer[]) => tagged("TapBranch", ...pair.sort(Buffer.compare));
   const right = branch(branch(leaf(3), leaf(4)), leaf(5));
   const internal_public_key = key.subarray(1);
-  const keyOf = (root: Buffer) => tweaked(internal_public_key, root).toString("hex");
+  const toKey = (root: Buffer) => tweaked(internal_public_key, root).toString("hex");
   for (const [request, expected] of [
-    [{ full_tree: { all_leaves: leaves } }, keyOf(branch(branch(leaf(1), leaf(2)), right))],
-    [{ full_tree: { all_leaves: leaves.slice(0, 1) } }, keyOf(leaf(1))],
-    [{ root_hash_only: right }, keyOf(right)],
+    [{ full_tree: { all_leaves: leaves } }, toKey(branch(branch(leaf(1), leaf(2)), right))],
+    [{ full_tree: { all_leaves: leaves.slice(0, 1) } }, toKey(leaf(1))],
+    [{ root_hash_only: right }, toKey(right)],
     [{ full_key_only: true }, internal_public_key.toString("hex")],
   ] as const) {
     const { p2tr_address } = await node.call(kit.ImportTapscript, {
       internal_public_key,
       ...request,
     });
-    assert.equal(scriptOf(p2tr_address), `5120${expected}`);
+    assert.equal(toScript(p2tr_address), `5120${expected}`);
   }
   const proving = (...proof: Buffer[]) => ({
     partial_reveal: { revealed_leaf: leaves[0], full_inclusion_proof: Buffer.concat(proof) },

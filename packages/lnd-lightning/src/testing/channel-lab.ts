@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { durationMs } from "@leaderlab/golang";
 import type * as lnd from "@leaderlab/proto/lnd";
 import { formatChannelPoint } from "../chain/channel-point.ts";
-import { createChainLab, ln, scriptOf } from "./memory-lab.ts";
+import { createChainLab, ln, toScript } from "./memory-lab.ts";
 import { MemoryNode, type MemoryNodeOptions } from "./memory-node.ts";
 
 export { foreignAddress } from "./memory-lab.ts";
@@ -36,9 +36,9 @@ export async function startNamedNodes<Name extends string, Node extends MemoryNo
   const lab = await createChainLab();
   const { clock, lightning, ledger } = lab;
   const nodes = {} as Record<Name, Node>;
-  const flagsOf = (name: Name) => [`--alias=${name}`, ...flags];
+  const getFlags = (name: Name) => [`--alias=${name}`, ...flags];
   for (const [seed, name] of names.entries()) {
-    nodes[name] = await lab.serve(new create({ clock, lightning, seed }), flagsOf(name));
+    nodes[name] = await lab.serve(new create({ clock, lightning, seed }), getFlags(name));
   }
   const network = {
     ledger,
@@ -50,10 +50,10 @@ export async function startNamedNodes<Name extends string, Node extends MemoryNo
     /** Pays a node or an address, and mines a block. */
     async fund(to: string, satoshis: number) {
       if (to in nodes) await lab.fund(nodes[to as Name], satoshis, "TAPROOT_PUBKEY");
-      else ledger.fund(scriptOf(to), BigInt(satoshis));
+      else ledger.fund(toScript(to), BigInt(satoshis));
     },
   };
-  return { lab, nodes, network, flagsOf };
+  return { lab, nodes, network, getFlags };
 }
 
 /** Starts three nodes without coins or channels. Alice is connected to the other two. */

@@ -28,7 +28,7 @@ export const foreignAddress = "bcrt1qw508d6qejxtdg4y5r3zarvary0c5xw7kygt080";
 export const foreignKey = "0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
 
 /** Returns the output script for a regtest address. */
-export const scriptOf = (address: string) =>
+export const toScript = (address: string) =>
   addressToScript(address, networkParams("regtest")) ?? assert.fail(`${address} has no script`);
 
 /**
@@ -72,7 +72,7 @@ export async function createChainLab() {
   /** Pays a node and mines a block. */
   const fund = async (node: MemoryNode, satoshis: number, type?: lnd.AddressType) => {
     const { address } = await node.call(ln.NewAddress, { type });
-    const script = scriptOf(address);
+    const script = toScript(address);
     const { txid, outputs } = ledger.fund(script, BigInt(satoshis));
     const output_index = outputs.findIndex((output) => output.script === script);
     await settle();

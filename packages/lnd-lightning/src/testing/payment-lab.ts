@@ -42,7 +42,7 @@ export class PaymentNode extends ChannelNode {
  * channel has 500,000 satoshis.
  */
 export async function startPaymentLab(flags: readonly string[] = []) {
-  const { lab, nodes, network, flagsOf } = await startNamedNodes(names, PaymentNode, flags);
+  const { lab, nodes, network, getFlags } = await startNamedNodes(names, PaymentNode, flags);
   for (const hop of [nodes.bob, nodes.carol]) {
     await lab.open(nodes.alice, hop, { push_sat: 500_000 });
     await lab.open(hop, nodes.dave, { push_sat: 500_000 });
@@ -54,7 +54,7 @@ export async function startPaymentLab(flags: readonly string[] = []) {
     async crash(name: keyof typeof nodes) {
       await nodes[name].process.kill();
       nodes[name].hangUp();
-      return lab.serve(nodes[name], flagsOf(name));
+      return lab.serve(nodes[name], getFlags(name));
     },
     payFromOutside(request: string) {
       const payment = { request, blockHeight: lab.height(), htlcIndex: htlcIndex++ };

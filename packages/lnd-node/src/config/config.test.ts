@@ -158,10 +158,10 @@ test("by default a node listens on localhost, and REST can be turned off", () =>
 });
 
 test("a node's id is the host name unless it is set, even to an empty one", () => {
-  const idOf = (...argv: string[]) => accept(["--bitcoin.regtest", ...argv]).config.cluster.id;
-  assert.equal(idOf(), "host-1");
-  assert.equal(idOf("--cluster.id=lnd-2"), "lnd-2");
-  assert.equal(idOf("--cluster.id="), "");
+  const getId = (...argv: string[]) => accept(["--bitcoin.regtest", ...argv]).config.cluster.id;
+  assert.equal(getId(), "host-1");
+  assert.equal(getId("--cluster.id=lnd-2"), "lnd-2");
+  assert.equal(getId("--cluster.id="), "");
 });
 
 test("a session TTL of 0 or less means 60 seconds", () => {

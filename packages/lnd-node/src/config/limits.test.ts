@@ -15,12 +15,12 @@ import { readLeaderSettings } from "./read-leader-settings.ts";
 const load = (line: string, environment: FakeEnvironment = {}) =>
   loadLndConfig(line.split(" ").filter(Boolean), createFakeEnvironment(environment));
 
-function configOf(line: string) {
+function parseConfig(line: string) {
   const outcome = load(line);
   return outcome.outcome === "config" ? outcome.config : assert.fail(`${line}: ${outcome.stderr}`);
 }
 
-function refusalOf(line: string, environment: FakeEnvironment = {}): string {
+function getError(line: string, environment: FakeEnvironment = {}): string {
   const outcome = load(line, environment);
   return outcome.outcome === "exit" ? outcome.stderr.join("\n") : "accepted";
 }
@@ -74,8 +74,8 @@ test("a setting is accepted at its limit, and refused just beyond it", () => {
     ["--externalip", "a:1", "a:b"],
     ["--sim.migration-time", "0", "-1ms"],
   ] as const) {
-    assert.equal(refusalOf(`${flag}=${last}`), "accepted", `${flag}=${last}`);
-    assert.notEqual(refusalOf(`${flag}=${beyond}`), "accepted", `${flag}=${beyond}`);
+    assert.equal(getError(`${flag}=${last}`), "accepted", `${flag}=${last}`);
+    assert.notEqual(getError(`${flag}=${beyond}`), "accepted", `${flag}=${beyond}`);
   }
 });
 
@@ -87,9 +87,9 @@ test("each of two settings that exclude each other is accepted alone", () => {
     "--db.backend=etcd --db.etcd.embedded --no-rest-tls --rpclisten=8.8.8.8",
     "--db.backend=sqlite --db.use-native-sql --norest --restlisten=8.8.8.8 --no-macaroons",
   ]) {
-    assert.equal(refusalOf(line), "accepted", line);
+    assert.equal(getError(line), "accepted", line);
   }
-  assert.match(refusalOf("--nolisten --tor.v2"), /listening must be enabled/);
+  assert.match(getError("--nolisten --tor.v2"), /listening must be enabled/);
   assertHas(load("--norest --nolisten").log.slice(0, 2), [
     { text: "REST API is disabled!" },
     { text: "Listening on the p2p interface is disabled!" },
@@ -125,7 +125,7 @@ test("a strict node finds its backend's credentials in flags, variables or the b
     [bitcoind("--bitcoind.dir=/b"), /^accepted/],
     [bitcoind("--bitcoind.config=/other.conf"), /unable to find rpcpassword in config/],
   ] as const) {
-    assert.match(refusalOf(`--sim.strict --bitcoin.regtest ${line}`, environment), expected, line);
+    assert.match(getError(`--sim.strict --bitcoin.regtest ${line}`, environment), expected, line);
   }
   assert.deepEqual(load("--sim.strict --bitcoin.regtest --btcd.dir=/b", environment).stdout, [
     "Attempting automatic RPC configuration to btcd",
@@ -134,7 +134,7 @@ test("a strict node finds its backend's credentials in flags, variables or the b
 });
 
 test("protocol flags add and remove the feature bits of BOLT 9", () => {
-  const usual = configOf("").features;
+  const usual = parseConfig("").features;
   assert.deepEqual(usual, [0, 5, 7, 8, 12, 14, 17, 23, 25, 27, 31, 35, 39, 44, 261, 2023]);
   for (const [line, added, removed] of [
     ["--protocol.wumbo-channels --accept-keysend", [19, 55], []],
@@ -142,7 +142,7 @@ test("protocol flags add and remove the feature bits of BOLT 9", () => {
     ["--protocol.simple-taproot-chans", [81, 181], []],
     ["--protocol.simple-taproot-chans --protocol.no-anchors", [], [23, 2023]],
   ] as const) {
-    const { features } = configOf(line);
+    const { features } = parseConfig(line);
     assert.deepEqual(
       features.filter((bit) => !usual.includes(bit)),
       added,
@@ -163,7 +163,7 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
   const zeros =
     "--grpc.server-ping-time=0 --grpc.server-ping-timeout=0 --grpc.client-ping-min-wait=0";
   assertHas(
-    configOf(
+    parseConfig(
       `${zeros} --bitcoin.mainnet --nolisten --externalip=a --bitcoin.defaultremotedelay=-1`,
     ),
     {
@@ -181,12 +181,12 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
       },
     },
   );
-  assertHas(configOf("--protocol.wumbo-channels --externalip=a --externalhosts=b:1"), {
+  assertHas(parseConfig("--protocol.wumbo-channels --externalip=a --externalhosts=b:1"), {
     coinType: 1,
     externalAddresses: ["a:9735", "b:1"],
     channelSettings: { maxSize: 1e9 },
   });
-  assertHas(describeFlags(configOf("--db.etcd.pass=x --tlsextradomain=a --tlsextradomain=b")), {
+  assertHas(describeFlags(parseConfig("--db.etcd.pass=x --tlsextradomain=a --tlsextradomain=b")), {
     "db.etcd.pass": "[redacted]",
     "db.postgres.dsn": "",
     tlsextradomain: "[a b]",
@@ -211,7 +211,7 @@ test("settings reach the configuration in the node's units, with gRPC's defaults
 test("a mistyped flag gets a hint unless the node is strict, and the help aligns its descriptions", () => {
   assertHas(load("--aliass=x"), { hint: "did you mean --alias?", exitCode: 1 });
   assert.equal("hint" in load("--aliass=x --sim.strict"), false);
-  assert.equal(refusalOf("-- --sim.strict"), "accepted");
+  assert.equal(getError("-- --sim.strict"), "accepted");
   assertHas(load("-hx --nope"), { exitCode: 0 });
   const help = lndHelp(createFakeEnvironment());
   assert.match(help, /^ {2}-h, --help {34}Show this help message$/m);

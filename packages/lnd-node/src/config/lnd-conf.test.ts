@@ -9,7 +9,7 @@ function read(file: string, argv: readonly string[] = fromFile) {
   return parseLndConfig(argv, createFakeEnvironment({ files: { "/lnd/lnd.conf": file } }));
 }
 
-function configOf(file: string, argv: readonly string[] = fromFile) {
+function parseConfig(file: string, argv: readonly string[] = fromFile) {
   const outcome = read(file, argv);
   assert.ok(outcome.outcome === "config", JSON.stringify(outcome));
   return outcome.config;
@@ -24,14 +24,14 @@ test("a flag's name without its group is unknown in every section", () => {
 
 test("a file without sections may contain any flag, and 1 and true both mean true", () => {
   const file = "cluster.enable-leader-election=true\nno-macaroons=1\ndb.etcd.host=10.0.0.1:2379\n";
-  const config = configOf(file);
+  const config = parseConfig(file);
   assert.equal(config.cluster.enableLeaderElection, true);
   assert.equal(config.macaroons.isEnabled, false);
   assert.equal(config.db.etcd.host, "10.0.0.1:2379");
 });
 
 test("a section accepts the flags of nested groups, in any letter case", () => {
-  const config = configOf(
+  const config = parseConfig(
     "[DB]\ndb.backend=etcd\ndb.etcd.host=a:1\n[application options]\nalias=x\n",
   );
   assert.equal(config.db.backend, "etcd");
@@ -41,7 +41,7 @@ test("a section accepts the flags of nested groups, in any letter case", () => {
 
 test("the command line overrides the file, also for a repeatable flag", () => {
   const file = "alias=file\ncolor=#000000\nrpclisten=127.0.0.1:1\nrpclisten=127.0.0.1:2\n";
-  const config = configOf(file, [...fromFile, "--alias=flag", "--rpclisten=127.0.0.1:3"]);
+  const config = parseConfig(file, [...fromFile, "--alias=flag", "--rpclisten=127.0.0.1:3"]);
   assert.equal(config.alias, "flag");
   assert.equal(config.color, "#000000");
   assert.deepEqual(
@@ -51,12 +51,12 @@ test("the command line overrides the file, also for a repeatable flag", () => {
 });
 
 test("a repeatable flag collects its values from the whole file", () => {
-  const config = configOf("restcors=a\n[Application Options]\nrestcors=b\n");
+  const config = parseConfig("restcors=a\n[Application Options]\nrestcors=b\n");
   assert.deepEqual(config.rest.corsOrigins, ["a", "b"]);
 });
 
 test("white space, comments, Windows line ends and quotes work as in any INI file", () => {
-  const config = configOf('# one\r\n ; two\r\n  alias  =  "a\\tb \\u00e9"  \r\n\r\n');
+  const config = parseConfig('# one\r\n ; two\r\n  alias  =  "a\\tb \\u00e9"  \r\n\r\n');
   assert.equal(config.alias, "a\tb \u00e9");
 });
 
@@ -80,6 +80,6 @@ test("a file can set strict, and then the guide's old names on the command line 
 });
 
 test("a hundred thousand values of one flag are read in linear time", () => {
-  const config = configOf("tlsextradomain=a.example\n".repeat(100_000));
+  const config = parseConfig("tlsextradomain=a.example\n".repeat(100_000));
   assert.equal(config.tls.extraDomains.length, 100_000);
 });

@@ -10,7 +10,7 @@ const recorded = readFileSync(new URL("./recorded-refusals.tsv", import.meta.url
   .map((line) => line.split("\t"));
 
 /** The real lnd's errors for one kind of input. */
-function recordedOf(kind: string): readonly { input: unknown; text: string }[] {
+function findRecorded(kind: string): readonly { input: unknown; text: string }[] {
   const rows = recorded
     .filter((row) => row[0] === kind)
     .map(([, input = "", text = ""]) => ({ input: JSON.parse(input) as unknown, text }));
@@ -30,7 +30,7 @@ function refuse(argv: readonly string[], files: Record<string, string> = {}) {
 }
 
 test("an invalid command line is refused twice, with lnd's texts", () => {
-  for (const { input, text } of recordedOf("twice")) {
+  for (const { input, text } of findRecorded("twice")) {
     const { stderr, log } = refuse(input as string[]);
     assert.deepEqual(stderr, [text, `failed to load config: ${text}`]);
     assert.deepEqual(log, []);
@@ -38,7 +38,7 @@ test("an invalid command line is refused twice, with lnd's texts", () => {
 });
 
 test("contradictory settings are refused once, with lnd's texts", () => {
-  for (const { input, text } of recordedOf("once")) {
+  for (const { input, text } of findRecorded("once")) {
     const { stderr, log } = refuse(input as string[]);
     assert.deepEqual(stderr, [`failed to load config: ${text}`], String(input));
     assert.deepEqual(log, []);
@@ -46,7 +46,7 @@ test("contradictory settings are refused once, with lnd's texts", () => {
 });
 
 test("errors after lnd has opened its log are in the log too", () => {
-  for (const { input, text } of recordedOf("logged")) {
+  for (const { input, text } of findRecorded("logged")) {
     const { stderr, log } = refuse([...regtest, ...(input as string[])]);
     assert.deepEqual(stderr, [`failed to load config: ${text}`], String(input));
     // Two checks of the chain run before the log is open.
@@ -57,7 +57,7 @@ test("errors after lnd has opened its log are in the log too", () => {
 });
 
 test("an invalid lnd.conf is refused once, with the file and the line", () => {
-  for (const { input, text } of recordedOf("file")) {
+  for (const { input, text } of findRecorded("file")) {
     const { stderr, log } = refuse(["-C", "/lnd.conf", ...regtest], { "/lnd.conf": String(input) });
     assert.deepEqual(stderr, [`failed to load config: ${text}`]);
     assert.deepEqual(log, []);

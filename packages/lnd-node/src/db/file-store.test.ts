@@ -20,7 +20,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const open = (disk?: StoreDisk) =>
   openFileStore(path, { clock: createVirtualClock(), timeoutMs: 1, ...(disk && { disk }) });
 
-/** Opens the store for one piece of work. */
+/** Opens the store, runs `work`, and closes it. */
 async function withStore<T>(work: (store: KeyValueStore) => Promise<T>, disk?: StoreDisk) {
   const store = await open(disk);
   try {
@@ -34,8 +34,8 @@ const key = Buffer.from([0, 0xff, 0x80]);
 const put = (store: KeyValueStore, name: string, value: string | Buffer) =>
   store.update(async (tx) => tx.put(Buffer.from(name), Buffer.from(value)));
 
-/** Everything in a store, by key. */
-async function contentsOf(store: KeyValueStore): Promise<{ [name: string]: string }> {
+/** Returns a store's contents by key. */
+async function readContents(store: KeyValueStore): Promise<{ [name: string]: string }> {
   const [start, end] = [Buffer.alloc(0), Buffer.from([0xff, 0xff])];
   const found = await store.view((view) => view.scan(start, end, { limit: 1e6 }));
   return Object.fromEntries(found.map(({ key, value }) => [String(key), String(value)]));
@@ -64,7 +64,7 @@ test("a transaction whose work throws changes nothing", async () => {
       throw new Error("no");
     });
     await assert.rejects(failing, /^Error: no$/);
-    assert.deepEqual(await contentsOf(store), { a: "old" });
+    assert.deepEqual(await readContents(store), { a: "old" });
   });
 });
 
@@ -88,7 +88,7 @@ test("a view shows one moment, whatever is committed while it reads", async () =
       return view.get(Buffer.from("a"));
     });
     assert.equal(String(seen), "old");
-    assert.deepEqual(await contentsOf(store), { a: "new" });
+    assert.deepEqual(await readContents(store), { a: "new" });
   });
 });
 
@@ -96,7 +96,7 @@ test("a closed store refuses everything", async () => {
   const store = await open();
   await store.close();
   await assert.rejects(put(store, "a", "1"), new DatabaseError("database not open"));
-  await assert.rejects(contentsOf(store), new DatabaseError("database not open"));
+  await assert.rejects(readContents(store), new DatabaseError("database not open"));
 });
 
 test("a damaged file is refused with its name and the offset, and stays unchanged", async () => {
@@ -117,8 +117,8 @@ test("a file that was cut off is refused and stays unchanged, wherever the cut i
   const disk = new MemoryDisk();
   const store = await open(disk);
   for (const name of ["a", "b", "c"]) await put(store, name, "1");
-  // What a killed process leaves, and what one leaves that closed its file.
-  await contentsOf(store);
+  // The file after a crash, and after a clean close.
+  await readContents(store);
   const killed = (await disk.read(path)) ?? Buffer.alloc(0);
   await store.close();
   const closed = (await disk.read(path)) ?? Buffer.alloc(0);
@@ -135,7 +135,7 @@ test("a file that was cut off is refused and stays unchanged, wherever the cut i
   }
 });
 
-/** As written before files had a line with their length. */
+/** A log in format 2, which has no length line. */
 const formerFile = `8c7ec9a12bf1c6fc:{"format":"leaderlab key-value log 2"}
 d978d4b8a98d9375:[["YQ==","MQ=="]]
 f53547038b42faa1:[["Yg==","Mg=="]]
@@ -144,7 +144,7 @@ f53547038b42faa1:[["Yg==","Mg=="]]
 test("a file without its length opens; when its end is incomplete, the node says so and keeps it as it was", async () => {
   const disk = new MemoryDisk();
   disk.put(path, Buffer.from(formerFile));
-  assert.deepEqual(await withStore(contentsOf, disk), { a: "1", b: "2" });
+  assert.deepEqual(await withStore(readContents, disk), { a: "1", b: "2" });
   assert.match(String(await disk.read(path)), /key-value log 3/);
 
   const cut = Buffer.from(formerFile.slice(0, -10));
@@ -156,7 +156,7 @@ test("a file without its length opens; when its end is incomplete, the node says
     disk,
     onNotice: (text) => notices.push(text),
   });
-  assert.deepEqual(await contentsOf(store), { a: "1" });
+  assert.deepEqual(await readContents(store), { a: "1" });
   await store.close();
   assert.equal(notices.length, 1);
   assert.match(notices[0] ?? "", /wallet\.db ends with an incomplete transaction at byte 91/);
@@ -164,25 +164,25 @@ test("a file without its length opens; when its end is incomplete, the node says
 });
 
 const puts = 8;
-const nameOf = (number: number) => (number % 2 === 0 ? "even" : "odd");
-/** Large enough that the log is written again after some of them. */
-const textOf = (number: number) => String(number).repeat(25_000);
+const toName = (number: number) => (number % 2 === 0 ? "even" : "odd");
+/** Large enough that a few writes trigger compaction. */
+const toText = (number: number) => String(number).repeat(25_000);
 
-/** Puts numbers one after the other; each that is acknowledged is reported. */
+/** Writes numbers in sequence, and reports each one that is acknowledged. */
 async function putNumbers(store: KeyValueStore, onPut: (number: number) => void = () => {}) {
   for (let number = 1; number <= puts; number++) {
-    await put(store, nameOf(number), textOf(number));
+    await put(store, toName(number), toText(number));
     onPut(number);
   }
 }
 
-/** What the store holds after that many of them. */
+/** Returns the expected contents after that many writes. */
 function afterPuts(count: number): { readonly [name: string]: string } {
   const last = [count - 1, count].filter((number) => number > 0);
-  return Object.fromEntries(last.map((number) => [nameOf(number), textOf(number)]).sort());
+  return Object.fromEntries(last.map((number) => [toName(number), toText(number)]).sort());
 }
 
-/** How many steps of a disk all of it takes. */
+/** Counts the disk operations of a complete run. */
 async function countSteps(): Promise<number> {
   const disk = new MemoryDisk();
   await withStore((store) => putNumbers(store), disk);
@@ -204,7 +204,7 @@ test("a power failure at any step loses nothing that was acknowledged", async ()
     for (const bytes of [true, false]) {
       for (const names of [true, false]) {
         const found = disk.afterPowerFailure({ bytes, names });
-        const contents = JSON.stringify(await withStore(contentsOf, found));
+        const contents = JSON.stringify(await withStore(readContents, found));
         const possible = [afterPuts(acknowledged), afterPuts(acknowledged + 1)];
         assert.ok(
           possible.some((expected) => JSON.stringify(expected) === contents),
@@ -227,16 +227,16 @@ test("a full disk at any step refuses at most one transaction, and the store kee
     const expected: { [name: string]: string } = {};
     for (let number = 1; number <= puts; number++) {
       try {
-        await put(store, nameOf(number), textOf(number));
-        expected[nameOf(number)] = textOf(number);
+        await put(store, toName(number), toText(number));
+        expected[toName(number)] = toText(number);
       } catch (error) {
         assert.equal((error as Error).message, `write ${path}: no space left on device`);
         assert.equal((error as DatabaseError).code, "UNKNOWN");
       }
-      assert.deepEqual(await contentsOf(store), expected, `step ${step}`);
+      assert.deepEqual(await readContents(store), expected, `step ${step}`);
     }
     await store.close();
-    assert.deepEqual(await withStore(contentsOf, disk), expected, `step ${step}, opened again`);
+    assert.deepEqual(await withStore(readContents, disk), expected, `step ${step}, opened again`);
     assert.deepEqual(disk.names, [path]);
   }
 });

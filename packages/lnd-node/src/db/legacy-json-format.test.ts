@@ -28,8 +28,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const open = (disk?: StoreDisk) =>
   openFileStore(path, { clock: createVirtualClock(), timeoutMs: 1, ...(disk && { disk }) });
 
-/** Everything in a store, and what 0.1.0 had in it. */
-const entriesOf = (store: KeyValueStore): Promise<readonly KeyValue[]> =>
+/** Reads all entries of a store. */
+const readEntries = (store: KeyValueStore): Promise<readonly KeyValue[]> =>
   store.view((view) => view.scan(Buffer.alloc(0), Buffer.from([0xff]), { limit: 1e6 }));
 const expected = (JSON.parse(String(before)) as { entries: [string, string][] }).entries
   .map(([key, value]) => ({ key: Buffer.from(key, "base64"), value: Buffer.from(value, "base64") }))
@@ -40,7 +40,7 @@ test("a database of leaderlab 0.1.0 opens completely, and has the current format
   for (const isFirst of [true, false]) {
     assert.equal(isLegacyJson(readFileSync(path)), isFirst);
     const store = await open();
-    assert.deepEqual(await entriesOf(store), expected);
+    assert.deepEqual(await readEntries(store), expected);
     await store.close();
   }
   assert.deepEqual(readdirSync(folder), ["wallet.db"]);
@@ -65,7 +65,7 @@ test("a full disk or a power failure during the conversion leaves the old databa
       for (const bytes of [true, false]) {
         for (const names of [true, false]) {
           const store = await open(disk.afterPowerFailure({ bytes, names }));
-          assert.deepEqual(await entriesOf(store), expected, `step ${step}`);
+          assert.deepEqual(await readEntries(store), expected, `step ${step}`);
           await store.close();
         }
       }

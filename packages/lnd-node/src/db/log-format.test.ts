@@ -20,7 +20,9 @@ const transactions = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-/** A log of these transactions, and how long it is after its header and after each of them. */
+/**
+ * Builds a log of these transactions, and returns its length after the header and after each one.
+ */
 function writeLog(all: readonly Writes[], knownLength = 0) {
   const header = writeHeader(knownLength);
   const pieces = [header.bytes];

@@ -32,7 +32,7 @@ async function open(
   return store;
 }
 
-/** A key of its own for each test, so that a Postgres that is kept can be used again. */
+/** Returns a unique key, so that a persistent Postgres can be reused across runs. */
 const newKey = () => Buffer.concat([Buffer.from("walletdb"), randomBytes(16), Buffer.from([0])]);
 const read = (store: KeyValueStore, key: Buffer) => store.update((tx) => tx.get(key));
 

@@ -26,7 +26,7 @@ const folder = mkdtempSync(join(tmpdir(), "postgres-tls-"));
 const root = join(folder, "root.crt");
 writeFileSync(root, files.cert);
 
-/** Agrees to TLS as Postgres does, and answers the login with the error "connected". */
+/** Negotiates TLS as Postgres does, and answers the login with the error "connected". */
 const server = createServer((socket) =>
   socket.once("data", () => {
     socket.write("S");

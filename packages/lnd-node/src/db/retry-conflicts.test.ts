@@ -5,7 +5,7 @@ import { retryConflicts } from "./retry-conflicts.ts";
 
 const conflict = () => Object.assign(new Error("could not serialize access"), { code: "40001" });
 
-/** Lets every transaction fail; when each was tried, and what came of it after an hour. */
+/** Makes every attempt fail. Returns the time of each attempt, and the result after an hour. */
 async function attempts(fail: () => Error, chance: number) {
   const clock = createVirtualClock();
   const { signal } = new AbortController();

@@ -135,11 +135,17 @@ function toMuxAddress(listener: ListenAddress) {
   return { host: listener.host, port: listener.port, ipv6Only: listener.family === 6 };
 }
 
+/** Returns whether OpenSSL rejected the certificate or key. */
+export function isKeyPairError(error: unknown): error is Error {
+  return /^ERR_(OSSL|SSL)_/.test((error as NodeJS.ErrnoException).code ?? "");
+}
+
 function throwListenError(
   flag: "rpclisten" | "restlisten",
   listener: ListenAddress,
   error: unknown,
 ): never {
+  if (isKeyPairError(error)) throw error;
   const address = formatAddress(listener);
   const network = "family" in listener && listener.family === 6 ? "tcp6" : "tcp4";
   const reason = goListenError(`${network} ${address}`, error);

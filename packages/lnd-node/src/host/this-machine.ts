@@ -4,7 +4,7 @@ import { scratchDisk } from "../db/store-disk.ts";
 import { diskFiles } from "./disk-files.ts";
 import { connectEtcd } from "./etcd-connection.ts";
 import type { HostEnvironment, Surroundings } from "./host-environment.ts";
-import { startListeners } from "./listeners.ts";
+import { isKeyPairError, startListeners } from "./listeners.ts";
 import { loadTlsFiles } from "./tls-files.ts";
 
 /** The real machine. The TLS certificate is loaded or generated before any port opens. */
@@ -28,6 +28,13 @@ export const thisMachine: HostEnvironment & Surroundings = {
       wsPongWaitMs: config.rest.wsPongWaitMs,
       clock,
       log,
+    }).catch((error) => {
+      if (!isKeyPairError(error)) throw error;
+      const { certPath, keyPath } = config.tls;
+      throw new Error(
+        `unable to load ${certPath} and ${keyPath}: ${error.message}. Delete both files to generate a new pair.`,
+        { cause: error },
+      );
     });
   },
 };

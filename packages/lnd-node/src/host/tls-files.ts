@@ -5,6 +5,7 @@ import { hostname, networkInterfaces } from "node:os";
 import { dirname } from "node:path";
 import type { Clock, Random } from "@leaderlab/clock";
 import { readFile } from "@leaderlab/files";
+import { goReadError } from "@leaderlab/golang";
 import {
   type CertificateFiles,
   type CertificateRequest,
@@ -46,7 +47,7 @@ export async function loadTlsFiles(
     log("INF", "RPCS", "Done generating TLS certificates");
     return files;
   }
-  const files = { cert: String(readFile(certPath)), key: String(readFile(keyPath)) };
+  const files = { cert: readPem(certPath), key: readPem(keyPath) };
   if (!needsRenewal(files.cert, config, deps.clock.unixNow())) return files;
   log("INF", "LTND", "TLS certificate is expired or outdated, generating a new one");
   for (const path of [certPath, keyPath]) rmSync(path);
@@ -54,6 +55,14 @@ export async function loadTlsFiles(
   const renewed = await createFiles(config, deps);
   log("INF", "RPCS", "Done renewing TLS certificates");
   return renewed;
+}
+
+function readPem(path: string): string {
+  try {
+    return String(readFile(path));
+  } catch (error) {
+    throw new Error(goReadError(path, error), { cause: error });
+  }
 }
 
 /** An unparsable certificate is not renewed, so that the TLS server reports the problem. */

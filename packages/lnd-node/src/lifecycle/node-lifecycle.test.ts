@@ -16,7 +16,7 @@ const { GenSeed, InitWallet, UnlockWallet, ChangePassword } = lnd.walletUnlocker
 const password = Buffer.from("12345678");
 const clock = createVirtualClock();
 
-/** Kills the node's process, if there is one, and gives the next one a second. */
+/** Kills the node's process if it has one, starts a new one, and advances the clock by a second. */
 async function run(node: MemoryNode, ...flags: string[]) {
   await node.process?.kill();
   node.log.length = 0;
@@ -26,8 +26,8 @@ async function run(node: MemoryNode, ...flags: string[]) {
 }
 
 const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
-const exitOf = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
-const kindsOf = ({ events }: MemoryNode) =>
+const getExit = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
+const eventKinds = ({ events }: MemoryNode) =>
   events.map(({ kind }) => kind).filter((kind) => kind !== "state" && kind !== "committed");
 
 function assertLogged({ log }: MemoryNode, lines: readonly string[]): void {
@@ -113,8 +113,8 @@ test("a leader that is stopped resigns, and the waiting node takes over", async 
   void third.process.stop();
   void first.process.stop("interrupt");
   await clock.advance(1000);
-  assert.deepEqual(kindsOf(first), ["campaigning", "elected", "resigning", "resigned", "exited"]);
-  assert.deepEqual(exitOf(first), { code: 0 });
+  assert.deepEqual(eventKinds(first), ["campaigning", "elected", "resigning", "resigned", "exited"]);
+  assert.deepEqual(getExit(first), { code: 0 });
   assertLogged(first, [
     "INF LTND Using leader elector",
     "INF CLUS Applied namespace to leader elector: ns",
@@ -129,18 +129,18 @@ test("a leader that is stopped resigns, and the waiting node takes over", async 
     "INF LTND Attempting to resign from leader role",
   ]);
   await first.refuses(GetVersion, {}, [[{}, "macaroon store is locked"]]);
-  assert.deepEqual(exitOf(third), {
+  assert.deepEqual(getExit(third), {
     code: 1,
     message: "leadership campaign failed: context canceled",
   });
   assertLogged(third, ["ERR LTND Shutting down due to error in main method"]);
-  assert.deepEqual(kindsOf(third), ["campaigning", "exited"]);
+  assert.deepEqual(eventKinds(third), ["campaigning", "exited"]);
   assert.equal(second.process.state, "SERVER_ACTIVE");
   void first.process.stop();
   assertLogged(first, ["INF LTND Already shutting down..."]);
 
   assert.deepEqual(await second.process.kill(), { code: 137 });
-  assert.deepEqual(kindsOf(second), ["campaigning", "elected", "exited"]);
+  assert.deepEqual(eventKinds(second), ["campaigning", "elected", "exited"]);
   assert.equal(etcd.keyNames().length, 2);
   assert.deepEqual(closed.toSorted(), ["a", "b", "c"]);
 });
@@ -153,13 +153,13 @@ test("a leader that cannot reach etcd stops at its health check, and gives up re
     "--healthcheck.leader.timeout=1s",
   );
   await clock.advance(2000);
-  assert.deepEqual(kindsOf(node), ["campaigning", "elected"]);
+  assert.deepEqual(eventKinds(node), ["campaigning", "elected"]);
   etcd.clients[0]?.setLink("silent");
-  await clock.runUntil(() => kindsOf(node).includes("resigning"), 60_000);
+  await clock.runUntil(() => eventKinds(node).includes("resigning"), 60_000);
   await clock.advance(4999);
-  assert.equal(exitOf(node), undefined);
+  assert.equal(getExit(node), undefined);
   await clock.advance(1);
-  assert.deepEqual(kindsOf(node).slice(2), ["leadershipLost", "resigning", "exited"]);
+  assert.deepEqual(eventKinds(node).slice(2), ["leadershipLost", "resigning", "exited"]);
   assertLogged(node, [
     "INF SRVR Sending request for shutdown",
     "INF LTND Received shutdown request.",
@@ -172,7 +172,7 @@ test("a wrong password for etcd ends the node, with one error in its log", async
     throw new EtcdClientError("INVALID_ARGUMENT", "authentication failed");
   });
   const node = await join("a", "--db.etcd.user=root");
-  assertHas(exitOf(node), { code: 1 });
+  assertHas(getExit(node), { code: 1 });
   assert.equal(node.log.filter((line) => line.startsWith("ERR")).length, 1);
   assertLogged(node, ["ERR CLUS Unable to connect to etcd"]);
   assert.deepEqual(closed, ["a"]);
@@ -203,9 +203,9 @@ test("a database is tried three times before the node gives up, and sqlite is no
     await run(node);
     assert.equal(isClosed, failures === 3);
     if (failures === 2) assert.equal(node.process.state, "NON_EXISTING");
-    else assert.match(exitOf(node)?.message ?? "", /^unable to open databases: .*channeldb: no$/);
+    else assert.match(getExit(node)?.message ?? "", /^unable to open databases: .*channeldb: no$/);
   }
-  assert.match(exitOf(await start("--db.backend=sqlite"))?.message ?? "", /does not simulate/);
+  assert.match(getExit(await start("--db.backend=sqlite"))?.message ?? "", /does not simulate/);
 });
 
 test("the WalletUnlocker checks a new wallet's password, seed and root key", async () => {
@@ -228,16 +228,16 @@ test("the WalletUnlocker checks a new wallet's password, seed and root key", asy
 
 test("a password file opens the wallet, without its line end; a missing wallet needs another flag", async () => {
   const flag = "--wallet-unlock-password-file=/password";
-  assert.match(exitOf(await start(flag))?.message ?? "", /wallet does not exist/);
+  assert.match(getExit(await start(flag))?.message ?? "", /wallet does not exist/);
   const creating = await start(flag, "--wallet-unlock-allow-create");
-  assert.deepEqual([creating.process.state, exitOf(creating)], ["NON_EXISTING", undefined]);
+  assert.deepEqual([creating.process.state, getExit(creating)], ["NON_EXISTING", undefined]);
   const node = await start();
   await createWallet(node);
   node.files.set("/password", Buffer.from("12345678\r\n"));
   assert.equal((await run(node, flag)).process.state, "SERVER_ACTIVE");
   assertLogged(node, ["INF LTND Attempting automatic wallet unlock"]);
   node.files.set("/password", Buffer.from("12345678 "));
-  assert.match(exitOf(await run(node, flag))?.message ?? "", /from file: invalid passphrase/);
+  assert.match(getExit(await run(node, flag))?.message ?? "", /from file: invalid passphrase/);
 });
 
 test("a database that fails to close is logged, and the leader still resigns and exits", async () => {
@@ -245,7 +245,18 @@ test("a database that fails to close is logged, and the leader still resigns and
   Object.assign(node.store, { close: () => Promise.reject(new Error("input/output error")) });
   const exited = node.process.stop();
   await clock.advance(1000);
-  assert.deepEqual(kindsOf(node).slice(2), ["resigning", "resigned", "exited"]);
+  assert.deepEqual(eventKinds(node).slice(2), ["resigning", "resigned", "exited"]);
   assert.deepEqual(await exited, { code: 0 });
   assertLogged(node, ["ERR LTND Unable to close the database: input/output error"]);
+});
+
+test("a node whose wallet or root key was overwritten says that its database is corrupt", async () => {
+  for (const name of ["cpriv", "mhdpriv", "0"]) {
+    const node = await start("--noseedbackup");
+    const key = [...node.store.entries.keys()].find(
+      (key) => key.endsWith(`${name}\0`) && key.length < 50,
+    );
+    node.store.entries.set(key ?? assert.fail(name), Buffer.from("junk"));
+    assert.match(getExit(await run(node, "--noseedbackup"))?.message ?? "", /^corrupt wallet data/);
+  }
 });

@@ -36,8 +36,8 @@ const bake = (permissions: string, caveats: readonly string[] = []) =>
     caveats,
   }).toString("hex");
 
-/** Why a call is refused; empty when it passes. */
-async function refusalOf(call: Partial<MacaroonCall>): Promise<string> {
+/** Returns the error message for a call, or an empty string if it is authorized. */
+async function getError(call: Partial<MacaroonCall>): Promise<string> {
   const context = { nowUnixMs: Date.UTC(2026, 10, 23), peerIp: "127.0.0.1" };
   try {
     await authorizeCall({ path: getInfo, macaroons: [], ...context, ...call }, findRootKey);
@@ -84,46 +84,46 @@ test("a damaged macaroon is refused with the texts of a real lnd, a valid one pa
   assert.ok(rows.length > 60);
   for (const row of rows) {
     const [name, hex = "", answer] = row.split("\t");
-    assert.equal(await refusalOf({ macaroons: [hex] }), answer, name);
+    assert.equal(await getError({ macaroons: [hex] }), answer, name);
   }
 });
 
 test("a call has exactly one macaroon, in hexadecimal digits", async () => {
   const hex = bake("info:read");
-  assert.equal(await refusalOf({ macaroons: [] }), "expected 1 macaroon, got 0");
-  assert.equal(await refusalOf({ macaroons: [hex, hex] }), "expected 1 macaroon, got 2");
-  assert.equal(await refusalOf({ macaroons: ["zz"] }), "encoding/hex: invalid byte: U+007A 'z'");
-  assert.equal(await refusalOf({ macaroons: ["0\n"] }), "encoding/hex: invalid byte: U+000A");
-  assert.equal(await refusalOf({ macaroons: [hex.toUpperCase()] }), "");
+  assert.equal(await getError({ macaroons: [] }), "expected 1 macaroon, got 0");
+  assert.equal(await getError({ macaroons: [hex, hex] }), "expected 1 macaroon, got 2");
+  assert.equal(await getError({ macaroons: ["zz"] }), "encoding/hex: invalid byte: U+007A 'z'");
+  assert.equal(await getError({ macaroons: ["0\n"] }), "encoding/hex: invalid byte: U+000A");
+  assert.equal(await getError({ macaroons: [hex.toUpperCase()] }), "");
 });
 
 test("a macaroon of another root key is refused", async () => {
   const mismatch = "verification failed: signature mismatch after caveat verification";
-  assert.equal(await refusalOf({ macaroons: [realAdmin] }), mismatch);
+  assert.equal(await getError({ macaroons: [realAdmin] }), mismatch);
 });
 
 test("a macaroon permits exactly what it was created for", async () => {
   const readonly = macaroonFiles.readonly.permissions.map(formatPermission).join(" ");
   const stop = "/lnrpc.Lightning/StopDaemon";
-  assert.equal(await refusalOf({ macaroons: [bake(readonly)] }), "");
-  assert.equal(await refusalOf({ macaroons: [bake(readonly)], path: stop }), "permission denied");
-  assert.equal(await refusalOf({ macaroons: [bake("info:write")], path: stop }), "");
-  assert.equal(await refusalOf({ macaroons: [bake(`uri:${stop}`)], path: stop }), "");
+  assert.equal(await getError({ macaroons: [bake(readonly)] }), "");
+  assert.equal(await getError({ macaroons: [bake(readonly)], path: stop }), "permission denied");
+  assert.equal(await getError({ macaroons: [bake("info:write")], path: stop }), "");
+  assert.equal(await getError({ macaroons: [bake(`uri:${stop}`)], path: stop }), "");
 });
 
 test("a method that needs two permissions is refused with only one", async () => {
   const path = "/lnrpc.Lightning/OpenChannelSync";
   const needed = getRequiredPermissions(path)?.map(formatPermission);
   assert.deepEqual(needed, ["onchain:write", "offchain:write"]);
-  assert.equal(await refusalOf({ macaroons: [bake("onchain:write")], path }), "permission denied");
-  assert.equal(await refusalOf({ macaroons: [bake("onchain:write offchain:write")], path }), "");
+  assert.equal(await getError({ macaroons: [bake("onchain:write")], path }), "permission denied");
+  assert.equal(await getError({ macaroons: [bake("onchain:write offchain:write")], path }), "");
 });
 
 test("an unknown method is refused whatever the macaroon", async () => {
   const path = "/lnrpc.Lightning/Nope";
   const macaroons = [bake(`uri:${path}`)];
   const refusal = `${path}: unknown permissions required for method`;
-  assert.equal(await refusalOf({ macaroons, path }), refusal);
+  assert.equal(await getError({ macaroons, path }), refusal);
 });
 
 test("any holder can add a caveat, and none can remove one", () => {
@@ -137,14 +137,14 @@ test("any holder can add a caveat, and none can remove one", () => {
 test("a time-before caveat holds until its time, in any time zone", async () => {
   const macaroons = [bake("info:read", ["time-before 2026-01-01T01:00:00.5+01:00"])];
   const moment = Date.UTC(2026, 0, 1) + 500;
-  assert.equal(await refusalOf({ macaroons, nowUnixMs: moment - 1 }), "");
-  assert.match(await refusalOf({ macaroons, nowUnixMs: moment }), /macaroon has expired$/);
+  assert.equal(await getError({ macaroons, nowUnixMs: moment - 1 }), "");
+  assert.match(await getError({ macaroons, nowUnixMs: moment }), /macaroon has expired$/);
 });
 
 test("an address caveat matches the caller's address in any notation", async () => {
   const macaroons = [bake("info:read", ["ipaddr ::ffff:10.0.0.1", "iprange 10.0.0.0/8"])];
-  assert.equal(await refusalOf({ macaroons, peerIp: "10.0.0.1" }), "");
-  assert.match(await refusalOf({ macaroons, peerIp: "10.0.0.2" }), /different IP address$/);
+  assert.equal(await getError({ macaroons, peerIp: "10.0.0.1" }), "");
+  assert.match(await getError({ macaroons, peerIp: "10.0.0.2" }), /different IP address$/);
 });
 
 test("a macaroon of any bytes is decoded unchanged", () => {

@@ -20,7 +20,7 @@ function knobsWith(settings: Partial<OverrideSettings>) {
 }
 
 /** The state of a promise: pending, or how it settled. */
-async function standingOf(promise: Promise<unknown>): Promise<string> {
+async function getStatus(promise: Promise<unknown>): Promise<string> {
   const settled = promise.then(
     () => "resolved",
     (error: Error) => error.message,
@@ -29,7 +29,7 @@ async function standingOf(promise: Promise<unknown>): Promise<string> {
   return Promise.race([settled, Promise.resolve("waits")]);
 }
 
-const callOf = (signal: AbortSignal) =>
+const makeCall = (signal: AbortSignal) =>
   ({ method: lightning.methods.GetInfo, signal }) as unknown as Call;
 
 test("a node that is held in a state continues when it is released", async () => {
@@ -38,13 +38,13 @@ test("a node that is held in a state continues when it is released", async () =>
   const leaving = knobs.beforeLeaving("LOCKED", signal, () => {
     held += 1;
   });
-  assert.equal(await standingOf(leaving), "waits");
+  assert.equal(await getStatus(leaving), "waits");
   knobs.update({ migrationMs: 5 });
-  assert.equal(await standingOf(leaving), "waits");
+  assert.equal(await getStatus(leaving), "waits");
   knobs.update({ holdIn: null });
-  assert.equal(await standingOf(leaving), "resolved");
+  assert.equal(await getStatus(leaving), "resolved");
   assert.equal(held, 1);
-  assert.equal(await standingOf(knobs.beforeLeaving("UNLOCKED", signal, assert.fail)), "resolved");
+  assert.equal(await getStatus(knobs.beforeLeaving("UNLOCKED", signal, assert.fail)), "resolved");
 });
 
 test("a held node stops when it is asked to", async () => {
@@ -52,36 +52,36 @@ test("a held node stops when it is asked to", async () => {
   const stopping = new AbortController();
   const leaving = knobs.beforeLeaving("LOCKED", stopping.signal, () => {});
   stopping.abort(new Error("stopped"));
-  assert.equal(await standingOf(leaving), "stopped");
+  assert.equal(await getStatus(leaving), "stopped");
 });
 
 test("a node can be delayed in one state, and fail in another", async () => {
   const { clock, knobs } = knobsWith({ stateDelayMs: { UNLOCKED: 100 }, failIn: "RPC_ACTIVE" });
   const leaving = knobs.beforeLeaving("UNLOCKED", signal, assert.fail);
   clock.advance(99);
-  assert.equal(await standingOf(leaving), "waits");
+  assert.equal(await getStatus(leaving), "waits");
   clock.advance(1);
-  assert.equal(await standingOf(leaving), "resolved");
+  assert.equal(await getStatus(leaving), "resolved");
   const failing = knobs.beforeLeaving("RPC_ACTIVE", signal, assert.fail);
-  assert.equal(await standingOf(failing), "made to fail in RPC_ACTIVE by --sim.fail-in");
+  assert.equal(await getStatus(failing), "made to fail in RPC_ACTIVE by --sim.fail-in");
 });
 
 test("a call's delay is looked up by method, by service and method, or for all; null hangs until the client gives up", async () => {
   const { clock, knobs } = knobsWith({ callDelayMs: { "*": 10, "Lightning.GetInfo": 50 } });
-  const late = knobs.beforeCall(callOf(signal)) ?? assert.fail();
+  const late = knobs.beforeCall(makeCall(signal)) ?? assert.fail();
   clock.advance(49);
-  assert.equal(await standingOf(late), "waits");
+  assert.equal(await getStatus(late), "waits");
   clock.advance(1);
-  assert.equal(await standingOf(late), "resolved");
+  assert.equal(await getStatus(late), "resolved");
   const client = new AbortController();
   knobs.update({ callDelayMs: { GetInfo: null } });
-  const hanging = knobs.beforeCall(callOf(client.signal)) ?? assert.fail();
+  const hanging = knobs.beforeCall(makeCall(client.signal)) ?? assert.fail();
   clock.advance(1_000_000);
-  assert.equal(await standingOf(hanging), "waits");
+  assert.equal(await getStatus(hanging), "waits");
   client.abort(new Error("gave up"));
-  assert.equal(await standingOf(hanging), "gave up");
+  assert.equal(await getStatus(hanging), "gave up");
   knobs.update({ callDelayMs: { GetState: null } });
-  assert.equal(knobs.beforeCall(callOf(signal)), undefined);
+  assert.equal(knobs.beforeCall(makeCall(signal)), undefined);
 });
 
 const network = ["--bitcoin.regtest", "--bitcoin.node=nochainbackend", "--lnddir=/nowhere"];

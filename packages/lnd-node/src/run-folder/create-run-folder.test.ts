@@ -25,10 +25,10 @@ after(() => {
 });
 
 const own = currentProcessIdentity();
-/** A process that ran a moment ago. */
+/** The identity of a process that has just exited. */
 const ended: ProcessIdentity = { ...own, pid: spawnSync("true").pid };
 
-/** A folder as a killed process leaves it. */
+/** Creates a folder like one that a killed process leaves behind. */
 function left(name: string, owner: unknown): string {
   const path = join(place, name);
   mkdirSync(path, { mode: 0o700 });

@@ -129,7 +129,7 @@ test("a node has the same public key as a real lnd with the same seed", () => {
       "000102030405060708090a0b0c0d0e0f",
       "02a14ebdb9129db3dee2220dd26e01da2dba312dd086e61653c4faaebca3fb31c8",
     ],
-    // Leading zero bytes in the master key, the coin's and the family's make no difference…
+    // Leading zero bytes in the master, coin type and family keys make no difference.
     [
       "983b05cb6abca17421465b58a5a31570",
       "031776f9851383e5675b6973cde1a5e0724070f39e0028c92af9397c2d3316a531",
@@ -142,7 +142,7 @@ test("a node has the same public key as a real lnd with the same seed", () => {
       "8b82954c3c5c8249153fcaaf3b02c8f0",
       "02ad837b84a655a50abf2a69c881aff3c71b5937af7b54bfb9269e60ef02c8b2e3",
     ],
-    // …but in the purpose's key they do: BIP32 gives other keys for these two.
+    // In the purpose key they do: BIP 32 derives different keys for these two.
     [
       "cf4580c82c794296f98e90963ee8f394",
       "03c69bfecbbda0a0297a61ae05aebe5c2ca3470cb841db6f090e2545c0c0a559d2",

@@ -2,7 +2,7 @@ import type { Random } from "@leaderlab/clock";
 import { decryptAesGcm, encryptAesGcm, isSameSecret, sha256 } from "#crypto";
 import type { DeriveKey } from "../crypto/derive-key.ts";
 import { type BucketPath, type BucketTx, updateBuckets } from "../db/buckets.ts";
-import type { KeyValueStore } from "../db/key-value-store.ts";
+import { DatabaseError, type KeyValueStore } from "../db/key-value-store.ts";
 import { LndError } from "../errors/index.ts";
 
 /** The secrets of an unlocked wallet. Neither is ever stored unencrypted. */
@@ -35,6 +35,9 @@ const versionName = "mgrver";
 const wrappedKeyName = "cpriv";
 const entropyName = "mhdpriv";
 const birthdayName = "birthday";
+const corruptWallet =
+  "corrupt wallet data in the database: a stored key cannot be decrypted. " +
+  "Restore the database, and check that no other program writes to its keys";
 const walletVersion = Buffer.from([8, 0, 0, 0]);
 
 /**
@@ -118,9 +121,13 @@ export function encrypt(key: Buffer, plaintext: Buffer, random: Pick<Random, "ne
   return Buffer.concat([nonce, encryptAesGcm(key, nonce, plaintext)]);
 }
 
-/** Reverses `encrypt`. Throws if the key is wrong. */
+/** Reverses `encrypt`. Throws a `DatabaseError` if the value is corrupt. */
 export function decrypt(key: Buffer, sealed: Buffer): Buffer {
-  return decryptAesGcm(key, sealed.subarray(0, 12), sealed.subarray(12));
+  try {
+    return decryptAesGcm(key, sealed.subarray(0, 12), sealed.subarray(12));
+  } catch (error) {
+    throw new DatabaseError(corruptWallet, { cause: error });
+  }
 }
 
 /** Wraps the data key. Returns the salt, a password verifier and the encrypted key. */
@@ -146,6 +153,7 @@ async function unwrapDataKey(
     wrappedKey.subarray(32, 64),
     wrappedKey.subarray(64),
   ];
+  if (sealed.length === 0) throw new DatabaseError(corruptWallet);
   const derived = await deriveKey(password, salt, scryptCost);
   if (!isSameSecret(computeVerifier(derived), verifier)) return undefined;
   return decrypt(derived.subarray(verifierBytes), sealed);

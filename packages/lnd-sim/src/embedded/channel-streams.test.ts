@@ -26,7 +26,7 @@ const as = (name: string, signal?: AbortSignal) => ({
   ...(signal && { signal }),
 });
 
-/** Reads a stream in the background; `next` waits for the first notice that was not read yet. */
+/** Reads a stream in the background. `next` waits for the first unread message. */
 function follow<T>(stream: AsyncIterable<T>) {
   const came: T[] = [];
   let wake = () => {};

@@ -66,13 +66,13 @@ test("a held payment fails when blocks come near its end, and its invoice is can
     bob.settings,
   )) {
     states.push(state);
-    // The payment ends 80 blocks after its start, and a few for safety.
+    // The HTLC expires 80 blocks after it is sent, plus a few blocks of padding.
     if (state === "ACCEPTED") network.mine(70);
   }
   assert.deepEqual(states, ["OPEN", "ACCEPTED", "CANCELED"]);
   assert.equal(await paying, "FAILED");
 
-  // One that is paid from outside has its blocks too.
+  // An invoice that is paid from outside expires by block height too.
   const outside = { ...hold, hash: randomBytes(32) };
   const added = await bob.client.unary(AddHoldInvoice, outside, bob.settings);
   const refused = assert.rejects(network.node("bob").payInvoice(added.payment_request), /refused/);
