@@ -292,3 +292,14 @@ function act(what: string, { ledger, nodes, waiting, one, other, amount }: Turn)
     ledger.closeChannel({ channel, by, isForced: what === "force", satPerVbyte: 2n });
   }
 }
+
+test("an HTLC can be looked up and settled by a key without its node", () => {
+  const { ledger, alice, bob } = threeNodes();
+  const route = routeOf(ledger, alice, bob, 5_000_000n);
+  const sent = { id: `${sends++}`, from: alice.identity, hash, route };
+  const { channelId, htlcIndex } = ledger.payments.send(sent) as ArrivedHtlc;
+  assert.equal(ledger.payments.has({ channelId, htlcIndex: htlcIndex + 1 }), false);
+  assert.equal(ledger.payments.has({ channelId, htlcIndex }), true);
+  ledger.payments.settle({ channelId, htlcIndex }, preimage);
+  assert.deepEqual(ledger.payments.send(sent), { status: "settled", preimage });
+});

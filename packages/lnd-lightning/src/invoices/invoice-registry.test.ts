@@ -45,7 +45,7 @@ test("a subscriber to an invoice that is not there yet waits for it, and its str
   assert.deepEqual(await collectStates(book, invoice), ["SETTLED"]);
 });
 
-test("an invoice that is not paid in its time is canceled, and its subscribers receive that at that moment", async () => {
+test("an unpaid invoice is canceled when it expires, and its subscribers are notified", async () => {
   const { book, clock } = createBook();
   const invoice = draftTestInvoice(clock);
   const waiting = collectStates(book, invoice);

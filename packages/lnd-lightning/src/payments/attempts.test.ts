@@ -88,7 +88,11 @@ test("an attempt must fit the earlier ones, and cannot exceed the amount", () =>
     [{ ...begun, preimage: "03" }, makeRoute(1), /has settled htlcs/],
     [withReason(begun, "FAILURE_REASON_ERROR"), makeRoute(1), /has failure reason/],
     [{ ...payment, attempts: many }, makeRoute(1000), /at most 1100 attempts/],
-    [{ ...payment, attempts: [attempt(1, { route: makeRoute(1) })] }, makeRoute(1, inParts), /non-MPP/],
+    [
+      { ...payment, attempts: [attempt(1, { route: makeRoute(1) })] },
+      makeRoute(1, inParts),
+      /non-MPP/,
+    ],
     [begun, makeRoute(1, { ...inParts, paymentAddr: "09" }), /address mismatch/],
     [begun, makeRoute(1, { ...inParts, totalMsat: "9" }), /total amount mismatch/],
     [payment, makeRoute(999), /doesn't match payment amount/],

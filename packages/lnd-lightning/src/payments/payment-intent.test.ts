@@ -103,7 +103,7 @@ test("sufficient limits are accepted, also for a payment request", () => {
   assert.equal(readIntent({ ...direct, ...limits }, payer).finalCltvDelta, 80);
 });
 
-test("a payment is split only when its payee is known to take parts", () => {
+test("a payment is split only if its payee supports MPP", () => {
   const getParts = (changes: Partial<routerrpc.SendPaymentRequest>) =>
     readIntent({ ...direct, ...changes }, payer).limits?.maxParts;
   const withAddress = ["TLV_ONION_OPT", "PAYMENT_ADDR_OPT"] as const;

@@ -22,7 +22,8 @@ async function run(node: MemoryNode, ...flags: string[]) {
 }
 
 const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
-const getExit = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
+const getExit = (node: MemoryNode) =>
+  node.events.findLast((event) => event.kind === "exited")?.exit;
 
 function assertLogged({ log }: MemoryNode, lines: readonly string[]): void {
   const found = log.flatMap((line) => lines.filter((item) => line.startsWith(item)));

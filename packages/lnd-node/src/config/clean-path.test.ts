@@ -7,7 +7,7 @@ const environment = {
   variables: { A: "x", "1": "one", DIR: "/srv/lnd", EMPTY: "" },
 };
 
-test("in a path, ~ and variables are expanded and detours removed", () => {
+test("a path has ~ and variables expanded, and is normalized", () => {
   const observed = {
     "": "",
     "~": "/home/ann",

@@ -24,7 +24,7 @@ test("a range contains the addresses with the same prefix", () => {
   }
 });
 
-test("what is an address is what Node takes for one", () => {
+test("an IP address is valid exactly when Node accepts it", () => {
   const random = createSeededRandom(1);
   const valid = ["1:2:3:4:5:6:7:8", "::", "::1.2.3.4", "1::8", "127.0.0.1", "a:b:c:d:e:f:1.2.3.4"];
   const letters = ":.0129af";

@@ -26,7 +26,8 @@ async function run(node: MemoryNode, ...flags: string[]) {
 }
 
 const start = (...flags: string[]) => run(new MemoryNode({ clock, seed: 1 }), ...flags);
-const getExit = (node: MemoryNode) => node.events.findLast((event) => event.kind === "exited")?.exit;
+const getExit = (node: MemoryNode) =>
+  node.events.findLast((event) => event.kind === "exited")?.exit;
 const eventKinds = ({ events }: MemoryNode) =>
   events.map(({ kind }) => kind).filter((kind) => kind !== "state" && kind !== "committed");
 
@@ -113,7 +114,13 @@ test("a leader that is stopped resigns, and the waiting node takes over", async 
   void third.process.stop();
   void first.process.stop("interrupt");
   await clock.advance(1000);
-  assert.deepEqual(eventKinds(first), ["campaigning", "elected", "resigning", "resigned", "exited"]);
+  assert.deepEqual(eventKinds(first), [
+    "campaigning",
+    "elected",
+    "resigning",
+    "resigned",
+    "exited",
+  ]);
   assert.deepEqual(getExit(first), { code: 0 });
   assertLogged(first, [
     "INF LTND Using leader elector",

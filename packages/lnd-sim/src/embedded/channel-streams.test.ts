@@ -54,7 +54,7 @@ function follow<T>(stream: AsyncIterable<T>) {
   };
 }
 
-test("a channel's life comes to each subscriber in the recorded order", {
+test("each subscriber receives a channel's events in the recorded order", {
   timeout: 30_000,
 }, async () => {
   const { methods } = lightning;

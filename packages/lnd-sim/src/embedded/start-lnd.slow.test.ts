@@ -116,7 +116,7 @@ test("a stopped node is not restarted, and a restart leaves stopped time stopped
   assert.equal(existsSync(node.certPath), false);
 });
 
-test("time stands still when it is virtual: an invoice expires when the test says so", async () => {
+test("with a virtual clock, an invoice expires only when the test advances it", async () => {
   await using payee = await startWithClient({ clock: "virtual", seed: 1 });
   const { payment_request, r_hash } = await payee.invoice("1");
   await payee.node.advance("25h");
