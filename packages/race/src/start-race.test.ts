@@ -94,12 +94,13 @@ test("runRace polls a copy's port and key, and shrinkRace reruns it", async () =
   };
   const lines: string[] = [];
   const result = await runRace(options, {
+    onStage: (stage) => lines.push(`${stage.copies.length} copies`),
     onMoment: () => false,
     onLine: (copy, line) => lines.push(`${copy} ${line}`),
   });
   assert.deepEqual(
     [result.verdict, [...new Set(lines)].sort()],
-    ["fail", ["copy-1 up", "copy-2 up"]],
+    ["fail", ["0 copies", "copy-1 up", "copy-2 up"]],
   );
   const attempts: unknown[] = [];
   const onAttempt = (plan: unknown) => attempts.push(plan);

@@ -43,7 +43,7 @@ const flags = {
   }),
   for: flag({
     placeholder: "D",
-    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, 20 to 30 s with leases of 3 s.",
+    help: "How long to race after the first copy starts working, such as 1m. Default: one round of all faults, which takes about ten times the TTL.",
     read: duration,
   }),
   begins: flag({

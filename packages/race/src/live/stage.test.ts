@@ -110,6 +110,7 @@ test("faults are applied and recorded once, and a copy that ignores SIGTERM is k
   await Promise.all([copy.cut(), copy.cut(), copy.start()]);
   const undos = [await copy.slowDown(), await copy.resetConnections()];
   assert.deepEqual([faults(), copy.isCut], [3, true]);
+  assert.match(JSON.stringify(stage.cluster.faults), /"latencyMs":100,"jitterMs":100\b/);
   await Promise.all([copy.heal(), copy.heal(), ...undos.map((undo) => undo())]);
   assert.deepEqual([faults(), copy.isCut], [0, false]);
   copy.wake();
@@ -125,6 +126,19 @@ test("faults are applied and recorded once, and a copy that ignores SIGTERM is k
     stage.record.events.map(({ kind }) => kind),
     ["started", "isolated", "connected", "frozen", "woken", "ended"],
   );
+});
+
+test("a copy ends even if a daemon that it left behind holds its output open", {
+  skip: process.platform !== "linux",
+}, async (t) => {
+  const { run } = await open(t);
+  // The daemon is orphaned before the copy exits, and runs until its output is closed.
+  const daemon = "touch {folder}/up; while echo tick; do sleep 0.1; done";
+  const copy = await run(
+    `(setsid sh -c '${daemon}' &); until [ -e {folder}/up ]; do sleep 0.01; done`,
+  );
+  await exited(copy);
+  assert.deepEqual([copy.lastEnd?.code, copy.failures], [0, 0]);
 });
 
 test("a copy keeps a limited amount of output", async (t) => {

@@ -99,7 +99,8 @@ test("each fault hits the current leader, and the next one waits for the success
 test("a default race starts on slow links and leaves the leader alone for 1.5 TTLs, unless it is short", async () => {
   const starts = async (options: Partial<ScheduleOptions>) =>
     (await race({}, options)).faults.map(({ fromMs }) => fromMs);
-  const { faults } = await race({});
+  const { faults, plan } = await race({});
+  assert.deepEqual(plan[0], { kind: "slow", isAtStart: true, afterMs: 0, lastsMs: 1000 });
   assert.deepEqual([faults[0]?.kind, faults[0]?.toMs, faults[1]?.fromMs], ["slow", 1150, 4600]);
   assert.equal((await starts({ kinds: ["cut"], durationMs: 15_000 }))[0], 4600);
   assert.equal((await starts({ kinds: ["cut"], durationMs: 14_999 }))[0], 1100);
@@ -308,6 +309,34 @@ test("a fault that cannot be injected or undone is an error, but does not lose a
       name: "RaceError",
       message: /could not be injected or undone: no space left/,
     });
-    assert.equal((await run({ ignoresLock: true })).verdict, "fail");
+    const { verdict, ranMs } = await run({ ignoresLock: true });
+    assert.deepEqual([verdict, ranMs], ["fail", step === "stop" ? 9600 : 11_000]);
   }
+});
+
+test("violations are looked for twice a second, and less often in a very long record", async () => {
+  const detectionTimes = async (oldEvents: number) => {
+    const harness = createSimulatedHarness();
+    const { record, clock } = harness;
+    for (let count = 0; count < oldEvents; count++) record.add("z", { kind: "rests" });
+    for (const job of ["1", "2"]) {
+      clock.setTimer(Number(job) * 1200, () =>
+        ["a", "b"].map((copy) => record.add(copy, { kind: "seen", job })),
+      );
+    }
+    const times: number[] = [];
+    const onMoment = () => times.push(record.nowMs) < 2;
+    await harness.race({ plan: [planned("reset", 0, 9000)] }, { onMoment });
+    return times;
+  };
+  assert.deepEqual(await detectionTimes(0), [1650, 2650]);
+  assert.deepEqual(await detectionTimes(19_990), [2150, 3150]);
+});
+
+test("the leader after the last fault is observed for long enough, however late it takes over", async () => {
+  const { evidence, ranMs } = await race(
+    { ttlMs: 9000 },
+    { ttlMs: 1000, longestGapMs: 12_000, plan: [planned("kill", 300)] },
+  );
+  assert.deepEqual([evidence.confirmedFaults, ranMs], [1, 10_650]);
 });

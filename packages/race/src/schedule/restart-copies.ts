@@ -9,17 +9,14 @@ const restartDelayMs = 1000;
  */
 export function restartCopies(copies: readonly Copy[], clock: Clock): () => void {
   const stopped = new AbortController();
-  const pending = new Set<Copy>();
   const restart = async (copy: Copy) => {
-    pending.add(copy);
     await clock.sleep(restartDelayMs, stopped.signal);
-    pending.delete(copy);
     if (!copy.wasAsked) await copy.start();
   };
   for (const copy of copies) {
     copy.onChange(() => {
       // A copy that cannot be restarted stays down, and the verdict reports the missing takeover.
-      if (!copy.isRunning && !copy.wasAsked && !pending.has(copy)) restart(copy).catch(() => {});
+      if (!copy.isRunning && !copy.wasAsked) restart(copy).catch(() => {});
     });
   }
   return () => stopped.abort();

@@ -125,22 +125,23 @@ function findWithinTerms(
   getTerm: (signal: WorkSignal) => number | string,
 ): readonly Interleaving[] {
   return [...groupBy(signals, getTerm).values()].flatMap((term) => {
-    const events = term.map(({ event }) => event);
-    const byCopy = [...groupBy(events, ({ copy }) => copy)];
-    return byCopy.flatMap(([first, firstEvents], index) =>
-      byCopy.slice(index + 1).flatMap(([second, secondEvents]) => {
-        const a = firstEvents.map(({ atMs }) => atMs);
-        const b = secondEvents.map(({ atMs }) => atMs);
-        const [aFirst = 0] = a;
-        const [bFirst = 0] = b;
-        const [aLast = 0, bLast = 0] = [a.at(-1), b.at(-1)];
-        const resumedMs = a.find((atMs) => atMs > bFirst);
-        if (resumedMs === undefined) return [];
+    const ranges = new Map<string, Span>();
+    for (const { event } of term) {
+      ranges.set(event.copy, {
+        fromMs: ranges.get(event.copy)?.fromMs ?? event.atMs,
+        toMs: event.atMs,
+      });
+    }
+    const workers = [...ranges];
+    return workers.flatMap(([first, a], index) =>
+      workers.slice(index + 1).flatMap(([second, b]) => {
+        const resumed = term.find(({ event }) => event.copy === first && event.atMs > b.fromMs);
+        if (resumed === undefined) return [];
         return {
           copies: [first, second],
-          fromMs: bFirst,
-          toMs: Math.max(resumedMs, Math.min(aLast, bLast)),
-          marginMs: Math.min(aLast - bFirst, bLast - aFirst),
+          fromMs: b.fromMs,
+          toMs: Math.max(resumed.event.atMs, Math.min(a.toMs, b.toMs)),
+          marginMs: Math.min(a.toMs - b.fromMs, b.toMs - a.fromMs),
         };
       }),
     );
