@@ -90,6 +90,8 @@ test("files with nothing to check are skipped beside one that passes, but standa
   };
   assert.equal(await outcomeWith("a.txt", "words"), "holds");
   assert.equal(await outcomeWith("a.sh", "echo lnd"), "holds");
+  assert.equal(await outcomeWith("a.sh", "lncli listinvoices | grep -q OPEN"), "holds");
+  assert.equal(await outcomeWith("a.sh", `${good} || my-check`), "could-not-run");
   assert.equal(await outcomeWith("-", ""), "could-not-run");
   assert.equal(await outcomeWith("-", "Error: chart not found"), "could-not-run");
 });

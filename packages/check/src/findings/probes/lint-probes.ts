@@ -41,10 +41,7 @@ export async function lintProbes(
       const fields = { ...(image !== undefined && { image }), ...(env !== undefined && { env }) };
       return selected.length === 0 ? [] : [{ name, ...fields, probes: selected }];
     });
-  // A task that succeeds whatever lnd answers says nothing about the contract.
-  const judgedProbes = [...played.values()].filter(
-    (probe) => probe.isAboutLnd && !(probe.isTask && !probe.changesLnd),
-  );
+  const judgedProbes = [...played.values()].filter((one) => one.isAboutLnd && !isReport(one));
   return {
     containers: select(({ isAboutLnd }) => isAboutLnd),
     unsimulated: select(({ callsUnknownProgram }) => callsUnknownProgram),
@@ -125,10 +122,21 @@ export function lintProbe(
   return { findings, notices: [], unjudged: isUnknown(played) ? [explainUnknown(played)] : [] };
 }
 
+/**
+ * Returns whether a standalone script only reports on a node: it succeeds whatever lnd answers, or its result depends
+ * on the node's channels or invoices. Such a script is no evidence for the contract, and none against it.
+ */
+function isReport(played: PlayedProbe): boolean {
+  const { read, role, script } = played;
+  if (read.hasNoLimit !== true || role === "waiter" || played.changesLnd) return false;
+  const dependsOnData = !played.callsUnknownProgram && (script?.unknown.size ?? 0) > 0;
+  return dependsOnData || (played.isTask && script?.unknown.size === 0);
+}
+
 /** Returns whether a script's result is unknown in a state that matters for the contract. */
 function isUnknown(played: PlayedProbe): boolean {
   const { read, role, script, settings } = played;
-  if (read.probe.action.kind !== "exec") return false;
+  if (read.probe.action.kind !== "exec" || isReport(played)) return false;
   // A daemon that keeps unlocking the wallet has no result to know.
   if (played.opensWallet && script?.isWatcher && script.unknown.size === 0) return false;
   // A waiter or task only has to be known on a standby. What it does once lnd serves does not
@@ -142,14 +150,15 @@ function isUnknown(played: PlayedProbe): boolean {
 }
 
 /** Says why a result is unknown, with the line of the program that it depends on. */
-function explainUnknown({ read, script }: PlayedProbe): Unjudged {
+function explainUnknown({ read, script, callsUnknownProgram }: PlayedProbe): Unjudged {
   const { name } = read.probe;
   const [program, command] = [...(script?.unknown ?? [])][0] ?? [];
   let reason = "its result in lnd's states is unknown";
   if (script?.abortReason !== undefined) {
     reason = `the script was stopped because ${script.abortReason}; check the part that queries lnd with --command`;
   } else if (program !== undefined) {
-    reason = `its result depends on ${findProgramPath(program, command)}, which is not known here; check --run-anything runs it on this machine`;
+    reason = `its result depends on ${findProgramPath(program, command)}, which is not known here`;
+    if (callsUnknownProgram) reason += "; check --run-anything runs it on this machine";
   }
   const position = (command && read.script?.text.position(command.range)) ?? read.probe.position;
   return { subject: name, message: `${name}: ${reason}`, ...(position && { position }) };

@@ -1,4 +1,5 @@
 import { Arg, Copy, DockerfileParser, From, Healthcheck, type Instruction } from "dockerfile-ast";
+import { SourceError } from "../../../model/files/source-error.ts";
 import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import type { Range } from "../../../model/scripts/syntax.ts";
@@ -33,9 +34,17 @@ export function toOffsets(
   return [toOffset(start), toOffset(end)];
 }
 
+/** Parsing time grows faster than the number of lines. Real Dockerfiles have a few hundred. */
+const maxLines = 10_000;
+
 /** Parses a Dockerfile and returns the stage that `docker build` produces by default. */
 export function readFinalStage(source: SourceText): Stage {
   const positions = new SourcePositions(source);
+  if (source.text.split("\n").length > maxLines) {
+    throw new SourceError(
+      `${source.file} has more than ${maxLines} lines: check its HEALTHCHECK with --command`,
+    );
+  }
   const stages = new Map<string, Stage>();
   const buildArgs = new Map<string, string>();
   let stage = emptyStage("");

@@ -88,3 +88,7 @@ test("SHELL decides which shell runs a healthcheck", async () => {
   const [probe] = (await lint(text)).containers.flatMap(({ probes }) => probes);
   assert.deepEqual(probe?.action, { kind: "exec", command: ["/bin/bash", "-ec", "lncli state"] });
 });
+
+test("a Dockerfile with too many lines is rejected", async () => {
+  await assert.rejects(lint(`FROM lnd\n${"COPY a b\n".repeat(10_000)}`), /more than 10000 lines/);
+});

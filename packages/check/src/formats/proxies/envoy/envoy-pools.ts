@@ -38,11 +38,7 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
   const cutsSessions = textAt(cluster, "close_connections_on_host_health_failure") === "true";
   const path = nodeAt(check, "http_health_check", "path");
   const method = nodeAt(check, "http_health_check", "method");
-  const limits = idleLimitsOf(
-    name,
-    servers.some(({ port }) => isGrpcPort(port)),
-    root,
-  );
+  const isGrpc = servers.some(({ port }) => isGrpcPort(port));
   return {
     subject: `cluster ${name}`,
     position,
@@ -51,7 +47,7 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
     ...(transport !== undefined && { transport }),
     ...(schedule !== undefined && detectionOf(schedule)),
     cutsSessions,
-    idleLimits: limits,
+    idleLimits: idleLimitsOf(name, isGrpc, root),
     ownText: JSON.stringify([
       toPlainValue(cluster),
       ...routesTo(name, root).map(({ match }) => match),
