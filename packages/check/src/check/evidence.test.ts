@@ -105,10 +105,11 @@ test("a pass states what was exercised", async () => {
 });
 
 test("fix reports a wrong result that no rule explains", async () => {
-  const source = { file: "lnd.json", text: pod("lncli state | grep -qvE 'WAIT|NON|LOCKED|RPC'") };
-  const { unmended, unexplained = [], text } = await proposeFixes(source, { contract: "serving" });
-  const isBroken = outcomeOf(await checkFile({ ...source, text }, settings)) === "broken";
-  assert.equal(unmended.length + unexplained.length > 0, isBroken);
+  // curl exits with 35 when the port does not speak TLS.
+  const text = `out=$(curl -skm 1 https://localhost:8080/v1/state)
+[ $? = 35 ] || echo "$out" | grep -q SERVER_ACTIVE`;
+  const fixed = await proposeFixes({ file: "probe.sh", text }, { contract: "serving" });
+  assert.deepEqual(fixed.unexplained, ["probe.sh has the wrong result in garbage"]);
 });
 
 test("contracts reject options that would leave them without cases or expectations", async () => {
