@@ -72,7 +72,7 @@ export const etcdDifferences: readonly Difference[] = [
   },
   {
     topic: "configuration",
-    here: "The data directory is only created for the certificate of --auto-tls and for snapshots. An --initial-cluster of several members (use --members), --discovery-*, `etcd gateway` and `etcd grpc-proxy` are refused by name. Invalid YAML is refused, some rare errors in our own words. An advertised default of localhost stays that way; etcd may replace it with the machine's address.",
+    here: "The value of an unrecognized ETCD_* variable is not logged if its name contains PASSWORD or SECRET. The data directory is only created for the certificate of --auto-tls and for snapshots. An --initial-cluster of several members (use --members), --discovery-*, `etcd gateway` and `etcd grpc-proxy` are refused by name. Invalid YAML is refused, some rare errors in our own words. An advertised default of localhost stays that way; etcd may replace it with the machine's address.",
   },
   {
     topic: "TLS",

@@ -1,3 +1,4 @@
+import { AsyncQueue } from "@leaderlab/clock";
 import { EtcdClientError } from "../errors.ts";
 import type {
   EtcdClient,
@@ -10,7 +11,6 @@ import type {
   WatchEvent,
   WatchResult,
 } from "../etcd-client.ts";
-import { Inbox } from "./inbox.ts";
 import { contains, type NaiveEtcd, type ReceivedRequest } from "./naive-etcd.ts";
 
 /**
@@ -25,7 +25,7 @@ export type Link = "up" | "refused" | "silent";
 export class NaiveClient implements EtcdClient {
   readonly name: string;
   readonly #etcd: NaiveEtcd;
-  readonly #streams = new Set<Inbox<never>>();
+  readonly #streams = new Set<AsyncQueue<never>>();
   #link: Link = "up";
   #waiting: (() => void)[] = [];
   #dropNext = false;
@@ -44,7 +44,7 @@ export class NaiveClient implements EtcdClient {
 
   /** Like a connection reset: streams fail, the next call succeeds. */
   breakStreams(): void {
-    for (const stream of this.#streams) stream.fail(unavailable("connection reset", false));
+    for (const stream of this.#streams) stream.close(unavailable("connection reset", false));
   }
 
   /** The next request takes effect, but the connection breaks before its response arrives. */
@@ -81,7 +81,7 @@ export class NaiveClient implements EtcdClient {
     startRevision: number,
     signal: AbortSignal,
   ): AsyncGenerator<WatchResult> {
-    const inbox = new Inbox<WatchResult>();
+    const inbox = new AsyncQueue<WatchResult>();
     const report = (change: { revision: number; events: readonly WatchEvent[] }) => {
       const events = change.events.filter((event) => contains(range, event.kv.key));
       const result = { revision: change.revision, created: false, events };
@@ -105,9 +105,9 @@ export class NaiveClient implements EtcdClient {
   }
 
   keepAlive(lease: LeaseId, signal: AbortSignal): KeepAliveStream {
-    const inbox = new Inbox<KeepAlive>();
+    const inbox = new AsyncQueue<KeepAlive>();
     const send = () => {
-      if (this.#link === "refused") return inbox.fail(unavailable("connection refused", true));
+      if (this.#link === "refused") return inbox.close(unavailable("connection refused", true));
       this.#whenUp(() => {
         this.#record({ method: "keepAlive", request: lease });
         const ttlSeconds = this.#etcd.renew(lease);
@@ -120,9 +120,9 @@ export class NaiveClient implements EtcdClient {
     return { send, [Symbol.asyncIterator]: () => this.#readStream(inbox, signal) };
   }
 
-  async *#readStream<T>(inbox: Inbox<T>, signal: AbortSignal): AsyncGenerator<T> {
-    const stream = inbox as Inbox<never>;
-    const onAbort = () => inbox.fail(signal.reason);
+  async *#readStream<T>(inbox: AsyncQueue<T>, signal: AbortSignal): AsyncGenerator<T> {
+    const stream = inbox as AsyncQueue<never>;
+    const onAbort = () => inbox.close(signal.reason);
     this.#streams.add(stream);
     signal.addEventListener("abort", onAbort);
     if (signal.aborted) onAbort();

@@ -4,15 +4,15 @@ import type { ClusterMember } from "../server/members/cluster-member.ts";
 import type { EtcdCluster } from "../server/members/etcd-cluster.ts";
 import { whileTimePasses as advanceUntil } from "../storage/server-time.ts";
 
-/** A step of virtual time, and how many a test waits at most: sockets take real time meanwhile. */
+/** The size of a step of virtual time, and the step limit. It is high because sockets take real time. */
 const stepMs = 50;
-const mostSteps = 100_000;
+const maxSteps = 100_000;
 
 /** Advances a cluster's virtual time until the work settles. Throws when that takes hours of it. */
 export function whileTimePasses<T>(cluster: EtcdCluster, work: Promise<T>): Promise<T> {
   let steps = 0;
   const advance = (duration: number | string) => {
-    if (++steps > mostSteps) throw new Error("nothing has happened for hours of virtual time");
+    if (++steps > maxSteps) throw new Error("nothing has happened for hours of virtual time");
     return cluster.advance(duration);
   };
   return advanceUntil({ mode: cluster.time, advance }, work);
@@ -20,13 +20,13 @@ export function whileTimePasses<T>(cluster: EtcdCluster, work: Promise<T>): Prom
 
 /** Advances a cluster's virtual time until the condition holds. */
 export function untilTrue(cluster: EtcdCluster, condition: () => boolean): Promise<void> {
-  const look = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     while (!condition()) await cluster.advance(stepMs);
   };
-  return whileTimePasses(cluster, look());
+  return whileTimePasses(cluster, poll());
 }
 
-/** A client of one member, for as long as `work` takes. */
+/** Runs `work` with a client of one member, and closes the client afterwards. */
 export async function withClient<T>(
   { endpoint }: ClusterMember,
   work: (client: ReturnType<typeof createRpcClient>) => Promise<T>,

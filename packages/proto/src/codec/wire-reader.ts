@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import { formatWideInt64 } from "./wide-int64.ts";
 
 /** A malformed message. The error text matches Go's. */
 export class WireError extends Error {
@@ -89,7 +90,7 @@ export class WireReader {
     this.#varint();
     const [low, high] = [this.#low, this.#high];
     if (high < 0x20_0000) return String(high * two32 + low);
-    return BigInt.asIntN(64, (BigInt(high) << 32n) | BigInt(low)).toString();
+    return formatWideInt64(low, high);
   }
 
   /** Reads a uint64 as a decimal string. */
