@@ -42,10 +42,10 @@ describe(`the named scenarios on real sockets, on ${targetName}`, {
         ...scenarioCluster(scenario),
         ...(etcd && { etcd }),
       });
-      const { holds, verdicts } = await runScenario(scenario, cluster, { slackMs });
+      const { holds, verdicts, missing } = await runScenario(scenario, cluster, { slackMs });
       const wrong = verdicts.filter(({ problem }) => problem !== undefined);
       const said = wrong.map(({ expectation, problem }) => `${expectation}: ${problem}`);
-      assert.ok(holds, said.join("\n"));
+      assert.ok(holds, [...said, ...missing].join("\n"));
     });
   }
 });

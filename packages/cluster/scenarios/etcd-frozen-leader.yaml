@@ -9,10 +9,12 @@ startsNodes: false
 etcdMembers: 3
 steps:
   - moveLeader: etcd-1
-  - etcd: { lock: short, ttl: 5s, at: etcd-2, by: hasty }
   - etcd: { lock: long, ttl: 15s, at: etcd-2, by: patient }
   - await: { kind: etcdAnswered, client: patient }
-  - after: 1.9s
+  - etcd: { lock: short, ttl: 5s, at: etcd-2, by: hasty }
+  - await: { kind: etcdAnswered, client: hasty }
+  # The short lease is renewed after 2 s: once the leader is frozen, but before it can be replaced.
+  - after: 1.5s
     pause: etcd-1
   - after: 25s
 expect:

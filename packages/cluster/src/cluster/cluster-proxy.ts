@@ -57,7 +57,7 @@ export class ClusterProxy {
     });
   }
 
-  /** Rejects with Node's error (EADDRINUSE …) when a port is not available. */
+  /** Starts the proxy. Rejects with Node's error (such as EADDRINUSE) if it cannot listen. */
   static async start(deps: ClusterProxyDeps): Promise<ClusterProxy> {
     const { runtime, nodes, etcd, prefix, settings } = deps;
     const proxy = await runtime.startProxy({

@@ -205,7 +205,7 @@ test("a member can be made the leader, hands over when it stops, and is frozen o
   assert.deepEqual([first.isRunning, second.isRunning, second.isPaused], [true, false, false]);
   assert.deepEqual([second.leader, second.term], [null, 0]);
   await cluster.etcd.stop();
-  await assert.rejects(first.moveLeader(), /no member leads/);
+  await assert.rejects(first.moveLeader(), /etcd-1 is not running/);
 });
 
 test("every member refuses what a fault names until it is undone, and an external contender is in the queue", async () => {

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { LinkName } from "./link-name.ts";
 import type { Direction, Toxic } from "./toxic.ts";
 
-/** What a cluster runs on: real sockets, or memory with a virtual clock. */
+/** The runtime of a cluster: real sockets, or an in-memory simulation on a virtual clock. */
 export type RuntimeKind = "sockets" | "memory";
 
 /** Reverts a fault; called once. */

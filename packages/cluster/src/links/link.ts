@@ -23,7 +23,7 @@ export class Link {
     this.#options = options;
   }
 
-  /** Starts another relay on this link. Rejects with Node's error (EADDRINUSE …) when the address is not available. */
+  /** Starts another relay on this link. Rejects with Node's error if it cannot listen. */
   async startRelay(addresses: Pick<RelayOptions, "listen" | "to">): Promise<Relay> {
     const { clock, random, readsGrpc } = this.#options;
     const relay = await startRelay({

@@ -18,7 +18,6 @@ export interface ProxySettings {
   readonly adminPort?: number;
 }
 
-/** What a runtime needs to start a proxy. */
 export interface RuntimeProxyOptions {
   /** The nodes' names, which are also their `cluster.id` values. */
   readonly backends: readonly string[];

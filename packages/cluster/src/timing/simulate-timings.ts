@@ -47,7 +47,7 @@ export interface SimulatedTimings {
   readonly distributions: readonly TimingDistribution[];
 }
 
-/** How much to simulate. */
+/** Options for `simulateTimings`. */
 export interface SimulateTimingsOptions {
   /** The maximum number of seeds. */
   readonly seeds: number;

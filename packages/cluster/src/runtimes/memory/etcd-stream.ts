@@ -6,13 +6,12 @@ import type { EtcdReply, EtcdRequest } from "./etcd-messages.ts";
 import type { ChannelCall, ConnectionFailure, WaitingCall } from "./memory-channel.ts";
 import type { ConnectionEnd } from "./memory-connection.ts";
 
-/** What a stream sends and receives. */
 export interface EtcdStreamOptions<T> {
   /**
    * The request. It can safely be sent repeatedly, since messages are never modified in transit.
    */
   readonly request: EtcdRequest;
-  /** What toxics can see of the request. */
+  /** The decoded content that toxics can inspect. */
   readonly content?: ChunkContent;
   /** Extracts the stream's message from a reply. */
   readonly read: (reply: EtcdReply) => T | undefined;

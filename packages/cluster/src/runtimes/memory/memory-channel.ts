@@ -6,7 +6,6 @@ import type { DialOutcome } from "./memory-network.ts";
 /** Why there is no connection. */
 export type ConnectionFailure = "refused" | "dialTimeout" | "closed";
 
-/** How a channel reaches its server. */
 export interface MemoryChannelOptions {
   readonly host: NetworkHost;
   /** Opens a connection: see MemoryNetwork.dial. */

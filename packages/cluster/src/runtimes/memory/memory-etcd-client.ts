@@ -19,7 +19,6 @@ import type { NetworkHost } from "./memory-connection.ts";
 import type { DialOutcome } from "./memory-network.ts";
 import { StreamInbox } from "./stream-inbox.ts";
 
-/** How a client reaches etcd, and its timeouts. */
 export interface MemoryEtcdClientOptions {
   readonly host: NetworkHost;
   /** Opens a connection: see MemoryNetwork.dial. */

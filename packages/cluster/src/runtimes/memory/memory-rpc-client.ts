@@ -7,7 +7,6 @@ import type { DialOutcome } from "./memory-network.ts";
 import type { RpcReply, RpcRequest } from "./rpc-messages.ts";
 import { StreamInbox } from "./stream-inbox.ts";
 
-/** How a client reaches a node. */
 export interface MemoryRpcClientOptions {
   readonly host: NetworkHost;
   /** Opens a connection: see MemoryNetwork.dial. */

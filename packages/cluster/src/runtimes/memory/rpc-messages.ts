@@ -5,7 +5,7 @@ import type { StatusCode } from "@leaderlab/rpc";
  * `call` identifies a call within its connection, like an HTTP/2 stream ID.
  */
 
-/** What a client sends. */
+/** A client's message: a new call, or the cancellation of one. */
 export type RpcRequest =
   | {
       readonly call: number;

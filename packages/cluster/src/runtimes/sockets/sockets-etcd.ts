@@ -64,7 +64,7 @@ export class SocketsEtcd implements ManagedEtcd {
     this.endpoint = { address, isTls, insecureSkipVerify: isTls };
   }
 
-  /** Rejects with Node's error (EADDRINUSE …) when the port is not available. */
+  /** Starts etcd. Rejects with Node's error (such as EADDRINUSE) if it cannot listen. */
   static async start(options: SocketsEtcdOptions): Promise<SocketsEtcd> {
     return new SocketsEtcd(options, await startServer(options, []));
   }
