@@ -23,6 +23,10 @@ export const etcdDifferences: readonly Difference[] = [
     here: "With --members 3 or `startEtcd({ members: 3 })` every method answers as in a cluster: MemberAdd takes voters and learners, MemberPromote and MoveLeader work, and writes and linearizable reads need a quorum. All members are in one process and share its heap, so each has a part of the quota that one would have. They talk without peer ports, so the peer TLS flags have no effect, and --name, --initial-cluster and Unix sockets are refused. All members share one certificate and one saved state: every start from --data-dir, a snapshot or a dump bootstraps the initial members as a new cluster. A member that was added runs only when a program starts it, under the next free name. A wiped member's bootstrap check reaches its peers even over a cut link. Peer byte counts in /metrics are estimates, and the peer round-trip and disconnect metrics are missing.",
   },
   {
+    topic: "requests in a cluster",
+    here: "A committed write that exceeds a member's quota raises that member's NOSPACE alarm and succeeds; etcd also stores it, but may report `database space exceeded`. A new leader holds LeaseTimeToLive until its first commit; etcd may answer from its old state. A member that is behind catches up before it checks a newer token, even if it has not applied `auth enable` yet; etcd then answers `user name is empty`. A member with 100,000 writes or 256 MiB in progress (less with a small heap) answers `too many requests`, and a leader with that much uncommitted drops proposals; etcd has no such limits. Removing the last voter is refused even with --strict-reconfig-check=false.",
+  },
+  {
     topic: "graceful stop",
     here: "After SIGTERM clients get etcd's GOAWAY, and open calls go on for up to 1 s; without any, it takes less than 0.1 s. etcd 3.6 takes 7 s while any client has an open stream (lnd, `etcdctl watch`, a lease that is kept alive), and 1 s while one stays connected. In a scenario, `etcdDown` with `stopMs: 7000` takes as long.",
   },

@@ -1,6 +1,6 @@
 import { createSeededRandom, type Random } from "@leaderlab/clock";
 
-/** What a run leaves to chance, from its seed. */
+/** The random choices of a run, derived from its seed. */
 export class Draws {
   readonly #random: Random;
 
@@ -8,17 +8,17 @@ export class Draws {
     this.#random = createSeededRandom(seed);
   }
 
-  /** A whole number from 0 to `limit` - 1. */
+  /** Returns an integer from 0 to `limit` - 1. */
   below(limit: number): number {
     return this.#random.nextUint32() % limit;
   }
 
-  /** A whole number from `least` to `most`. */
-  between(least: number, most: number): number {
-    return least + this.below(most - least + 1);
+  /** Returns an integer from `min` to `max`, inclusive. */
+  between(min: number, max: number): number {
+    return min + this.below(max - min + 1);
   }
 
-  /** True once in so many times. */
+  /** Returns true with a probability of 1 / `times`. */
   isOneIn(times: number): boolean {
     return this.below(times) === 0;
   }

@@ -2,7 +2,7 @@ import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing
 import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/simulated-member.ts";
 import { requireRule } from "./violation.ts";
 
-/** Checks that members that have applied the same entries have the same in their stores. */
+/** Checks that members with the same applied index have equal stores. */
 export class EqualStores {
   readonly #contents = new Map<number, string>();
 
@@ -11,7 +11,7 @@ export class EqualStores {
     for (const member of members) {
       if (!member.isRunning) continue;
       const { appliedIndex } = member.disk;
-      const content = contentOf(member);
+      const content = summarize(member);
       const known = this.#contents.get(appliedIndex);
       if (known === undefined) this.#contents.set(appliedIndex, content);
       requireRule("equal stores", known === undefined || known === content, () => {
@@ -21,8 +21,8 @@ export class EqualStores {
   }
 }
 
-/** Everything that must be equal, short enough to keep. */
-function contentOf({ core }: SimulatedMember): string {
+/** Returns a short summary of everything that must be equal. */
+function summarize({ core }: SimulatedMember): string {
   const { hash } = core.hashKv(0);
   const leases = core.leases().sort();
   const members = core.members

@@ -4,38 +4,38 @@ import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/
 import { checkByObject, type Operation } from "../../linearizability/checker.ts";
 import { type SwapOp, swapModel } from "../../linearizability/swap-model.ts";
 import { Draws } from "./draws.ts";
-import { answerWithin } from "./patience.ts";
 import { requireRule } from "./violation.ts";
+import { withTimeout } from "./with-timeout.ts";
 
-/** What a key has after an operation, and the store's revision then. */
+/** A key's value after an operation, and the store's revision at that point. */
 interface Seen {
   readonly value: string | null;
   readonly revision: number;
 }
 
-/** An operation with what only a simulation can know. */
+/** An operation, plus what only a simulation can know about it. */
 interface Recorded extends Operation<SwapOp, string | null> {
-  /** Whether any member has done it; a read is never applied. */
-  readonly fate: { wasApplied: boolean };
+  /** Whether any member has applied it. Always false for a read. */
+  readonly effect: { wasApplied: boolean };
 }
 
-/** Few, so that clients affect each other. */
+/** Only a few keys, so that the clients contend for them. */
 const keys = ["a", "b", "c"];
 
-/** Refusals that promise that nothing was done. */
-const refusals: ReadonlySet<string> = new Set([
+/** Errors that guarantee that the write was not applied. */
+const definiteErrors: ReadonlySet<string> = new Set([
   "raft proposal dropped",
   "etcdserver: too many requests",
 ]);
 
-/** Clients that read and write a few keys through any member, and everything that they saw. */
+/** Clients that read and write a few keys through any member, and their recorded history. */
 export class KeyClients {
   readonly #cluster: SimulatedCluster;
   readonly #history: Recorded[] = [];
-  /** The newest revision that each member has shown to anybody. */
+  /** The highest revision that each member has returned. */
   readonly #shown = new Map<bigint, number>();
-  #moment = 0;
-  /** The newest revision that anybody was told. */
+  #eventCount = 0;
+  /** The highest revision that any client has seen. */
   #revision = 0;
 
   constructor(cluster: SimulatedCluster) {
@@ -47,7 +47,7 @@ export class KeyClients {
     return this.#history.filter(({ result }) => result !== undefined).length;
   }
 
-  /** One client works until then. */
+  /** Runs one client until `isOver` returns true. */
   async work(client: number, isOver: () => boolean): Promise<void> {
     const { clock, seed } = this.#cluster;
     const draws = new Draws(seed * 100 + client);
@@ -56,15 +56,15 @@ export class KeyClients {
       const { serving } = this.#cluster;
       if (serving.length === 0) continue;
       const member = draws.pick(serving);
-      const patienceMs = draws.between(1000, 9000);
-      if (draws.isOneIn(6)) await this.#readWhatIsThere(member, draws.pick(keys), patienceMs);
-      else await this.#do(client, member, this.#draw(draws, `${client}.${count}`), patienceMs);
+      const timeoutMs = draws.between(1000, 9000);
+      if (draws.isOneIn(6)) await this.#readSerializable(member, draws.pick(keys), timeoutMs);
+      else await this.#do(client, member, this.#draw(draws, `${client}.${count}`), timeoutMs);
     }
   }
 
-  /** Throws a Violation if no order explains what the clients saw. */
+  /** Throws a Violation unless the history is linearizable. */
   check(): void {
-    const history = this.#history.filter(({ result, fate }) => result || fate.wasApplied);
+    const history = this.#history.filter(({ result, effect }) => result || effect.wasApplied);
     const verdict = checkByObject(swapModel, history, ({ key }) => key);
     requireRule("linearizable", verdict.kind === "linearizable", () => {
       return JSON.stringify(verdict.kind === "violation" ? verdict.stuck : verdict);
@@ -82,11 +82,11 @@ export class KeyClients {
   }
 
   async #do(client: number, member: SimulatedMember, op: SwapOp, ms: number): Promise<void> {
-    const called = this.#moment++;
+    const called = this.#eventCount++;
     const knownRevision = this.#revision;
-    const fate = { wasApplied: false };
+    const effect = { wasApplied: false };
     const write = (core: Etcd) => {
-      fate.wasApplied = true;
+      effect.wasApplied = true;
       return apply(core, op);
     };
     const asked = member.request(async (process) => {
@@ -94,13 +94,13 @@ export class KeyClients {
       await member.confirmRead();
       return read(process.core, op.key);
     });
-    const answer = await answerWithin(this.#cluster.clock, asked, ms);
-    const returned = this.#moment++;
+    const answer = await withTimeout(this.#cluster.clock, asked, ms);
+    const returned = this.#eventCount++;
     if (answer === undefined || "error" in answer) {
-      const isRefused = answer !== undefined && refusals.has(answer.error.message);
-      const isKept = !isRefused || !fate.wasApplied;
+      const isRefused = answer !== undefined && definiteErrors.has(answer.error.message);
+      const isKept = !isRefused || !effect.wasApplied;
       requireRule("refused means not done", isKept, () => JSON.stringify(op));
-      if (op.kind !== "read") this.#history.push({ client, op, called, fate });
+      if (op.kind !== "read") this.#history.push({ client, op, called, effect });
       return;
     }
     const { value, revision } = answer.value;
@@ -108,18 +108,18 @@ export class KeyClients {
       return `${member.id} answered at ${revision}, but ${knownRevision} was known before`;
     });
     this.#revision = Math.max(this.#revision, revision);
-    this.#history.push({ client, op, called, fate, result: { returned, output: value } });
+    this.#history.push({ client, op, called, effect, result: { returned, output: value } });
   }
 
-  /** An unconfirmed read may be old, but never older than what this member has shown before. */
-  async #readWhatIsThere(member: SimulatedMember, key: string, ms: number): Promise<void> {
+  /** A serializable read may be stale, but never older than an earlier one from the same member. */
+  async #readSerializable(member: SimulatedMember, key: string, ms: number): Promise<void> {
     const asked = member.request(async ({ core }) => {
       const { revision } = read(core, key);
       const shown = this.#shown.get(member.id) ?? 0;
       this.#shown.set(member.id, revision);
       return { revision, shown };
     });
-    const answer = await answerWithin(this.#cluster.clock, asked, ms);
+    const answer = await withTimeout(this.#cluster.clock, asked, ms);
     if (answer === undefined || "error" in answer) return;
     const { revision, shown } = answer.value;
     requireRule("members never go back", revision >= shown, () => {

@@ -1,20 +1,22 @@
 import type { Member } from "../../../packages/etcd-member/src/index.ts";
 import type { SimulatedCluster } from "../../../packages/etcd-member/src/testing/simulated-cluster.ts";
 import { Draws } from "./draws.ts";
-import { answerWithin } from "./patience.ts";
 import { requireRule } from "./violation.ts";
+import { withTimeout } from "./with-timeout.ts";
 
 /** A lease as its client knows it. */
 interface HeldLease {
   readonly id: bigint;
   readonly ttlMs: number;
-  /** When its client asked for the last renewal that was answered, or for the lease itself. */
+  /** When the client sent the last renewal that succeeded, or the grant. */
   renewedMs: number;
-  /** Whether the newest member had it at the last check. */
-  isThere: boolean;
+  /** Whether the most up-to-date member had the lease at the last check. */
+  exists: boolean;
 }
 
-/** Clients that hold leases for a while and then die, and the check that no lease ends too early. */
+/**
+ * Clients that hold a lease for a while and then abandon it, and a check that none expires early.
+ */
 export class LeaseClients {
   readonly #cluster: SimulatedCluster;
   readonly #leases = new Map<bigint, HeldLease>();
@@ -25,17 +27,20 @@ export class LeaseClients {
     this.#cluster = cluster;
   }
 
-  /** How many leases have not ended. */
+  /** The number of leases that have not expired. */
   get size(): number {
     return this.#leases.size;
   }
 
-  /** A process continues. A leader that was replaced meanwhile answers from its old state for a moment, as etcd's. */
+  /**
+   * Records that a member has resumed. As in etcd, a deposed leader may briefly answer from its old
+   * state.
+   */
   noteThaw(): void {
     this.#thawedMs = this.#cluster.clock.now();
   }
 
-  /** One client after the other holds a lease, until then. */
+  /** Acquires and abandons leases, one at a time, until `isOver` returns true. */
   async work(client: number, isOver: () => boolean): Promise<void> {
     const { clock, seed } = this.#cluster;
     const draws = new Draws(seed * 100 + client);
@@ -50,7 +55,7 @@ export class LeaseClients {
     }
   }
 
-  /** Throws a Violation when a lease has ended before its TTL. */
+  /** Throws a Violation if a lease has expired before its TTL. */
   check(): void {
     const running = this.#cluster.members.filter(({ isRunning }) => isRunning);
     const newest = running.find(({ disk }) => disk.appliedIndex >= this.#newestIndex);
@@ -60,15 +65,15 @@ export class LeaseClients {
     if (newest === undefined || newest.disk.appliedIndex < this.#newestIndex) return;
     const nowMs = this.#cluster.clock.now();
     for (const lease of this.#leases.values()) {
-      const isThere = newest.core.leaseRemainingMs(lease.id) !== undefined;
-      if (lease.isThere && !isThere) {
+      const exists = newest.core.leaseRemainingMs(lease.id) !== undefined;
+      if (lease.exists && !exists) {
         this.#leases.delete(lease.id);
         const heldMs = nowMs - lease.renewedMs;
         requireRule("leases last their TTL", heldMs >= lease.ttlMs, () => {
           return `lease ${lease.id} of ${lease.ttlMs} ms ended ${heldMs} ms after its renewal`;
         });
       }
-      lease.isThere = isThere;
+      lease.exists = exists;
     }
   }
 
@@ -83,7 +88,7 @@ export class LeaseClients {
       }),
     );
     if (isGranted !== true) return undefined;
-    const lease: HeldLease = { id, ttlMs: ttlSeconds * 1000, renewedMs: startMs, isThere: false };
+    const lease: HeldLease = { id, ttlMs: ttlSeconds * 1000, renewedMs: startMs, exists: false };
     this.#leases.set(id, lease);
     return lease;
   }
@@ -91,17 +96,17 @@ export class LeaseClients {
   async #renew(draws: Draws, lease: HeldLease): Promise<void> {
     const startMs = this.#cluster.clock.now();
     const ttl = await this.#ask(draws, (process) => process.leases.renew(lease.id));
-    const isFromTheDead = this.#thawedMs > startMs - afterThawMs;
-    if (ttl !== undefined && ttl > 0 && !isFromTheDead) lease.renewedMs = startMs;
+    const mayBeStale = this.#thawedMs > startMs - afterThawMs;
+    if (ttl !== undefined && ttl > 0 && !mayBeStale) lease.renewedMs = startMs;
   }
 
-  async #ask<T>(draws: Draws, question: (process: Member) => Promise<T>): Promise<T | undefined> {
+  async #ask<T>(draws: Draws, run: (process: Member) => Promise<T>): Promise<T | undefined> {
     const { clock, serving } = this.#cluster;
     if (serving.length === 0) return undefined;
-    const answer = await answerWithin(clock, draws.pick(serving).request(question), 3000);
+    const answer = await withTimeout(clock, draws.pick(serving).request(run), 3000);
     return answer !== undefined && "value" in answer ? answer.value : undefined;
   }
 }
 
-/** How long a member that continues may believe that it still leads. */
+/** How long a resumed member may still believe that it leads. */
 const afterThawMs = 1000;

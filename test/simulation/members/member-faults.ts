@@ -3,35 +3,35 @@ import type { SimulatedMember } from "../../../packages/etcd-member/src/testing/
 import type { Draws } from "./draws.ts";
 import { replaceMember } from "./replace-member.ts";
 
-/** Begins a fault; returns how to end it, if it does not end by itself. */
+/** Injects a fault. Returns the function that ends it, unless it ends by itself. */
 type Fault = (cluster: SimulatedCluster, draws: Draws) => (() => void) | undefined;
 
 const anyMember = ({ members }: SimulatedCluster, draws: Draws): SimulatedMember =>
   draws.pick(members.filter(({ isRunning }) => isRunning));
 
-/** A leader is hit more often than chance alone would hit it. */
+/** Picks a member, with a bias towards the leader. */
 const victim = (cluster: SimulatedCluster, draws: Draws): SimulatedMember =>
   draws.isOneIn(3) ? (cluster.leaders[0] ?? anyMember(cluster, draws)) : anyMember(cluster, draws);
 
-const linksOf = ({ members, network }: SimulatedCluster, { id }: SimulatedMember) =>
+const peerLinks = ({ members, network }: SimulatedCluster, { id }: SimulatedMember) =>
   members.filter((other) => other.id !== id).map((other) => network.link(id, other.id));
 
-/** Everything that can go wrong between and with members. Each needs one that runs. */
+/** The faults of members and their links. Each needs at least one running member. */
 export const memberFaults: Readonly<Record<string, Fault>> = {
   cutLink(cluster, draws) {
-    const link = draws.pick(linksOf(cluster, victim(cluster, draws)));
+    const link = draws.pick(peerLinks(cluster, victim(cluster, draws)));
     link.cut();
     return () => link.heal();
   },
   isolate(cluster, draws) {
-    const links = linksOf(cluster, victim(cluster, draws));
+    const links = peerLinks(cluster, victim(cluster, draws));
     for (const link of links) link.cut();
     return () => {
       for (const link of links) link.heal();
     };
   },
   delay(cluster, draws) {
-    const link = draws.pick(linksOf(cluster, anyMember(cluster, draws)));
+    const link = draws.pick(peerLinks(cluster, anyMember(cluster, draws)));
     link.delay(draws.between(1, 300));
     return () => link.delay(0);
   },
@@ -64,7 +64,7 @@ export const memberFaults: Readonly<Record<string, Fault>> = {
     return undefined;
   },
   replace(cluster, draws) {
-    // Of two, the one that stays might never know that it is alone.
+    // With only two members, the remaining one might never learn that the removal was committed.
     if (cluster.serving.length > 2) void replaceMember(cluster, victim(cluster, draws));
     return undefined;
   },

@@ -5,7 +5,7 @@ import { requireRule } from "./violation.ts";
 type Log = SimulatedMember["disk"]["log"];
 type LogEntry = NonNullable<ReturnType<Log["entry"]>>;
 
-/** How far a member had got at the last check. */
+/** A member's raft state at the last check. */
 interface Position {
   readonly term: number;
   readonly vote: bigint | undefined;
@@ -13,19 +13,20 @@ interface Position {
   readonly applied: number;
 }
 
-/** An entry that is in the log for ever. */
+/** A committed entry. */
 interface Committed {
   readonly entry: LogEntry;
-  /** It was committed in this term at the latest. */
+  /** The latest term in which it can have been committed. */
   readonly term: number;
 }
 
 const start: Position = { term: 0, vote: undefined, commit: 0, applied: 0 };
 
 /**
- * What raft promises, checked against everything that was seen since the start of the run.
+ * Checks raft's safety properties against everything seen since the start of the run.
  *
- * Mirrors: figure 3 of "In search of an understandable consensus algorithm" (Ongaro and Ousterhout 2014).
+ * Mirrors: figure 3 of "In search of an understandable consensus algorithm" (Ongaro and Ousterhout
+ * 2014).
  */
 export class RaftRules {
   readonly #positions = new Map<bigint, Position>();
@@ -58,7 +59,7 @@ export class RaftRules {
     const isSound = applied <= commit && commit <= log.lastIndex;
     const fell = term < before.term || commit < before.commit || applied < before.applied;
     requireRule("nothing falls back", isSound && !fell, () => {
-      return `${id} had ${shown(before)}, and now ${shown(now)}, last ${log.lastIndex}`;
+      return `${id} had ${formatPosition(before)}, and now ${formatPosition(now)}, last ${log.lastIndex}`;
     });
     const from = Math.max(before.commit + 1, log.firstIndex);
     for (let index = from; index <= log.lastIndex; index++) this.#checkEntry(id, log, index);
@@ -106,6 +107,6 @@ export class RaftRules {
   }
 }
 
-function shown({ term, commit, applied }: Position): string {
+function formatPosition({ term, commit, applied }: Position): string {
   return `term ${term}, commit ${commit}, applied ${applied}`;
 }

@@ -9,30 +9,33 @@ import { RaftRules } from "./raft-rules.ts";
 import { requireRule } from "./violation.ts";
 import { WatchingClient } from "./watching-clients.ts";
 
-/** What a run has tried. */
+/** What a run has exercised. */
 export interface RunReport {
   readonly terms: number;
   readonly answered: number;
   readonly faults: readonly string[];
 }
 
-/** A fault that is to end. */
+/** A fault and the time at which it ends. */
 interface ActiveFault {
   readonly untilMs: number;
   readonly end: () => void;
 }
 
-/** How long things go wrong, and how long they may take to be right again. */
+/** How long faults are injected, and how long the cluster then gets to recover. */
 const faultyMs = 25_000;
 const healingMs = 12_000;
 
-/** How many faults there are at a time. */
-const mostFaults = 3;
+/** Limit on simultaneous faults. */
+const maxFaults = 3;
 
-/** The contents of all stores are compared once in so many steps. */
+/** The stores are compared at this interval, in steps. */
 const comparedEvery = 8;
 
-/** A cluster of three or five members with clients and faults, all drawn from the seed. Throws a Violation. */
+/**
+ * Runs three or five members with clients and faults, all derived from the seed. Throws a
+ * Violation.
+ */
 export function runMembers(seed: number, bug?: PlantedBug): Promise<RunReport> {
   return new MembersRun(seed, bug).run();
 }
@@ -46,7 +49,7 @@ class MembersRun {
   readonly #leases: LeaseClients;
   readonly #watching: readonly WatchingClient[];
   readonly #faults: ActiveFault[] = [];
-  readonly #begun: string[] = [];
+  readonly #injected: string[] = [];
   #steps = 0;
   #isOver = false;
   #failure: unknown;
@@ -69,13 +72,13 @@ class MembersRun {
     for (const client of clients) client.catch((error: unknown) => (this.#failure ??= error));
     const { clock } = this.#cluster;
     while (clock.now() < faultyMs) {
-      this.#disturb();
+      this.#updateFaults();
       await this.#step(this.#draws.between(10, 200));
     }
     this.#heal();
     while (clock.now() < faultyMs + healingMs) await this.#step(200);
     await this.#checkHealed();
-    return { terms: this.#rules.terms, answered: this.#keys.answered, faults: this.#begun };
+    return { terms: this.#rules.terms, answered: this.#keys.answered, faults: this.#injected };
   }
 
   async #step(ms: number): Promise<void> {
@@ -91,18 +94,18 @@ class MembersRun {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  #disturb(): void {
+  #updateFaults(): void {
     const nowMs = this.#cluster.clock.now();
     const due = this.#faults.filter(({ untilMs }) => untilMs <= nowMs);
     for (const fault of due) {
       fault.end();
       this.#faults.splice(this.#faults.indexOf(fault), 1);
     }
-    const isFull = this.#faults.length >= mostFaults;
+    const isFull = this.#faults.length >= maxFaults;
     if (isFull || this.#cluster.serving.length === 0 || !this.#draws.isOneIn(8)) return;
     const kind = this.#draws.pick(Object.keys(memberFaults));
     const end = memberFaults[kind]?.(this.#cluster, this.#draws);
-    this.#begun.push(`${nowMs} ${kind}`);
+    this.#injected.push(`${nowMs} ${kind}`);
     const untilMs = nowMs + this.#draws.between(100, 8000);
     if (end !== undefined) this.#faults.push({ untilMs, end: () => this.#end(kind, end) });
   }
@@ -117,7 +120,10 @@ class MembersRun {
     this.#isOver = true;
   }
 
-  /** After all faults the cluster works, its members agree, and nobody has missed anything. */
+  /**
+   * Checks that the healed cluster accepts writes, its members agree, and no watcher has missed an
+   * event.
+   */
   async #checkHealed(): Promise<void> {
     const { leader } = await this.#cluster.elect();
     const write = leader.process.propose((core) => core.put({ key: "end", value: "" }).revision);

@@ -1,4 +1,4 @@
-/** Something happened that must never happen. */
+/** A violated invariant. */
 export class Violation extends Error {
   readonly rule: string;
 

@@ -7,7 +7,7 @@ import { requireRule } from "./violation.ts";
 
 const everything = { key: "\0", rangeEnd: "\0" };
 
-/** A client that watches every key, at one member after the other. */
+/** A client that watches all keys and moves between members. */
 export class WatchingClient {
   readonly #cluster: SimulatedCluster;
   readonly #draws: Draws;
@@ -22,7 +22,7 @@ export class WatchingClient {
     this.#draws = new Draws(cluster.seed * 100 + client);
   }
 
-  /** Takes what has arrived, and goes to another member now and then. Throws a Violation. */
+  /** Reads the pending events, and sometimes reconnects to another member. Throws a Violation. */
   read(): void {
     const open = this.#open;
     if (open !== undefined) this.#take(open.outbox);
@@ -37,12 +37,12 @@ export class WatchingClient {
     if (this.#open === undefined) this.#connect();
   }
 
-  /** Throws a Violation unless it has received everything that has ever happened. */
+  /** Throws a Violation unless the client has received every event. */
   check(): void {
     this.read();
     const { outbox, stream } = this.#watch(this.#cluster.leaders[0] as SimulatedMember, 1);
     stream.close();
-    const truth = outbox.responses.flatMap(({ events }) => events.map(shown));
+    const truth = outbox.responses.flatMap(({ events }) => events.map(formatEvent));
     const at = truth.findIndex((event, index) => event !== this.#events[index]);
     const isSame = at < 0 && truth.length === this.#events.length;
     requireRule("watches are complete", isSame, () => {
@@ -59,7 +59,7 @@ export class WatchingClient {
       });
       for (const event of events) {
         this.#revision = event.kv.modRevision;
-        this.#events.push(shown(event));
+        this.#events.push(formatEvent(event));
       }
     }
   }
@@ -85,6 +85,6 @@ export class WatchingClient {
   }
 }
 
-function shown({ type, kv }: WatchEvent): string {
+function formatEvent({ type, kv }: WatchEvent): string {
   return `${kv.modRevision} ${type} ${kv.key} ${kv.value}`;
 }

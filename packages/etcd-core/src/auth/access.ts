@@ -88,14 +88,13 @@ export class Access {
   requireRead(range: KeyRange): void {
     const user = this.#currentUser();
     if (user === undefined || this.#auth.isRoot(user)) return;
-    if (!this.#auth.rangePermissionsOf(user).mayRead(range))
-      throw new EtcdError("permissionDenied");
+    if (!this.#auth.mergedPermissions(user).mayRead(range)) throw new EtcdError("permissionDenied");
   }
 
   requireWrite(range: KeyRange): void {
     const user = this.#currentUser();
     if (user === undefined || this.#auth.isRoot(user)) return;
-    if (!this.#auth.rangePermissionsOf(user).mayWrite(range))
+    if (!this.#auth.mergedPermissions(user).mayWrite(range))
       throw new EtcdError("permissionDenied");
   }
 

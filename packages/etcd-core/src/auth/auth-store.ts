@@ -215,7 +215,7 @@ export class AuthStore {
   }
 
   /** The permissions of all roles of a user, merged. Deleted roles grant nothing. */
-  rangePermissionsOf(user: UserRecord): RangePermissions {
+  mergedPermissions(user: UserRecord): RangePermissions {
     const known = this.#permissionCache.get(user.name);
     if (known !== undefined) return known;
     const granted = user.roles.flatMap((role) => this.#roles.get(role)?.permissions ?? []);

@@ -13,8 +13,9 @@ import { toCoreRange, toCoreRead, toPortRange, toPortWatch } from "../memory/etc
 import { StreamInbox } from "../memory/stream-inbox.ts";
 
 /**
- * What a cluster of members has agreed on, whoever is dead or cut off: each operation is applied here as soon as any
- * member has applied it. The lab looks at this store, clients never reach it.
+ * The cluster's committed state, regardless of which members are down or partitioned. Each
+ * operation is applied here as soon as any member has applied it. Only the lab reads this store,
+ * never a client.
  */
 export class CommittedStore {
   readonly core: Etcd;
@@ -34,7 +35,7 @@ export class CommittedStore {
     this.#store.catchUpWith(state);
   };
 
-  /** Called for each member; all have the same operations at the same index. */
+  /** Called by every member. Only the first call for each index has an effect. */
   readonly apply = (index: number, { work }: Operation): void => {
     if (index <= this.#index) return;
     this.#index = index;
@@ -47,10 +48,10 @@ export class CommittedStore {
     }
   };
 
-  /** A client that only reads and watches. */
+  /** Returns a client that can only read and watch. */
   observe(): ObserverClient {
     const { core } = this;
-    const refuse = () => Promise.reject(new Error("an observer changes nothing"));
+    const rejectWrite = () => Promise.reject(new Error("the observer client is read-only"));
     return {
       get: async (request) => toPortRange(core.range(toCoreRead(request))),
       watch: (range, startRevision, signal) => {
@@ -65,12 +66,12 @@ export class CommittedStore {
         stream.create({ ...toCoreRange(range), startRevision });
         return inbox;
       },
-      txn: refuse,
-      deleteRange: refuse,
-      grant: refuse,
-      revoke: refuse,
+      txn: rejectWrite,
+      deleteRange: rejectWrite,
+      grant: rejectWrite,
+      revoke: rejectWrite,
       keepAlive() {
-        throw new Error("an observer changes nothing");
+        throw new Error("the observer client is read-only");
       },
       close: () => {},
     };

@@ -11,7 +11,7 @@ export function requirePeerLink(
 ): void {
   if (toxic.readsContent === true || toxic.changeBytes !== undefined) {
     throw new FaultError(
-      "this fault is for links of clients: between members, cut, reset or slow them",
+      "this fault only applies to client links. Links between members can be cut, reset or slowed down",
     );
   }
   const isMember = (candidate: string) => members.some(({ name }) => name === candidate);

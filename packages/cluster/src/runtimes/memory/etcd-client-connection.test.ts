@@ -196,7 +196,7 @@ test("etcd starts and stops only once, and no lease ends while it is down", asyn
   assert.equal(etcd.core.leaseRemainingMs(id), undefined);
 });
 
-/** Two members, etcd-1 and etcd-2, 10 ms apart; the first sends letters to the second. */
+/** Two members, etcd-1 and etcd-2, 10 ms apart; the first sends messages to the second. */
 async function members() {
   const clock = createVirtualClock(undefined, { settle: "microtasks" });
   const network = new MemoryNetwork({ clock, seed: 1, speed: { latencyMs: 10, jitterMs: 0 } });
@@ -224,7 +224,7 @@ async function members() {
   return { clock, peers, first, second, join, fates, send, cut, since };
 }
 
-test("members connect when they join, and give a connection up when a letter is underway for 5 s", async () => {
+test("members connect when they join, and close a connection when a message is undelivered for 5 s", async () => {
   const { clock, peers, fates, send, cut, since } = await members();
   assert.deepEqual([since(), peers.peersOf(2n).connectedSince(1n)], [20, 20]);
   const heal = cut("etcd-2", "etcd-1");
@@ -252,7 +252,7 @@ test("a one-way cut between members holds what its first member sends, on either
   assert.deepEqual(fates, ["free reached 2"]);
 });
 
-test("letters to a member that has left are lost, and reach its next process", async () => {
+test("messages to a member that has exited are lost, and later ones reach its next process", async () => {
   const { clock, peers, first, second, join, fates, send, since } = await members();
   peers.leave(second);
   await clock.advance(100);
@@ -269,7 +269,7 @@ test("letters to a member that has left are lost, and reach its next process", a
   assert.deepEqual([fates, since()], [["a lost", "b reached 2"], undefined]);
 });
 
-test("the agreed store applies each index once, and its observer only reads and watches", async () => {
+test("the committed store applies each index once, and its observer only reads and watches", async () => {
   const clock = createVirtualClock();
   const store = new CommittedStore(clock, 8, (core) => core);
   const observer = store.observe();
@@ -288,7 +288,7 @@ test("the agreed store applies each index once, and its observer only reads and 
   for (const events of [0, 1, 1]) assert.equal((await changes.next()).value.events.length, events);
   leaving.abort(new Error("enough"));
   await assert.rejects(changes.next(), { message: "enough" });
-  await assert.rejects(observer.grant(5), { message: "an observer changes nothing" });
+  await assert.rejects(observer.grant(5), { message: "the observer client is read-only" });
 });
 
 test("only what has changed about a member is recorded; a new term without a leader is no change", () => {
@@ -341,6 +341,6 @@ test("a fault between members needs two different ones, and cannot read or chang
   }
   assert.throws(check("etcd-1", "etcd-2", {}, []), /this etcd has one member/);
   for (const toxic of [{ readsContent: true }, { changeBytes: (bytes: Buffer) => bytes }]) {
-    assert.throws(check("etcd-1", "etcd-2", toxic), /is for links of clients/);
+    assert.throws(check("etcd-1", "etcd-2", toxic), /only applies to client links/);
   }
 });

@@ -142,7 +142,7 @@ test("members on sockets agree on a write, and a program's address of a member c
   await client.grant(600);
   client.close();
   assert.deepEqual([etcd.store.list("k").length, etcd.store.leases().length], [1, 1]);
-  assert.throws(() => etcd.store.put("k", "w"), /is changed by its clients only/);
+  assert.throws(() => etcd.store.put("k", "w"), /can only be changed by a client/);
   await assert.rejects(cluster.link("etcd-1", "etcd-4").reset(), /the members of etcd are/);
   const address = endpoints[etcd.members.indexOf(follower)];
   follower.pause();

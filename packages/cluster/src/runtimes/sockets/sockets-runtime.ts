@@ -25,11 +25,11 @@ import { type EtcdEndpoint, nodeFolder } from "../node-flags.ts";
 import type { ProgramLink } from "../program-link.ts";
 import type { RuntimeProxy, RuntimeProxyOptions } from "../runtime-proxy.ts";
 import { LabCertificate } from "./lab-certificate.ts";
-import { SocketsMembers } from "./own-members.ts";
 import { PendingWork } from "./pending-work.ts";
 import { ProgramLinks } from "./program-links.ts";
 import { SocketsEtcd } from "./sockets-etcd.ts";
 import { SocketsHost } from "./sockets-host.ts";
+import { SocketsMembers } from "./sockets-members.ts";
 import { SocketsTime } from "./sockets-time.ts";
 import { type SocketsProxy, startSocketsProxy } from "./start-sockets-proxy.ts";
 

@@ -25,47 +25,49 @@ import type { MemoryNetwork } from "../memory/memory-network.ts";
 import type { EtcdEndpoint } from "../node-flags.ts";
 import { etcdAccess, etcdLimits, graceMs, injectInto } from "./sockets-etcd.ts";
 
-/** What an etcd of several members on sockets needs. */
 export interface SocketsMembersOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** The port of the first member, the others follow; 0 for free ones. */
+  /** The first member's port. The others use the following ports. 0 picks free ones. */
   readonly port: number;
-  /** Carries what members say to each other. */
+  /** The network between the members. */
   readonly network: MemoryNetwork;
   readonly wrapCore: (core: Etcd) => Etcd;
   readonly mapClientUrls?: ClientUrlMapper;
   readonly wanted: MembersOptions;
-  /** Called with the address of a member when its process ends and begins, so that its port refuses connections. */
+  /**
+   * Called with a member's address when it stops or starts, so that links to it refuse or accept
+   * connections.
+   */
   readonly onStop: (address: string) => void;
   readonly onStart: (address: string) => Promise<void>;
-  /** Starts them; default: with the lab's own settings. */
+  /** Starts the members with the caller's settings. Default: the lab's own settings. */
   readonly given?: GivenMembers | undefined;
 }
 
 type GivenMembers = Pick<ControllableEtcd, "startMembers" | "maxTxnOps" | "graceMs">;
 
-/** The lab's own etcd with several members in this process, each on a port of its own. */
+/** The lab's built-in etcd cluster. Its members run in this process, each on its own port. */
 export class SocketsMembers implements ManagedEtcd {
   readonly endpoint: EtcdEndpoint;
   readonly #members = new WeakMap<ClusterMemberHandle, SocketsMember>();
   readonly #cluster: EtcdClusterHandle;
-  readonly #agreed: CommittedStore;
+  readonly #committed: CommittedStore;
   readonly #options: SocketsMembersOptions;
   #nextDump: string | undefined;
 
   private constructor(
     cluster: EtcdClusterHandle,
-    agreed: CommittedStore,
+    committed: CommittedStore,
     options: SocketsMembersOptions,
   ) {
     this.#cluster = cluster;
-    this.#agreed = agreed;
+    this.#committed = committed;
     this.#options = options;
     this.endpoint = (this.members[0] as SocketsMember).endpoint;
   }
 
-  /** Clients may add members, which can then be started here. */
+  /** All members, including those that clients have added and that can now be started. */
   get members(): readonly SocketsMember[] {
     return this.#cluster.members.map((member) => {
       const known = this.#members.get(member);
@@ -80,30 +82,30 @@ export class SocketsMembers implements ManagedEtcd {
   static async start(options: SocketsMembersOptions): Promise<SocketsMembers> {
     const { clock, network, wrapCore, wanted, given } = options;
     const { maxTxnOps } = given ?? etcdLimits;
-    const agreed = new CommittedStore(clock, maxTxnOps, wrapCore);
+    const committed = new CommittedStore(clock, maxTxnOps, wrapCore);
     let started: SocketsMembers | undefined;
     const hooks: ClusterHooks = {
       network: new PeerConnections(network),
       mapClientUrls: options.mapClientUrls,
-      onOperation: agreed.apply,
-      onRestore: agreed.restore,
+      onOperation: committed.apply,
+      onRestore: committed.restore,
       onChange: ({ id }) => {
         const member = started?.members.find((one) => one.id === id);
         if (member !== undefined) wanted.onChange(member);
       },
     };
     const cluster = await (given?.startMembers(clock, hooks) ?? startMembers(options, hooks));
-    started = new SocketsMembers(cluster, agreed, options);
+    started = new SocketsMembers(cluster, committed, options);
     return started;
   }
 
   observe(): ObserverClient {
-    return this.#agreed.observe();
+    return this.#committed.observe();
   }
 
   get store(): EtcdStore | undefined {
     const { leader } = this.#cluster;
-    return leader && shownStore(leader.inspection, () => this.#cluster.dump());
+    return leader && readOnlyStore(leader.inspection, () => this.#cluster.dump());
   }
 
   leaseRemainingMs(lease: bigint): number | undefined {
@@ -138,7 +140,8 @@ export class SocketsMembers implements ManagedEtcd {
 
   injectFault(fault: RpcFault): Undo {
     const running = this.#cluster.members.filter(({ isRunning }) => isRunning);
-    if (running.length === 0) throw new FaultError("etcd is down: it can do nothing wrong");
+    if (running.length === 0)
+      throw new FaultError("etcd is stopped, so the fault would have no effect; start etcd first");
     const undos = running.map((member) => injectInto(member, fault));
     return () => {
       for (const undo of undos) undo();
@@ -154,23 +157,23 @@ function startMembers(
   { clock, random, port, wanted }: SocketsMembersOptions,
   hooks: ClusterHooks,
 ): Promise<EtcdClusterHandle> {
-  const place = { clock, random, port, history: false, access: etcdAccess } as const;
-  return startEtcdCluster({ members: wanted.count, ...place, ...etcdLimits }, hooks);
+  const settings = { clock, random, port, history: false, access: etcdAccess } as const;
+  return startEtcdCluster({ members: wanted.count, ...settings, ...etcdLimits }, hooks);
 }
 
-/** Members change what they store only together, for a client. */
-function shownStore(inspection: Inspection, dump: () => string): EtcdStore {
-  const refuse = () => {
+/** Returns a read-only view of a member's store. Writing to it directly would bypass raft. */
+function readOnlyStore(inspection: Inspection, dump: () => string): EtcdStore {
+  const rejectWrite = () => {
     throw new FaultError(
-      "an etcd of several members is changed by its clients only, such as etcdctl; start it with one member",
+      "the keys of an etcd cluster can only be changed by a client, such as etcdctl. Use one, or start etcd with a single member",
     );
   };
   return {
     list: (prefix) => inspection.list(prefix),
     leases: () => inspection.leases(),
-    put: refuse,
-    delete: refuse,
-    expireLease: refuse,
+    put: rejectWrite,
+    delete: rejectWrite,
+    expireLease: rejectWrite,
     dump,
   };
 }
@@ -194,7 +197,7 @@ class SocketsMember implements ManagedMember {
     this.id = member.id;
   }
 
-  /** Its address is empty before its first start. */
+  /** The address is empty until the member first starts. */
   get endpoint(): EtcdEndpoint {
     const address = this.#member.endpoint.replace(/^https?:\/\//, "");
     const isTls = this.#member.endpoint.startsWith("https:");

@@ -1,10 +1,10 @@
 import type { Clock } from "@leaderlab/clock";
 
-/** What a client gets: an answer, an error, or nothing before it gave up. */
+/** A response, an error, or undefined if the client timed out. */
 export type Answer<T> = { readonly value: T } | { readonly error: Error } | undefined;
 
-/** Waits for an answer for so long. */
-export function answerWithin<T>(clock: Clock, promise: Promise<T>, ms: number): Promise<Answer<T>> {
+/** Waits up to `ms` for the promise to settle. */
+export function withTimeout<T>(clock: Clock, promise: Promise<T>, ms: number): Promise<Answer<T>> {
   return new Promise((resolve) => {
     const timer = clock.setTimer(ms, () => resolve(undefined));
     const settle = (answer: Answer<T>) => {
