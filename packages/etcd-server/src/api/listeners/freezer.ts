@@ -43,6 +43,9 @@ export class Freezer {
    */
   accepting(accept: Accept, protocol: "grpc" | "http"): Accept {
     return (socket) => {
+      // It may have closed while it waited here or for the member to become ready. A listener would
+      // never see its `close` event, and its timers would keep the process alive.
+      if (socket.destroyed) return;
       if (this.#frozen !== undefined) {
         void this.#frozen.until.then(() => this.accepting(accept, protocol)(socket));
         return;
