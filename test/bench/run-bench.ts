@@ -2,6 +2,7 @@
  * Measures our etcd next to a real one, and simulations, for docs/performance.md:
  * `npm run bench`; `npm run bench -- --quick` for a quick run that writes nothing, `-- --simulation` for simulations
  * only, `-- --members` for the rows about three members only, `-- --everyday` for lnd, `check` and the page.
+ * `-- --etcd` measures all etcd rows and nothing else.
  * LEADERLAB_ETCD36 names the real etcd.
  */
 import { readFileSync, writeFileSync } from "node:fs";
@@ -149,8 +150,10 @@ if (!isQuick && isRealThere) {
   writeSection(text);
   writeFileSync(picture, drawRatios([...rows.values()]));
 }
-report(measureSimulation(isQuick));
-report(await measureEveryday(isQuick));
+if (!process.argv.includes("--etcd")) {
+  report(measureSimulation(isQuick));
+  report(await measureEveryday(isQuick));
+}
 
 function report(section: string): void {
   console.log(section);
