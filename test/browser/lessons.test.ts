@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { readLesson } from "../../apps/playground-page/src/lessons/lesson.ts";
-import { promptOf } from "../../apps/playground-page/src/lessons/prompt.ts";
+import { getPrompt } from "../../apps/playground-page/src/lessons/prompt.ts";
 import { announced, button, useLessonPage } from "../harness/lesson-page.ts";
 import { describeInLooks } from "../harness/looks.ts";
 import { root } from "../tidy/source-files.ts";
@@ -18,7 +18,7 @@ describeInLooks("the lessons in a browser", (look) => {
   for (const lesson of lessons) {
     test(`${lesson.lesson}: of all guesses exactly one is right, and the idea comes only with the repair`, async () => {
       const page = await site.visit(`#lesson=${lesson.lesson}`);
-      const { ask, choices } = promptOf(lesson);
+      const { ask, choices } = getPrompt(lesson);
       const assertNoSpoiler = async () => {
         const text = await page.locator("body").innerText();
         assert.ok(!text.includes(lesson.idea) && !text.includes("In a terminal"), text);

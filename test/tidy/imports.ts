@@ -91,7 +91,7 @@ export const allowedImports: { readonly [name: string]: readonly string[] } = {
     "cluster",
   ],
   race: ["clock", "cluster", "etcd-core", "files", "options"],
-  "playground-page": ["cluster", "check", "lnd-timing"],
+  "playground-page": ["clock", "cluster", "check", "lnd-timing"],
   playground: ["clock", "golang", "cluster", "ledger"],
   cli: [
     "clock",

@@ -1,113 +1,116 @@
 import type { ClusterState, FaultSpec } from "@leaderlab/cluster/state";
 
-/** What a person can break on the page, by its word in links. */
-interface Breakable {
-  /** Its line in the menu. */
-  readonly words: string;
-  /** The number that it needs; a link leaves the usual one out. */
-  readonly amount?: { readonly unit: string; readonly usual: number };
-  /** The fault on a link; absent when it is one of etcd alone. */
+/** A fault that the page offers. */
+interface FaultDefinition {
+  /** Its menu label. */
+  readonly caption: string;
+  /** Its numeric parameter. Links omit the value if it is the default. */
+  readonly amount?: { readonly unit: string; readonly defaultValue: number };
+  /** Builds the fault for a link. Absent if it only applies to etcd itself. */
   readonly onLink?: (link: string, amount: number) => FaultSpec;
-  /** The fault of etcd itself. */
+  /** Builds the fault for etcd itself. */
   readonly onEtcd?: (amount: number) => FaultSpec;
-  /** Only links to etcd carry what gets lost. */
+  /** Whether it only applies to links that lead to etcd. */
   readonly needsEtcd?: boolean;
 }
 
-const breakables = {
+const faultDefinitions = {
   cut: {
-    words: "Nothing passes",
+    caption: "Nothing passes",
     onLink: (link) => ({ kind: "blackhole", link }),
     onEtcd: () => ({ kind: "etcdDown" }),
   },
-  reset: { words: "Connections are reset", onLink: (link) => ({ kind: "reset", link }) },
+  reset: { caption: "Connections are reset", onLink: (link) => ({ kind: "reset", link }) },
   slow: {
-    words: "Everything is late",
-    amount: { unit: "ms", usual: 2000 },
+    caption: "Everything is late",
+    amount: { unit: "ms", defaultValue: 2000 },
     onLink: (link, latencyMs) => ({ kind: "latency", link, latencyMs }),
     onEtcd: (delayMs) => ({ kind: "rpcDelay", method: "*", delayMs }),
   },
   narrow: {
-    words: "Few bytes pass",
-    amount: { unit: "bytes/s", usual: 1000 },
+    caption: "Few bytes pass",
+    amount: { unit: "bytes/s", defaultValue: 1000 },
     onLink: (link, bytesPerSecond) => ({ kind: "bandwidth", link, bytesPerSecond }),
   },
   mute: {
-    words: "Keep-alives get lost",
+    caption: "Keep-alives get lost",
     needsEtcd: true,
     onLink: (link) => ({ kind: "dropKeepAlives", link }),
   },
   deaf: {
-    words: "Watch events get lost",
+    caption: "Watch events get lost",
     needsEtcd: true,
     onLink: (link) => ({ kind: "dropWatchEvents", link }),
   },
   refuse: {
-    words: "etcd refuses transactions",
+    caption: "etcd refuses transactions",
     onEtcd: () => ({ kind: "rpcError", method: "Txn", code: "UNAVAILABLE" }),
   },
-} as const satisfies Readonly<Record<string, Breakable>>;
+} as const satisfies Readonly<Record<string, FaultDefinition>>;
 
-/** A word for something that can be broken. */
-export type FaultWord = keyof typeof breakables;
+/** The name of a fault type, as used in URLs. */
+export type FaultType = keyof typeof faultDefinitions;
 
-/** Every such word, in the order of the menu. */
-export const faultWords = Object.keys(breakables) as readonly FaultWord[];
+/** All fault types, in menu order. */
+export const faultTypes = Object.keys(faultDefinitions) as readonly FaultType[];
 
-/** What a word means. */
-export function breakable(word: FaultWord): Breakable {
-  return breakables[word];
+/** Returns the definition of a fault type. */
+export function getFaultDefinition(type: FaultType): FaultDefinition {
+  return faultDefinitions[type];
 }
 
-/** Whether a word names something that can be broken. */
-export function isFaultWord(word: string): word is FaultWord {
-  return Object.hasOwn(breakables, word);
+/** Whether a string names a fault type. */
+export function isFaultType(type: string): type is FaultType {
+  return Object.hasOwn(faultDefinitions, type);
 }
 
 /**
- * The fault that a word means. `on` is a link or `etcd`, and may end with an amount: `lnd-1:etcd.500`. Undefined when
- * this cannot happen there.
+ * Builds a fault. `on` is a link or `etcd`, optionally followed by an amount, as in
+ * `lnd-1:etcd.500`. Returns undefined if the fault does not apply there.
  */
-export function faultOf(word: FaultWord, on: string): FaultSpec | undefined {
-  const [, place = on, number] = /^(.*?)(?:\.(\d+))?$/.exec(on) ?? [];
-  const { amount, onLink, onEtcd, needsEtcd } = breakable(word);
+export function buildFault(type: FaultType, on: string): FaultSpec | undefined {
+  const [, target = on, number] = /^(.*?)(?:\.(\d+))?$/.exec(on) ?? [];
+  const { amount, onLink, onEtcd, needsEtcd } = getFaultDefinition(type);
   if (number !== undefined && amount === undefined) return undefined;
-  const value = number === undefined ? (amount?.usual ?? 0) : Number(number);
-  if (place === "etcd") return onEtcd?.(value);
-  if (needsEtcd && !place.endsWith(":etcd")) return undefined;
-  return onLink?.(place, value);
+  const value = number === undefined ? (amount?.defaultValue ?? 0) : Number(number);
+  if (target === "etcd") return onEtcd?.(value);
+  if (needsEtcd && !target.endsWith(":etcd")) return undefined;
+  return onLink?.(target, value);
 }
 
-/** The name under which a fault is undone: `lnd-1:etcd` for a cut, `slow.lnd-1:etcd` for another. */
-export function nameOfFault(word: FaultWord, on: string): string {
-  return word === "cut" ? on : `${word}.${on}`;
+/**
+ * Returns the ID by which a fault is healed: `lnd-1:etcd` for a partition, `slow.lnd-1:etcd` for
+ * other types.
+ */
+export function formatFaultId(type: FaultType, on: string): string {
+  return type === "cut" ? on : `${type}.${on}`;
 }
 
-/** The name of a fault that is active somewhere; undefined for one that the page does not make. */
-export function nameOfSpec(spec: FaultSpec): string | undefined {
-  const place = "link" in spec ? spec.link : "etcd";
-  for (const word of faultWords) {
-    const usual = faultOf(word, place);
-    if (usual?.kind !== spec.kind) continue;
-    const amount = amountOf(spec);
-    const isUsual = amount === undefined || amount === amountOf(usual);
-    return nameOfFault(word, isUsual ? place : `${place}.${amount}`);
+/** Returns the ID of an active fault, or undefined if the page does not offer that kind. */
+export function getFaultId(spec: FaultSpec): string | undefined {
+  const target = "link" in spec ? spec.link : "etcd";
+  for (const type of faultTypes) {
+    const standard = buildFault(type, target);
+    if (standard?.kind !== spec.kind) continue;
+    const amount = getAmount(spec);
+    const isDefault = amount === undefined || amount === getAmount(standard);
+    return formatFaultId(type, isDefault ? target : `${target}.${amount}`);
   }
   return undefined;
 }
 
-function amountOf(spec: FaultSpec): number | undefined {
+function getAmount(spec: FaultSpec): number | undefined {
   if (spec.kind === "latency") return spec.latencyMs;
   if (spec.kind === "rpcDelay") return spec.delayMs;
   return spec.kind === "bandwidth" ? spec.bytesPerSecond : undefined;
 }
 
 /**
- * Where something can be broken in a cluster; `*:etcd` is every node's link to etcd, and `*:etcd-2` every link between
- * that member and the others.
+ * Lists the targets for a fault type. `*:etcd` means every node's link to etcd, and `*:etcd-2`
+ * every link between that member and its peers.
  */
-export function placesOf(
-  word: FaultWord,
+export function listFaultTargets(
+  type: FaultType,
   { nodes, members, proxyTarget }: ClusterState,
 ): readonly string[] {
   const names = nodes.map(({ name }) => name);
@@ -121,5 +124,5 @@ export function placesOf(
     ...peers.flatMap((name, index) => peers.slice(index + 1).map((other) => `${name}:${other}`)),
     "etcd",
   ];
-  return all.filter((place) => faultOf(word, place) !== undefined);
+  return all.filter((target) => buildFault(type, target) !== undefined);
 }

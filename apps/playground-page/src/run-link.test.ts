@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { playgroundScenario, readLink, stepOf, writeLink } from "./run-link.ts";
+import { playgroundScenario, readLink, toStep, writeLink } from "./run-link.ts";
 
 test("a link has the whole run, and leaves out what is as usual", () => {
   const steps = [
-    { atMs: 66_000, step: stepOf({ verb: "cut", on: "lnd-1:etcd" }) },
-    { atMs: 70_250, step: stepOf({ verb: "kill", on: "lnd-2" }) },
-    { atMs: 80_000, step: stepOf({ verb: "slow", on: "lnd-2:etcd" }) },
-    { atMs: 90_000, step: stepOf({ verb: "heal", on: "lnd-1:etcd" }) },
-    { atMs: 95_000, step: stepOf({ verb: "heal", on: "slow.lnd-2:etcd" }) },
+    { atMs: 66_000, step: toStep({ verb: "cut", on: "lnd-1:etcd" }) },
+    { atMs: 70_250, step: toStep({ verb: "kill", on: "lnd-2" }) },
+    { atMs: 80_000, step: toStep({ verb: "slow", on: "lnd-2:etcd" }) },
+    { atMs: 90_000, step: toStep({ verb: "heal", on: "lnd-1:etcd" }) },
+    { atMs: 95_000, step: toStep({ verb: "heal", on: "slow.lnd-2:etcd" }) },
   ];
   const spec = { scenario: playgroundScenario(5, "90s"), seed: 7, steps };
   const link = writeLink(spec, 125_000);
@@ -22,8 +22,8 @@ test("a link has the whole run, and leaves out what is as usual", () => {
 
 test("a link says how many members etcd has, and what was done to them", () => {
   const steps = [
-    { atMs: 20_000, step: stepOf({ verb: "cut", on: "*:etcd-2" }) },
-    { atMs: 30_000, step: stepOf({ verb: "kill", on: "etcd-1" }) },
+    { atMs: 20_000, step: toStep({ verb: "cut", on: "*:etcd-2" }) },
+    { atMs: 30_000, step: toStep({ verb: "kill", on: "etcd-1" }) },
   ];
   const spec = { scenario: playgroundScenario(3, "60s", 3), seed: 1, steps };
   const link = writeLink(spec);
@@ -46,8 +46,17 @@ test("what a link does not mean is named, and the rest counts", () => {
 
 test("an empty link is three nodes behind a proxy, with probes, invoices and no supervisor", () => {
   const scenario = {
-    ...{ nodes: 3, ttl: "60s", startsNodes: true, supervised: false, proxy: true, probes: true },
-    ...{ invoices: "2s", peers: [], channels: [], steps: [], expect: [] },
+    nodes: 3,
+    ttl: "60s",
+    startsNodes: true,
+    supervised: false,
+    proxy: true,
+    probes: true,
+    invoices: "2s",
+    peers: [],
+    channels: [],
+    steps: [],
+    expect: [],
   };
   assert.deepEqual(readLink(""), {
     spec: { scenario, seed: 1, steps: [] },
@@ -94,15 +103,15 @@ test("a link is written as it was read", () => {
 });
 
 test("a deed needs a time, a place where it can happen, and an amount that can be paid", () => {
-  for (const deed of [
+  for (const action of [
     "soon.kill.lnd-1",
     "1s.kill",
     "1s.mute.etcd",
     "1s.pay.a:b:0",
     "1s.pay.a:b:100000000",
   ]) {
-    const { spec, problems } = readLink(`do=${deed}`);
-    assert.deepEqual([spec.steps, problems], [[], [`do=${deed} is not understood`]]);
+    const { spec, problems } = readLink(`do=${action}`);
+    assert.deepEqual([spec.steps, problems], [[], [`do=${action} is not understood`]]);
   }
-  assert.throws(() => stepOf({ verb: "mute", on: "etcd" }), /mute cannot happen to etcd/);
+  assert.throws(() => toStep({ verb: "mute", on: "etcd" }), /mute cannot happen to etcd/);
 });

@@ -1,4 +1,4 @@
-/** What the simulation imports from `node:buffer`, for browsers. */
+/** A browser shim for the parts of `node:buffer` that the simulation imports. */
 export { Buffer } from "buffer";
 
 const strict = new TextDecoder("utf-8", { fatal: true });

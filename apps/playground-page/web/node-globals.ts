@@ -1,8 +1,8 @@
 import { Buffer } from "./node-buffer.ts";
 
-/*
- * What the simulation uses of Node beyond the language. A tick of Node comes after every promise that can settle has
- * settled, and so does a new task.
+/**
+ * Browser shims for the Node globals that the simulation uses. It relies on `nextTick` and
+ * `setImmediate` callbacks running after pending microtasks, which a new task guarantees.
  */
 const waiting: (() => void)[] = [];
 const beginTask = taskStarter(() => waiting.shift()?.());
@@ -12,7 +12,10 @@ function afterPromises(callback: () => void): void {
   beginTask();
 }
 
-/** Runs `callback` in a task of its own, whenever it is called: a message does it in every browser, a yield sooner. */
+/**
+ * Returns a function that runs `callback` in a new task. It uses `scheduler.yield` where available,
+ * which is faster than a MessageChannel.
+ */
 function taskStarter(callback: () => void): () => void {
   const { scheduler } = globalThis as { scheduler?: { yield?: () => Promise<void> } };
   if (scheduler?.yield !== undefined) return () => void scheduler.yield?.().then(callback);

@@ -1,8 +1,8 @@
-/** What the shell for probes imports from `node:zlib`: browsers have no such programs. */
+/** A browser stub for `node:zlib`, which the virtual shell imports but probes do not need. */
 export const constants = {};
 
-const refuse = () => {
+const unsupported = () => {
   throw new Error("compressed files cannot be read here");
 };
 
-export { refuse as gunzipSync, refuse as gzipSync };
+export { unsupported as gunzipSync, unsupported as gzipSync };

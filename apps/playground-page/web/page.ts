@@ -1,37 +1,34 @@
-import { readQuestionLink } from "../src/lessons/own-question.ts";
+import { readQuestionLink } from "../src/lessons/custom-question.ts";
 import { readLink } from "../src/run-link.ts";
-import { part } from "./elements.ts";
-import { takeFiles } from "./file-run.ts";
-import { FreeRun } from "./free-run.ts";
-import { listenToButtons, listenToKeys, type PageActions } from "./keys.ts";
+import { createSimulationClient } from "./create-simulation-client.ts";
+import { part } from "./dom/elements.ts";
+import { IncidentScreen } from "./incident/incident-screen.ts";
 import { Course } from "./lessons/course.ts";
 import { IntroScreen } from "./lessons/intro-screen.ts";
 import { LessonScreen } from "./lessons/lesson-screen.ts";
 import { listScreen } from "./lessons/list-screen.ts";
 import { linkedQuestionScreen, QuestionScreen } from "./lessons/question-screen.ts";
-import { opensLive } from "./live-lab.ts";
-import { beginLoading, drawLoading, endLoading, problemScreen } from "./loading-view.ts";
-import { NightScreen } from "./night/night-screen.ts";
-import { showKeysOnInput, togglePresenting } from "./present.ts";
-import { fileScreen, liveScreen, simulationScreen } from "./run-screen.ts";
-import { isSavedPage, offerSaving, savedQuestion, savedTimeline } from "./save.ts";
-import type { Screen } from "./screen.ts";
-import { makeQuestion, shareScreen } from "./share.ts";
-import { SimulationClient } from "./simulation-client.ts";
-import { drawSource } from "./source-view.ts";
-import { PlayerStage } from "./stage.ts";
+import { onFileDrop } from "./runs/file-run.ts";
+import { opensLive } from "./runs/live-lab.ts";
+import { fileScreen, liveScreen, simulationScreen } from "./runs/run-screen.ts";
+import { SimulatedRun } from "./runs/simulated-run.ts";
+import { drawSource } from "./runs/source-view.ts";
+import { listenToButtons, listenToKeys, type PageActions } from "./screens/keys.ts";
+import { beginLoading, drawLoading, endLoading, problemScreen } from "./screens/loading-view.ts";
+import { PlayerView } from "./screens/player-view.ts";
+import { showKeysOnInput, togglePresenting } from "./screens/present.ts";
+import { bindSaveDialog, isSavedPage, savedQuestion, savedTimeline } from "./screens/save.ts";
+import type { Screen } from "./screens/screen.ts";
+import { makeQuestion, shareScreen } from "./screens/share.ts";
 
 /**
- * The page: it opens the screen that the address names, and draws it after each change of the player.
- *
- *     simulation ──► player ──► stage (headline, drawing, timeline) and the screen's panel
- *          ▲                        │
- *          └──── what is done ◄─────┘
+ * The application root. It opens the screen for the current URL, and redraws it whenever the player
+ * changes.
  */
 class Page {
-  readonly #stage = new PlayerStage();
-  readonly #simulation = new SimulationClient();
-  readonly #freeRun = new FreeRun(this.#stage.player, this.#simulation, readLink("").spec);
+  readonly #view = new PlayerView();
+  readonly #simulation = createSimulationClient();
+  readonly #simulatedRun = new SimulatedRun(this.#view.player, this.#simulation, readLink("").spec);
   readonly #course = new Course(this.#simulation);
   #screen: Screen | undefined;
   #visit = new AbortController();
@@ -39,7 +36,7 @@ class Page {
   #lastMs = 0;
 
   start(): void {
-    this.#stage.player.onChange(() => {
+    this.#view.player.onChange(() => {
       this.#isStale = true;
     });
     this.#listen();
@@ -48,51 +45,51 @@ class Page {
       for (const name of ["lessons", "copy-link", "save", "make-question"]) part(name).remove();
     }
     if (opensLive) part("brand").setAttribute("href", "#live");
-    addEventListener("hashchange", () => this.#follow(location.hash));
-    this.#follow(location.hash);
+    addEventListener("hashchange", () => this.#navigate(location.hash));
+    this.#navigate(location.hash);
   }
 
-  /** The screen that an address names. */
+  /** Returns the screen for a URL fragment. */
   #screenFor(hash: string): Screen {
-    const stage = this.#stage;
+    const view = this.#view;
     const saved = savedTimeline();
-    if (saved !== undefined) return fileScreen(stage, new File([saved], "Recording"), undefined);
-    if (/^#cluster(&|$)/.test(hash)) return new NightScreen(this.#simulation, hash);
+    if (saved !== undefined) return fileScreen(view, new File([saved], "Recording"), undefined);
+    if (/^#cluster(&|$)/.test(hash)) return new IncidentScreen(this.#simulation, hash);
     const posed = savedQuestion();
-    if (posed !== undefined) return new QuestionScreen(stage, async () => posed);
+    if (posed !== undefined) return new QuestionScreen(view, async () => posed);
     const course = this.#course;
     const name = /^#lesson=(.{0,100})/.exec(hash)?.[1];
-    if (name !== undefined) return new LessonScreen(stage, course, { name });
+    if (name !== undefined) return new LessonScreen(view, course, { name });
     if (hash === "#lessons") return listScreen(course);
     const file = /^#file=([\w.-]+)$/.exec(hash)?.[1];
-    if (file !== undefined) return fileScreen(stage, file, this.#simulation);
-    if (hash === "#live" || (hash === "" && opensLive)) return liveScreen(stage);
+    if (file !== undefined) return fileScreen(view, file, this.#simulation);
+    if (hash === "#live" || (hash === "" && opensLive)) return liveScreen(view);
     if (hash === "") return course.progress.isNewReader ? this.#introScreen() : listScreen(course);
     const question = readQuestionLink(hash);
-    if (question !== undefined) return linkedQuestionScreen(stage, this.#simulation, question);
-    return simulationScreen(stage, this.#freeRun, readLink(hash));
+    if (question !== undefined) return linkedQuestionScreen(view, this.#simulation, question);
+    return simulationScreen(view, this.#simulatedRun, readLink(hash));
   }
 
   #introScreen(): Screen {
     return new IntroScreen(this.#course, (lesson) => {
       history.pushState(null, "", `#lesson=${lesson.name}`);
-      return this.#open(new LessonScreen(this.#stage, this.#course, lesson));
+      return this.#open(new LessonScreen(this.#view, this.#course, lesson));
     });
   }
 
-  #follow(hash: string): void {
+  #navigate(hash: string): void {
     void this.#open(this.#screenFor(hash));
   }
 
-  /** The newest screen wins: whatever an older one still waits for is dropped. */
+  /** Opens a screen, cancelling whatever the previous one was still waiting for. */
   async #open(screen: Screen): Promise<void> {
     this.#visit.abort();
     this.#visit = new AbortController();
-    this.#simulation.dropAnswers();
+    this.#simulation.dropResponses();
     this.#screen = screen;
-    this.#stage.zoom.reset();
-    this.#stage.player.load([], 0, 0);
-    this.#stage.player.setPlaying(false);
+    this.#view.zoom.reset();
+    this.#view.player.load([], 0, 0);
+    this.#view.player.setPlaying(false);
     part("panel").scrollTop = 0;
     part("solo").replaceChildren();
     scrollTo(0, 0);
@@ -104,13 +101,14 @@ class Page {
     if (signal.aborted) return;
     this.#draw(this.#screen);
     endLoading();
-    // With the lessons here, the page needs no more network. If they fail, the screen that needs them says so.
+    // Prefetch the lessons, after which the page works offline. A screen that needs them reports
+    // any failure.
     if (this.#simulation.status === "ready") this.#course.load(signal).catch(() => {});
   }
 
   #frame(nowMs: number): void {
-    // A tab in the background gets no frames; it continues where it was.
-    this.#stage.player.pass(Math.min(250, nowMs - this.#lastMs));
+    // Cap the step, so that a background tab, which gets no frames, resumes where it was.
+    this.#view.player.advance(Math.min(250, nowMs - this.#lastMs));
     this.#lastMs = nowMs;
     drawLoading(this.#simulation.status);
     this.#screen?.tick?.();
@@ -128,25 +126,25 @@ class Page {
   }
 
   #listen(): void {
-    const stage = this.#stage;
-    const { player } = stage;
+    const view = this.#view;
+    const { player } = view;
     const actions: PageActions = {
-      ...stage.actions,
-      toggle: () => (this.#screen?.toggle ? this.#screen.toggle() : stage.actions.toggle()),
+      ...view.actions,
+      toggle: () => (this.#screen?.toggle ? this.#screen.toggle() : view.actions.toggle()),
       present: () => {
         togglePresenting();
-        player.touch();
+        player.invalidate();
       },
-      reset: () => this.#follow(this.#screen?.name === "Simulation" ? "#seed=1" : location.hash),
+      reset: () => this.#navigate(this.#screen?.name === "Simulation" ? "#seed=1" : location.hash),
       press: (key) => this.#screen?.press?.(key),
     };
     showKeysOnInput();
     listenToKeys(actions);
     listenToButtons(actions);
-    offerSaving(() => ({ events: player.events, ttlMs: stage.ttlMs }));
+    bindSaveDialog(() => ({ events: player.events, ttlMs: view.ttlMs }));
     part("break").addEventListener("click", () => {
       part<HTMLDialogElement>("sheet").showModal();
-      player.touch();
+      player.invalidate();
     });
     const sharing = {
       "copy-link": shareScreen,
@@ -154,11 +152,11 @@ class Page {
       "save-question": makeQuestion,
     };
     for (const [name, share] of Object.entries(sharing)) {
-      part(name).addEventListener("click", () => this.#screen && share(this.#screen, stage));
+      part(name).addEventListener("click", () => this.#screen && share(this.#screen, view));
     }
     const reader = isSavedPage ? undefined : this.#simulation;
-    takeFiles((file) => void this.#open(fileScreen(stage, file, reader)));
-    addEventListener("resize", () => player.touch());
+    onFileDrop((file) => void this.#open(fileScreen(view, file, reader)));
+    addEventListener("resize", () => player.invalidate());
   }
 }
 

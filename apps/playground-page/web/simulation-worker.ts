@@ -1,13 +1,11 @@
 import "./node-globals.ts";
-import type { FromWorker, ToWorker } from "../src/simulation/worker-messages.ts";
+import type { FromWorker, ToWorker } from "../src/worker/worker-messages.ts";
 
 /**
- * The simulation on its own thread, so that the page stays smooth. It is loaded after Node's globals are set: a bundle
- * in parts would run its modules before.
+ * The simulation runs in a worker, so that the page stays responsive. It is imported dynamically,
+ * because with code splitting a static import would run before Node's globals are shimmed.
  */
-const started = import("../src/simulation/simulation.ts").then(
-  ({ Simulation }) => new Simulation(),
-);
+const started = import("../src/worker/simulation.ts").then(({ Simulation }) => new Simulation());
 let last: Promise<void> = Promise.resolve();
 
 addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {

@@ -1,7 +1,7 @@
-/** What a task offers: a plain value, or a value with a label. */
+/** An option in a task: a plain value, or a value with a label. */
 type Choice = string | number | boolean | { readonly says: string; readonly value?: unknown };
 
-/** What choosing needs of a lesson. */
+/** The parts of a lesson that its task's choices depend on. */
 interface ChangeableLesson {
   readonly scenario: unknown;
   readonly task: {
@@ -12,20 +12,23 @@ interface ChangeableLesson {
   };
 }
 
-/** What a choice is called, and its value in the scenario. */
+/** Returns a choice's label and its value in the scenario. */
 export function readChoice(choice: Choice): { readonly says: string; readonly value: unknown } {
   if (typeof choice === "object") return { says: choice.says, value: choice.value };
   return { says: String(choice), value: choice };
 }
 
-/** The label of the value that the scenario has now; empty when no choice has that value. */
-export function presentChoice({ scenario, task }: ChangeableLesson, path: string): string {
+/**
+ * Returns the label of the scenario's current value, or an empty string if no choice has that
+ * value.
+ */
+export function currentChoice({ scenario, task }: ChangeableLesson, path: string): string {
   const change = task.change[path];
-  const present = valueAt(scenario, path.split("."));
-  if (change === undefined || "write" in change) return String(present ?? "");
-  const isPresent = ({ value }: { readonly value: unknown }) =>
-    JSON.stringify(value) === JSON.stringify(present);
-  return change.choices.map(readChoice).find(isPresent)?.says ?? "";
+  const current = valueAt(scenario, path.split("."));
+  if (change === undefined || "write" in change) return String(current ?? "");
+  const isCurrent = ({ value }: { readonly value: unknown }) =>
+    JSON.stringify(value) === JSON.stringify(current);
+  return change.choices.map(readChoice).find(isCurrent)?.says ?? "";
 }
 
 function valueAt(content: unknown, path: readonly string[]): unknown {

@@ -1,25 +1,25 @@
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 
-/** A piece of a paragraph. */
-export type Piece =
+/** An inline span of a paragraph. */
+export type InlineSpan =
   | { readonly kind: "text" | "code" | "strong"; readonly text: string }
-  /** The moment at which an event of this kind happened, after the question. */
+  /** A link to the first event of this kind after the question. */
   | { readonly kind: "moment"; readonly text: string; readonly target: string };
 
-/** A part of a lesson's text. */
+/** A paragraph or a code block. */
 export type TextBlock =
-  | { readonly kind: "paragraph"; readonly pieces: readonly Piece[] }
+  | { readonly kind: "paragraph"; readonly pieces: readonly InlineSpan[] }
   | { readonly kind: "commands"; readonly text: string };
 
-/** A lesson's text: before the guess, and below each heading. */
+/** A lesson's text: the introduction shown before the guess, and the sections after it. */
 export interface LessonText {
   readonly before: readonly TextBlock[];
   readonly sections: readonly { readonly title: string; readonly blocks: readonly TextBlock[] }[];
 }
 
 /**
- * Reads the little of Markdown that lessons use: paragraphs, headings `##`, commands between fences, `code`, **strong**
- * and [links to a moment](at:leaseExpired). Anything else is text.
+ * Parses the Markdown subset that lessons use: paragraphs, `##` headings, fenced code blocks,
+ * `code`, **strong** and [links to an event](at:leaseExpired). Anything else is plain text.
  */
 export function readText(text: string): LessonText {
   const [before = "", ...sections] = text.split(/^## +/m);
@@ -32,8 +32,8 @@ export function readText(text: string): LessonText {
   };
 }
 
-/** The kinds of events that the text links to. */
-export function targetsOf({ before, sections }: LessonText): readonly string[] {
+/** Returns the event kinds that the text links to. */
+export function listLinkTargets({ before, sections }: LessonText): readonly string[] {
   return [...before, ...sections.flatMap(({ blocks }) => blocks)].flatMap((block) =>
     block.kind === "commands"
       ? []
@@ -41,8 +41,8 @@ export function targetsOf({ before, sections }: LessonText): readonly string[] {
   );
 }
 
-/** The event that a link of the text means: the first of its kind, from the question on. */
-export function momentOf(
+/** Returns the event that a link refers to: the first of its kind at or after the question. */
+export function findLinkedEvent(
   kind: string,
   since: TimelineEvent,
   events: readonly TimelineEvent[],
@@ -63,8 +63,8 @@ function readBlocks(text: string): readonly TextBlock[] {
 
 const marked = /`([^`]+)`|\*\*([^*]+)\*\*|\[([^\]]+)\]\(at:(\w+)\)/g;
 
-function readPieces(text: string): readonly Piece[] {
-  const pieces: Piece[] = [];
+function readPieces(text: string): readonly InlineSpan[] {
+  const pieces: InlineSpan[] = [];
   let at = 0;
   for (const found of text.matchAll(marked)) {
     const [whole, code, strong, link, target = ""] = found;

@@ -1,33 +1,33 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { findAnswer, timeUntil } from "../simulation/find-answer.ts";
+import { judgeTask } from "../simulation/judge-task.ts";
 import { TimelineRun } from "../simulation/played-run.ts";
-import { fileOf, lessonHeader, lessonWith } from "../testing/lessons.ts";
+import { lessonHeader, lessonWith, timelineFile } from "../testing/lessons.ts";
 import {
+  buildEvent,
+  buildTimeline,
   elected,
-  eventOf,
   expires,
   invoiceAdded,
   invoiceFails,
   leads,
   type Script,
-  timelineOf,
   waits,
 } from "../testing/timelines.ts";
-import { findAnswer, timeOf } from "./find-answer.ts";
-import { judgeTask } from "./judge-task.ts";
+import { poseQuestion, readQuestionLink, writeQuestionLink } from "./custom-question.ts";
+import { applyCustomSettings } from "./custom-settings.ts";
 import { changeScenario, readLesson } from "./lesson.ts";
-import { presentChoice } from "./lesson-choices.ts";
-import { momentOf, readText, targetsOf } from "./lesson-text.ts";
-import { poseQuestion, readQuestionLink, writeQuestionLink } from "./own-question.ts";
-import { withOwnSettings } from "./own-settings.ts";
-import { choiceWords, isRightGuess, promptOf } from "./prompt.ts";
+import { currentChoice } from "./lesson-choices.ts";
+import { findLinkedEvent, listLinkTargets, readText } from "./lesson-text.ts";
+import { choiceLabel, getPrompt, isRightGuess } from "./prompt.ts";
 
 const { scenario, task } = lessonHeader;
 const asking = { stopAt: { kind: "killed" }, ask: "?" };
 const timed = { ...asking, mark: { kind: "elected" }, answer: ["1s", "2s"], close: "500ms" };
 const never = (kind: string) => ({ says: kind, when: [{ never: { kind } }] });
 const killed = { kind: "killed", node: "a" } as const;
-const runOf = (...script: Script) => new TimelineRun("x", fileOf(script));
+const runOf = (...script: Script) => new TimelineRun("x", timelineFile(script));
 
 test("the lists of a lesson are as short as a page can show, and long enough for a choice", () => {
   const claim = never("x");
@@ -94,11 +94,11 @@ test("a choice goes into a copy of the scenario by its label, and is found there
     readiness: "true",
   });
   assert.deepEqual(
-    paths.map((path) => presentChoice({ ...lesson, scenario: changed }, path)),
+    paths.map((path) => currentChoice({ ...lesson, scenario: changed }, path)),
     ["long", "2", "true"],
   );
   assert.deepEqual(
-    [...paths, "nodes"].map((path) => presentChoice(lesson, path)),
+    [...paths, "nodes"].map((path) => currentChoice(lesson, path)),
     ["3s", "", "", "2"],
   );
   assert.throws(
@@ -113,7 +113,7 @@ test("a lesson's text has paragraphs, headings, commands, code, emphasis and lin
     "`a` and\n  **b**\n\n[c](at:killed).\n## Why \nd\n```sh\nx\n\n  y\n```\n[e](at:exited)",
   );
   const paragraph = (...pieces: readonly object[]) => ({ kind: "paragraph", pieces });
-  const plain = (words: string) => ({ kind: "text", text: words });
+  const plain = (caption: string) => ({ kind: "text", text: caption });
   assert.deepEqual(text, {
     before: [
       paragraph({ kind: "code", text: "a" }, plain(" and "), { kind: "strong", text: "b" }),
@@ -130,18 +130,18 @@ test("a lesson's text has paragraphs, headings, commands, code, emphasis and lin
       },
     ],
   });
-  assert.deepEqual(targetsOf(text), ["killed", "exited"]);
+  assert.deepEqual(listLinkTargets(text), ["killed", "exited"]);
 });
 
 test("a link may mean the event of the question itself, but a time is measured to a later one", () => {
-  const events = timelineOf(1, killed, 2, killed, 3, elected("b"), 7, killed);
+  const events = buildTimeline(1, killed, 2, killed, 3, elected("b"), 7, killed);
   const [, stop = assert.fail()] = events;
   assert.deepEqual(
-    [momentOf("killed", stop, events), momentOf("elected", stop, events)?.atMs],
+    [findLinkedEvent("killed", stop, events), findLinkedEvent("elected", stop, events)?.atMs],
     [stop, 3],
   );
   assert.deepEqual(
-    ["killed", "exited"].map((kind) => timeOf({ kind }, stop, events)),
+    ["killed", "exited"].map((kind) => timeUntil({ kind }, stop, events)),
     [5, undefined],
   );
 });
@@ -199,12 +199,12 @@ test("a missed goal says what was measured", async () => {
 });
 
 test("a question offers the nodes, its claims, or times", () => {
-  const promptFor = (question: object) => promptOf(lessonWith({ question }));
+  const promptFor = (question: object) => getPrompt(lessonWith({ question }));
   assert.deepEqual(promptFor(lessonHeader.question), { ask: "?", choices: ["lnd-1", "lnd-2"] });
   assert.deepEqual(promptFor({ ...asking, choose: ["a", "b"].map(never) }).choices, ["a", "b"]);
   const { choices, time } = promptFor({ ...timed, guesses: ["999ms", "1s", "1m"] });
   assert.deepEqual(time, { closeMs: 500, rangeMs: [1000, 2000] });
-  assert.deepEqual([...choices, "a"].map(choiceWords), [
+  assert.deepEqual([...choices, "a"].map(choiceLabel), [
     "Under a second",
     "About a second",
     "About 60 seconds",
@@ -233,7 +233,7 @@ test("a guess is right up to the end of the range, and a choice only when it is 
 test("own settings turn probes on, and follow the flags that a lesson has", () => {
   const lesson = lessonWith({ scenario: { ...scenario, lnd: { "*": ["--a"], "lnd-1": ["--b"] } } });
   const own = { conf: "healthcheck.leader.attempts=2", probe: "true" };
-  const { lnd, probes } = withOwnSettings(lesson.scenario, own);
+  const { lnd, probes } = applyCustomSettings(lesson.scenario, own);
   assert.deepEqual([probes, lnd], [true, { "*": ["--a", `--${own.conf}`], "lnd-1": ["--b"] }]);
 });
 
@@ -242,7 +242,7 @@ const pose = (topic: string, ...script: Script) =>
   poseQuestion(
     { topic, sentence: "" },
     {
-      events: timelineOf(leads("a"), waits("b"), ...script),
+      events: buildTimeline(leads("a"), waits("b"), ...script),
       nowMs: 700_000,
       stopMs: 10_000,
       ttlMs: 3000,
@@ -280,7 +280,7 @@ test("the answer must come within ten minutes, and a guess within 20 % or one se
   );
   const { run } =
     pose("election", 11_000, elected("b"), 16_000, killed, 16_001, killed) ?? assert.fail();
-  assert.deepEqual({ ...run.events.at(-1), seq: 1 }, eventOf(killed, 16_000));
+  assert.deepEqual({ ...run.events.at(-1), seq: 1 }, buildEvent(killed, 16_000));
 });
 
 test("a question is added to a run's link and split off again, with at most 200 characters", () => {

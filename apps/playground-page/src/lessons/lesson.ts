@@ -9,7 +9,7 @@ import {
 import * as z from "zod";
 import { readChoice } from "./lesson-choices.ts";
 
-/** One value that a task lets the reader choose. */
+/** One option that a task offers. */
 const choiceSchema = z.union([
   z.string(),
   z.int(),
@@ -28,7 +28,7 @@ const changeSchema = z.union([
   }),
 ]);
 
-/** An expectation of the run, or of the readiness probe in each of lnd's states. */
+/** An expectation about the run, or about the readiness probe in each wallet state. */
 const lessonExpectationSchema = z.union([
   expectationSchema,
   z.strictObject({
@@ -40,7 +40,10 @@ const lessonExpectationSchema = z.union([
   }),
 ]);
 
-/** A scenario, with probes as shell commands. They are judged, not run. */
+/**
+ * A scenario whose probes are shell commands. They are evaluated in a virtual shell, never
+ * executed.
+ */
 const lessonScenarioSchema = scenarioSchema
   .omit({ scenario: true, title: true, about: true, fabrics: true })
   .extend({
@@ -54,7 +57,7 @@ const lessonScenarioSchema = scenarioSchema
     liveness: z.string().exactOptional().describe("the liveness probe; default: none"),
   });
 
-/** A statement about a run, and the expectations that make it true. */
+/** A statement about a run, with the expectations that must hold for it to be true. */
 const claimSchema = z.strictObject({
   says: z.string().min(1),
   when: z.array(lessonExpectationSchema).min(1),
@@ -115,47 +118,48 @@ export type LessonScenario = z.infer<typeof lessonScenarioSchema>;
 
 /** A lesson: a run with a question and a task. */
 export interface Lesson extends LessonHeader {
-  /** What is read before the guess, after it, and in a terminal. */
+  /** The Markdown that follows the front matter. */
   readonly text: string;
 }
 
 /** What a lesson expects of a run. */
 export type LessonExpectation = z.infer<typeof lessonExpectationSchema>;
-/** What the reader is asked. */
+/** A lesson's question. */
 export type Question = LessonHeader["question"];
-/** What the reader is to repair. */
+/** The problem that the reader has to fix. */
 export type Task = LessonHeader["task"];
-/** One value that a task offers. */
+/** One option that a task offers. */
 export type Choice = z.infer<typeof choiceSchema>;
 
 /**
- * Reads a lesson: YAML between two lines `---`, then text. Throws a ScenarioError that names the place of each mistake.
+ * Parses a lesson: YAML front matter followed by Markdown. Throws a ScenarioError with the position
+ * of each error.
  */
 export function readLesson(text: string, name: string): Lesson {
   const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\n|\r/);
   const end = lines.indexOf("---", 1);
-  // The first line stays as a comment, so that positions are those of the file.
+  // Replace the opening `---` with a comment, so that line numbers match the file's.
   const header = lines[0] === "---" && end > 0 ? ["#", ...lines.slice(1, end)] : [];
   const lesson = readYaml(lessonSchema, header.join("\n"), name);
   const rest = lines.slice(end + 1).join("\n");
   return { ...lesson, text: rest.trim() };
 }
 
-/** What was chosen in a task, each by what it is called, or written, put into the lesson's scenario. */
+/** Applies the reader's choices, given as labels or as free text, to the lesson's scenario. */
 export function changeScenario(
   { scenario, task }: Lesson,
   chosen: Readonly<Record<string, string | number>>,
 ): LessonScenario {
   const changed = structuredClone(scenario) as Record<string, unknown>;
-  for (const [path, said] of Object.entries(chosen)) {
+  for (const [path, label] of Object.entries(chosen)) {
     const change = task.change[path];
     if (change === undefined) throw new RangeError(`${path} cannot be changed in this lesson`);
     if ("write" in change) {
-      setAt(changed, path.split("."), said);
+      setAt(changed, path.split("."), label);
       continue;
     }
-    const choice = change.choices.map(readChoice).find(({ says }) => says === String(said));
-    if (choice === undefined) throw new RangeError(`${path} cannot be ${said}`);
+    const choice = change.choices.map(readChoice).find(({ says }) => says === String(label));
+    if (choice === undefined) throw new RangeError(`${path} cannot be ${label}`);
     setAt(changed, path.split("."), choice.value);
   }
   return lessonScenarioSchema.parse(changed);

@@ -4,13 +4,13 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { judgeFile } from "@leaderlab/check/lint";
 import { parseSpan } from "@leaderlab/cluster/scenarios";
+import { findAnswer, isQuestionEvent, timeUntil } from "../simulation/find-answer.ts";
+import { judgeTask } from "../simulation/judge-task.ts";
 import { judgeRun, startLessonRun } from "../simulation/start-run.ts";
-import { findAnswer, isStop, timeOf } from "./find-answer.ts";
-import { judgeTask } from "./judge-task.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
-import { presentChoice } from "./lesson-choices.ts";
-import { momentOf, readText, targetsOf } from "./lesson-text.ts";
-import { isRightGuess, promptOf } from "./prompt.ts";
+import { currentChoice } from "./lesson-choices.ts";
+import { findLinkedEvent, listLinkTargets, readText } from "./lesson-text.ts";
+import { getPrompt, isRightGuess } from "./prompt.ts";
 
 const folder = fileURLToPath(new URL("../../lessons/", import.meta.url));
 /** More virtual time than any lesson takes. */
@@ -51,13 +51,13 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       );
     assert.deepEqual(await failures(scenario.expect), []);
 
-    const stop = played.events.find((event) => isStop(question, event));
+    const stop = played.events.find((event) => isQuestionEvent(question, event));
     assert.ok(stop !== undefined, "the run comes to the question");
     if ("mark" in question) {
-      const ms = timeOf(question.mark, stop, played.events);
+      const ms = timeUntil(question.mark, stop, played.events);
       const [least = 0, most = 0] = question.answer.map((text) => parseSpan(text) ?? 0);
       assert.ok(ms !== undefined && ms >= least && ms <= most, `it took ${ms} ms`);
-      const prompt = promptOf(lesson);
+      const prompt = getPrompt(lesson);
       assert.equal(prompt.choices.filter((guess) => isRightGuess(prompt, guess, ms)).length, 1);
     } else if ("choose" in question) {
       const right: string[] = [];
@@ -67,11 +67,11 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       assert.deepEqual(right, [await findAnswer(question, played, scenario)]);
     } else assert.match(String(await findAnswer(question, played, scenario)), /^lnd-\d$/);
 
-    for (const target of targetsOf(readText(lesson.text))) {
-      assert.ok(momentOf(target, stop, played.events) !== undefined, `at:${target}`);
+    for (const target of listLinkTargets(readText(lesson.text))) {
+      assert.ok(findLinkedEvent(target, stop, played.events) !== undefined, `at:${target}`);
     }
     for (const path of Object.keys(task.change)) {
-      assert.notEqual(presentChoice(lesson, path), "", `${path} has one of its choices`);
+      assert.notEqual(currentChoice(lesson, path), "", `${path} has one of its choices`);
     }
     const missed = async (of: typeof played, by: LessonScenario) =>
       (await judgeTask(task, of, by)).filter(({ problem }) => problem !== undefined);

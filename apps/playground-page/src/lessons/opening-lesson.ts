@@ -1,2 +1,5 @@
-/** The lesson whose question index.html asks. Its first run is recorded, so that a first visit waits for no simulator. */
+/**
+ * The lesson whose question index.html shows. Its first run is prerecorded, so that new visitors
+ * need not wait for the simulator.
+ */
 export const openingLesson = "two-leaders";

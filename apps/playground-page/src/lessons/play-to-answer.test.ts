@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
-import { answerWithinMs, playToAnswer, poseQuestion } from "./own-question.ts";
+import { answerWithinMs, playToAnswer, poseQuestion } from "./custom-question.ts";
 
 const question = { topic: "election", sentence: "" };
 const times = { stopMs: 10_000, ttlMs: 30_000 };

@@ -2,19 +2,22 @@ import { parseSpan } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { Lesson } from "./lesson.ts";
 
-/** A guess or an answer: milliseconds after the question, or the words of a choice. */
+/** A guess or an answer: milliseconds after the question, or the label of a choice. */
 export type GuessValue = number | string;
 
 /** A question as the page asks it, whether it comes from a lesson or from a link. */
 export interface QuestionPrompt {
   readonly ask: string;
-  /** What a click or a digit picks. A question about a time offers these to an audience only. */
+  /** The options to pick from. A question about a time only shows them in presentation mode. */
   readonly choices: readonly GuessValue[];
   /** Set when the answer is a time. */
   readonly time?: {
-    /** A guess this near to the answer is right. */
+    /** A guess within this distance of the answer is correct. */
     readonly closeMs: number;
-    /** So is any guess between these two, which the incident can give at another moment. */
+    /**
+     * A guess in this range is also correct, because the incident can yield any of it depending on
+     * its timing.
+     */
     readonly rangeMs?: readonly number[];
   };
 }
@@ -23,22 +26,22 @@ export interface QuestionPrompt {
 export interface QuestionRun {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
-  /** Where it stops for the question. */
+  /** The time at which the run pauses for the question. */
   readonly stopMs: number;
   readonly ttlMs: number;
   readonly answer: GuessValue | undefined;
 }
 
-/** A question with its run: all that a saved page needs. */
+/** A question together with its run, which is all that a saved page needs. */
 export interface PosedQuestion {
   readonly prompt: QuestionPrompt;
   readonly run: QuestionRun;
-  /** What is read before the guess, in the Markdown of lessons. */
+  /** The Markdown shown before the guess. */
   readonly text?: string;
 }
 
-/** The question of a lesson. */
-export function promptOf({ question, scenario }: Lesson): QuestionPrompt {
+/** Returns a lesson's question. */
+export function getPrompt({ question, scenario }: Lesson): QuestionPrompt {
   const { ask } = question;
   if ("choose" in question) return { ask, choices: question.choose.map(({ says }) => says) };
   if ("click" in question) {
@@ -56,7 +59,7 @@ export function promptOf({ question, scenario }: Lesson): QuestionPrompt {
   };
 }
 
-/** Whether a guess counts as right. A time is compared as the reader sees it, in tenths of a second. */
+/** Whether a guess is correct. Times are compared as displayed, in tenths of a second. */
 export function isRightGuess(
   { time }: QuestionPrompt,
   guess: GuessValue | undefined,
@@ -65,13 +68,13 @@ export function isRightGuess(
   if (time === undefined || typeof guess !== "number" || typeof answer !== "number") {
     return guess !== undefined && guess === answer;
   }
-  const [leastMs = answer, mostMs = answer] = time.rangeMs ?? [];
-  if (guess >= leastMs && guess <= mostMs) return true;
+  const [minMs = answer, maxMs = answer] = time.rangeMs ?? [];
+  if (guess >= minMs && guess <= maxMs) return true;
   return Math.abs(guess - Math.round(answer / 100) * 100) <= time.closeMs;
 }
 
-/** A choice on its button. */
-export function choiceWords(choice: GuessValue): string {
+/** Returns the button label for a choice. */
+export function choiceLabel(choice: GuessValue): string {
   if (typeof choice === "string") return choice;
   if (choice < 1000) return "Under a second";
   return choice === 1000 ? "About a second" : `About ${choice / 1000} seconds`;

@@ -10,16 +10,18 @@ import { parseTimeline, StateHistory, type TimelineEvent } from "@leaderlab/clus
 export interface PlayedRun {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
-  /** Steps that could not be done. */
+  /** Errors from steps that could not be executed. */
   readonly problems: readonly string[];
   runToEnd(limitMs: number): Promise<void>;
   judge(expectations: readonly Expectation[]): readonly ExpectationResult[];
 }
 
-/** The recordings of the lessons, by their file's name. */
+/** The lessons' recordings, keyed by file name. */
 export type Recordings = ReadonlyMap<string, string>;
 
-/** A recording as a finished run. Throws a TimelineFileError when the text is not a timeline. */
+/**
+ * Presents a recording as a finished run. Throws TimelineFileError if the text is not a timeline.
+ */
 export class TimelineRun implements PlayedRun {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
@@ -27,10 +29,10 @@ export class TimelineRun implements PlayedRun {
 
   constructor(name: string, text: string) {
     const { events } = parseTimeline(text, name);
-    // A recording begins with the start of its programs, which takes as long as the machine needs.
+    // Skip the recording's startup, whose length depends on the machine.
     const startMs = events.find(({ kind }) => kind === "nodeStarted")?.atMs ?? 0;
     this.events = events.map((event) => ({ ...event, atMs: Math.max(0, event.atMs - startMs) }));
-    // It ends with the stop of a node, which is not part of the incident.
+    // Cut off the final shutdown, which is not part of the incident.
     const stop = this.events.findLast(({ kind }) => kind === "stopping");
     this.nowMs = stop === undefined ? (this.events.at(-1)?.atMs ?? 0) : stop.atMs - 1;
   }

@@ -1,4 +1,5 @@
 import { type Judgement, lndStates } from "@leaderlab/check/judge";
+import { formatSeconds } from "@leaderlab/clock";
 import { ScenarioRun, type TimedStep } from "@leaderlab/cluster/memory";
 import { type Expectation, type ExpectationResult, parseSpan } from "@leaderlab/cluster/scenarios";
 import { StateHistory } from "@leaderlab/cluster/state";
@@ -9,11 +10,11 @@ import { type PlayedRun, type Recordings, TimelineRun } from "./played-run.ts";
 export interface RunSpec {
   readonly scenario: LessonScenario;
   readonly seed: number;
-  /** What the user did, besides the steps of the scenario. */
+  /** The user's actions, in addition to the scenario's steps. */
   readonly steps: readonly TimedStep[];
 }
 
-/** A lesson's run: its recording, or a simulation. */
+/** Starts a lesson's run, from its recording if it has one. */
 export async function startLessonRun(spec: RunSpec, recordings: Recordings): Promise<PlayedRun> {
   const { recording } = spec.scenario;
   if (recording === undefined) return startRun(spec);
@@ -22,7 +23,7 @@ export async function startLessonRun(spec: RunSpec, recordings: Recordings): Pro
   return new TimelineRun(recording, text);
 }
 
-/** Starts a run. What its probes say in each state is found before, in a shell without a machine. */
+/** Starts a run. Each probe's result per wallet state is computed beforehand in a virtual shell. */
 export async function startRun({ scenario, seed, steps }: RunSpec): Promise<ScenarioRun> {
   const { readiness, readinessEvery, liveness, recording: _none, ...rest } = scenario;
   const periodMs = readinessEvery === undefined ? undefined : parseSpan(readinessEvery);
@@ -37,8 +38,8 @@ export async function startRun({ scenario, seed, steps }: RunSpec): Promise<Scen
     seed,
     extraSteps: steps,
     probes: {
-      readiness: readiness === undefined ? undefined : await judgeOf(readiness),
-      liveness: liveness === undefined ? undefined : await judgeOf(liveness),
+      readiness: readiness === undefined ? undefined : await compileProbe(readiness),
+      liveness: liveness === undefined ? undefined : await compileProbe(liveness),
       ...(periodMs !== undefined && { settings: { periodMs, failureThreshold: 1 } }),
     },
   });
@@ -46,29 +47,29 @@ export async function startRun({ scenario, seed, steps }: RunSpec): Promise<Scen
 
 type State = (typeof lndStates)[number];
 
-/** What a probe says in each of lnd's states. The shell is large, and only loaded for this. */
-async function judgementsOf(probe: string): Promise<readonly Judgement[]> {
+/** Evaluates a probe in each wallet state. The shell is large, so it loads on first use. */
+async function evaluateProbe(probe: string): Promise<readonly Judgement[]> {
   const { judgeIn } = await import("@leaderlab/check/shell");
   return judgeIn(lndStates, probe);
 }
 
-/** The states in which a probe succeeds. */
-export async function statesOf(probe: string): Promise<readonly State[]> {
-  const judgements = await judgementsOf(probe);
+/** Returns the states in which a probe succeeds. */
+export async function findPassingStates(probe: string): Promise<readonly State[]> {
+  const judgements = await evaluateProbe(probe);
   return lndStates.filter((_, index) => judgements[index] === "yes");
 }
 
-/** Whether a probe calls something whose result is not known. */
-export async function isUnknown(probe: string): Promise<boolean> {
-  return (await judgementsOf(probe)).includes("unknown");
+/** Whether a probe calls a program that the virtual shell does not have. */
+export async function usesUnknownProgram(probe: string): Promise<boolean> {
+  return (await evaluateProbe(probe)).includes("unknown");
 }
 
-async function judgeOf(probe: string): Promise<(state: State) => boolean> {
-  const states = await statesOf(probe);
+async function compileProbe(probe: string): Promise<(state: State) => boolean> {
+  const states = await findPassingStates(probe);
   return (state) => states.includes(state);
 }
 
-/** Checks what a lesson expects of a run. */
+/** Checks a lesson's expectations against a run. */
 export async function judgeRun(
   expectations: readonly LessonExpectation[],
   run: PlayedRun,
@@ -88,7 +89,7 @@ async function judgeProbe(
   wanted: readonly State[],
   { readiness = defaultProbe }: LessonScenario,
 ): Promise<ExpectationResult> {
-  const accepted = await statesOf(readiness);
+  const accepted = await findPassingStates(readiness);
   const isSame = accepted.toSorted().join() === wanted.toSorted().join();
   return {
     expectation: `the probe is ready in ${wanted.join(" and ") || "no state"}`,
@@ -103,15 +104,15 @@ function judgeReady(
   run: PlayedRun,
 ): ExpectationResult {
   const longestMs = longestReady(count, run);
-  const [least = 0, most = 0] = lasts.map((text) => parseSpan(text) ?? 0);
-  const isMet = longestMs >= least && longestMs <= most;
+  const [minMs = 0, maxMs = 0] = lasts.map((text) => parseSpan(text) ?? 0);
+  const isMet = longestMs >= minMs && longestMs <= maxMs;
   return {
     expectation: `${count} nodes are ready at once for ${lasts[0]} to ${lasts[1]}`,
-    ...(!isMet && { problem: `it took ${(longestMs / 1000).toFixed(1)} s` }),
+    ...(!isMet && { problem: `it took ${formatSeconds(longestMs, 1)}` }),
   };
 }
 
-/** The longest time in which this many nodes were ready. */
+/** Returns the longest period in which at least `count` nodes were ready. */
 function longestReady(count: number, { events, nowMs }: PlayedRun): number {
   const history = new StateHistory();
   let sinceMs: number | undefined;

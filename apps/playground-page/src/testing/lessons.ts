@@ -1,6 +1,6 @@
 import { timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster/state";
 import { type Lesson, readLesson } from "../lessons/lesson.ts";
-import { type Script, timelineOf } from "./timelines.ts";
+import { buildTimeline, type Script } from "./timelines.ts";
 
 /** A small valid lesson, in which a node is killed. */
 export const lessonHeader = {
@@ -27,7 +27,7 @@ export const lessonHeader = {
   },
 };
 
-/** That lesson with other fields. JSON is YAML. */
+/** Returns that lesson with some fields replaced. The front matter is JSON, which is valid YAML. */
 export function lessonWith(changes: object = {}, text = ""): Lesson {
   return readLesson(
     `---\n${JSON.stringify({ ...lessonHeader, ...changes })}\n---\n${text}`,
@@ -35,11 +35,11 @@ export function lessonWith(changes: object = {}, text = ""): Lesson {
   );
 }
 
-/** The timeline file of a script. */
-export function fileOf(script: Script, options?: Readonly<Record<string, unknown>>): string {
+/** Returns the timeline file for a script. */
+export function timelineFile(script: Script, options?: Readonly<Record<string, unknown>>): string {
   return (
     timelineHeaderLine(options && { options }) +
-    timelineOf(...script)
+    buildTimeline(...script)
       .map(timelineEventLine)
       .join("")
   );

@@ -101,13 +101,13 @@ test("etcd's ground reaches the right edge, and holds its members and the senten
   for (const options of everyOption) {
     const { width, height, members, moreY } = layOut(options);
     if (members === undefined) continue;
-    const { ground, boxes, sentence } = members;
+    const { background, boxes, sentence } = members;
     const name = JSON.stringify(options);
-    assert.equal(ground.x + ground.width, width, name);
-    assert.ok(ground.y + ground.height <= height, name);
-    assert.ok(contains(ground, { ...sentence, width: 0, height: 0 }), name);
+    assert.equal(background.x + background.width, width, name);
+    assert.ok(background.y + background.height <= height, name);
+    assert.ok(contains(background, { ...sentence, width: 0, height: 0 }), name);
     for (const box of boxes)
-      assert.ok(contains(ground, box) && box.y + box.height < sentence.y, name);
+      assert.ok(contains(background, box) && box.y + box.height < sentence.y, name);
     if (!options.isNarrow) assert.deepEqual(sentence, { x: boxes[0]?.x, y: moreY }, name);
   }
 });
@@ -160,7 +160,7 @@ test("on a phone members are centred in rows of three, and the drawing ends with
         width - Math.max(...row.map((box) => box.x + box.width)),
       );
     }
-    assert.equal(members.ground.y + members.ground.height, height);
+    assert.equal(members.background.y + members.background.height, height);
   }
 });
 

@@ -1,4 +1,4 @@
-/** A box of the drawing, in units of its view box. */
+/** A rectangle in view box units. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -6,19 +6,19 @@ export interface Box {
   readonly height: number;
 }
 
-/** Where the members of etcd are drawn. */
+/** The positions of the etcd members. */
 export interface MembersLayout {
-  /** The area that holds everything of etcd. */
-  readonly ground: Box;
+  /** The background area behind everything that belongs to etcd. */
+  readonly background: Box;
   readonly boxes: readonly Box[];
-  /** The sentence below them. */
+  /** The position of the status line below them. */
   readonly sentence: { readonly x: number; readonly y: number };
 }
 
-/** Where everything is drawn. */
+/** The positions of everything in the cluster diagram. */
 export interface ClusterLayout {
   readonly width: number;
-  /** Where each node's row begins. */
+  /** The top of each node's row. */
   readonly rows: readonly number[];
   readonly rowHeight: number;
   readonly appsWidth: number;
@@ -28,26 +28,26 @@ export interface ClusterLayout {
   readonly nodeWidth: number;
   readonly keyX: number;
   readonly keyWidth: number;
-  /** Undefined when etcd has one member, which is not drawn. */
+  /** Undefined for a single-member etcd, whose member is not drawn. */
   readonly members: MembersLayout | undefined;
-  /** Where it says how many nodes have no row. */
+  /** The position of the line that counts the nodes without a row. */
   readonly moreY: number;
   readonly height: number;
 }
 
-/** What decides about the layout. */
+/** The inputs to the layout. */
 export interface LayoutOptions {
-  /** For each node that has a row, the number of its member of etcd, from 0 on. */
+  /** The 0-based index of the etcd member of each node that has a row. */
   readonly memberOfNodes: readonly number[];
-  /** Whether there are others. */
+  /** Whether some nodes have no row. */
   readonly hasMore: boolean;
-  /** 0 when etcd has one member. */
+  /** The number of members to draw, which is 0 for a single-member etcd. */
   readonly members: number;
   readonly hasProxy: boolean;
   /** Whether channels are drawn to the left of the nodes. */
   readonly hasChannels?: boolean;
   readonly isNarrow: boolean;
-  /** Low rows, so that the words stay large below a question on a projector. */
+  /** Uses low rows, so that text stays large below a question in presentation mode. */
   readonly isFlat?: boolean;
 }
 
@@ -57,7 +57,7 @@ const wide = { ...apps, width: 1060, nodeX: 406, nodeWidth: 290, keyX: 838, keyW
 const withChannels = { ...wide, nodeX: 526, nodeWidth: 244, keyX: 860, keyWidth: 188 };
 const narrow = { ...apps, width: 440, nodeX: 2, nodeWidth: 250, keyX: 322, keyWidth: 116 };
 const withMembers = { ...wide, nodeX: 250, nodeWidth: 262, keyX: 846, keyWidth: 202 };
-/** A proxy needs room between the apps and the nodes. */
+/** The columns with both members and a proxy, which needs room between the apps and the nodes. */
 const withBoth = {
   ...withMembers,
   appsWidth: 86,
@@ -67,7 +67,7 @@ const withBoth = {
   nodeWidth: 242,
 };
 
-/** Finds a place for everything. */
+/** Computes the layout of the cluster diagram. */
 export function layOut(options: LayoutOptions): ClusterLayout {
   const { hasMore, members, hasProxy, isNarrow, isFlat } = options;
   const { length: nodes } = options.memberOfNodes;
@@ -81,21 +81,21 @@ export function layOut(options: LayoutOptions): ClusterLayout {
   const layout = { ...columns, rows, rowHeight, moreY: bottom - 8 };
   if (members === 0) return { ...layout, members: undefined, height: bottom };
   const below = layOutBelow(members, bottom + 2);
-  return { ...layout, members: below, height: below.ground.y + below.ground.height };
+  return { ...layout, members: below, height: below.background.y + below.background.height };
 }
 
 const memberWidth = 148;
 
 /**
- * Nodes, members and keys in columns. Nodes of one member stand together and the member beside their middle, so that no
- * two lines cross.
+ * Lays out nodes, members and keys in columns. Nodes are grouped by member, with the member centred
+ * beside them, so that no lines cross.
  */
 function layOutColumns(
   { memberOfNodes, members, isFlat }: LayoutOptions,
   columns: typeof withMembers,
 ): ClusterLayout {
-  const places = placeNodes(memberOfNodes, members);
-  const { count } = places;
+  const assigned = assignRows(memberOfNodes, members);
+  const { count } = assigned;
   const rowHeight = isFlat
     ? flatRow.height
     : count <= 3
@@ -108,7 +108,7 @@ function layOutColumns(
   const pitch = rowHeight + (count <= 5 ? 20 : 14);
   const top = 48;
   const height = Math.min(58, rowHeight - 8);
-  const boxes = places.members.map((row) => ({
+  const boxes = assigned.members.map((row) => ({
     x: 602,
     y: top + row * pitch + (rowHeight - height) / 2,
     width: memberWidth,
@@ -117,10 +117,10 @@ function layOutColumns(
   const end = top + (count - 1) * pitch + rowHeight;
   return {
     ...columns,
-    rows: places.nodes.map((row) => top + row * pitch),
+    rows: assigned.nodes.map((row) => top + row * pitch),
     rowHeight,
     members: {
-      ground: { x: 586, y: 30, width: columns.width - 586, height: end + 14 },
+      background: { x: 586, y: 30, width: columns.width - 586, height: end + 14 },
       boxes,
       sentence: { x: 602, y: end + 30 },
     },
@@ -129,14 +129,17 @@ function layOutColumns(
   };
 }
 
-/** The rows of nodes and members; a member between two rows has a half. One without nodes has a row for itself. */
-function placeNodes(memberOfNodes: readonly number[], members: number) {
+/**
+ * Assigns rows to nodes and members. A member between two rows gets a fractional row, and one
+ * without nodes gets its own.
+ */
+function assignRows(memberOfNodes: readonly number[], members: number) {
   const nodes = memberOfNodes.map(() => 0);
   let count = 0;
   const rows = Array.from({ length: members }, (_, member) => {
     const first = count;
-    for (const [node, own] of memberOfNodes.entries()) {
-      if (own === member) nodes[node] = count++;
+    for (const [node, nodeMember] of memberOfNodes.entries()) {
+      if (nodeMember === member) nodes[node] = count++;
     }
     if (count === first) count++;
     return (first + count - 1) / 2;
@@ -146,7 +149,7 @@ function placeNodes(memberOfNodes: readonly number[], members: number) {
 
 const perRow = 3;
 
-/** On a phone the members stand below the nodes. */
+/** Lays out the members below the nodes, for phones. */
 function layOutBelow(members: number, y: number): MembersLayout {
   const [width, height, gap] = [112, 58, 42];
   const boxes = Array.from({ length: members }, (_, index) => {
@@ -162,7 +165,7 @@ function layOutBelow(members: number, y: number): MembersLayout {
   });
   const end = (boxes.at(-1)?.y ?? y) + height;
   return {
-    ground: { x: 0, y, width: 440, height: end + 88 - y },
+    background: { x: 0, y, width: 440, height: end + 88 - y },
     boxes,
     sentence: { x: 14, y: end + 52 },
   };

@@ -1,49 +1,51 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
-import { majorityOf, reachedBy, viewMembers } from "./member-view.ts";
+import { countReachable, quorumSize, viewMembers } from "./member-view.ts";
 
-/** Whether an etcd of several members works. */
+/** The health of a multi-member etcd. */
 export interface EtcdStatus {
-  /** A sentence of one or two parts. */
+  /** A status message, in one or two lines. */
   readonly sentence: readonly string[];
-  /** A few words for its lane. */
-  readonly words: string;
+  /** A short label for the timeline. */
+  readonly caption: string;
   readonly isBad: boolean;
-  /** Whether enough members reach each other to agree, now or after an election. */
+  /** Whether a quorum of members is connected, even if an election is still in progress. */
   readonly hasMajority: boolean;
 }
 
-/** What the members mean for whoever uses etcd. */
+/** Summarizes the members' state as etcd's clients experience it. */
 export function etcdStatus(state: ClusterState): EtcdStatus {
   const { members } = state;
-  const all = members.length;
+  const total = members.length;
   const views = viewMembers(state);
-  const leader = views.find(({ look }) => look === "leads");
+  const leader = views.find(({ appearance }) => appearance === "leads");
   if (leader !== undefined) {
-    const agreeing = views.filter(({ look }) => look === "leads" || look === "follows").length;
-    const agree = `${agreeing} of ${all} members agree`;
+    const agreeing = views.filter(
+      ({ appearance }) => appearance === "leads" || appearance === "follows",
+    ).length;
+    const agree = `${agreeing} of ${total} members agree`;
     const term = members.find(({ name }) => name === leader.name)?.term;
     return {
       sentence:
-        agreeing === all ? [`${agree}.`] : [`${agree}:`, "that is a majority, so etcd works."],
-      words: `${leader.name} leads, term ${term}, ${agreeing} of ${all} agree`,
+        agreeing === total ? [`${agree}.`] : [`${agree}:`, "that is a majority, so etcd works."],
+      caption: `${leader.name} leads, term ${term}, ${agreeing} of ${total} agree`,
       isBad: false,
       hasMajority: true,
     };
   }
-  const most = Math.max(0, ...members.map((member) => reachedBy(member, state)));
-  if (most === 0) {
+  const largestGroup = Math.max(0, ...members.map((member) => countReachable(member, state)));
+  if (largestGroup === 0) {
     const sentence = ["No member answers:", "nobody can renew a key."];
-    return { sentence, words: "no member answers", isBad: true, hasMajority: false };
+    return { sentence, caption: "no member answers", isBad: true, hasMajority: false };
   }
-  if (most < majorityOf(members)) {
-    const isNone = `${most} of ${all} members ${most === 1 ? "is" : "are"} no majority`;
-    const sentence = [`${isNone}:`, "nobody can renew a key."];
-    return { sentence, words: "no majority", isBad: true, hasMajority: false };
+  if (largestGroup < quorumSize(members)) {
+    const noQuorum = `${largestGroup} of ${total} members ${largestGroup === 1 ? "is" : "are"} no majority`;
+    const sentence = [`${noQuorum}:`, "nobody can renew a key."];
+    return { sentence, caption: "no majority", isBad: true, hasMajority: false };
   }
   if (members.every(({ term }) => term === 0)) {
     const sentence = ["The members vote for their first leader."];
-    return { sentence, words: "votes", isBad: false, hasMajority: true };
+    return { sentence, caption: "votes", isBad: false, hasMajority: true };
   }
   const sentence = ["The members vote for a leader.", "Until then nobody can write."];
-  return { sentence, words: "votes", isBad: true, hasMajority: true };
+  return { sentence, caption: "votes", isBad: true, hasMajority: true };
 }

@@ -1,5 +1,5 @@
-/** A duration for people: `0.24 s`, `59.0 s`, `3 min 5 s`, `2 h 10 min`. */
-export function formatSpan(ms: number): string {
+/** Formats a duration for display: `0.24 s`, `59.0 s`, `3 min 5 s`, `2 h 10 min`. */
+export function formatDuration(ms: number): string {
   const seconds = Math.max(0, ms) / 1000;
   if (seconds < 1) return `${seconds.toFixed(2)} s`;
   if (seconds < 120) return `${seconds.toFixed(1)} s`;
@@ -8,8 +8,11 @@ export function formatSpan(ms: number): string {
   return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-/** A moment: relative to another one (`+59.0 s`, `+2 h 10 min`), or to the beginning (`1:15`, `2:10:00`). */
-export function formatMoment(atMs: number, anchorMs: number | undefined): string {
+/**
+ * Formats a time relative to `anchorMs` (`+59.0 s`, `+2 h 10 min`), or to the start of the run
+ * (`1:15`, `2:10:00`).
+ */
+export function formatTime(atMs: number, anchorMs: number | undefined): string {
   if (anchorMs === undefined) {
     const seconds = Math.max(0, Math.floor(atMs / 1000));
     const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
@@ -19,10 +22,10 @@ export function formatMoment(atMs: number, anchorMs: number | undefined): string
   const seconds = (atMs - anchorMs) / 1000;
   const sign = seconds < 0 ? "−" : "+";
   const size = Math.abs(seconds);
-  return `${sign}${size >= 1000 ? formatSpan(size * 1000) : `${size.toFixed(1)} s`}`;
+  return `${sign}${size >= 1000 ? formatDuration(size * 1000) : `${size.toFixed(1)} s`}`;
 }
 
-/** A time on a ruler, counted from its zero. All marks that are `stepMs` apart have the same unit. */
+/** Formats a tick label on the ruler. The unit depends on `stepMs`, so all ticks share it. */
 export function formatTick(offsetMs: number, stepMs: number): string {
   const [unitMs, unit] =
     stepMs >= 3_600_000 ? [3_600_000, "h"] : stepMs >= 60_000 ? [60_000, "min"] : [1000, "s"];

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { initialState } from "@leaderlab/cluster/state";
 import {
+  buildOutage,
   cut,
   elected,
   etcdStops,
@@ -9,19 +10,18 @@ import {
   inject,
   leads,
   members,
-  outageOf,
   type Script,
-  stateOf,
+  stateAfter,
   waits,
 } from "../testing/timelines.ts";
 import { etcdStatus } from "./etcd-status.ts";
-import { headlineOf } from "./headline.ts";
+import { buildHeadline } from "./headline.ts";
 import { viewMemberLinks } from "./member-links.ts";
 import { viewMembers } from "./member-view.ts";
 import {
   describeOthers,
   isCut,
-  type NodeLook,
+  type NodeAppearance,
   type NodeView,
   ordinal,
   type ShownState,
@@ -31,11 +31,11 @@ import {
 
 /** The headline after a minute; `!` marks a bad one. */
 function said(state: ShownState, lostMs?: number): string {
-  const { title, more, isBad } = headlineOf(state, 60_000, () => lostMs);
-  return `${isBad ? "! " : ""}${title} ${more}`;
+  const { title, detail, isBad } = buildHeadline(state, 60_000, () => lostMs);
+  return `${isBad ? "! " : ""}${title} ${detail}`;
 }
 
-const failing = (...script: Script) => ({ ...stateOf(...script), outage: outageOf(51_000) });
+const failing = (...script: Script) => ({ ...stateAfter(...script), outage: buildOutage(51_000) });
 const down = (member: string) => ({ kind: "memberStopped", member }) as const;
 const frozen = (member: string) => ({ kind: "memberPaused", member }) as const;
 const follows = (member: string, leader: string | null, term: number) =>
@@ -50,15 +50,18 @@ test("the headline of one leader names the worst thing about it, or else its suc
     satoshis: 5000,
   } as const;
   for (const [state, expected] of [
-    [stateOf(leads("a")), "a leads. Nobody waits to take over."],
-    [stateOf(leads("a"), waits("b"), waits("c"), waits("b")), "a leads. c is next in line."],
-    [stateOf(leads("a"), payment), "a leads. 5,000 sat are on their way from the cluster to bob."],
+    [stateAfter(leads("a")), "a leads. Nobody waits to take over."],
+    [stateAfter(leads("a"), waits("b"), waits("c"), waits("b")), "a leads. c is next in line."],
     [
-      stateOf(leads("a"), cut("a:etcd")),
+      stateAfter(leads("a"), payment),
+      "a leads. 5,000 sat are on their way from the cluster to bob.",
+    ],
+    [
+      stateAfter(leads("a"), cut("a:etcd")),
       "a leads. It is cut off from etcd, and its clients still reach it.",
     ],
     [
-      stateOf(leads("a"), expires("a")),
+      stateAfter(leads("a"), expires("a")),
       "! a leads without a key. Its key is gone, and it does not know it yet.",
     ],
     [failing(leads("a")), "! a leads, but no invoice gets through. None for 10.0 s."],
@@ -69,7 +72,7 @@ test("the headline of one leader names the worst thing about it, or else its suc
 
 test("the headline says what a member's trouble means for the node that uses it", () => {
   const withMembers = (...script: Script) =>
-    said(stateOf(members(3), leads("a", "etcd-2"), waits("b", "etcd-3"), ...script));
+    said(stateAfter(members(3), leads("a", "etcd-2"), waits("b", "etcd-3"), ...script));
   assert.equal(withMembers(), "a leads. b is next in line.");
   assert.equal(
     withMembers(down("etcd-2")),
@@ -88,16 +91,16 @@ test("the headline says what a member's trouble means for the node that uses it"
 test("several leaders are always bad news", () => {
   const two = [leads("b"), leads("a"), expires("a")];
   assert.equal(
-    said(stateOf(...two), 55_000),
+    said(stateAfter(...two), 55_000),
     "! b and a both lead. a lost its key 5.0 s ago and does not know it.",
   );
   assert.equal(
-    said(stateOf(...two)),
+    said(stateAfter(...two)),
     "! b and a both lead. Nothing keeps them from writing to one wallet.",
   );
   assert.equal(said(failing(...two)), "! b and a both lead. No invoice for 10.0 s.");
   assert.equal(
-    said(stateOf(leads("a"), leads("b"), leads("c")), 0),
+    said(stateAfter(leads("a"), leads("b"), leads("c")), 0),
     "! a, b and c all lead. Nothing keeps them from writing to one wallet.",
   );
 });
@@ -113,9 +116,9 @@ test("without a leader the headline says for how long, and what comes next", () 
     [[leads("a"), { kind: "paused", node: "a" }], lingers],
     [[{ kind: "queued", node: "a", lease: "1" }, waits("b")], lingers],
   ] as const) {
-    assert.equal(said(stateOf(...script)), `Nobody leads yet. ${next}`);
+    assert.equal(said(stateAfter(...script)), `Nobody leads yet. ${next}`);
     assert.equal(
-      said(stateOf(...script, ...vacancy)),
+      said(stateAfter(...script, ...vacancy)),
       `! Nobody serves. No leader for 40.0 s. ${next}`,
     );
     assert.equal(
@@ -126,9 +129,9 @@ test("without a leader the headline says for how long, and what comes next", () 
 });
 
 test("an etcd without nodes is not a cluster that has yet to start", () => {
-  assert.equal(said(stateOf()), "There are no nodes. This etcd is for programs of your own.");
+  assert.equal(said(stateAfter()), "There are no nodes. This etcd is for programs of your own.");
   assert.match(said(initialState()), /^Nobody leads yet/);
-  assert.match(said(stateOf(etcdStops)), /^Nobody leads yet/);
+  assert.match(said(stateAfter(etcdStops)), /^Nobody leads yet/);
 });
 
 test("a node has a look and words for each stage of its life", () => {
@@ -151,11 +154,11 @@ test("a node has a look and words for each stage of its life", () => {
     [[leads(node), { kind: "killed", node }], "dead: Killed"],
     [[leads(node), stopping, { kind: "exited", node, code: 0 }], "dead: Stopped"],
   ] as const) {
-    const [{ look, words } = assert.fail()] = viewNodes(stateOf(...script));
-    assert.equal(`${look}: ${words}`, expected);
+    const [{ appearance, caption } = assert.fail()] = viewNodes(stateAfter(...script));
+    assert.equal(`${appearance}: ${caption}`, expected);
   }
   assert.deepEqual(
-    viewNodes(failing(leads("a"), waits("b"))).map(({ words }) => words),
+    viewNodes(failing(leads("a"), waits("b"))).map(({ caption }) => caption),
     ["Leads, invoices fail", "Waits, 2nd in line"],
   );
   assert.equal(viewNodes(initialState(["a"]))[0]?.hasLostKey, false);
@@ -174,13 +177,26 @@ test("a node is cut off by a blackhole or a reset on its own link to etcd, or on
     inject({ kind: "latency", link: "a:etcd", latencyMs: 1 }),
   ];
   assert.deepEqual(
-    faults.map((fault) => isCut(stateOf(fault), "a")),
+    faults.map((fault) => isCut(stateAfter(fault), "a")),
     [true, true, false, false, false],
   );
 });
 
-function nodeOf(name: string, look: NodeLook, place = 0, isCut = false): NodeView {
-  return { name, look, place, isCut, words: "", member: undefined, hasLostKey: false };
+function nodeOf(
+  name: string,
+  appearance: NodeAppearance,
+  queuePosition = 0,
+  isCut = false,
+): NodeView {
+  return {
+    name,
+    appearance,
+    queuePosition,
+    isCut,
+    caption: "",
+    member: undefined,
+    hasLostKey: false,
+  };
 }
 
 test("five nodes have rows: the active ones, then the selected and the cut off, then the queue, then the dead", () => {
@@ -209,14 +225,14 @@ test("five nodes have rows: the active ones, then the selected and the cut off, 
 test("the nodes without a row are counted by what they do", () => {
   const looks = ["keyless", "failing", "runs", "stranded", "frozen"] as const;
   assert.equal(
-    describeOthers(looks.map((look) => nodeOf("", look))),
+    describeOthers(looks.map((appearance) => nodeOf("", appearance))),
     "and 5 more: 2 leading, 1 starting, 1 without a key, 1 frozen",
   );
 });
 
 test("etcd works with a leader that reaches a majority, and can recover while a majority is joined", () => {
   const [one, two, three] = ["etcd-1", "etcd-2", "etcd-3"] as const;
-  for (const [script, words, isBad, hasMajority, start] of [
+  for (const [script, caption, isBad, hasMajority, start] of [
     [[members(3)], "etcd-1 leads, term 2, 3 of 3 agree", false, true, "3 of 3 members agree."],
     [[members(3, false)], "votes", false, true, "The members vote for their first leader."],
     [
@@ -236,15 +252,15 @@ test("etcd works with a leader that reaches a majority, and can recover while a 
     ],
     [[members(2), down(one), frozen(two)], "no member answers", true, false, "No member answers:"],
   ] as const) {
-    const { sentence, ...status } = etcdStatus(stateOf(...script));
-    assert.deepEqual([status, sentence[0]], [{ words, isBad, hasMajority }, start]);
+    const { sentence, ...status } = etcdStatus(stateAfter(...script));
+    assert.deepEqual([status, sentence[0]], [{ caption, isBad, hasMajority }, start]);
   }
 });
 
 test("a member follows a leader that it reaches, unless it has called a later election", () => {
   const wordsOf = (...script: Script) =>
-    viewMembers(stateOf(members(3), ...script))
-      .map(({ words }) => words)
+    viewMembers(stateAfter(members(3), ...script))
+      .map(({ caption }) => caption)
       .join("; ");
   assert.equal(
     wordsOf(follows("etcd-2", null, 1), follows("etcd-3", null, 2)),
@@ -263,9 +279,9 @@ test("a member follows a leader that it reaches, unless it has called a later el
 
 test("a link between members is idle without a leader or with a silent end, and gone with a dead one", () => {
   const linksOf = (...script: Script) => {
-    const state = stateOf(...script);
+    const state = stateAfter(...script);
     return viewMemberLinks(state, viewMembers(state))
-      .map(({ name, look }) => `${name.replace(/\D/g, "")} ${look}`)
+      .map(({ name, appearance }) => `${name.replace(/\D/g, "")} ${appearance}`)
       .join(", ");
   };
   assert.equal(linksOf(members(3)), "12 joined, 13 joined, 23 joined");

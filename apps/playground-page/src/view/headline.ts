@@ -1,93 +1,97 @@
 import { type ClusterState, formatSatoshis } from "@leaderlab/cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
-import { formatSpan } from "./format-time.ts";
+import { formatDuration } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
-import { spokenName } from "./money-view.ts";
+import { displayName } from "./money-view.ts";
 import { actsAsLeader, type NodeView, type ShownState, viewNodes } from "./node-view.ts";
 
-/** The sentence above everything: who leads, and what follows from it. */
+/** The status line at the top of the page: who leads, and what that means. */
 export interface Headline {
-  /** Never contains a running number: it is read aloud when it changes. */
+  /**
+   * The main sentence. It never contains a running timer, because screen readers announce every
+   * change.
+   */
   readonly title: string;
-  readonly more: string;
+  readonly detail: string;
   readonly isBad: boolean;
 }
 
-/** Who leads at a moment. `lostAt` says when a node's key was deleted last before it. */
-export function headlineOf(
+/** Builds the headline for a point in time. `lostAt` returns when a node's key was last deleted. */
+export function buildHeadline(
   state: ShownState,
   atMs: number,
   lostAt: (node: string) => number | undefined,
 ): Headline {
   const nodes = viewNodes(state);
-  // Before the first event arrives, nothing is known of the cluster.
+  // Until the first event arrives, nothing is known about the cluster.
   if (nodes.length === 0 && state.isEtcdRunning) return withoutNodes;
   const serving = nodes.filter(actsAsLeader);
-  const gap = state.outage && formatSpan(atMs - state.outage.fromMs);
+  const gap = state.outage && formatDuration(atMs - state.outage.fromMs);
   if (serving.length > 1) {
-    const several = describeSeveral(serving, state, atMs, lostAt);
-    return gap === undefined ? several : { ...several, more: `No invoice for ${gap}.` };
+    const splitBrain = describeSplitBrain(serving, state, atMs, lostAt);
+    return gap === undefined ? splitBrain : { ...splitBrain, detail: `No invoice for ${gap}.` };
   }
   const [leader] = serving;
-  if (leader === undefined) return describeNone(nodes, state, atMs);
+  if (leader === undefined) return describeNoLeader(nodes, state, atMs);
   if (gap !== undefined) {
     const title = `${leader.name} leads, but no invoice gets through.`;
-    return { title, more: `None for ${gap}.`, isBad: true };
+    return { title, detail: `None for ${gap}.`, isBad: true };
   }
-  if (leader.look === "keyless") {
-    const more = "Its key is gone, and it does not know it yet.";
-    return { title: `${leader.name} leads without a key.`, more, isBad: true };
+  if (leader.appearance === "keyless") {
+    const detail = "Its key is gone, and it does not know it yet.";
+    return { title: `${leader.name} leads without a key.`, detail, isBad: true };
   }
   if (leader.isCut) {
-    const more = "It is cut off from etcd, and its clients still reach it.";
-    return { title: `${leader.name} leads.`, more, isBad: false };
+    const detail = "It is cut off from etcd, and its clients still reach it.";
+    return { title: `${leader.name} leads.`, detail, isBad: false };
   }
-  const about = aboutMembers(leader, nodes, state) ?? aboutPayments(state);
-  if (about !== undefined) return { title: `${leader.name} leads.`, more: about, isBad: false };
+  const note = describeMembers(leader, nodes, state) ?? describePayments(state);
+  if (note !== undefined) return { title: `${leader.name} leads.`, detail: note, isBad: false };
   const [next] = nodes
-    .filter(({ look }) => look === "waits")
-    .toSorted((one, other) => one.place - other.place);
-  const more = next === undefined ? "Nobody waits to take over." : `${next.name} is next in line.`;
-  return { title: `${leader.name} leads.`, more, isBad: false };
+    .filter(({ appearance }) => appearance === "waits")
+    .toSorted((a, b) => a.queuePosition - b.queuePosition);
+  const detail =
+    next === undefined ? "Nobody waits to take over." : `${next.name} is next in line.`;
+  return { title: `${leader.name} leads.`, detail, isBad: false };
 }
 
 const withoutNodes: Headline = {
   title: "There are no nodes.",
-  more: "This etcd is for programs of your own.",
+  detail: "This etcd is for programs of your own.",
   isBad: false,
 };
 
-/** What keeps a node's member from the majority of etcd. */
-function problemOfMember({ member }: NodeView, state: ClusterState): string | undefined {
-  const look = viewMembers(state).find(({ name }) => name === member)?.look;
-  if (look === "cut") return "its member of etcd is cut off";
-  if (look === "dead") return "its member of etcd is down";
-  return look === "frozen" ? "its member of etcd is frozen" : undefined;
+/** Describes why a node's member cannot reach a quorum, if it cannot. */
+function describeMemberProblem({ member }: NodeView, state: ClusterState): string | undefined {
+  const appearance = viewMembers(state).find(({ name }) => name === member)?.appearance;
+  if (appearance === "cut") return "its member of etcd is cut off";
+  if (appearance === "dead") return "its member of etcd is down";
+  return appearance === "frozen" ? "its member of etcd is frozen" : undefined;
 }
 
-/** What the members of etcd mean for a leader, and for those who wait. */
-function aboutMembers(
+/** Describes how the members' state affects the leader and the standbys. */
+function describeMembers(
   leader: NodeView,
   nodes: readonly NodeView[],
   state: ClusterState,
 ): string | undefined {
   if (state.members.length === 0) return undefined;
   if (etcdStatus(state).isBad) return "While etcd has no leader, nobody can take over.";
-  const problem = problemOfMember(leader, state);
+  const problem = describeMemberProblem(leader, state);
   if (problem !== undefined) return `But ${problem}: its key will run out.`;
-  const stranded = nodes.find(({ look }) => look === "stranded");
+  const stranded = nodes.find(({ appearance }) => appearance === "stranded");
   if (stranded === undefined) return undefined;
-  const why = problemOfMember(stranded, state) ?? "its key is gone until it is started again";
+  const why = describeMemberProblem(stranded, state) ?? "its key is gone until it is started again";
   return `${stranded.name} cannot take over: ${why}.`;
 }
 
-function aboutPayments({ payments: [first] }: ClusterState): string | undefined {
+function describePayments({ payments: [first] }: ClusterState): string | undefined {
   if (first === undefined) return undefined;
   const { satoshis, from, to } = first;
-  return `${formatSatoshis(satoshis)} sat are on their way from ${spokenName(from)} to ${spokenName(to)}.`;
+  return `${formatSatoshis(satoshis)} sat are on their way from ${displayName(from)} to ${displayName(to)}.`;
 }
 
-function describeSeveral(
+function describeSplitBrain(
   serving: readonly NodeView[],
   state: ClusterState,
   atMs: number,
@@ -95,38 +99,39 @@ function describeSeveral(
 ): Headline {
   const names = serving.map(({ name }) => name);
   const title = `${names.slice(0, -1).join(", ")} and ${names.at(-1)} ${names.length === 2 ? "both" : "all"} lead.`;
-  const keyless = serving.find(({ look }) => look === "keyless");
-  const problem = keyless && problemOfMember(keyless, state);
+  const keyless = serving.find(({ appearance }) => appearance === "keyless");
+  const problem = keyless && describeMemberProblem(keyless, state);
   if (problem !== undefined) {
-    const more = `${keyless?.name} has not noticed that ${problem}.`;
-    return { title, more, isBad: true };
+    const detail = `${keyless?.name} has not noticed that ${problem}.`;
+    return { title, detail, isBad: true };
   }
   const lostMs = keyless && lostAt(keyless.name);
-  const more =
+  const detail =
     keyless === undefined || lostMs === undefined
       ? "Nothing keeps them from writing to one wallet."
-      : `${keyless.name} lost its key ${formatSpan(atMs - lostMs)} ago and does not know it.`;
-  return { title, more, isBad: true };
+      : `${keyless.name} lost its key ${formatDuration(atMs - lostMs)} ago and does not know it.`;
+  return { title, detail, isBad: true };
 }
 
-function describeNone(nodes: readonly NodeView[], state: ShownState, atMs: number): Headline {
+function describeNoLeader(nodes: readonly NodeView[], state: ShownState, atMs: number): Headline {
   const { outage, windows } = state;
   const next = describeNext(nodes, state);
   const vacancy = windows.find(({ window }) => window === "noLeader");
-  if (vacancy === undefined) return { title: "Nobody leads yet.", more: next, isBad: false };
+  if (vacancy === undefined) return { title: "Nobody leads yet.", detail: next, isBad: false };
   const lasts =
     outage === undefined
-      ? `No leader for ${formatSpan(atMs - vacancy.sinceMs)}.`
-      : `No invoice for ${formatSpan(atMs - outage.fromMs)}.`;
-  return { title: "Nobody serves.", more: `${lasts} ${next}`, isBad: true };
+      ? `No leader for ${formatDuration(atMs - vacancy.sinceMs)}.`
+      : `No invoice for ${formatDuration(atMs - outage.fromMs)}.`;
+  return { title: "Nobody serves.", detail: `${lasts} ${next}`, isBad: true };
 }
 
 function describeNext(nodes: readonly NodeView[], { queue: [first] }: ClusterState): string {
-  const starting = nodes.find(({ look }) => look === "starting");
+  const starting = nodes.find(({ appearance }) => appearance === "starting");
   if (starting !== undefined) return `${starting.name} takes over.`;
   if (first === undefined) return "No node waits for the lead.";
   const holder = nodes.find(({ name }) => name === first.node);
-  const isGone = holder === undefined || holder.look === "dead" || holder.look === "frozen";
+  const isGone =
+    holder === undefined || holder.appearance === "dead" || holder.appearance === "frozen";
   return isGone
     ? `${first.node}'s key stays first until its lease ends.`
     : `${first.node} is first in line.`;

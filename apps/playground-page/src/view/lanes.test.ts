@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  buildOutage,
+  buildTimeline,
   cut,
   etcdStarts,
   etcdStops,
@@ -9,18 +11,22 @@ import {
   invoiceFails,
   leads,
   members,
-  outageOf,
   type Script,
-  stateOf,
-  timelineOf,
+  stateAfter,
   waits,
 } from "../testing/timelines.ts";
-import { type LaneSpan, Lanes, visibleMoments, visibleSpans, withOutages } from "./lanes.ts";
-import { channelRows, paymentStatus, paymentWords, placePayment, sideOf } from "./money-view.ts";
+import { type LaneSpan, Lanes, visibleItems, visibleSpans, withOutages } from "./lanes.ts";
+import {
+  channelRows,
+  describePayment,
+  locatePayment,
+  paymentStatus,
+  viewChannel,
+} from "./money-view.ts";
 
 function lanesOf(...script: Script): Lanes {
   const lanes = new Lanes();
-  for (const event of timelineOf(...script)) lanes.add(event);
+  for (const event of buildTimeline(...script)) lanes.add(event);
   return lanes;
 }
 
@@ -31,12 +37,16 @@ const laneOf = (lanes: Lanes, name: string) =>
 const spansOf = (lanes: Lanes, name: string) =>
   laneOf(lanes, name)
     .spans.filter(({ fromMs, toMs }) => fromMs !== toMs)
-    .map((span) => `${range(span)} ${span.look} ${span.words}`.trim());
-const spanOf = (fromMs: number, toMs?: number, look: LaneSpan["look"] = "leads"): LaneSpan => ({
+    .map((span) => `${range(span)} ${span.appearance} ${span.caption}`.trim());
+const spanOf = (
+  fromMs: number,
+  toMs?: number,
+  appearance: LaneSpan["appearance"] = "leads",
+): LaneSpan => ({
   fromMs,
   toMs,
-  look,
-  words: "",
+  appearance,
+  caption: "",
 });
 const ready = (node: string, isReady: boolean) =>
   ({ kind: "readinessChanged", node, isReady }) as const;
@@ -148,7 +158,7 @@ test("two leaders and no leader are incidents, each with its own end", () => {
     lanesOf(closes, ...script).incidents.map((one) => `${one.window} ${range(one)}`),
     ["overlap 1–2", "overlap 3–5", "noLeader 4–"],
   );
-  const state = stateOf(leads("a"), ...script);
+  const state = stateAfter(leads("a"), ...script);
   const joinedLate = new Lanes(state, 9);
   assert.deepEqual(joinedLate.incidents, [{ window: "noLeader", fromMs: 4, toMs: undefined }]);
   assert.deepEqual(
@@ -161,9 +171,9 @@ test("a leader's span is split wherever an outage overlaps it", () => {
   const split = (span: LaneSpan, ...outages: readonly (readonly [number, number?])[]) =>
     withOutages(
       [span],
-      outages.map(([failedMs, toMs]) => outageOf(failedMs, toMs)),
+      outages.map(([failedMs, toMs]) => buildOutage(failedMs, toMs)),
     )
-      .map((part) => `${range(part)} ${part.look}`)
+      .map((part) => `${range(part)} ${part.appearance}`)
       .join(", ");
   const span = spanOf(10, 20);
   assert.equal(split(span, [5, 10], [20, 25]), "10–20 leads");
@@ -200,10 +210,7 @@ test("a span is drawn when it touches the view, unless it is thin and within fou
 
 test("moments in the view are drawn when they are four pixels apart", () => {
   const view = { fromMs: 100, toMs: 200, msPerPixel: 2 };
-  assert.deepEqual(
-    visibleMoments([99, 100, 107, 108, 115, 200, 300], Number, view),
-    [100, 108, 200],
-  );
+  assert.deepEqual(visibleItems([99, 100, 107, 108, 115, 200, 300], Number, view), [100, 108, 200]);
 });
 
 test("a payment that is tried again has an entry for each try", () => {
@@ -244,8 +251,8 @@ test("a payment that is tried again has an entry for each try", () => {
     ],
     ["on its way", "failed", "settled"],
   );
-  assert.equal(paymentWords({ ...failed, from: "carol" }), "5 from carol to bob");
-  assert.equal(paymentWords({ ...failed, from: "lnd-12" }), "−5 to bob");
+  assert.equal(describePayment({ ...failed, from: "carol" }), "5 from carol to bob");
+  assert.equal(describePayment({ ...failed, from: "lnd-12" }), "−5 to bob");
 });
 
 test("a held payment rests in the last channel of its route that has money locked", () => {
@@ -254,18 +261,18 @@ test("a held payment rests in the last channel of its route that has money locke
   const locked = (from: string, to: string) => ({ ...channel, from, to, inFlight: 1 });
   const resting = (from: string, to: string) => ({ from, to, share: 0.5 });
   assert.deepEqual(
-    placePayment(held, [locked("lnd", "bob"), locked("carol", "bob")], 900, 100),
+    locatePayment(held, [locked("lnd", "bob"), locked("carol", "bob")], 900, 100),
     resting("bob", "carol"),
   );
   assert.deepEqual(
-    placePayment(held, [locked("bob", "dave"), locked("carol", "dave")], 900, 100),
+    locatePayment(held, [locked("bob", "dave"), locked("carol", "dave")], 900, 100),
     resting("lnd", "bob"),
   );
-  assert.equal(placePayment({ ...held, toMs: 1 }, [], 1, 100), undefined);
+  assert.equal(locatePayment({ ...held, toMs: 1 }, [], 1, 100), undefined);
 });
 
 test("a channel is seen from the end that is asked for, and a row of one has no second channel", () => {
-  assert.deepEqual(sideOf(channel, "bob"), {
+  assert.deepEqual(viewChannel(channel, "bob"), {
     channel,
     near: "bob",
     far: "lnd",

@@ -9,17 +9,17 @@ import {
   type WindowState,
 } from "@leaderlab/cluster/state";
 import { etcdStatus } from "./etcd-status.ts";
-import { notePayment, type PaymentView } from "./money-view.ts";
-import { lookOf, type NodeLook } from "./node-view.ts";
+import { applyPaymentEvent, type PaymentView } from "./money-view.ts";
+import { getNodeAppearance, type NodeAppearance } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
-/** A span of a lane in which nothing changes. */
+/** A period in which a lane's state does not change. */
 export interface LaneSpan {
   readonly fromMs: number;
-  /** Undefined while it lasts. */
+  /** Undefined while the span is ongoing. */
   toMs: number | undefined;
-  readonly look:
-    | NodeLook
+  readonly appearance:
+    | NodeAppearance
     | "first"
     | "none"
     | "proxy"
@@ -27,10 +27,10 @@ export interface LaneSpan {
     | "several"
     | "majority"
     | "minority";
-  readonly words: string;
+  readonly caption: string;
 }
 
-/** A moment of a lane: an invoice, or the end of a process. */
+/** A point event on a lane: an invoice, or a process exit. */
 export interface LaneMark {
   readonly atMs: number;
   readonly isGood: boolean;
@@ -52,14 +52,14 @@ export interface TimelineLane {
   readonly marks: LaneMark[];
 }
 
-/** A time in which two nodes served, or none. */
+/** A period with two leaders or with none. */
 export interface Incident {
   readonly window: "overlap" | "noLeader";
   readonly fromMs: number;
   toMs: number | undefined;
 }
 
-const laneLooks: { readonly [L in NodeLook]: string } = {
+const laneCaptions: { readonly [L in NodeAppearance]: string } = {
   leads: "serves",
   failing: "leads, invoices fail",
   keyless: "leads without a key",
@@ -71,43 +71,41 @@ const laneLooks: { readonly [L in NodeLook]: string } = {
   runs: "",
 };
 
-/** The lanes of a run, built event by event. */
+/** Builds the lanes of a run from its events. */
 export class Lanes {
   readonly incidents: Incident[] = [];
-  /** What the lane of payments shows, oldest first. */
+  /** The payments on the payments lane, oldest first. */
   readonly payments: PaymentView[] = [];
-  /** By their kind; those of nodes and clients by their name, too. */
+  /** Lanes keyed by kind, and also by name for nodes and clients. */
   readonly #lanes = new Map<string, TimelineLane>();
   #state: ClusterState = initialState();
 
-  /** `start` is the cluster at `fromMs`, before the first event. */
+  /** `start` is the cluster's state at `fromMs`, before the first event. */
   constructor(start?: ClusterState, fromMs = 0) {
     if (start === undefined) return;
-    this.#follow(start, fromMs);
+    this.#applyState(start, fromMs);
     for (const { window, sinceMs } of start.windows) this.#openIncident(window, sinceMs);
   }
 
-  /** In the order of the page: invoices, payments, nodes, the first key in etcd, etcd's members, its clients, proxy, probes. */
+  /** All lanes, in display order. */
   get all(): readonly TimelineLane[] {
     const order = ["invoices", "payments", "node", "etcd", "members", "client", "proxy", "probes"];
-    return [...this.#lanes.values()].sort(
-      (one, other) => order.indexOf(one.kind) - order.indexOf(other.kind),
-    );
+    return [...this.#lanes.values()].sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
   }
 
   /** Adds the next event. */
   add(event: TimelineEvent): void {
-    this.#follow(nextState(this.#state, event), event.atMs);
+    this.#applyState(nextState(this.#state, event), event.atMs);
     if (event.kind === "invoiceAdded" || event.kind === "invoiceFailed") {
       const { marks } = this.#lane("invoices", "invoices");
       if (event.kind === "invoiceAdded") marks.push({ atMs: event.atMs, isGood: true });
     }
     if (event.kind === "paymentSent" || event.kind === "channelOpened")
       this.#lane("payments", "payments");
-    notePayment(this.payments, event);
+    applyPaymentEvent(this.payments, event);
     const request = requestSpan(event);
     if (request !== undefined) {
-      this.#setLook(request.client, "client", event.atMs, request.look, request.words);
+      this.#setSpan(request.client, "client", event.atMs, request.appearance, request.caption);
     }
     if (event.kind === "exited" || event.kind === "killed") {
       this.#lane(event.node, "node").marks.push({ atMs: event.atMs, isGood: false });
@@ -115,8 +113,8 @@ export class Lanes {
     this.#addIncident(event);
   }
 
-  /** Shows what differs from the state before. */
-  #follow(state: ClusterState, atMs: number): void {
+  /** Updates the lanes for whatever differs from the previous state. */
+  #applyState(state: ClusterState, atMs: number): void {
     const before = this.#state;
     this.#state = state;
     if (state.nodes !== before.nodes || state.queue !== before.queue) {
@@ -124,29 +122,29 @@ export class Lanes {
     }
     if (state.queue !== before.queue || state.isEtcdRunning !== before.isEtcdRunning) {
       const first = state.queue[0]?.node;
-      const words = state.isEtcdRunning ? (first ?? "no key") : "etcd is down";
-      this.#setLook(
+      const caption = state.isEtcdRunning ? (first ?? "no key") : "etcd is down";
+      this.#setSpan(
         "first key",
         "etcd",
         atMs,
         first === undefined || !state.isEtcdRunning ? "none" : "first",
-        words,
+        caption,
       );
     }
     if (state.members.length > 0 && isChanged(state, before, "members", "faults")) {
-      const { isBad, words } = etcdStatus(state);
-      this.#setLook("etcd", "members", atMs, isBad ? "minority" : "majority", words);
+      const { isBad, caption } = etcdStatus(state);
+      this.#setSpan("etcd", "members", atMs, isBad ? "minority" : "majority", caption);
     }
     if (state.proxyTarget !== before.proxyTarget) {
       const { proxyTarget } = state;
-      const words = proxyTarget === null ? "to nobody" : `to ${proxyTarget}`;
-      this.#setLook("proxy", "proxy", atMs, proxyTarget === null ? "none" : "proxy", words);
+      const caption = proxyTarget === null ? "to nobody" : `to ${proxyTarget}`;
+      this.#setSpan("proxy", "proxy", atMs, proxyTarget === null ? "none" : "proxy", caption);
     }
     if (state.ready !== before.ready) {
       const ready = state.ready ?? [];
-      const words = ready.length === 0 ? "ready: none" : `ready: ${ready.toSorted().join(", ")}`;
-      const look = ready.length > 1 ? "several" : ready.length === 1 ? "ready" : "none";
-      this.#setLook("probes", "probes", atMs, look, words);
+      const caption = ready.length === 0 ? "ready: none" : `ready: ${ready.toSorted().join(", ")}`;
+      const appearance = ready.length > 1 ? "several" : ready.length === 1 ? "ready" : "none";
+      this.#setSpan("probes", "probes", atMs, appearance, caption);
     }
   }
 
@@ -169,23 +167,23 @@ export class Lanes {
     const isQueueSame = this.#state.queue === before.queue;
     for (const [index, node] of this.#state.nodes.entries()) {
       if (isQueueSame && node === before.nodes[index]) continue;
-      const look = lookOf(node, placeOf(node, this.#state));
-      this.#setLook(node.name, "node", atMs, look, laneLooks[look]);
+      const appearance = getNodeAppearance(node, placeOf(node, this.#state));
+      this.#setSpan(node.name, "node", atMs, appearance, laneCaptions[appearance]);
     }
   }
 
-  #setLook(
+  #setSpan(
     name: string,
     kind: TimelineLane["kind"],
     atMs: number,
-    look: LaneSpan["look"],
-    words: string,
+    appearance: LaneSpan["appearance"],
+    caption: string,
   ): void {
     const { spans } = this.#lane(name, kind);
     const last = spans.at(-1);
-    if (last?.look === look && last.words === words) return;
+    if (last?.appearance === appearance && last.caption === caption) return;
     if (last !== undefined) last.toMs = atMs;
-    spans.push({ fromMs: atMs, toMs: undefined, look, words });
+    spans.push({ fromMs: atMs, toMs: undefined, appearance, caption });
   }
 
   #lane(name: string, kind: TimelineLane["kind"]): TimelineLane {
@@ -206,20 +204,20 @@ function isChanged(
   return parts.some((part) => state[part] !== before[part]);
 }
 
-/** A node's spans, in which "serves" is left only where invoices got through. */
+/** Splits a node's leader spans, marking the parts during outages as failing. */
 export function withOutages(
   spans: readonly LaneSpan[],
   outages: readonly Outage[],
 ): readonly LaneSpan[] {
   return spans.flatMap((span) => {
-    if (span.look !== "leads") return span;
+    if (span.appearance !== "leads") return span;
     const endMs = span.toMs ?? Number.POSITIVE_INFINITY;
     const parts: LaneSpan[] = [];
     let { fromMs } = span;
     for (const { failedMs, toMs = endMs } of outages) {
       if (toMs <= fromMs || failedMs >= endMs) continue;
       if (failedMs > fromMs) parts.push({ ...span, fromMs, toMs: failedMs });
-      const failing = { look: "failing", words: laneLooks.failing } as const;
+      const failing = { appearance: "failing", caption: laneCaptions.failing } as const;
       parts.push({
         ...failing,
         fromMs: Math.max(fromMs, failedMs),
@@ -231,57 +229,60 @@ export function withOutages(
   });
 }
 
-/** A stretch of time, and how much of it a pixel is. */
+/** A visible time range and its scale. */
 export interface Resolution {
   readonly fromMs: number;
   readonly toMs: number;
   readonly msPerPixel: number;
 }
 
-/** What begins nearer than this many pixels to the one before it cannot be told from it. */
-const leastPixels = 4;
+/** Items that start closer together than this many pixels are indistinguishable. */
+const minPixels = 4;
 
-/** The spans that can be seen; of many thin ones in one place, the first, and each leader without a key. */
+/**
+ * Returns the spans to draw. Of a cluster of thin spans it keeps the first, and any leader without
+ * a key.
+ */
 export function visibleSpans(
   spans: readonly LaneSpan[],
   { fromMs, toMs, msPerPixel }: Resolution,
 ): readonly LaneSpan[] {
-  const leastMs = leastPixels * msPerPixel;
+  const minMs = minPixels * msPerPixel;
   const shown: LaneSpan[] = [];
   let lastMs = Number.NEGATIVE_INFINITY;
   let lastKeylessMs = Number.NEGATIVE_INFINITY;
-  // The one before the first that begins in sight may reach into it.
+  // The last span that starts before the visible range may extend into it.
   const before = countFirst(spans, (span) => span.fromMs < fromMs);
   for (let index = Math.max(0, before - 1); index < spans.length; index++) {
     const span = spans[index] as LaneSpan;
     if (span.fromMs > toMs) break;
     const endMs = span.toMs ?? Number.POSITIVE_INFINITY;
     if (endMs < fromMs) continue;
-    const isThin = endMs - span.fromMs < leastMs && span.fromMs - lastMs < leastMs;
-    const isKeyless = span.look === "keyless" && span.fromMs - lastKeylessMs >= leastMs;
+    const isThin = endMs - span.fromMs < minMs && span.fromMs - lastMs < minMs;
+    const isKeyless = span.appearance === "keyless" && span.fromMs - lastKeylessMs >= minMs;
     if (isThin && !isKeyless) continue;
     shown.push(span);
     lastMs = span.fromMs;
-    if (span.look === "keyless") lastKeylessMs = lastMs;
+    if (span.appearance === "keyless") lastKeylessMs = lastMs;
   }
   return shown;
 }
 
-/** Of moments in their order, those that can be told apart. */
-export function visibleMoments<Moment>(
-  moments: readonly Moment[],
-  timeOf: (moment: Moment) => number,
+/** Returns the visible items of a sorted list, omitting those too close to tell apart. */
+export function visibleItems<Item>(
+  items: readonly Item[],
+  getTime: (item: Item) => number,
   { fromMs, toMs, msPerPixel }: Resolution,
-): readonly Moment[] {
-  const shown: Moment[] = [];
+): readonly Item[] {
+  const shown: Item[] = [];
   let lastMs = Number.NEGATIVE_INFINITY;
-  const before = countFirst(moments, (moment) => timeOf(moment) < fromMs);
-  for (let index = before; index < moments.length; index++) {
-    const moment = moments[index] as Moment;
-    const atMs = timeOf(moment);
+  const before = countFirst(items, (item) => getTime(item) < fromMs);
+  for (let index = before; index < items.length; index++) {
+    const item = items[index] as Item;
+    const atMs = getTime(item);
     if (atMs > toMs) break;
-    if (atMs - lastMs < leastPixels * msPerPixel) continue;
-    shown.push(moment);
+    if (atMs - lastMs < minPixels * msPerPixel) continue;
+    shown.push(item);
     lastMs = atMs;
   }
   return shown;

@@ -1,36 +1,41 @@
 import type { ClusterState, FaultSpec } from "@leaderlab/cluster/state";
-import { cutBetween } from "./cut-between.ts";
+import { findPartition } from "./find-partition.ts";
 import type { MemberView } from "./member-view.ts";
 
-/** A link between two members of etcd as the page shows it. */
+/** A link between two etcd members, as displayed. */
 export interface MemberLink {
-  /** `etcd-1:etcd-2` */
+  /** The link's name, such as `etcd-1:etcd-2`. */
   readonly name: string;
   readonly ends: readonly [from: string, to: string];
-  /** `idle`: an end does not answer, or there is no leader to hear. */
-  readonly look: "joined" | "idle" | "cut";
-  /** What keeps the two from each other. */
+  /** `idle` means that one end is unresponsive or that there is no leader. */
+  readonly appearance: "joined" | "idle" | "cut";
+  /** The fault that partitions the two, if any. */
   readonly fault: FaultSpec | undefined;
 }
 
-/** With more members than this, only the links of the leader and the broken ones are shown. */
-const mostJoined = 3;
+/** With more members than this, only the leader's links and partitioned links are shown. */
+const maxFullMesh = 3;
 
-/** The links that are shown between members. */
+/** Returns the links to draw between members. */
 export function viewMemberLinks(
   state: ClusterState,
   members: readonly MemberView[],
 ): readonly MemberLink[] {
-  const hasLeader = members.some(({ look }) => look === "leads");
-  return members.flatMap((one, index) =>
+  const hasLeader = members.some(({ appearance }) => appearance === "leads");
+  return members.flatMap((member, index) =>
     members.slice(index + 1).flatMap((other) => {
-      const fault = cutBetween(state, one.name, other.name);
-      const looks = [one.look, other.look];
-      const isWanted = members.length <= mostJoined || looks.includes("leads");
-      if (looks.includes("dead") || (fault === undefined && !isWanted)) return [];
-      const isIdle = !hasLeader || looks.includes("frozen") || looks.includes("votes");
-      const look = fault !== undefined ? "cut" : isIdle ? "idle" : "joined";
-      return { name: `${one.name}:${other.name}`, ends: [one.name, other.name], look, fault };
+      const fault = findPartition(state, member.name, other.name);
+      const appearances = [member.appearance, other.appearance];
+      const isWanted = members.length <= maxFullMesh || appearances.includes("leads");
+      if (appearances.includes("dead") || (fault === undefined && !isWanted)) return [];
+      const isIdle = !hasLeader || appearances.includes("frozen") || appearances.includes("votes");
+      const appearance = fault !== undefined ? "cut" : isIdle ? "idle" : "joined";
+      return {
+        name: `${member.name}:${other.name}`,
+        ends: [member.name, other.name],
+        appearance,
+        fault,
+      };
     }),
   );
 }

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { before, describe, test } from "node:test";
 import { StateHistory, type TimelineEvent } from "@leaderlab/cluster/state";
-import { type Deed, playgroundScenario, stepOf } from "../run-link.ts";
+import { type Action, playgroundScenario, toStep } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { etcdStatus } from "./etcd-status.ts";
-import { headlineOf } from "./headline.ts";
+import { buildHeadline } from "./headline.ts";
 import { Lanes } from "./lanes.ts";
 import { viewMemberLinks } from "./member-links.ts";
 import { viewMembers } from "./member-view.ts";
@@ -14,9 +14,9 @@ import { storyLine } from "./story.ts";
 /** A run with several members of etcd, in which something is done at these seconds; it ends 10 s later. */
 async function runWith(
   members: number,
-  deeds: readonly (readonly [seconds: number, deed: Deed])[],
+  deeds: readonly (readonly [seconds: number, action: Action])[],
 ): Promise<readonly TimelineEvent[]> {
-  const steps = deeds.map(([seconds, deed]) => ({ atMs: seconds * 1000, step: stepOf(deed) }));
+  const steps = deeds.map(([seconds, action]) => ({ atMs: seconds * 1000, step: toStep(action) }));
   const { invoices: _unused, ...scenario } = playgroundScenario(3, "6s", members);
   const run = await startRun({ scenario, seed: 1, steps });
   await run.runTo(((deeds.at(-1)?.[0] ?? 0) + 10) * 1000);
@@ -37,7 +37,8 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     history = new StateHistory(events);
   });
   const stateAt = (seconds: number) => history.at(seconds * 1000);
-  const looks = (seconds: number) => viewMembers(stateAt(seconds)).map(({ look }) => look);
+  const looks = (seconds: number) =>
+    viewMembers(stateAt(seconds)).map(({ appearance }) => appearance);
   const sentence = (seconds: number) => etcdStatus(stateAt(seconds)).sentence.join(" ");
 
   test("each member has a look, and a sentence says whether etcd works", () => {
@@ -54,11 +55,14 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
   test("a member says from whom it is cut off, and who uses it", () => {
     const [, second] = viewMembers(stateAt(21));
     assert.deepEqual(
-      [second?.words, second?.cutFrom, second?.users],
+      [second?.caption, second?.cutFrom, second?.users],
       ["cut off", ["etcd-1", "etcd-3"], ["lnd-2"]],
     );
     assert.deepEqual(
-      viewMemberLinks(stateAt(21), viewMembers(stateAt(21))).map(({ name, look }) => [name, look]),
+      viewMemberLinks(stateAt(21), viewMembers(stateAt(21))).map(({ name, appearance }) => [
+        name,
+        appearance,
+      ]),
       [
         ["etcd-1:etcd-2", "cut"],
         ["etcd-1:etcd-3", "joined"],
@@ -68,9 +72,9 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
   });
 
   test("a node whose member was cut off cannot take over, and stays so when it is back", () => {
-    const nodes = (seconds: number) => viewNodes(stateAt(seconds)).map(({ words }) => words);
+    const nodes = (seconds: number) => viewNodes(stateAt(seconds)).map(({ caption }) => caption);
     const more = (seconds: number) =>
-      headlineOf(stateAt(seconds), seconds * 1000, () => undefined).more;
+      buildHeadline(stateAt(seconds), seconds * 1000, () => undefined).detail;
     assert.deepEqual(nodes(30), ["Leads and serves", "Cannot take over", "Waits, 2nd in line"]);
     assert.equal(more(30), "lnd-2 cannot take over: its member of etcd is cut off.");
     assert.equal(nodes(45)[1], "Cannot take over");
@@ -83,11 +87,11 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     for (const event of events) lanes.add(event);
     const names = lanes.all.map(({ name }) => name);
     assert.deepEqual(names.slice(3, 5), ["first key", "etcd"]);
-    const words = lanes.all[4]?.spans.map((span) => span.words) ?? [];
-    assert.ok(words.includes("etcd-3 leads, term 2, 2 of 3 agree"), words.join("; "));
-    assert.equal(words.at(-1), "no majority");
+    const caption = lanes.all[4]?.spans.map((span) => span.caption) ?? [];
+    assert.ok(caption.includes("etcd-3 leads, term 2, 2 of 3 agree"), caption.join("; "));
+    assert.equal(caption.at(-1), "no majority");
     const { last } = new StateHistory(events);
-    const story = events.flatMap((event) => storyLine(event, last)?.words ?? []);
+    const story = events.flatMap((event) => storyLine(event, last)?.caption ?? []);
     assert.ok(story.includes("etcd-2 is cut off from the other members"));
     assert.ok(story.some((line) => /^The members elect etcd-[12]: it leads etcd$/.test(line)));
   });
@@ -97,7 +101,7 @@ test("of five members only the links of the leader, and the broken ones, are sho
   const events = await runWith(5, [[20, { verb: "cut", on: "etcd-1:etcd-2" }]]);
   const state = new StateHistory(events).at(21_000);
   const members = viewMembers(state);
-  const leader = members.find(({ look }) => look === "leads")?.name ?? "";
+  const leader = members.find(({ appearance }) => appearance === "leads")?.name ?? "";
   const links = viewMemberLinks(state, members);
   assert.equal(links.filter(({ ends }) => ends.includes(leader)).length, 4);
   const others = links.filter(({ ends }) => !ends.includes(leader)).map(({ name }) => name);

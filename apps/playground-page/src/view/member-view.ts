@@ -1,88 +1,90 @@
 import { type ClusterState, leadingMember, type MemberState } from "@leaderlab/cluster/state";
-import { cutBetween } from "./cut-between.ts";
+import { findPartition } from "./find-partition.ts";
 
-/** How a member of etcd looks: each has its own border, sign and words. */
-export type MemberLook =
+/** How an etcd member is drawn. Each value has its own border, icon and caption. */
+export type MemberAppearance =
   | "leads"
   | "follows"
-  /** It hears no leader, and reaches enough others to elect one. */
+  /** It has no leader, but reaches a quorum and can elect one. */
   | "votes"
-  /** It runs, but does not reach the leader, or a majority. */
+  /** It is running, but cannot reach the leader or a quorum. */
   | "cut"
   /** Its process is paused. */
   | "frozen"
   | "dead";
 
-/** A member of etcd as the page shows it. */
+/** An etcd member, as displayed. */
 export interface MemberView {
   readonly name: string;
-  readonly look: MemberLook;
-  readonly words: string;
-  /** The members from which a fault keeps it. */
+  readonly appearance: MemberAppearance;
+  readonly caption: string;
+  /** The members from which it is partitioned. */
   readonly cutFrom: readonly string[];
-  /** The nodes that talk to it. */
+  /** The nodes that use it as their endpoint. */
   readonly users: readonly string[];
 }
 
-/** How each member of etcd looks at a moment; none when there is only one. */
+/** Returns the view of each etcd member. Empty for a single-member etcd. */
 export function viewMembers(state: ClusterState): readonly MemberView[] {
   const { members, nodes } = state;
   const leader = workingLeader(state);
   return members.map((member) => {
     const cutFrom = members
-      .filter((other) => cutBetween(state, member.name, other.name) !== undefined)
+      .filter((other) => findPartition(state, member.name, other.name) !== undefined)
       .map(({ name }) => name);
-    const look = lookOfMember(member, leader, state);
+    const appearance = getMemberAppearance(member, leader, state);
     return {
       name: member.name,
-      look,
-      words: wordsOf(member, look, cutFrom.length > 0),
+      appearance,
+      caption: getCaption(member, appearance, cutFrom.length > 0),
       cutFrom,
       users: nodes.filter((node) => node.member === member.name).map(({ name }) => name),
     };
   });
 }
 
-/** The member that leads and is heard by a majority. */
+/** Returns the leader, provided that it reaches a quorum. */
 function workingLeader(state: ClusterState): MemberState | undefined {
   const leader = leadingMember(state.members);
   if (leader === undefined) return undefined;
-  return reachedBy(leader, state) >= majorityOf(state.members) ? leader : undefined;
+  return countReachable(leader, state) >= quorumSize(state.members) ? leader : undefined;
 }
 
-/** More than half of them. */
-export function majorityOf({ length }: readonly MemberState[]): number {
+/** Returns the number of members that form a quorum. */
+export function quorumSize({ length }: readonly MemberState[]): number {
   return Math.floor(length / 2) + 1;
 }
 
-/** How many members a member can talk to, itself included; 0 when it does not answer. */
-export function reachedBy(member: MemberState, state: ClusterState): number {
-  return state.members.filter((other) => isJoined(member, other, state)).length;
+/**
+ * Counts the members that a member can reach, including itself. Returns 0 if it is down or paused.
+ */
+export function countReachable(member: MemberState, state: ClusterState): number {
+  return state.members.filter((other) => areConnected(member, other, state)).length;
 }
 
-function isJoined(one: MemberState, other: MemberState, state: ClusterState): boolean {
-  const isUp = [one, other].every(({ isRunning, isPaused }) => isRunning && !isPaused);
-  return isUp && cutBetween(state, one.name, other.name) === undefined;
+function areConnected(member: MemberState, other: MemberState, state: ClusterState): boolean {
+  const isUp = [member, other].every(({ isRunning, isPaused }) => isRunning && !isPaused);
+  return isUp && findPartition(state, member.name, other.name) === undefined;
 }
 
-function lookOfMember(
+function getMemberAppearance(
   member: MemberState,
   leader: MemberState | undefined,
   state: ClusterState,
-): MemberLook {
+): MemberAppearance {
   if (!member.isRunning) return "dead";
   if (member.isPaused) return "frozen";
   if (leader === undefined) {
-    return reachedBy(member, state) >= majorityOf(state.members) ? "votes" : "cut";
+    return countReachable(member, state) >= quorumSize(state.members) ? "votes" : "cut";
   }
   if (member === leader) return "leads";
-  if (!isJoined(member, leader, state)) return "cut";
-  // The others hear of an election a moment after the one who won it.
+  if (!areConnected(member, leader, state)) return "cut";
+  // Followers learn the result of an election slightly after its winner.
   return member.leader === leader.name || member.term < leader.term ? "follows" : "votes";
 }
 
-function wordsOf({ term }: MemberState, look: MemberLook, isCut: boolean): string {
-  switch (look) {
+function getCaption({ term }: MemberState, appearance: MemberAppearance, isCut: boolean): string {
+  switch (appearance) {
     case "leads":
       return `leads etcd, term ${term}`;
     case "follows":

@@ -4,7 +4,7 @@ import { type ChannelBalances, StateHistory } from "@leaderlab/cluster/state";
 import { readLink, writeLink } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
 import { Lanes } from "./lanes.ts";
-import { channelRows, paymentWords, placePayment } from "./money-view.ts";
+import { channelRows, describePayment, locatePayment } from "./money-view.ts";
 
 const channel = (from: string, to: string, inFlight = 0): ChannelBalances => {
   return {
@@ -51,7 +51,12 @@ test("the timeline has channels, blocks, and each payment once with its route an
   const lanes = new Lanes();
   for (const event of events) lanes.add(event);
   assert.deepEqual(
-    lanes.payments.map((one) => [paymentWords(one), one.route.join(), one.feeMsat, one.isSettled]),
+    lanes.payments.map((one) => [
+      describePayment(one),
+      one.route.join(),
+      one.feeMsat,
+      one.isSettled,
+    ]),
     [
       ["−10,000 to carol", "lnd,bob,carol", 1010, true],
       ["+900,000 from bob", "", 0, false],
@@ -84,7 +89,7 @@ test("a payment travels hop by hop, rests where it is held, and is gone when it 
   };
   const channels = [channel("lnd", "b", 1), channel("b", "c")];
   const placeAt = (atMs: number, toMs?: number) =>
-    placePayment({ ...sent, toMs }, channels, atMs, 100);
+    locatePayment({ ...sent, toMs }, channels, atMs, 100);
   assert.deepEqual(placeAt(125, 1), { from: "b", to: "c", share: 0.25 });
   assert.equal(placeAt(200, 1), undefined);
   assert.deepEqual(placeAt(9000), { from: "lnd", to: "b", share: 0.5 });

@@ -1,30 +1,30 @@
 import { type ChannelBalances, formatSatoshis, type TimelineEvent } from "@leaderlab/cluster/state";
 
-/** The cluster's name among its peers. */
+/** The name under which peers know the cluster. */
 export const clusterName = "lnd";
 
 const isCluster = (name: string) => /^lnd(-\d+)?$/.test(name);
 
-/** A name in a sentence. */
-export const spokenName = (name: string): string => (name === clusterName ? "the cluster" : name);
+/** Returns a node's name for use in a sentence. */
+export const displayName = (name: string): string => (name === clusterName ? "the cluster" : name);
 
-/** A payment from its beginning to its end. */
+/** The life cycle of a payment, as displayed. */
 export interface PaymentView {
   readonly payment: string;
   readonly from: string;
   readonly to: string;
   readonly satoshis: number;
   readonly fromMs: number;
-  /** Undefined while it is under way. */
+  /** Undefined while the payment is in flight. */
   toMs: number | undefined;
   isSettled: boolean;
-  /** Of its last attempt; empty if it had none, and in old recordings. */
+  /** The route of its last attempt. Empty if there was none, and in old recordings. */
   route: readonly string[];
   feeMsat: number;
 }
 
-/** Adds what an event says about a payment. */
-export function notePayment(payments: PaymentView[], event: TimelineEvent): void {
+/** Updates `payments` from an event. */
+export function applyPaymentEvent(payments: PaymentView[], event: TimelineEvent): void {
   if (event.kind === "paymentSent") {
     const { payment, from, to, satoshis, atMs: fromMs } = event;
     payments.push({
@@ -50,14 +50,14 @@ export function notePayment(payments: PaymentView[], event: TimelineEvent): void
   }
 }
 
-/** As on the cluster's statement: `+5,000 from bob`, `−10,000 to carol`. */
-export function paymentWords({ from, to, satoshis }: PaymentView): string {
+/** Describes a payment from the cluster's point of view: `+5,000 from bob`, `−10,000 to carol`. */
+export function describePayment({ from, to, satoshis }: PaymentView): string {
   const amount = formatSatoshis(satoshis);
   if (isCluster(from)) return `−${amount} to ${to}`;
   return isCluster(to) ? `+${amount} from ${from}` : `${amount} from ${from} to ${to}`;
 }
 
-/** How a payment stands at a moment. */
+/** Returns a payment's status at a point in time. */
 export function paymentStatus({ toMs, isSettled }: PaymentView, atMs: number) {
   if (toMs === undefined || toMs > atMs) return "on its way";
   return isSettled ? "settled" : "failed";
@@ -72,58 +72,61 @@ export interface ChannelSide {
   readonly farBalance: number;
 }
 
-/** Seen from `near`, if that is one of its ends; else from the side that opened it. */
-export function sideOf(channel: ChannelBalances, near = clusterName): ChannelSide {
+/** Views a channel from `near`, or from its funder if `near` is not one of its ends. */
+export function viewChannel(channel: ChannelBalances, near = clusterName): ChannelSide {
   const { from, to, fromBalance, toBalance } = channel;
   return to === near
     ? { channel, near: to, far: from, nearBalance: toBalance, farBalance: fromBalance }
     : { channel, near: from, far: to, nearBalance: fromBalance, farBalance: toBalance };
 }
 
-const joins = ({ from, to }: ChannelBalances, name: string | undefined) =>
+const hasEnd = ({ from, to }: ChannelBalances, name: string | undefined) =>
   from === name || to === name;
 
-/** Each channel once, in rows that lead away from the cluster and have at most `length` channels. */
+/** Arranges the channels in rows of at most `length` that lead away from the cluster. */
 export function channelRows(
   channels: readonly ChannelBalances[],
   length: number,
 ): readonly (readonly ChannelSide[])[] {
-  const own = channels.filter((channel) => joins(channel, clusterName));
+  const own = channels.filter((channel) => hasEnd(channel, clusterName));
   const others = new Set(channels.filter((channel) => !own.includes(channel)));
   const rowFrom = (first: ChannelSide, room: number): readonly ChannelSide[] => {
     others.delete(first.channel);
-    const next = room > 1 && [...others].find((channel) => joins(channel, first.far));
-    return next ? [first, ...rowFrom(sideOf(next, first.far), room - 1)] : [first];
+    const next = room > 1 && [...others].find((channel) => hasEnd(channel, first.far));
+    return next ? [first, ...rowFrom(viewChannel(next, first.far), room - 1)] : [first];
   };
-  const rows = own.map((channel) => rowFrom(sideOf(channel), length));
-  for (const channel of others) rows.push(rowFrom(sideOf(channel), length));
+  const rows = own.map((channel) => rowFrom(viewChannel(channel), length));
+  for (const channel of others) rows.push(rowFrom(viewChannel(channel), length));
   return rows;
 }
 
-/** Where a payment is drawn: `share` of the way from one node to the next. */
-export interface PaymentPlace {
+/** Where a payment is drawn: `share` is the fraction of the way from one node to the next. */
+export interface PaymentPosition {
   readonly from: string;
   readonly to: string;
   readonly share: number;
 }
 
 /**
- * A payment takes no time that could be seen, so it is shown to travel for `hopMs` in each channel. While it is held,
- * it rests in the last channel that has money locked. Undefined when it is not to be seen.
+ * Returns where to draw a payment, or undefined if it is not visible. Real hops are too fast to
+ * see, so each is animated over `hopMs`. A held payment stays in the last channel with funds in
+ * flight.
  */
-export function placePayment(
+export function locatePayment(
   payment: PaymentView,
   channels: readonly ChannelBalances[],
   atMs: number,
   hopMs: number,
-): PaymentPlace | undefined {
+): PaymentPosition | undefined {
   const status = paymentStatus(payment, atMs);
   if (status === "failed") return undefined;
   const hops = payment.route
     .slice(1)
     .map((to, index) => ({ from: payment.route[index] ?? "", to }));
   const locked = hops.findLastIndex(({ from, to }) =>
-    channels.some((one) => one.inFlight > 0 && joins(one, from) && joins(one, to)),
+    channels.some(
+      (channel) => channel.inFlight > 0 && hasEnd(channel, from) && hasEnd(channel, to),
+    ),
   );
   const reach = status === "settled" ? hops.length : Math.max(0, locked) + 0.5;
   const travelled = Math.min(reach, (atMs - payment.fromMs) / hopMs);

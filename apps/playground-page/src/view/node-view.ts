@@ -1,78 +1,79 @@
 import { type ClusterState, type NodeState, type Outage, placeOf } from "@leaderlab/cluster/state";
 
-/** A cluster at one moment, and the outage that its customers are in. */
+/** The cluster's state at one point in time, with the ongoing outage, if any. */
 export type ShownState = ClusterState & { readonly outage?: Outage | undefined };
 
-/** How a node looks: each has its own fill, border, sign and words. */
-export type NodeLook =
+/** How a node is drawn. Each value has its own fill, border, icon and caption. */
+export type NodeAppearance =
   /** It serves, and its key is in etcd. */
   | "leads"
-  /** It leads, but no invoice gets through. */
+  /** It leads, but invoices fail. */
   | "failing"
-  /** It still thinks it leads, but its key is gone. */
+  /** It still acts as the leader, but its key is gone. */
   | "keyless"
-  /** It was elected, and does not serve yet. */
+  /** It has been elected and is not serving yet. */
   | "starting"
   | "waits"
   /** Its process is paused. */
   | "frozen"
   | "dead"
-  /** It waits, but its key is gone: it cannot take over until it is started again. */
+  /** It is a standby whose key is gone, so it cannot take over until it restarts. */
   | "stranded"
-  /** It runs, but has no key yet, or there is no election. */
+  /** It is running but has no key yet, or there is no election. */
   | "runs";
 
-/** A node as the page shows it. */
+/** A node, as displayed. */
 export interface NodeView {
   readonly name: string;
-  readonly look: NodeLook;
-  readonly words: string;
-  /** Its key's place in the queue, from 1 on; 0 without a key. */
-  readonly place: number;
+  readonly appearance: NodeAppearance;
+  readonly caption: string;
+  /** Its key's 1-based position in the election queue, or 0 if it has no key. */
+  readonly queuePosition: number;
   readonly isCut: boolean;
-  /** The member of etcd that it talks to; undefined when there is one etcd. */
+  /** The etcd member that it uses. Undefined for a single-member etcd. */
   readonly member: string | undefined;
-  /** Whether etcd has deleted its last key because the lease had run out. */
+  /** Whether etcd deleted its last key because the lease expired. */
   readonly hasLostKey: boolean;
 }
 
-/** How each node looks at a moment. */
+/** Returns the view of each node. */
 export function viewNodes(state: ShownState): readonly NodeView[] {
   return state.nodes.map((node) => viewNode(state, node));
 }
 
-/** Whether a node acts as the leader, rightly or not. */
-export function actsAsLeader({ look }: NodeView): boolean {
-  return look === "leads" || look === "failing" || look === "keyless";
+/** Whether a node acts as the leader, legitimately or not. */
+export function actsAsLeader({ appearance }: NodeView): boolean {
+  return appearance === "leads" || appearance === "failing" || appearance === "keyless";
 }
 
 function viewNode(state: ShownState, node: NodeState): NodeView {
-  const place = placeOf(node, state);
-  const own = lookOf(node, place);
-  const look = own === "leads" && state.outage !== undefined ? "failing" : own;
+  const queuePosition = placeOf(node, state);
+  const base = getNodeAppearance(node, queuePosition);
+  const appearance = base === "leads" && state.outage !== undefined ? "failing" : base;
   return {
     name: node.name,
-    look,
-    words: wordsOf(node, look, place),
-    place,
+    appearance,
+    caption: getCaption(node, appearance, queuePosition),
+    queuePosition,
     isCut: isCut(state, node.name),
     member: node.member,
     hasLostKey: node.hasLostKey ?? false,
   };
 }
 
-/** The look of a node whose key has this place in the queue. */
-export function lookOf(node: NodeState, place: number): NodeLook {
+/** Returns the appearance of a node whose key has this position in the queue. */
+export function getNodeAppearance(node: NodeState, queuePosition: number): NodeAppearance {
   if (node.status !== "running" && node.status !== "stopping") return "dead";
   if (node.isPaused) return "frozen";
-  if (node.state === "SERVER_ACTIVE") return node.isElected && place === 0 ? "keyless" : "leads";
+  if (node.state === "SERVER_ACTIVE")
+    return node.isElected && queuePosition === 0 ? "keyless" : "leads";
   if (node.isElected) return "starting";
-  if (place > 0) return "waits";
+  if (queuePosition > 0) return "waits";
   return node.member !== undefined && node.hasLostKey ? "stranded" : "runs";
 }
 
-function wordsOf(node: NodeState, look: NodeLook, place: number): string {
-  switch (look) {
+function getCaption(node: NodeState, appearance: NodeAppearance, queuePosition: number): string {
+  switch (appearance) {
     case "leads":
       return node.isElected ? "Leads and serves" : "Serves";
     case "keyless":
@@ -82,7 +83,7 @@ function wordsOf(node: NodeState, look: NodeLook, place: number): string {
     case "starting":
       return node.state === "WAITING_TO_START" ? "Takes over" : `Takes over: ${node.state}`;
     case "waits":
-      return place === 1 ? "Its turn is next" : `Waits, ${ordinal(place)} in line`;
+      return queuePosition === 1 ? "Its turn is next" : `Waits, ${ordinal(queuePosition)} in line`;
     case "stranded":
       return "Cannot take over";
     case "frozen":
@@ -90,24 +91,24 @@ function wordsOf(node: NodeState, look: NodeLook, place: number): string {
     case "runs":
       return node.state === "WAITING_TO_START" ? "Starts" : (node.state ?? "Starts");
     case "dead":
-      return deadWords(node);
+      return deadCaption(node);
   }
 }
 
-function deadWords({ status, exit }: NodeState): string {
+function deadCaption({ status, exit }: NodeState): string {
   if (status === "killed") return "Killed";
   if (status === "exited") return `Ended with code ${exit?.code ?? 1}`;
   return "Stopped";
 }
 
-/** `2nd`, `3rd`, `11th`. */
-export function ordinal(place: number): string {
-  const isTeen = Math.floor((place % 100) / 10) === 1;
-  const ending = isTeen ? undefined : ["th", "st", "nd", "rd"][place % 10];
-  return `${place}${ending ?? "th"}`;
+/** Formats an ordinal such as `2nd`, `3rd` or `11th`. */
+export function ordinal(queuePosition: number): string {
+  const isTeen = Math.floor((queuePosition % 100) / 10) === 1;
+  const suffix = isTeen ? undefined : ["th", "st", "nd", "rd"][queuePosition % 10];
+  return `${queuePosition}${suffix ?? "th"}`;
 }
 
-/** Whether a fault keeps a node from etcd. */
+/** Whether a node is partitioned from etcd. */
 export function isCut({ faults }: ClusterState, node: string): boolean {
   return faults.some(
     ({ spec }) =>
@@ -116,36 +117,37 @@ export function isCut({ faults }: ClusterState, node: string): boolean {
   );
 }
 
-/** At most this many nodes have a row of their own. */
+/** The maximum number of nodes that get their own row. */
 const maxRows = 5;
 
-/** The nodes that have a row of their own: with many, those that lead or have a problem, the selected one, and the next in line. */
+/**
+ * Chooses the nodes that get their own row. If there are too many, it prefers leaders, nodes with a
+ * problem, the selected node, and the next in line.
+ */
 export function shownNodes(
   nodes: readonly NodeView[],
   selected: string | undefined,
 ): readonly NodeView[] {
   if (nodes.length <= maxRows) return nodes;
-  const weight = ({ name, look, place, isCut }: NodeView) => {
-    if (look !== "waits" && look !== "dead") return 0;
+  const weight = ({ name, appearance, queuePosition, isCut }: NodeView) => {
+    if (appearance !== "waits" && appearance !== "dead") return 0;
     if (name === selected || isCut) return 1;
-    return look === "dead" && place === 0 ? 100 : 1 + place;
+    return appearance === "dead" && queuePosition === 0 ? 100 : 1 + queuePosition;
   };
-  const shown = new Set(
-    nodes.toSorted((one, other) => weight(one) - weight(other)).slice(0, maxRows),
-  );
+  const shown = new Set(nodes.toSorted((a, b) => weight(a) - weight(b)).slice(0, maxRows));
   return nodes.filter((node) => shown.has(node));
 }
 
-/** The nodes without a row, in words: `and 25 more: 3 waiting, 22 down`. */
+/** Summarizes the nodes without a row: `and 25 more: 3 waiting, 22 down`. */
 export function describeOthers(others: readonly NodeView[]): string {
-  const words: Partial<Record<NodeLook, string>> = {
+  const caption: Partial<Record<NodeAppearance, string>> = {
     waits: "waiting",
     dead: "down",
     frozen: "frozen",
     stranded: "without a key",
   };
   const states = others.map(
-    (node) => words[node.look] ?? (actsAsLeader(node) ? "leading" : "starting"),
+    (node) => caption[node.appearance] ?? (actsAsLeader(node) ? "leading" : "starting"),
   );
   const kinds = [...new Set(states)];
   if (kinds.length === 1) return `and ${others.length} more, ${kinds[0]}`;

@@ -1,35 +1,39 @@
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 
-/** What a client of etcd's lane shows from an event on. */
+/** What an etcd client's lane shows from an event onwards. */
 export interface RequestSpan {
   readonly client: string;
-  readonly look: "starting" | "ready" | "several" | "none";
-  readonly words: string;
+  readonly appearance: "starting" | "ready" | "several" | "none";
+  readonly caption: string;
 }
 
-/** Undefined for an event of anybody else. */
+/** Returns the span that an event starts, or undefined if it is not about an etcd client. */
 export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
   switch (event.kind) {
     case "etcdAsked": {
       const { client, request, key, value } = event;
-      const words = request === "put" ? `writes ${key} = ${value}` : `${verbs[request]} ${key}`;
-      return { client, look: "starting", words };
+      const caption = request === "put" ? `writes ${key} = ${value}` : `${verbs[request]} ${key}`;
+      return { client, appearance: "starting", caption };
     }
     case "etcdAnswered": {
       const { client, code } = event;
-      if (code !== "OK") return { client, look: "several", words: "error" };
-      return { client, look: "ready", words: resultWords(event) };
+      if (code !== "OK") return { client, appearance: "several", caption: "error" };
+      return { client, appearance: "ready", caption: describeResult(event) };
     }
     case "changeSeen":
-      return { client: event.client, look: "ready", words: valueWords(event.key, event.value) };
+      return {
+        client: event.client,
+        appearance: "ready",
+        caption: describeValue(event.key, event.value),
+      };
     case "lockLost":
-      return { client: event.client, look: "several", words: `lost ${event.key}` };
+      return { client: event.client, appearance: "several", caption: `lost ${event.key}` };
     case "clientPaused":
-      return { client: event.client, look: "none", words: "frozen" };
+      return { client: event.client, appearance: "none", caption: "frozen" };
     case "clientResumed":
-      return { client: event.client, look: "ready", words: "awake" };
+      return { client: event.client, appearance: "ready", caption: "awake" };
     case "clientKilled":
-      return { client: event.client, look: "none", words: "dead" };
+      return { client: event.client, appearance: "none", caption: "dead" };
     default:
       return undefined;
   }
@@ -37,16 +41,16 @@ export function requestSpan(event: TimelineEvent): RequestSpan | undefined {
 
 const verbs = { get: "reads", watch: "watches", lock: "wants the lock" } as const;
 
-function resultWords(event: Extract<TimelineEvent, { kind: "etcdAnswered" }>): string {
+function describeResult(event: Extract<TimelineEvent, { kind: "etcdAnswered" }>): string {
   const { request, key, value, found } = event;
   if (event.isFencedOff) return "is refused: its lock is gone";
   if (found === null) return `not written: no ${key}`;
   if (found !== undefined) return `not written: ${key} is ${found}`;
   if (request === "lock") return `has the lock ${key}`;
   if (request === "put") return `wrote ${key} = ${value}`;
-  return valueWords(key, value);
+  return describeValue(key, value);
 }
 
-function valueWords(key: string, value: string | null | undefined): string {
+function describeValue(key: string, value: string | null | undefined): string {
   return value === null ? `no ${key}` : `${key} = ${value}`;
 }

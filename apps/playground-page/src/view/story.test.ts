@@ -2,30 +2,30 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { FaultSpec } from "@leaderlab/cluster/state";
 import {
+  buildEvent,
+  buildOutage,
   cut,
+  type EventInput,
   elected,
   etcdStops,
-  eventOf,
   expires,
-  type Happening,
   inject,
   invoiceAdded,
   invoiceFails,
   leads,
   members,
-  outageOf,
   type Script,
-  stateOf,
+  stateAfter,
   waits,
 } from "../testing/timelines.ts";
-import { formatMoment, formatSpan, formatTick } from "./format-time.ts";
+import { formatDuration, formatTick, formatTime } from "./format-time.ts";
 import { requestSpan } from "./request-span.ts";
 import { describeFault, outageLine, recoveryLine, storyLine } from "./story.ts";
 
 /** An event's line after a script; `>` marks an action, and `!` a problem. */
-function lineOf(happening: Happening, ...before: Script): string | undefined {
-  const line = storyLine(eventOf(happening), stateOf(...before, happening));
-  return line && `${line.isAction ? "> " : ""}${line.isBad ? "! " : ""}${line.words}`;
+function lineOf(input: EventInput, ...before: Script): string | undefined {
+  const line = storyLine(buildEvent(input), stateAfter(...before, input));
+  return line && `${line.isAction ? "> " : ""}${line.isBad ? "! " : ""}${line.caption}`;
 }
 
 const [node, member, client] = ["lnd-1", "etcd-2", "app"];
@@ -34,7 +34,7 @@ const answered = { ...asked, kind: "etcdAnswered", code: "OK", tookMs: 1 } as co
 
 test("the story separates what the user did from what followed, and marks what is bad", () => {
   const payment = { payment: "", from: "bob", to: "lnd", satoshis: 1234 };
-  const cases: readonly (readonly [Happening, string | undefined])[] = [
+  const cases: readonly (readonly [EventInput, string | undefined])[] = [
     [{ kind: "killed", node }, "> lnd-1 is killed"],
     [{ kind: "stopping", node }, "> lnd-1 is stopped"],
     [{ kind: "paused", node }, "> lnd-1 is frozen"],
@@ -71,7 +71,7 @@ test("the story separates what the user did from what followed, and marks what i
     [{ kind: "channelClosed", by: "lnd", isForced: false }, "! A channel is closed by the cluster"],
     [invoiceAdded, undefined],
   ];
-  for (const [happening, expected] of cases) assert.equal(lineOf(happening), expected);
+  for (const [input, expected] of cases) assert.equal(lineOf(input), expected);
 });
 
 test("a node that comes up beside a leader is a second leader", () => {
@@ -109,7 +109,7 @@ test("the first failed invoice of an outage is explained by the node that it was
     [[leads(node)], " on lnd-1"],
   ] as const) {
     assert.equal(
-      outageLine(outageOf(5000), stateOf(...script)).words,
+      outageLine(buildOutage(5000), stateAfter(...script)).caption,
       `The first invoice fails${why}`,
     );
   }
@@ -117,18 +117,23 @@ test("the first failed invoice of an outage is explained by the node that it was
 
 test("an outage begins where a hanging invoice was sent, and ends with the time since the last success", () => {
   const first = { ...invoiceFails, target: "proxy", hungMs: 4000, seq: 1, atMs: 9000, unixMs: 0 };
-  const outage = { ...outageOf(5000), first };
-  const state = stateOf(leads("lnd-2"), { kind: "proxyTurned", from: null, to: "lnd-2", why: "" });
+  const outage = { ...buildOutage(5000), first };
+  const state = stateAfter(leads("lnd-2"), {
+    kind: "proxyTurned",
+    from: null,
+    to: "lnd-2",
+    why: "",
+  });
   assert.deepEqual(outageLine(outage, state), {
     event: { ...first, atMs: 5000 },
-    words: "The first invoice hangs on lnd-2",
+    caption: "The first invoice hangs on lnd-2",
     isAction: false,
     isBad: true,
   });
-  const event = eventOf(invoiceAdded, 16_000);
+  const event = buildEvent(invoiceAdded, 16_000);
   assert.deepEqual(recoveryLine(event, outage), {
     event,
-    words: "An invoice gets through again, after 12.0 s",
+    caption: "An invoice gets through again, after 12.0 s",
     isAction: false,
     isBad: false,
   });
@@ -159,7 +164,7 @@ test("a fault is described with its place and its amount", () => {
 
 test("a client's lane shows what it asks of etcd, and what comes of it", () => {
   const seen = { kind: "changeSeen", client, member, key: "k" } as const;
-  const cases: readonly (readonly [Happening, string])[] = [
+  const cases: readonly (readonly [EventInput, string])[] = [
     [{ ...asked, kind: "etcdAsked", request: "put", value: "1" }, "starting: writes k = 1"],
     [{ ...asked, kind: "etcdAsked", request: "watch" }, "starting: watches k"],
     [{ ...asked, kind: "etcdAsked", request: "lock" }, "starting: wants the lock k"],
@@ -177,28 +182,23 @@ test("a client's lane shows what it asks of etcd, and what comes of it", () => {
     [{ kind: "clientResumed", client }, "ready: awake"],
     [{ kind: "clientKilled", client }, "none: dead"],
   ];
-  for (const [happening, expected] of cases) {
-    const span = requestSpan(eventOf(happening));
-    assert.equal(`${span?.client} ${span?.look}: ${span?.words}`, `app ${expected}`);
+  for (const [input, expected] of cases) {
+    const span = requestSpan(buildEvent(input));
+    assert.equal(`${span?.client} ${span?.appearance}: ${span?.caption}`, `app ${expected}`);
   }
 });
 
 test("a duration changes its unit at one second, two minutes and two hours", () => {
-  assert.deepEqual([-5, 1000, 119_900, 120_000, 7_199_000, 7_200_000, 10_799_000].map(formatSpan), [
-    "0.00 s",
-    "1.0 s",
-    "119.9 s",
-    "2 min 0 s",
-    "119 min 59 s",
-    "2 h 0 min",
-    "2 h 59 min",
-  ]);
   assert.deepEqual(
-    [-5, 3_599_999, 3_600_000].map((ms) => formatMoment(ms, undefined)),
+    [-5, 1000, 119_900, 120_000, 7_199_000, 7_200_000, 10_799_000].map(formatDuration),
+    ["0.00 s", "1.0 s", "119.9 s", "2 min 0 s", "119 min 59 s", "2 h 0 min", "2 h 59 min"],
+  );
+  assert.deepEqual(
+    [-5, 3_599_999, 3_600_000].map((ms) => formatTime(ms, undefined)),
     ["0:00", "59:59", "1:00:00"],
   );
   assert.deepEqual(
-    [0, 999_900, 1_000_000, -1_000_000].map((ms) => formatMoment(ms, 0)),
+    [0, 999_900, 1_000_000, -1_000_000].map((ms) => formatTime(ms, 0)),
     ["+0.0 s", "+999.9 s", "+16 min 40 s", "−16 min 40 s"],
   );
 });

@@ -5,32 +5,35 @@ import {
   type Outage,
   type TimelineEvent,
 } from "@leaderlab/cluster/state";
-import { formatSpan } from "./format-time.ts";
+import { formatDuration } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
-import { spokenName } from "./money-view.ts";
+import { displayName } from "./money-view.ts";
 import { actsAsLeader, isCut, type NodeView, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
-/** An event that matters for who leads, in words. */
+/** A description of an event that affects leadership. */
 export interface StoryLine {
   readonly event: TimelineEvent;
-  readonly words: string;
-  /** The user did it; no other event led to it. */
+  readonly caption: string;
+  /** Whether the user caused it directly. */
   readonly isAction: boolean;
   readonly isBad: boolean;
 }
 
-/** The line of an event; undefined for the many that change nothing about who leads. `state` includes the event. */
+/**
+ * Describes an event, or returns undefined if it does not affect leadership. `state` is the state
+ * after the event.
+ */
 export function storyLine(event: TimelineEvent, state: ClusterState): StoryLine | undefined {
   const found = describe(event, state);
   if (found === undefined) return undefined;
-  const [words, kind] = found;
-  return { event, words, isAction: kind === "action", isBad: kind === "problem" };
+  const [caption, kind] = found;
+  return { event, caption, isAction: kind === "action", isBad: kind === "problem" };
 }
 
-type Described = readonly [words: string, kind?: "action" | "problem"];
+type Description = readonly [caption: string, kind?: "action" | "problem"];
 
-function describe(event: TimelineEvent, state: ClusterState): Described | undefined {
+function describe(event: TimelineEvent, state: ClusterState): Description | undefined {
   const { cause } = event;
   switch (event.kind) {
     case "killed":
@@ -60,10 +63,10 @@ function describe(event: TimelineEvent, state: ClusterState): Described | undefi
         ? [`The members elect ${event.member}: it leads etcd`]
         : undefined;
     case "etcdAsked":
-      return [`${event.client} ${requestSpan(event)?.words}`, "action"];
+      return [`${event.client} ${requestSpan(event)?.caption}`, "action"];
     case "etcdAnswered":
       return event.code === "OK"
-        ? [`${event.client} ${requestSpan(event)?.words}`]
+        ? [`${event.client} ${requestSpan(event)?.caption}`]
         : [`${event.client} gets an error: ${event.message}`, "problem"];
     case "clientPaused":
       return [`${event.client} is frozen`, "action"];
@@ -89,17 +92,17 @@ function describe(event: TimelineEvent, state: ClusterState): Described | undefi
   }
 }
 
-function describeMoney(event: TimelineEvent): Described | undefined {
+function describeMoney(event: TimelineEvent): Description | undefined {
   switch (event.kind) {
     case "paymentSent":
       return [
-        `${formatSatoshis(event.satoshis)} sat leave ${spokenName(event.from)} for ${spokenName(event.to)}`,
+        `${formatSatoshis(event.satoshis)} sat leave ${displayName(event.from)} for ${displayName(event.to)}`,
       ];
     case "paymentEnded":
       return event.isSettled ? ["The payment is settled"] : ["The payment fails", "problem"];
     case "channelClosed":
       return [
-        `A channel is ${event.isForced ? "force-closed" : "closed"} by ${spokenName(event.by)}`,
+        `A channel is ${event.isForced ? "force-closed" : "closed"} by ${displayName(event.by)}`,
         "problem",
       ];
     default:
@@ -107,44 +110,50 @@ function describeMoney(event: TimelineEvent): Described | undefined {
   }
 }
 
-/** Why a leader's health check failed. A node only learns something when etcd can answer it. */
+/**
+ * Explains why a leader's health check failed. A node only learns that it is deposed if etcd can
+ * answer.
+ */
 function failedCheck(name: string, state: ClusterState): string {
   if (!state.isEtcdRunning || isCut(state, name)) return "cannot reach etcd";
   const { member, hasLostKey } = state.nodes.find((node) => node.name === name) ?? {};
-  const { look = "leads" } = viewMembers(state).find((one) => one.name === member) ?? {};
-  if (look !== "leads" && look !== "follows") return `gets no answer from ${member}`;
+  const { appearance = "leads" } = viewMembers(state).find((view) => view.name === member) ?? {};
+  if (appearance !== "leads" && appearance !== "follows") return `gets no answer from ${member}`;
   const isAnswered = hasLostKey && state.faults.length === 0;
   return isAnswered ? "learns that it no longer leads" : "cannot confirm that it leads";
 }
 
-/** The line with which an outage begins. It stands where the invoice was sent, not where its client gave up. */
+/**
+ * Describes the start of an outage. The line is placed when the invoice was sent, not when its
+ * client timed out.
+ */
 export function outageLine({ first, failedMs }: Outage, state: ClusterState): StoryLine {
   const target = first.target === "proxy" ? state.proxyTarget : first.target;
   const node = viewNodes(state).find(({ name }) => name === target);
-  const words = `The first invoice ${first.hungMs === undefined ? "fails" : "hangs"}${obstacleOf(node, state)}`;
-  return { event: { ...first, atMs: failedMs }, words, isAction: false, isBad: true };
+  const caption = `The first invoice ${first.hungMs === undefined ? "fails" : "hangs"}${describeCause(node, state)}`;
+  return { event: { ...first, atMs: failedMs }, caption, isAction: false, isBad: true };
 }
 
-function obstacleOf(node: NodeView | undefined, { isEtcdRunning }: ClusterState): string {
+function describeCause(node: NodeView | undefined, { isEtcdRunning }: ClusterState): string {
   if (node === undefined) return ": there is no node to take it";
-  if (node.look === "dead") return `: ${node.name} is down`;
-  if (node.look === "frozen") return `: ${node.name} is frozen`;
+  if (node.appearance === "dead") return `: ${node.name} is down`;
+  if (node.appearance === "frozen") return `: ${node.name} is frozen`;
   if (!actsAsLeader(node)) return `: ${node.name} does not lead`;
   return node.isCut || !isEtcdRunning
     ? `: ${node.name} cannot save it in etcd`
     : ` on ${node.name}`;
 }
 
-/** The line of the invoice that ends an outage. */
+/** Describes the invoice that ends an outage. */
 export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
-  const words = `An invoice gets through again, after ${formatSpan(event.atMs - fromMs)}`;
-  return { event, words, isAction: false, isBad: false };
+  const caption = `An invoice gets through again, after ${formatDuration(event.atMs - fromMs)}`;
+  return { event, caption, isAction: false, isBad: false };
 }
 
-/** A fault in the words of the page. */
+/** Describes a fault for display. */
 export function describeFault(spec: FaultSpec): string {
   if (spec.kind === "etcdDown") return "etcd stops";
-  if (spec.kind === "rpcDelay") return `etcd answers ${formatSpan(spec.delayMs)} late`;
+  if (spec.kind === "rpcDelay") return `etcd answers ${formatDuration(spec.delayMs)} late`;
   if (spec.kind === "rpcError") return `etcd refuses ${spec.method} (${spec.code})`;
   if (spec.kind === "clockDrift" && spec.skewMs) {
     return `${spec.node}'s clock jumps ${spec.skewMs > 0 ? "ahead" : "back"}`;
@@ -161,7 +170,7 @@ export function describeFault(spec: FaultSpec): string {
     case "reset":
       return `${link} resets its connections`;
     case "latency":
-      return `${link} is ${formatSpan(spec.latencyMs)} late`;
+      return `${link} is ${formatDuration(spec.latencyMs)} late`;
     case "bandwidth":
       return `${link} carries ${spec.bytesPerSecond} bytes/s`;
     case "dropKeepAlives":

@@ -1,17 +1,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { initialState, measureService, StateHistory } from "@leaderlab/cluster/state";
-import { playgroundScenario, stepOf } from "../run-link.ts";
+import { playgroundScenario, toStep } from "../run-link.ts";
 import { startRun } from "../simulation/start-run.ts";
-import { formatMoment, formatSpan, formatTick } from "./format-time.ts";
-import { headlineOf } from "./headline.ts";
+import { formatDuration, formatTick, formatTime } from "./format-time.ts";
+import { buildHeadline } from "./headline.ts";
 import { Lanes, visibleSpans, withOutages } from "./lanes.ts";
 import { describeOthers, ordinal, shownNodes, viewNodes } from "./node-view.ts";
 import { storyLine } from "./story.ts";
 
 /** The cut-off leader of the lessons, by default two minutes after the cut. */
 async function cutOffLeader(nodes = 3, untilMs = 186_000) {
-  const steps = [{ atMs: 66_000, step: stepOf({ verb: "cut", on: "lnd-1:etcd" }) }];
+  const steps = [{ atMs: 66_000, step: toStep({ verb: "cut", on: "lnd-1:etcd" }) }];
   const run = await startRun({ scenario: playgroundScenario(nodes), seed: 1, steps });
   await run.runTo(untilMs);
   return run.events;
@@ -20,12 +20,12 @@ async function cutOffLeader(nodes = 3, untilMs = 186_000) {
 test("the sentence, the nodes and the lanes tell of a leader that does not know that it lost", async () => {
   const events = await cutOffLeader();
   const history = new StateHistory(events);
-  const sentence = (atMs: number) => headlineOf(history.at(atMs), atMs, () => 120_000).title;
-  const looks = (atMs: number) => viewNodes(history.at(atMs)).map(({ look }) => look);
+  const sentence = (atMs: number) => buildHeadline(history.at(atMs), atMs, () => 120_000).title;
+  const looks = (atMs: number) => viewNodes(history.at(atMs)).map(({ appearance }) => appearance);
   assert.equal(sentence(60_000), "lnd-1 leads.");
   assert.deepEqual(looks(60_000), ["leads", "waits", "waits"]);
   assert.deepEqual(
-    viewNodes(history.at(60_000)).map(({ words }) => words),
+    viewNodes(history.at(60_000)).map(({ caption }) => caption),
     ["Leads and serves", "Waits, 2nd in line", "Waits, 3rd in line"],
   );
   assert.equal(sentence(125_000), "lnd-1 and lnd-2 both lead.");
@@ -36,7 +36,7 @@ test("the sentence, the nodes and the lanes tell of a leader that does not know 
   for (const event of events) lanes.add(event);
   const [, first] = lanes.all;
   assert.deepEqual(
-    first?.spans.map(({ look }) => look),
+    first?.spans.map(({ appearance }) => appearance),
     ["runs", "waits", "starting", "leads", "keyless", "dead"],
   );
   assert.deepEqual(
@@ -45,12 +45,12 @@ test("the sentence, the nodes and the lanes tell of a leader that does not know 
   );
   const shown = withOutages(first?.spans ?? [], measureService(events).outages);
   assert.deepEqual(
-    shown.slice(3, 6).map(({ look }) => look),
+    shown.slice(3, 6).map(({ appearance }) => appearance),
     ["leads", "failing", "keyless"],
   );
   const story = events.flatMap((event) => storyLine(event, history.at(event.atMs)) ?? []);
-  assert.equal(story.find(({ isAction }) => isAction)?.words, "lnd-1 starts");
-  assert.ok(story.some(({ words }) => words === "The link lnd-1 – etcd is cut"));
+  assert.equal(story.find(({ isAction }) => isAction)?.caption, "lnd-1 starts");
+  assert.ok(story.some(({ caption }) => caption === "The link lnd-1 – etcd is cut"));
 });
 
 test("payments have a lane when there is one, from its beginning to its end", () => {
@@ -81,16 +81,16 @@ test("of many thin spans in one place few are drawn, and a leader without a key 
   const spans = Array.from({ length: 10_000 }, (_, index) => ({
     fromMs: index * 10,
     toMs: index * 10 + 10,
-    look: index === 5001 ? ("keyless" as const) : ("waits" as const),
-    words: "",
+    appearance: index === 5001 ? ("keyless" as const) : ("waits" as const),
+    caption: "",
   }));
   const shown = visibleSpans(spans, { fromMs: 0, toMs: 100_000, msPerPixel: 100 });
   assert.ok(shown.length < 300, `${shown.length}`);
-  assert.ok(shown.some(({ look }) => look === "keyless"));
+  assert.ok(shown.some(({ appearance }) => appearance === "keyless"));
 });
 
 test("times are short words", () => {
-  assert.deepEqual([240, 59_000, 185_000, 7_800_000].map(formatSpan), [
+  assert.deepEqual([240, 59_000, 185_000, 7_800_000].map(formatDuration), [
     "0.24 s",
     "59.0 s",
     "3 min 5 s",
@@ -98,9 +98,9 @@ test("times are short words", () => {
   ]);
   assert.deepEqual(
     [
-      ...[75_000, 7_805_000].map((ms) => formatMoment(ms, undefined)),
-      ...[125_000, 7_866_000].map((ms) => formatMoment(ms, 66_000)),
-      formatMoment(0, 10_000),
+      ...[75_000, 7_805_000].map((ms) => formatTime(ms, undefined)),
+      ...[125_000, 7_866_000].map((ms) => formatTime(ms, 66_000)),
+      formatTime(0, 10_000),
     ],
     ["1:15", "2:10:05", "+59.0 s", "+2 h 10 min", "−10.0 s"],
   );
@@ -131,7 +131,7 @@ test("dead nodes say how they ended, and are not counted as waiting", () => {
   const nodes = state.nodes.map((node, index) => ({ ...node, ...changes[index] }));
   const views = viewNodes({ ...state, nodes, queue: [{ lease: "1", node: "c" }] });
   assert.deepEqual(
-    views.map(({ words }) => words),
+    views.map(({ caption }) => caption),
     ["Ended with code 0", "Ended with code 1", "Its turn is next"],
   );
   assert.equal(describeOthers(views), "and 3 more: 2 down, 1 waiting");

@@ -1,39 +1,39 @@
 import { parseSpan } from "@leaderlab/cluster/scenarios";
+import type { CustomSettings } from "../../src/lessons/custom-settings.ts";
 import type { Lesson } from "../../src/lessons/lesson.ts";
 import { openingLesson } from "../../src/lessons/opening-lesson.ts";
-import type { OwnSettings } from "../../src/lessons/own-settings.ts";
 import type { QuestionRun } from "../../src/lessons/prompt.ts";
-import type { PlayedLesson } from "../../src/simulation/worker-messages.ts";
-import type { SimulationClient } from "../simulation-client.ts";
+import type { SimulationClient } from "../../src/worker/simulation-client.ts";
+import type { PlayedLesson } from "../../src/worker/worker-messages.ts";
 import { LessonProgress } from "./lesson-progress.ts";
 
 const loadTimeoutMs = 60_000;
 
-/** The titles of the chapters, in their order. */
+/** The chapter titles, in order. */
 export const chapterTitles: Readonly<Record<Lesson["chapter"], string>> = {
   clusters: "Clusters",
   probes: "Probes and proxies",
 };
 
-/** What `npm run site` wrote of the lessons. */
+/** The contents of lessons.json, which `npm run site` writes. */
 interface LessonsFile {
   readonly lessons: readonly Lesson[];
-  /** The recordings that lessons play, each with the name of its file. */
+  /** The recordings that lessons use, with their file names. */
   readonly recordings: readonly { readonly name: string; readonly text: string }[];
   /** The first run of the opening lesson. */
   readonly openingRun: PlayedLesson;
 }
 
-/** The settings that were chosen in a task, by their paths. */
+/** The reader's choices in a task, keyed by path in the scenario. */
 type Chosen = Readonly<Record<string, string | number>>;
 
-/** A lesson's run, judged. */
+/** A lesson's run with its results. */
 export type LessonRun = PlayedLesson & QuestionRun;
 
-/** All lessons, their runs, and how far the reader has come. */
+/** All lessons, their runs, and the reader's progress. */
 export class Course {
   readonly progress = new LessonProgress();
-  /** Empty until they are loaded. */
+  /** Empty until `load` has finished. */
   lessons: readonly Lesson[] = [];
   readonly #simulation: SimulationClient;
   readonly #firstRuns = new Map<string, LessonRun>();
@@ -42,35 +42,36 @@ export class Course {
     this.#simulation = simulation;
   }
 
-  /** Loads the lessons unless they are here. Rejects with an Error for the reader. */
-  async load(left: AbortSignal): Promise<void> {
+  /** Loads the lessons if necessary. Rejects with a message for the reader. */
+  async load(abortSignal: AbortSignal): Promise<void> {
     if (this.lessons.length > 0) return;
     try {
-      const signal = AbortSignal.any([left, AbortSignal.timeout(loadTimeoutMs)]);
+      const signal = AbortSignal.any([abortSignal, AbortSignal.timeout(loadTimeoutMs)]);
       const file = (await (await fetch("lessons.json", { signal })).json()) as LessonsFile;
       this.lessons = file.lessons;
       const opening = this.#withTimes(this.lessonNamed(openingLesson), {}, file.openingRun);
       this.#firstRuns.set(openingLesson, opening);
-      // A simulation that does not load is reported by the first run.
-      for (const one of file.recordings) this.#simulation.ask("recording", one).catch(() => {});
+      // Ignore errors here. If the worker fails to load, the first run reports it.
+      for (const recording of file.recordings)
+        this.#simulation.ask("recording", recording).catch(() => {});
     } catch {
       throw new Error("The lessons did not load. Check your connection and reload the page.");
     }
   }
 
-  /** Throws an Error when there is no such lesson. */
+  /** Returns a lesson by name. Throws if there is none. */
   lessonNamed(name: string): Lesson {
     const found = this.lessons.find(({ lesson }) => lesson === name);
     if (found === undefined) throw new Error(`There is no lesson “${name}”.`);
     return found;
   }
 
-  /** Its number within its chapter. */
-  numberOf(lesson: Lesson): number {
+  /** Returns a lesson's number within its chapter. */
+  indexInChapter(lesson: Lesson): number {
     return this.lessons.filter(({ chapter }) => chapter === lesson.chapter).indexOf(lesson) + 1;
   }
 
-  /** The run that answers the lesson's question. */
+  /** Returns the run that answers the lesson's question. */
   async firstRun(lesson: Lesson): Promise<LessonRun> {
     const run =
       this.#firstRuns.get(lesson.lesson) ?? (await this.run(lesson, {}, { conf: "", probe: "" }));
@@ -78,9 +79,9 @@ export class Course {
     return run;
   }
 
-  /** A run with what was chosen in the task. */
-  async run(lesson: Lesson, chosen: Chosen, own: OwnSettings): Promise<LessonRun> {
-    const played = await this.#simulation.ask("lessonRun", { lesson, chosen, own, seed: 1 });
+  /** Runs a lesson with the reader's choices. */
+  async run(lesson: Lesson, chosen: Chosen, custom: CustomSettings): Promise<LessonRun> {
+    const played = await this.#simulation.ask("lessonRun", { lesson, chosen, custom, seed: 1 });
     const [problem] = played.problems;
     if (problem !== undefined)
       throw new Error(`The incident did not play out with these settings (${problem}).`);
@@ -88,7 +89,7 @@ export class Course {
   }
 
   #withTimes(lesson: Lesson, chosen: Chosen, played: PlayedLesson): LessonRun {
-    // A repair may prevent the event at which the question was asked.
+    // A fix may prevent the event at which the question was asked.
     const stopMs = played.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
     const ttlMs = parseSpan(String(chosen["ttl"] ?? lesson.scenario.ttl)) ?? 0;
     return { ...played, stopMs, ttlMs };

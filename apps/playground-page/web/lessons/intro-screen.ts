@@ -1,18 +1,21 @@
 import { openingLesson } from "../../src/lessons/opening-lesson.ts";
-import { type GuessValue, isRightGuess, promptOf } from "../../src/lessons/prompt.ts";
-import { fill, make, part, setText } from "../elements.ts";
-import type { Screen } from "../screen.ts";
+import { type GuessValue, getPrompt, isRightGuess } from "../../src/lessons/prompt.ts";
+import { make, part, render, setText } from "../dom/elements.ts";
+import type { Screen } from "../screens/screen.ts";
 import type { Course } from "./course.ts";
 import type { LessonOptions } from "./lesson-screen.ts";
-import { prefersStillness } from "./question-play.ts";
+import { prefersReducedMotion } from "./question-session.ts";
 
-/** The time that the lanes of index.html show after "now". */
+/** The time that the lanes in index.html show after "now". */
 const shownMs = 60_000;
 const fillMs = 3000;
 const moveMs = 600;
 const unanswered = part("intro").cloneNode(true);
 
-/** The first visit. Its question is plain HTML; the recording that answers it loads while the question is read. */
+/**
+ * The screen for a first visit. Its question is static HTML, and the recording that answers it
+ * loads while the visitor reads.
+ */
 export class IntroScreen implements Screen {
   readonly name = "Lessons";
   readonly layout = "intro";
@@ -27,14 +30,14 @@ export class IntroScreen implements Screen {
     this.#openLesson = openLesson;
   }
 
-  async open(left: AbortSignal): Promise<void> {
-    left.addEventListener("abort", () => {
+  async open(abortSignal: AbortSignal): Promise<void> {
+    abortSignal.addEventListener("abort", () => {
       this.#filling?.cancel();
       part("intro").replaceWith(unanswered.cloneNode(true));
       for (const button of part("intro").querySelectorAll(".picked"))
         button.classList.remove("picked");
     });
-    await this.#course.load(left);
+    await this.#course.load(abortSignal);
     const { answer } = await this.#course.firstRun(this.#course.lessonNamed(openingLesson));
     this.#answerMs = Number(answer);
   }
@@ -43,7 +46,7 @@ export class IntroScreen implements Screen {
     document.title = "leaderlab";
   }
 
-  /** Its buttons arrive here as keys too: see boot.ts. */
+  /** Also receives button clicks, which boot.ts turns into key presses. */
   press(key: string): void {
     if (this.#filling === undefined) this.#answer(key);
     else if (key === "N" && this.#filling.playState === "finished") void this.#explain();
@@ -51,7 +54,7 @@ export class IntroScreen implements Screen {
   }
 
   #answer(key: string): void {
-    const prompt = promptOf(this.#course.lessonNamed(openingLesson));
+    const prompt = getPrompt(this.#course.lessonNamed(openingLesson));
     this.#guess = prompt.choices[Number(key) - 1];
     if (this.#guess === undefined && key !== "N") return;
     const isRight = isRightGuess(prompt, this.#guess, this.#answerMs);
@@ -60,18 +63,20 @@ export class IntroScreen implements Screen {
     future.style.setProperty("--overlap", `${(100 * this.#answerMs) / shownMs}%`);
     part("intro").classList.add("playing");
     const clipPath = ["inset(0 100% 0 0)", "inset(0)"];
-    this.#filling = future.animate({ clipPath }, prefersStillness() ? 0 : fillMs);
+    this.#filling = future.animate({ clipPath }, prefersReducedMotion() ? 0 : fillMs);
     this.#filling.onfinish = () => this.#reveal(isRight);
   }
 
   #reveal(isRight: boolean): void {
     const seconds = Number(this.#guess) / 1000;
-    const said = isRight ? "You were right." : `You said ${seconds < 1 ? "under one" : seconds}.`;
+    const verdict = isRight
+      ? "You were right."
+      : `You said ${seconds < 1 ? "under one" : seconds}.`;
     const answer = `For ${Math.round(this.#answerMs / 1000)} seconds.`;
-    fill(
+    render(
       part("intro-heading"),
       make("span", { class: "wrong" }, answer),
-      this.#guess !== undefined && ` ${said}`,
+      this.#guess !== undefined && ` ${verdict}`,
     );
     setText(
       "intro-text",
@@ -81,23 +86,23 @@ export class IntroScreen implements Screen {
     part("intro-heading").focus();
   }
 
-  /** Opens the lesson, and moves the two boxes to their places in its drawing. */
+  /** Opens the lesson, and animates the two boxes to their positions in its diagram. */
   async #explain(): Promise<void> {
-    const placeOf = (box: Element) => {
+    const getBounds = (box: Element) => {
       const { x, y, width, height } = box.getBoundingClientRect();
       return { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
     };
-    const places = [...document.querySelectorAll(".claimant")].map(placeOf);
+    const startBounds = [...document.querySelectorAll(".claimant")].map(getBounds);
     await this.#openLesson({ name: openingLesson, answered: { guess: this.#guess } });
-    if (prefersStillness()) return;
-    for (const [index, place] of places.entries()) {
+    if (prefersReducedMotion()) return;
+    for (const [index, bounds] of startBounds.entries()) {
       const name = `lnd-${index + 1}`;
       const target =
         document.querySelector(`[data-name="${name}"]`) ??
         document.querySelector(`[data-node="${name}"]`);
       if (target === null) continue;
       const box = document.body.appendChild(make("div", { class: "claimant moving" }));
-      const frames = [place, { ...placeOf(target), opacity: 0.2 }];
+      const frames = [bounds, { ...getBounds(target), opacity: 0.2 }];
       box.animate(frames, { duration: moveMs, easing: "ease-in-out" }).onfinish = () =>
         box.remove();
     }

@@ -2,16 +2,18 @@ const solvedKey = "leaderlab-solved-lessons";
 const missedKey = "leaderlab-missed-lessons";
 const weekMs = 7 * 86_400_000;
 
-/** The lessons that were solved in this browser, and those that were guessed wrongly. Nothing leaves the browser. */
+/** Tracks solved lessons and wrong guesses in localStorage. Nothing leaves the browser. */
 export class LessonProgress {
-  /** What the browser refused to store; it lasts as long as the page. */
+  /** A fallback for values that localStorage rejected. It lasts until the page closes. */
   readonly #unstored = new Map<string, readonly unknown[]>();
 
   get solved(): ReadonlySet<string> {
     return new Set(this.#read(solvedKey).filter((name) => typeof name === "string"));
   }
 
-  /** The lessons whose last guess was wrong, a week ago or more. */
+  /**
+   * The lessons that are due for review, because they were answered wrongly at least a week ago.
+   */
   get due(): ReadonlySet<string> {
     const old = [...this.#missed].filter(([, unixMs]) => unixNow() - unixMs >= weekMs);
     return new Set(old.map(([name]) => name));
@@ -25,7 +27,10 @@ export class LessonProgress {
     this.#write(solvedKey, [...new Set([...this.solved, name])]);
   }
 
-  /** A right guess clears a wrong one only once that is due: repeating an answer that was just shown proves nothing. */
+  /**
+   * Records a guess. A correct one only clears a wrong one that is due, because repeating an answer
+   * just seen proves nothing.
+   */
   markGuessed(name: string, isRight: boolean): void {
     const missed = this.#missed;
     if (!isRight) missed.set(name, unixNow());
@@ -39,7 +44,7 @@ export class LessonProgress {
     return new Map(this.#read(missedKey).filter(isEntry));
   }
 
-  /** Reads the storage each time, so that one tab does not overwrite what another has added. */
+  /** Reads localStorage every time, so that one tab does not overwrite another's additions. */
   #read(key: string): readonly unknown[] {
     try {
       const list: unknown =

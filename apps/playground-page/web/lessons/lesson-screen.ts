@@ -1,61 +1,63 @@
 import type { GuessValue, PosedQuestion } from "../../src/lessons/prompt.ts";
-import { make } from "../elements.ts";
-import type { PlayerStage } from "../stage.ts";
+import { make } from "../dom/elements.ts";
+import type { PlayerView } from "../screens/player-view.ts";
 import { type Course, chapterTitles } from "./course.ts";
-import { LessonPlay } from "./lesson-play.ts";
+import { LessonSession } from "./lesson-session.ts";
 import { lessonStep } from "./lesson-steps.ts";
 import { StepScreen } from "./step-screen.ts";
 
 /** Which lesson to open. */
 export interface LessonOptions {
   readonly name: string;
-  /** Set when the reader has answered its question already: it then opens on the explanation. */
+  /**
+   * Set if the reader has already answered the question. The lesson then opens at the explanation.
+   */
   readonly answered?: { readonly guess: GuessValue | undefined };
 }
 
-/** A lesson: guess, watch, repair. */
-export class LessonScreen extends StepScreen<LessonPlay> {
+/** The screen for a lesson, in which the reader guesses, watches and then fixes the problem. */
+export class LessonScreen extends StepScreen<LessonSession> {
   readonly name = "Lessons";
   readonly link: string;
   readonly #course: Course;
   readonly #options: LessonOptions;
 
-  constructor(stage: PlayerStage, course: Course, options: LessonOptions) {
-    super(stage);
+  constructor(view: PlayerView, course: Course, options: LessonOptions) {
+    super(view);
     this.link = `lesson=${options.name}`;
     this.#course = course;
     this.#options = options;
   }
 
   get question(): PosedQuestion | undefined {
-    const { play } = this;
-    return play?.run && { prompt: play.prompt, run: play.run, text: play.lesson.text };
+    const { session } = this;
+    return session?.run && { prompt: session.prompt, run: session.run, text: session.lesson.text };
   }
 
-  async open(left: AbortSignal): Promise<void> {
+  async open(abortSignal: AbortSignal): Promise<void> {
     const { name, answered } = this.#options;
-    await this.#course.load(left);
-    left.throwIfAborted();
+    await this.#course.load(abortSignal);
+    abortSignal.throwIfAborted();
     const lesson = this.#course.lessonNamed(name);
-    const play = new LessonPlay(lesson, this.stage.player, this.#course);
-    this.play = play;
+    const session = new LessonSession(lesson, this.view.player, this.#course);
+    this.session = session;
     document.title = `${lesson.title} · leaderlab`;
-    play.player.await(lesson.scenario);
-    play.begin(await this.#course.firstRun(lesson));
+    session.player.showPlaceholder(lesson.scenario);
+    session.begin(await this.#course.firstRun(lesson));
     if (answered === undefined) return;
-    play.setGuess(answered.guess);
-    play.explain();
+    session.setGuess(answered.guess);
+    session.explain();
   }
 
   protected readonly step = lessonStep;
 
-  protected header({ lesson, phase }: LessonPlay): Element {
-    const place = `${chapterTitles[lesson.chapter]}, lesson ${this.#course.numberOf(lesson)}`;
+  protected header({ lesson, phase }: LessonSession): Element {
+    const breadcrumb = `${chapterTitles[lesson.chapter]}, lesson ${this.#course.indexInChapter(lesson)}`;
     return make(
       "div",
       { class: "step-header" },
       make("a", { href: "#lessons" }, "← Lessons"),
-      make("span", { class: "quiet" }, place, phase === "solved" && " ✓"),
+      make("span", { class: "quiet" }, breadcrumb, phase === "solved" && " ✓"),
       make("strong", { class: "lesson-title" }, lesson.title),
     );
   }

@@ -1,74 +1,78 @@
 import { lndStates } from "@leaderlab/check/judge";
 import { readText } from "../../src/lessons/lesson-text.ts";
-import { make, type PageChild } from "../elements.ts";
-import type { LessonPlay } from "./lesson-play.ts";
+import { make, type PageChild } from "../dom/elements.ts";
+import type { LessonSession } from "./lesson-session.ts";
 import { questionStep } from "./question-steps.ts";
 import { drawSmallLanes } from "./small-lanes.ts";
 import { type LessonStep, stepLayout } from "./step.ts";
-import { drawChanges, drawGoals, drawOwnSettings } from "./task-form.ts";
+import { drawChanges, drawCustomSettings, drawGoals } from "./task-form.ts";
 import { drawText } from "./text-view.ts";
 
-/** The step that a lesson is at. */
-export function lessonStep(play: LessonPlay): LessonStep {
-  const { lesson, phase, player, isComputing } = play;
-  const lanes = drawSmallLanes(play, lesson.lanes);
-  if (phase === "repair") return repairStep(play, lanes);
-  if (phase === "solved") return solvedStep(play, lanes);
+/** Returns the current step of a lesson. */
+export function lessonStep(session: LessonSession): LessonStep {
+  const { lesson, phase, player, isComputing } = session;
+  const lanes = drawSmallLanes(session, lesson.lanes);
+  if (phase === "repair") return repairStep(session, lanes);
+  if (phase === "solved") return solvedStep(session, lanes);
   if (phase === "rerun") {
     const act = isComputing ? undefined : () => player.reveal();
     return {
       heading: ["Running it again with your settings."],
       body: [!isComputing && lanes],
-      next: { words: "Running …", act, progress: isComputing ? 0 : play.playedShare },
-      other: { words: "Skip to the result", act },
+      next: { caption: "Running …", act, progress: isComputing ? 0 : session.playedShare },
+      other: { caption: "Skip to the result", act },
     };
   }
   const { before, sections } = readText(lesson.text);
-  const why = drawText(sections[0]?.blocks ?? [], play);
-  const repair = { words: "Now repair it", act: () => play.goTo("repair") };
+  const why = drawText(sections[0]?.blocks ?? [], session);
+  const repair = { caption: "Now repair it", act: () => session.goTo("repair") };
   if (phase === "why") return { heading: ["Why?"], body: why, next: repair };
-  return questionStep(play, {
+  return questionStep(session, {
     before: drawText(before),
     lanes,
-    why: [...why, drawProbe(play)],
-    afterwards: stepLayout() === "strip" ? { words: "Why?", act: () => play.goTo("why") } : repair,
+    why: [...why, drawProbe(session)],
+    afterwards:
+      stepLayout() === "strip" ? { caption: "Why?", act: () => session.goTo("why") } : repair,
   });
 }
 
-function repairStep(play: LessonPlay, lanes: PageChild): LessonStep {
-  const { lesson, shown, problem } = play;
-  const hasTried = shown !== play.run;
-  const explain = { type: "button", class: "plain back", onclick: () => play.explain() };
+function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
+  const { lesson, shown, problem } = session;
+  const hasTried = shown !== session.run;
+  const explain = { type: "button", class: "plain back", onclick: () => session.explain() };
   return {
     heading: [
-      hasTried && !play.isSolved && make("strong", { class: "wrong" }, "Not yet. "),
+      hasTried && !session.isSolved && make("strong", { class: "wrong" }, "Not yet. "),
       lesson.task.ask,
     ],
     body: [
       problem !== "" && make("p", { class: "problem", role: "alert" }, problem),
       drawGoals(shown?.pass ?? []),
-      drawChanges(play),
+      drawChanges(session),
       ...(stepLayout() === "strip"
         ? []
         : [
             hasTried && lanes,
-            drawProbe(play),
-            drawOwnSettings(play),
+            drawProbe(session),
+            drawCustomSettings(session),
             make("button", explain, "← Back to the explanation"),
           ]),
     ],
-    next: { words: "Run again", act: () => void play.tryOut() },
-    other: { words: "Show a solution", act: () => play.choose(lesson.task.solution) },
+    next: { caption: "Run again", act: () => void session.rerun() },
+    other: { caption: "Show a solution", act: () => session.choose(lesson.task.solution) },
   };
 }
 
-/** Only here are the lesson's idea, its advice and its commands shown: each would give the solution away. */
-function solvedStep(play: LessonPlay, lanes: PageChild): LessonStep {
-  const { lesson, course, shown } = play;
+/**
+ * Returns the final step. Only it shows the lesson's idea, advice and commands, which would give
+ * away the solution.
+ */
+function solvedStep(session: LessonSession, lanes: PageChild): LessonStep {
+  const { lesson, course, shown } = session;
   const following = course.lessons[course.lessons.indexOf(lesson) + 1];
   const layout = stepLayout();
   const advice = layout === "strip" ? [] : readText(lesson.text).sections.slice(1);
-  const list = { words: "All lessons", act: () => location.assign("#lessons") };
+  const list = { caption: "All lessons", act: () => location.assign("#lessons") };
   return {
     heading: [make("strong", { class: "right", "data-part": "solved" }, "Solved.")],
     body: [
@@ -84,15 +88,15 @@ function solvedStep(play: LessonPlay, lanes: PageChild): LessonStep {
       following === undefined
         ? list
         : {
-            words: `Next lesson: ${following.title}`,
+            caption: `Next lesson: ${following.title}`,
             act: () => location.assign(`#lesson=${following.lesson}`),
           },
-    other: { words: "Try other settings", act: () => play.goTo("repair") },
+    other: { caption: "Try other settings", act: () => session.goTo("repair") },
   };
 }
 
-/** The probe in each of lnd's states. */
-function drawProbe({ shown }: LessonPlay): PageChild {
+/** Draws a table of the probe's result in each wallet state. */
+function drawProbe({ shown }: LessonSession): PageChild {
   const probe = shown?.probe;
   if (probe === undefined) return undefined;
   return make(

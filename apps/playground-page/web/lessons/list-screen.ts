@@ -1,14 +1,14 @@
 import type { Lesson } from "../../src/lessons/lesson.ts";
-import { fill, make, part } from "../elements.ts";
-import type { Screen } from "../screen.ts";
+import { make, part, render } from "../dom/elements.ts";
+import type { Screen } from "../screens/screen.ts";
 import { type Course, chapterTitles } from "./course.ts";
 
-/** All lessons by chapter. A solved one shows its idea in place of its title. */
+/** Lists all lessons by chapter. A solved lesson shows its idea instead of its title. */
 export function listScreen(course: Course): Screen {
   return {
     name: "Lessons",
     layout: "list",
-    open: (left) => course.load(left),
+    open: (abortSignal) => course.load(abortSignal),
     draw: () => drawList(course),
     press: (key) => document.querySelector<HTMLElement>(`.course [data-press="${key}"]`)?.click(),
   };
@@ -18,15 +18,19 @@ function drawList(course: Course): void {
   const { solved, due } = course.progress;
   const { lessons } = course;
   const next = lessons.find(({ lesson }) => !solved.has(lesson));
-  const drawLesson = (one: Lesson) => {
-    // The idea would answer a question that is about to be asked again.
-    const showsIdea = solved.has(one.lesson) && !due.has(one.lesson);
+  const drawLesson = (entry: Lesson) => {
+    // Hide the idea if it would answer a question that is due for review.
+    const showsIdea = solved.has(entry.lesson) && !due.has(entry.lesson);
     const link = make(
       "a",
-      { href: `#lesson=${one.lesson}`, "data-lesson": one.lesson, class: showsIdea && "earned" },
-      make("span", { class: "quiet" }, String(course.numberOf(one))),
-      make("strong", {}, showsIdea ? one.idea : one.title),
-      solved.has(one.lesson) &&
+      {
+        href: `#lesson=${entry.lesson}`,
+        "data-lesson": entry.lesson,
+        class: showsIdea && "earned",
+      },
+      make("span", { class: "quiet" }, String(course.indexInChapter(entry))),
+      make("strong", {}, showsIdea ? entry.idea : entry.title),
+      solved.has(entry.lesson) &&
         make("span", { class: "tick", role: "img", "aria-label": "solved" }, "✓"),
     );
     return make("li", {}, link);
@@ -40,7 +44,7 @@ function drawList(course: Course): void {
       note && make("p", { class: "quiet" }, note),
       make("ol", { class: "lesson-list" }, ...listed.map(drawLesson)),
     );
-  const ways = make(
+  const links = make(
     "p",
     { class: "ways" },
     next &&
@@ -53,7 +57,7 @@ function drawList(course: Course): void {
     make("a", { href: "#cluster" }, "Try your own cluster"),
   );
   document.title = "Lessons · leaderlab";
-  fill(
+  render(
     part("solo"),
     make(
       "div",
@@ -64,7 +68,7 @@ function drawList(course: Course): void {
         { class: "quiet" },
         "Guess, watch what the cluster does, then repair it. Three minutes each.",
       ),
-      ways,
+      links,
       drawSection(
         "Again?",
         lessons.filter(({ lesson }) => due.has(lesson)),

@@ -1,19 +1,19 @@
 import { parseSpan } from "@leaderlab/cluster/scenarios";
-import { readText } from "../../src/lessons/lesson-text.ts";
 import {
-  type OwnQuestion,
+  type CustomQuestion,
   playToAnswer,
   questionTopics,
   writeQuestionLink,
-} from "../../src/lessons/own-question.ts";
+} from "../../src/lessons/custom-question.ts";
+import { readText } from "../../src/lessons/lesson-text.ts";
 import type { PosedQuestion } from "../../src/lessons/prompt.ts";
 import { readLink, writeLink } from "../../src/run-link.ts";
-import { formatMoment } from "../../src/view/format-time.ts";
-import { make } from "../elements.ts";
-import type { Screen } from "../screen.ts";
-import type { SimulationClient } from "../simulation-client.ts";
-import type { PlayerStage } from "../stage.ts";
-import { QuestionPlay } from "./question-play.ts";
+import { formatTime } from "../../src/view/format-time.ts";
+import type { SimulationClient } from "../../src/worker/simulation-client.ts";
+import { make } from "../dom/elements.ts";
+import type { PlayerView } from "../screens/player-view.ts";
+import type { Screen } from "../screens/screen.ts";
+import { QuestionSession } from "./question-session.ts";
 import { questionStep } from "./question-steps.ts";
 import { drawSmallLanes } from "./small-lanes.ts";
 import type { LessonStep } from "./step.ts";
@@ -22,11 +22,14 @@ import { drawText } from "./text-view.ts";
 
 const maxStoryLines = 8;
 
-/** The question that a link describes. The link has no answer in it: the run is computed again. */
+/**
+ * Creates the screen for a question in a link. The link does not contain the answer, so the run is
+ * simulated again.
+ */
 export function linkedQuestionScreen(
-  stage: PlayerStage,
+  view: PlayerView,
   simulation: SimulationClient,
-  question: OwnQuestion & { readonly runLink: string },
+  question: CustomQuestion & { readonly runLink: string },
 ): Screen {
   const { spec, atMs: stopMs = 0, problems } = readLink(question.runLink);
   const load = async () => {
@@ -37,22 +40,22 @@ export function linkedQuestionScreen(
     const times = { stopMs, ttlMs: parseSpan(spec.scenario.ttl) ?? 0 };
     let isStarted = false;
     const posed = await playToAnswer(question, times, async (untilMs) => {
-      const part = isStarted
+      const update = isStarted
         ? await simulation.ask("extend", { untilMs })
         : await simulation.ask("run", { spec, untilMs });
       isStarted = true;
-      return part.events;
+      return update.events;
     });
     if (posed === undefined)
       throw new Error("The run in this link does not answer its question. Was the link cut short?");
     return posed;
   };
   const runLink = writeLink(spec, stopMs);
-  return new QuestionScreen(stage, load, { runLink, link: writeQuestionLink(runLink, question) });
+  return new QuestionScreen(view, load, { runLink, link: writeQuestionLink(runLink, question) });
 }
 
-/** A question without a task, from a link or in a saved page. */
-export class QuestionScreen extends StepScreen<QuestionPlay> {
+/** The screen for a question without a task, from a link or a saved page. */
+export class QuestionScreen extends StepScreen<QuestionSession> {
   readonly name = "Question";
   readonly link: string | undefined;
   question: PosedQuestion | undefined;
@@ -60,11 +63,11 @@ export class QuestionScreen extends StepScreen<QuestionPlay> {
   readonly #load: () => Promise<PosedQuestion>;
 
   constructor(
-    stage: PlayerStage,
+    view: PlayerView,
     load: () => Promise<PosedQuestion>,
     links?: { readonly link: string; readonly runLink: string },
   ) {
-    super(stage);
+    super(view);
     this.#load = load;
     this.link = links?.link;
     this.#runLink = links?.runLink;
@@ -72,21 +75,21 @@ export class QuestionScreen extends StepScreen<QuestionPlay> {
 
   async open(): Promise<void> {
     this.question = await this.#load();
-    this.play = new QuestionPlay(this.question.prompt, this.stage.player);
-    this.play.begin(this.question.run);
+    this.session = new QuestionSession(this.question.prompt, this.view.player);
+    this.session.begin(this.question.run);
   }
 
-  protected step(play: QuestionPlay): LessonStep {
+  protected step(session: QuestionSession): LessonStep {
     const { before, sections } = readText(this.question?.text ?? "");
     const [why] = sections;
-    return questionStep(play, {
+    return questionStep(session, {
       before: drawText(before),
-      lanes: drawSmallLanes(play),
-      why: why === undefined ? [this.#drawStory(play)] : drawText(why.blocks),
+      lanes: drawSmallLanes(session),
+      why: why === undefined ? [this.#drawStory(session)] : drawText(why.blocks),
       afterwards:
         this.#runLink === undefined
-          ? { words: "Ask again", act: () => void this.open() }
-          : { words: "Try it differently", act: () => location.assign(`#${this.#runLink}`) },
+          ? { caption: "Ask again", act: () => void this.open() }
+          : { caption: "Try it differently", act: () => location.assign(`#${this.#runLink}`) },
     });
   }
 
@@ -99,14 +102,14 @@ export class QuestionScreen extends StepScreen<QuestionPlay> {
     );
   }
 
-  #drawStory({ player, stopMs }: QuestionPlay): Element {
+  #drawStory({ player, stopMs }: QuestionSession): Element {
     const lines = player.story.filter(({ event }) => event.atMs >= stopMs).slice(0, maxStoryLines);
-    const buttons = lines.map(({ event, words }) =>
+    const buttons = lines.map(({ event, caption }) =>
       make(
         "button",
-        { type: "button", onclick: () => this.stage.jump(event.atMs) },
-        make("span", { class: "moment" }, formatMoment(event.atMs, stopMs)),
-        words,
+        { type: "button", onclick: () => this.view.jump(event.atMs) },
+        make("span", { class: "moment" }, formatTime(event.atMs, stopMs)),
+        caption,
       ),
     );
     return make("div", { class: "story" }, ...buttons);

@@ -1,78 +1,82 @@
-import { choiceWords, isRightGuess } from "../../src/lessons/prompt.ts";
-import { formatSpan } from "../../src/view/format-time.ts";
-import { keyCap, make, type PageChild } from "../elements.ts";
-import { maxGuessMs, type QuestionPlay } from "./question-play.ts";
+import { formatSeconds } from "@leaderlab/clock";
+import { choiceLabel, isRightGuess } from "../../src/lessons/prompt.ts";
+import { formatDuration } from "../../src/view/format-time.ts";
+import { keyCap, make, type PageChild } from "../dom/elements.ts";
+import { maxGuessMs, type QuestionSession } from "./question-session.ts";
 import { type LessonStep, type StepButton, stepLayout } from "./step.ts";
 
-/** What surrounds a question. */
-export interface QuestionParts {
-  /** Read before the guess. */
+/** The content around a question. */
+export interface QuestionContent {
+  /** Shown before the guess. */
   readonly before: readonly PageChild[];
-  /** The small timeline of a phone. */
+  /** The compact timeline for phones. */
   readonly lanes: PageChild;
-  /** Read after the verdict. */
+  /** Shown after the verdict. */
   readonly why: readonly PageChild[];
   readonly afterwards: StepButton;
 }
 
-/** The guess, the run, or the verdict. */
+/** Returns the step for the guess, the run or the verdict. */
 export function questionStep(
-  play: QuestionPlay,
-  { before, lanes, why, afterwards }: QuestionParts,
+  session: QuestionSession,
+  { before, lanes, why, afterwards }: QuestionContent,
 ): LessonStep {
-  const { phase, guess, prompt, player } = play;
+  const { phase, guess, prompt, player } = session;
   const isStrip = stepLayout() === "strip";
   const hasChoices = prompt.time === undefined || (isStrip && prompt.choices.length > 0);
-  const choices = hasChoices && drawChoices(play);
+  const choices = hasChoices && drawChoices(session);
   if (phase === "guess") {
     return {
       heading: [prompt.ask],
-      body: [...before, ...(hasChoices ? [choices] : [lanes, ...drawTimeField(play)])],
+      body: [...before, ...(hasChoices ? [choices] : [lanes, ...drawTimeField(session)])],
       next: {
-        words: "See what happens",
-        act: guess === undefined ? undefined : () => play.watch(guess),
+        caption: "See what happens",
+        act: guess === undefined ? undefined : () => session.watch(guess),
       },
-      other: { words: "Show me without a guess", act: () => play.watch(undefined) },
+      other: { caption: "Show me without a guess", act: () => session.watch(undefined) },
     };
   }
-  // The strip keeps its content, so that nothing below it moves.
+  // In presentation mode, keep the content so that the layout below does not shift.
   const reminder = isStrip
     ? [...before, choices]
     : [make("p", { class: "quiet" }, prompt.ask), lanes];
   if (phase === "watch") {
     return {
-      heading: [guess === undefined ? "Watch what happens." : saidWords(play)],
+      heading: [guess === undefined ? "Watch what happens." : describeGuess(session)],
       body: reminder,
       next: {
-        words: "Skip to the answer",
-        act: play.run && (() => player.reveal()),
-        progress: play.playedShare,
+        caption: "Skip to the answer",
+        act: session.run && (() => player.reveal()),
+        progress: session.playedShare,
       },
-      other: { words: player.isPlaying ? "Pause" : "Play", act: play.run && (() => play.toggle()) },
+      other: {
+        caption: player.isPlaying ? "Pause" : "Play",
+        act: session.run && (() => session.toggle()),
+      },
     };
   }
   return {
-    heading: drawVerdict(play),
+    heading: drawVerdict(session),
     body: isStrip ? reminder : [...reminder, ...why],
     next: afterwards,
-    other: { words: "Watch it again", act: () => play.watch(guess) },
+    other: { caption: "Watch it again", act: () => session.watch(guess) },
   };
 }
 
-function saidWords({ guess = "", prompt }: QuestionPlay): string {
+function describeGuess({ guess = "", prompt }: QuestionSession): string {
   if (typeof guess === "string" && stepLayout() === "strip")
     return `You said ${prompt.choices.indexOf(guess) + 1}.`;
-  return typeof guess === "number" ? `You said ${guess / 1000} s.` : `You said “${guess}”.`;
+  return typeof guess === "number" ? `You said ${formatSeconds(guess)}.` : `You said “${guess}”.`;
 }
 
-function drawVerdict(play: QuestionPlay): readonly PageChild[] {
-  const { guess, run, isRight } = play;
+function drawVerdict(session: QuestionSession): readonly PageChild[] {
+  const { guess, run, isRight } = session;
   const answer = run?.answer;
   const isTime = typeof answer === "number";
-  const found = isTime ? `It took ${formatSpan(answer)}.` : `The answer: ${answer}.`;
-  const praise = isTime ? `Right: it took ${formatSpan(answer)}.` : "Right.";
+  const found = isTime ? `It took ${formatDuration(answer)}.` : `The answer: ${answer}.`;
+  const praise = isTime ? `Right: it took ${formatDuration(answer)}.` : "Right.";
   return [
-    guess !== undefined && `${saidWords(play)} `,
+    guess !== undefined && `${describeGuess(session)} `,
     make(
       "strong",
       { class: isRight ? "right" : "wrong", "data-part": "result" },
@@ -81,8 +85,8 @@ function drawVerdict(play: QuestionPlay): readonly PageChild[] {
   ];
 }
 
-function drawChoices(play: QuestionPlay): Element {
-  const { prompt, phase, guess, run } = play;
+function drawChoices(session: QuestionSession): Element {
+  const { prompt, phase, guess, run } = session;
   const buttons = prompt.choices.map((choice, index) => {
     const isRight = phase === "reveal" && isRightGuess(prompt, choice, run?.answer);
     const isWrong = phase === "reveal" && !isRight && choice === guess;
@@ -94,11 +98,12 @@ function drawChoices(play: QuestionPlay): Element {
         "data-press": index + 1,
         "aria-pressed": String(choice === guess),
         disabled: phase !== "guess",
-        // A thumb slips easily, so on a phone the large button confirms the choice.
-        onclick: () => (stepLayout() === "phone" ? play.setGuess(choice) : play.watch(choice)),
+        // On a phone it is easy to tap the wrong choice, so the main button confirms it.
+        onclick: () =>
+          stepLayout() === "phone" ? session.setGuess(choice) : session.watch(choice),
       },
       index < 9 && keyCap(String(index + 1)),
-      make("span", {}, choiceWords(choice)),
+      make("span", {}, choiceLabel(choice)),
       isRight && make("strong", { class: "right" }, "✓ right"),
       isWrong && make("strong", { class: "wrong" }, "✕ wrong"),
     );
@@ -110,10 +115,10 @@ function drawChoices(play: QuestionPlay): Element {
   );
 }
 
-function drawTimeField(play: QuestionPlay): readonly PageChild[] {
-  const stepSeconds = play.time.toMs - play.stopMs > 40_000 ? 5 : 1;
+function drawTimeField(session: QuestionSession): readonly PageChild[] {
+  const stepSeconds = session.time.toMs - session.stopMs > 40_000 ? 5 : 1;
   const stepper = (sign: string, label: string, seconds: number) => {
-    const onclick = () => play.setGuess(Number(play.guess ?? 0) + seconds * 1000);
+    const onclick = () => session.setGuess(Number(session.guess ?? 0) + seconds * 1000);
     return make(
       "button",
       { type: "button", "aria-label": `${stepSeconds} s ${label}`, onclick },
@@ -127,10 +132,10 @@ function drawTimeField(play: QuestionPlay): readonly PageChild[] {
     step: "any",
     placeholder: "?",
     "aria-label": "Your guess in seconds",
-    value: typeof play.guess === "number" ? play.guess / 1000 : "",
+    value: typeof session.guess === "number" ? session.guess / 1000 : "",
     oninput: ({ target }) => {
       const seconds = (target as HTMLInputElement).valueAsNumber;
-      play.setGuess(Number.isNaN(seconds) ? undefined : Math.round(seconds * 1000));
+      session.setGuess(Number.isNaN(seconds) ? undefined : Math.round(seconds * 1000));
     },
   });
   const hint =

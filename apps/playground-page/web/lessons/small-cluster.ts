@@ -1,29 +1,31 @@
 import type { ClusterState } from "@leaderlab/cluster/state";
 import { viewMembers } from "../../src/view/member-view.ts";
-import { type NodeLook, type NodeView, viewNodes } from "../../src/view/node-view.ts";
-import { make } from "../elements.ts";
+import { type NodeAppearance, type NodeView, viewNodes } from "../../src/view/node-view.ts";
+import { make } from "../dom/elements.ts";
 
 const maxNodes = 3;
 const key = "M10 8a4 4 0 1 0 0 .1M10 8h12v4M17 8v3";
 const dots = "M7 8h.5M14 8h.5M21 8h.5";
 
-const looks: Readonly<Record<NodeLook, { readonly words: string; readonly sign: string }>> = {
-  leads: { words: "leads", sign: key },
-  failing: { words: "invoices fail", sign: key },
-  keyless: { words: "leads, no key", sign: `${key}M5 15L19 1` },
-  starting: { words: "takes over", sign: "M8 3l6 5-6 5M16 3l6 5-6 5" },
-  waits: { words: "waits", sign: dots },
-  stranded: { words: "has no key", sign: dots },
-  runs: { words: "starts", sign: dots },
-  frozen: { words: "frozen", sign: "M14 2v12M21 2v12" },
-  dead: { words: "down", sign: "M10 2l12 12M22 2L10 14" },
+const nodeStyles: Readonly<
+  Record<NodeAppearance, { readonly caption: string; readonly icon: string }>
+> = {
+  leads: { caption: "leads", icon: key },
+  failing: { caption: "invoices fail", icon: key },
+  keyless: { caption: "leads, no key", icon: `${key}M5 15L19 1` },
+  starting: { caption: "takes over", icon: "M8 3l6 5-6 5M16 3l6 5-6 5" },
+  waits: { caption: "waits", icon: dots },
+  stranded: { caption: "has no key", icon: dots },
+  runs: { caption: "starts", icon: dots },
+  frozen: { caption: "frozen", icon: "M14 2v12M21 2v12" },
+  dead: { caption: "down", icon: "M10 2l12 12M22 2L10 14" },
 };
 
-/** The cluster on a phone: a row of nodes, and a row of etcd's members if there are several. */
+/** Draws the cluster for phones: a row of nodes, and a row of etcd members if there are several. */
 export function drawSmallCluster(state: ClusterState): Element {
   const nodes = viewNodes(state);
-  const members = viewMembers(state).map(({ name, look, cutFrom }) => {
-    const words = {
+  const members = viewMembers(state).map(({ name, appearance, cutFrom }) => {
+    const caption = {
       leads: "leads",
       follows: "follows",
       votes: "votes",
@@ -33,9 +35,9 @@ export function drawSmallCluster(state: ClusterState): Element {
     };
     return make(
       "li",
-      { "data-small": look },
+      { "data-small": appearance },
       make("strong", {}, name),
-      make("span", {}, words[look]),
+      make("span", {}, caption[appearance]),
     );
   });
   const more = nodes.length - maxNodes;
@@ -50,18 +52,18 @@ export function drawSmallCluster(state: ClusterState): Element {
   );
 }
 
-function drawNode({ name, look, place, isCut }: NodeView): Element {
-  const { words, sign } = looks[look];
+function drawNode({ name, appearance, queuePosition, isCut }: NodeView): Element {
+  const { caption, icon } = nodeStyles[appearance];
   return make(
     "li",
-    { "data-small": look, "data-name": name },
+    { "data-small": appearance, "data-name": name },
     make("strong", {}, name),
-    make("svg", { viewBox: "0 0 24 16", "aria-hidden": "true" }, make("path", { d: sign })),
+    make("svg", { viewBox: "0 0 24 16", "aria-hidden": "true" }, make("path", { d: icon })),
     make(
       "span",
       {},
-      look === "waits" && place <= 2 ? "is next" : words,
-      isCut && look === "leads" && ", cut off",
+      appearance === "waits" && queuePosition <= 2 ? "is next" : caption,
+      isCut && appearance === "leads" && ", cut off",
     ),
   );
 }

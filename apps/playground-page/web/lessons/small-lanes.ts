@@ -1,15 +1,16 @@
-import { formatSpan } from "../../src/view/format-time.ts";
+import { formatSeconds } from "@leaderlab/clock";
+import { formatDuration } from "../../src/view/format-time.ts";
 import {
   type LaneSpan,
   type TimelineLane,
-  visibleMoments,
+  visibleItems,
   visibleSpans,
   withOutages,
 } from "../../src/view/lanes.ts";
-import { make, type PageChild } from "../elements.ts";
-import type { Player } from "../player.ts";
-import type { TimelineScale } from "../timeline-scale.ts";
-import type { QuestionPlay } from "./question-play.ts";
+import { make, type PageChild } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import type { TimelineScale } from "../timeline/timeline-scale.ts";
+import type { QuestionSession } from "./question-session.ts";
 import { stepLayout } from "./step.ts";
 
 const width = 336;
@@ -21,14 +22,15 @@ const letterWidth = 6.1;
 const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 
 /**
- * The timeline on a phone; nothing in other layouts. It has the named lanes, by default etcd's clients or else the
- * invoices and the first key. A finger places the guess, pauses the run, or goes to a moment.
+ * Draws the timeline for phones, and nothing in other layouts. It shows the named lanes, or by
+ * default either etcd's clients or the invoices and the oldest key. A touch sets the guess, pauses
+ * the run or seeks.
  */
-export function drawSmallLanes(play: QuestionPlay, names?: readonly string[]): PageChild {
+export function drawSmallLanes(session: QuestionSession, names?: readonly string[]): PageChild {
   if (stepLayout() !== "phone") return undefined;
-  const { player, time, flagMs, stopMs } = play;
+  const { player, time, flagMs, stopMs } = session;
   const lanes = chooseLanes(player.lanes.all, names);
-  const top = play.isMarking || flagMs !== undefined ? flagHeight : 2;
+  const top = session.isMarking || flagMs !== undefined ? flagHeight : 2;
   const bottom = top + Math.max(1, lanes.length) * rowHeight;
   const msPerPixel = (time.toMs - time.fromMs) / (width - labelWidth);
   const x = (ms: number) =>
@@ -40,11 +42,11 @@ export function drawSmallLanes(play: QuestionPlay, names?: readonly string[]): P
     const box = (currentTarget as Element).getBoundingClientRect();
     const atMs =
       time.fromMs + (((clientX - box.left) / box.width) * width - labelWidth) * msPerPixel;
-    // A field that has the focus would keep showing the old guess.
+    // Blur the guess field, which would otherwise keep showing the old value.
     document.querySelector<HTMLElement>("input:focus")?.blur();
-    if (play.isMarking) play.mark(atMs);
-    else if (play.playedShare >= 1) player.seek(atMs);
-    else if (type === "pointerdown") play.toggle();
+    if (session.isMarking) session.mark(atMs);
+    else if (session.playedShare >= 1) player.seek(atMs);
+    else if (type === "pointerdown") session.toggle();
   };
   const presentX = x(player.presentMs);
   const picture = make(
@@ -72,7 +74,7 @@ export function drawSmallLanes(play: QuestionPlay, names?: readonly string[]): P
       ),
     ),
     player.isPast && make("path", { d: `M${x(player.cursorMs)} ${top}V${bottom}`, class: "cause" }),
-    flagMs !== undefined && drawFlag(play, x(flagMs), bottom),
+    flagMs !== undefined && drawFlag(session, x(flagMs), bottom),
   );
   return make("div", { class: "small-lanes" }, picture);
 }
@@ -118,16 +120,16 @@ function drawInvoices(
   { outages }: Player,
   scale: TimelineScale,
 ): readonly PageChild[] {
-  const ticks = visibleMoments(
+  const ticks = visibleItems(
     marks.filter(({ isGood }) => isGood),
     ({ atMs }) => atMs,
     scale,
   );
   return [
     ...outages.map(({ fromMs, failedMs, toMs }, index) => {
-      // Bars that touch would hide the invoice between them.
+      // Leave a gap between adjacent bars, which would otherwise hide the invoice between them.
       const startMs = outages[index - 1]?.toMs === fromMs ? failedMs : fromMs;
-      const lasted = formatSpan((toMs ?? scale.presentMs) - fromMs);
+      const lasted = formatDuration((toMs ?? scale.presentMs) - fromMs);
       return drawBar(
         { fromMs: startMs, toMs },
         "outage",
@@ -158,40 +160,43 @@ function drawLane(lane: TimelineLane, player: Player, scale: TimelineScale): rea
   if (lane.kind === "invoices") return drawInvoices(lane, player, scale);
   if (lane.kind === "payments") return drawPayments(player, scale);
   return visibleSpans(withOutages(lane.spans, player.outages), scale).map((span) =>
-    drawBar(span, span.look, labelsOf(span), scale),
+    drawBar(span, span.appearance, labelCandidates(span), scale),
   );
 }
 
-/** The words of a span, then ever shorter ones. */
-function labelsOf({ look, words }: LaneSpan): readonly string[] {
-  if (look === "dead") return ["down"];
-  if (look === "keyless") return [words, "still leads", "leads"];
-  if (look === "starting" && words === "") return ["takes over"];
-  if (words.startsWith("ready: ")) return [words, words.replace("ready: ", "")];
-  const withoutKey = words.replace(/ \w+ =|(?<=lock) \w+$/, "");
-  return [words, withoutKey, words.replace(/[:,].*/, ""), words.replace(/.*= /, "")];
+/** Returns a span's caption, followed by shorter alternatives. */
+function labelCandidates({ appearance, caption }: LaneSpan): readonly string[] {
+  if (appearance === "dead") return ["down"];
+  if (appearance === "keyless") return [caption, "still leads", "leads"];
+  if (appearance === "starting" && caption === "") return ["takes over"];
+  if (caption.startsWith("ready: ")) return [caption, caption.replace("ready: ", "")];
+  const withoutKey = caption.replace(/ \w+ =|(?<=lock) \w+$/, "");
+  return [caption, withoutKey, caption.replace(/[:,].*/, ""), caption.replace(/.*= /, "")];
 }
 
-/** A bar with the first of these labels that fits. */
+/** Draws a bar with the first label that fits. */
 function drawBar(
   { fromMs, toMs }: Pick<LaneSpan, "fromMs" | "toMs">,
-  look: string,
+  appearance: string,
   labels: readonly string[],
   { x, presentMs }: TimelineScale,
 ): PageChild {
   const length = x(toMs ?? presentMs) - x(fromMs);
   if (length <= 0) return undefined;
-  const label = labels.find((words) => words.length * letterWidth + 8 <= length);
+  const label = labels.find((caption) => caption.length * letterWidth + 8 <= length);
   return make(
     "g",
-    { "data-small": look },
+    { "data-small": appearance },
     make("rect", { x: x(fromMs), width: length, height: barHeight, rx: 3 }),
     make("text", { x: x(fromMs) + 6, y: 17 }, label),
   );
 }
 
-/** After the guess, its line ends above the lanes, where it cuts no words. */
-function drawFlag({ isMarking, guess }: QuestionPlay, at: number, bottom: number): Element {
+/**
+ * Draws the guess marker. After the guess its line stops above the lanes, so that it crosses no
+ * text.
+ */
+function drawFlag({ isMarking, guess }: QuestionSession, at: number, bottom: number): Element {
   const middle = Math.min(at, width - 43);
   return make(
     "g",
@@ -201,7 +206,7 @@ function drawFlag({ isMarking, guess }: QuestionPlay, at: number, bottom: number
     make(
       "text",
       { x: middle, y: 17, "text-anchor": "middle", class: "strong" },
-      isMarking ? "your guess" : `you: ${Number(guess) / 1000} s`,
+      isMarking ? "your guess" : `you: ${formatSeconds(Number(guess))}`,
     ),
   );
 }

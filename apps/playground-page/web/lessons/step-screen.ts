@@ -1,83 +1,83 @@
-import { fill, keyCap, make, part } from "../elements.ts";
-import type { Screen } from "../screen.ts";
-import type { PlayerStage } from "../stage.ts";
-import type { QuestionPlay } from "./question-play.ts";
+import { keyCap, make, part, render } from "../dom/elements.ts";
+import type { PlayerView } from "../screens/player-view.ts";
+import type { Screen } from "../screens/screen.ts";
+import type { QuestionSession } from "./question-session.ts";
 import { drawSmallCluster } from "./small-cluster.ts";
 import { type LessonStep, stepLayout } from "./step.ts";
 
-/** A screen that goes through steps: a lesson, or a single question. */
-export abstract class StepScreen<Play extends QuestionPlay> implements Screen {
+/** The base class for screens with steps: a lesson or a single question. */
+export abstract class StepScreen<Session extends QuestionSession> implements Screen {
   abstract readonly name: string;
-  protected readonly stage: PlayerStage;
+  protected readonly view: PlayerView;
   /** Undefined while the question loads. */
-  protected play: Play | undefined;
+  protected session: Session | undefined;
   #drawnPhase = "";
 
-  constructor(stage: PlayerStage) {
-    this.stage = stage;
+  constructor(view: PlayerView) {
+    this.view = view;
   }
 
-  abstract open(left: AbortSignal): Promise<void>;
-  protected abstract step(play: Play): LessonStep;
-  /** Says where the reader is. */
-  protected abstract header(play: Play): Element;
+  abstract open(abortSignal: AbortSignal): Promise<void>;
+  protected abstract step(session: Session): LessonStep;
+  /** Draws the header that tells the reader where they are. */
+  protected abstract header(session: Session): Element;
 
   get layout(): string {
-    if (this.play === undefined) return "loading";
+    if (this.session === undefined) return "loading";
     return stepLayout() === "phone" ? "small-lesson" : "lesson";
   }
 
   tick(): void {
-    this.play?.tick();
+    this.session?.tick();
   }
 
   toggle(): void {
-    this.play?.toggle();
+    this.session?.toggle();
   }
 
   press(key: string): void {
-    if (this.play === undefined) return;
-    // Keys can come faster than frames.
+    if (this.session === undefined) return;
+    // Update first, because key presses can arrive faster than frames.
     this.tick();
     this.draw();
-    const { next, other } = this.step(this.play);
+    const { next, other } = this.step(this.session);
     if (key === "N") (next.act ?? other?.act)?.();
     else document.querySelector<HTMLElement>(`.step [data-press="${key}"]`)?.click();
   }
 
   draw(): void {
-    const { play } = this;
-    if (play === undefined) return;
+    const { session } = this;
+    if (session === undefined) return;
     const isPhone = stepLayout() === "phone";
-    if (!isPhone) this.#drawStage(play);
-    const home = part(isPhone ? "solo" : "panel");
-    fill(part(isPhone ? "panel" : "solo"));
-    fill(
-      home,
-      this.header(play),
-      isPhone && drawSmallCluster(play.player.state),
-      drawStep(this.step(play), play.phase),
+    if (!isPhone) this.#drawView(session);
+    const container = part(isPhone ? "solo" : "panel");
+    render(part(isPhone ? "panel" : "solo"));
+    render(
+      container,
+      this.header(session),
+      isPhone && drawSmallCluster(session.player.state),
+      drawStep(this.step(session), session.phase),
     );
-    if (play.phase !== this.#drawnPhase) part("step-heading").focus();
-    this.#drawnPhase = play.phase;
+    if (session.phase !== this.#drawnPhase) part("step-heading").focus();
+    this.#drawnPhase = session.phase;
   }
 
-  #drawStage(play: Play): void {
-    const { flagMs, prompt, shown, time } = play;
-    this.stage.draw({
+  #drawView(session: Session): void {
+    const { flagMs, prompt, shown, time } = session;
+    this.view.draw({
       ttlMs: shown?.ttlMs ?? 60_000,
       time,
-      isGuessing: play.phase === "guess",
+      isGuessing: session.phase === "guess",
       guessMs: flagMs,
-      onPoint: play.isMarking ? (atMs) => play.mark(atMs) : undefined,
+      onPoint: session.isMarking ? (atMs) => session.mark(atMs) : undefined,
       onSelect: (node) => {
-        if (play.phase === "guess" && prompt.choices.includes(node)) play.watch(node);
+        if (session.phase === "guess" && prompt.choices.includes(node)) session.watch(node);
       },
     });
   }
 }
 
-/** Keeps lines from breaking inside "lnd-2" or "90 s". */
+/** Prevents line breaks inside terms such as "lnd-2" and "90 s". */
 function keepTermsWhole(text: Element): Element {
   for (const parent of text.querySelectorAll("h1, h2, p, [data-part=result], .moment-link")) {
     for (const node of [...parent.childNodes].filter((child) => child instanceof Text)) {
@@ -106,7 +106,7 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
   return make(
     "form",
     { class: "step", "data-key": phase, onsubmit },
-    // It may scroll, which a keyboard can only do with the focus in it.
+    // Make it focusable, so that it can be scrolled with the keyboard.
     keepTermsWhole(make("div", { class: "step-text", tabindex: 0 }, title, ...body)),
     make(
       "div",
@@ -114,7 +114,7 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
       make(
         "button",
         { class: "main", "data-part": "next-step", disabled: isWaiting },
-        next.words,
+        next.caption,
         !isWaiting && keyCap("N"),
         next.progress !== undefined &&
           make("progress", { value: next.progress, "aria-hidden": "true" }),
@@ -123,7 +123,7 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
         make(
           "button",
           { type: "button", class: "plain", disabled: other.act === undefined, onclick: other.act },
-          other.words,
+          other.caption,
           isWaiting && other.act && keyCap("N"),
         ),
     ),

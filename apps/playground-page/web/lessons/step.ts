@@ -1,29 +1,32 @@
-import type { PageChild } from "../elements.ts";
+import type { PageChild } from "../dom/elements.ts";
 
-/** Where a question is shown: beside the run, alone on a phone, or above the run on a projector. */
+/**
+ * Where a question appears: beside the run, alone on a phone, or in a strip above the run in
+ * presentation mode.
+ */
 export type StepLayout = "panel" | "phone" | "strip";
 
 /** A button at the end of a step. */
 export interface StepButton {
-  readonly words: string;
-  /** Undefined: it cannot be pressed yet. */
+  readonly caption: string;
+  /** The click handler. Undefined disables the button. */
   readonly act: (() => void) | undefined;
-  /** Shows a bar that is filled this far, from 0 to 1. */
+  /** Shows a progress bar, from 0 to 1. */
   readonly progress?: number;
 }
 
 /** One step of a question or a lesson. */
 export interface LessonStep {
-  /** Takes the focus when the step begins, so that a screen reader announces it. */
+  /** Receives focus when the step begins, so that screen readers announce it. */
   readonly heading: readonly PageChild[];
   readonly body: readonly PageChild[];
-  /** The large button; N presses it. */
+  /** The primary button, whose shortcut is N. */
   readonly next: StepButton;
-  /** The quiet line below it. */
+  /** The secondary button below it. */
   readonly other?: StepButton;
 }
 
-/** The layout for the window as it is now. */
+/** Returns the layout for the current window. */
 export function stepLayout(): StepLayout {
   if (innerWidth <= 860) return "phone";
   return document.body.classList.contains("presenting") ? "strip" : "panel";

@@ -1,37 +1,40 @@
 import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import type { Task } from "../../src/lessons/lesson.ts";
-import { presentChoice, readChoice } from "../../src/lessons/lesson-choices.ts";
-import { keyCap, make, type PageChild } from "../elements.ts";
-import type { LessonPlay } from "./lesson-play.ts";
+import { currentChoice, readChoice } from "../../src/lessons/lesson-choices.ts";
+import { keyCap, make, type PageChild } from "../dom/elements.ts";
+import type { LessonSession } from "./lesson-session.ts";
 
 /** Choices with labels up to this length share one row. */
 const shortLabel = 6;
 
-/** What a task lets the reader change. The digits 1 to 9 count through the choices of all settings. */
-export function drawChanges(play: LessonPlay): Element {
+/**
+ * Draws the settings that a task lets the reader change. The shortcuts 1 to 9 run through the
+ * choices of all settings.
+ */
+export function drawChanges(session: LessonSession): Element {
   let digit = 0;
-  const changes = Object.entries(play.lesson.task.change);
+  const changes = Object.entries(session.lesson.task.change);
   return make(
     "div",
     { class: "settings" },
-    ...changes.map(([path, change]) => drawChange(path, change, play, () => ++digit)),
+    ...changes.map(([path, change]) => drawChange(path, change, session, () => ++digit)),
   );
 }
 
 function drawChange(
   path: string,
   change: Task["change"][string],
-  play: LessonPlay,
+  session: LessonSession,
   nextDigit: () => number,
 ): Element {
-  const chosen = String(play.chosen[path] ?? "");
-  const choose = (value: string) => play.choose({ [path]: value });
+  const chosen = String(session.chosen[path] ?? "");
+  const choose = (value: string) => session.choose({ [path]: value });
   if ("write" in change) return drawTextField(change.label, chosen, choose);
   const labels = change.choices.map((choice) => readChoice(choice).says);
   const isShort = labels.every(({ length }) => length <= shortLabel);
   const buttons = labels.map((says) => {
     const digit = nextDigit();
-    const isOriginal = !isShort && says === presentChoice(play.lesson, path);
+    const isOriginal = !isShort && says === currentChoice(session.lesson, path);
     return make(
       "button",
       {
@@ -66,22 +69,22 @@ function drawTextField(
   return make("label", { class: "written" }, label, field);
 }
 
-/** Fields for the timings and the probe of the reader's own cluster. */
-export function drawOwnSettings({ own, lesson }: LessonPlay): PageChild {
-  // A recording cannot run with other settings.
+/** Draws fields for the election timings and probe of the reader's own cluster. */
+export function drawCustomSettings({ custom, lesson }: LessonSession): PageChild {
+  // A recording cannot be rerun with other settings.
   if (lesson.scenario.recording !== undefined) return undefined;
-  const field = (name: keyof typeof own, label: string, example: string) =>
-    drawTextField(label, own[name], (text) => Object.assign(own, { [name]: text }), example);
+  const field = (name: keyof typeof custom, label: string, example: string) =>
+    drawTextField(label, custom[name], (text) => Object.assign(custom, { [name]: text }), example);
   return make(
     "details",
-    { open: own.conf + own.probe !== "" },
+    { open: custom.conf + custom.probe !== "" },
     make("summary", {}, "With your own settings"),
     field("conf", "Lines of your lnd.conf", "healthcheck.leader.interval=30s"),
     field("probe", "Your readiness probe", "lncli state | grep -q SERVER_ACTIVE"),
   );
 }
 
-/** The goals of a task, each met or missed. */
+/** Draws a task's goals, each marked as met or missed. */
 export function drawGoals(results: readonly ExpectationResult[]): Element {
   const goals = results.map(({ expectation, problem }) => {
     const [sign, label, tone] =

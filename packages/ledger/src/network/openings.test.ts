@@ -150,8 +150,14 @@ test("a lab takes 10,000 channels", () => {
   for (let count = 1; count < 10_000; count++) channels.add(channel);
   const ignore = () => {};
   const openings = new Openings({
-    ...{ chain: new Chain(() => 0), channels, peers: new Peers(), unixNow: () => 0 },
-    ...{ emit: ignore, emitAll: ignore, broadcast: ignore, activate: ignore },
+    chain: new Chain(() => 0),
+    channels,
+    peers: new Peers(),
+    unixNow: () => 0,
+    emit: ignore,
+    emitAll: ignore,
+    broadcast: ignore,
+    activate: ignore,
   });
   const open = () =>
     openings.open({ ...terms, isWithheld: true, fund: (one) => unsigned([terms.point], [one]) });

@@ -161,7 +161,10 @@ test("HTLC events and the forwarding history name the channels, indexes and amou
   const outgoing = { amountMsat: 10_000_000n, timeLock: height + 80 };
   const settle = { kind: "settle", preimage: "cd" };
   assert.deepEqual(noticesOf("alice")[0], {
-    ...{ ...none, outgoingChannel: first.id, outgoingIndex: 1, type: "SEND" },
+    ...none,
+    outgoingChannel: first.id,
+    outgoingIndex: 1,
+    type: "SEND",
     change: { kind: "forward", incoming: { amountMsat: 0n, timeLock: 0 }, outgoing: incoming },
   });
   assert.deepEqual(noticesOf("bob"), [
@@ -170,8 +173,10 @@ test("HTLC events and the forwarding history name the channels, indexes and amou
     { ...intoBob, type: "UNKNOWN", change: { kind: "final", isSettled: true } },
   ]);
   assert.deepEqual(noticesOf("carol")[0], {
-    ...{ ...none, incomingChannel: second.id },
-    ...{ type: "RECEIVE", change: settle },
+    ...none,
+    incomingChannel: second.id,
+    type: "RECEIVE",
+    change: settle,
   });
   payments.fail(arrived(send()), "MPP_TIMEOUT");
   const amounts = { incomingMsat: 10_001_010n, outgoingMsat: 10_000_000n };
@@ -212,9 +217,16 @@ test("an interceptor holds a forward until it is resumed, with other amounts and
   const route = routeOf({ totalMsat: 5000n });
   const forward = held(send(route, { id: "a", wireRecords: { 65536: "01" } }));
   assert.deepEqual(forward, {
-    ...{ status: "held", node: "bob", channelId: first.id, htlcIndex: 0, hash: "ab" },
-    ...{ amountMsat: 5000n, timeLock: height + 160, wireRecords: { 65536: "01" } },
-    ...{ hop: route.hops[0], nextChannel: second.id },
+    status: "held",
+    node: "bob",
+    channelId: first.id,
+    htlcIndex: 0,
+    hash: "ab",
+    amountMsat: 5000n,
+    timeLock: height + 160,
+    wireRecords: { 65536: "01" },
+    hop: route.hops[0],
+    nextChannel: second.id,
   });
   assert.deepEqual([payments.heldAt("bob"), payments.heldAt("carol")], [[forward], []]);
   const wireRecords = { 65537: "02" };

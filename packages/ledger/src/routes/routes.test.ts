@@ -17,8 +17,15 @@ function graphOf(policies: Readonly<Record<string, Partial<ChannelPolicy>>>, sec
   const channels = Object.entries(policies).map(([id, policy]) => {
     const [funder = "", fundee = ""] = id;
     const channel = new Channel({
-      ...{ point: { txid: id, index: 0 }, capacity: 1_000_000n, pushed: 500_000n },
-      ...{ funder, fundee, isPrivate: id === secret, memo: "", pendingId: id, confirmations: 1 },
+      point: { txid: id, index: 0 },
+      capacity: 1_000_000n,
+      pushed: 500_000n,
+      funder,
+      fundee,
+      isPrivate: id === secret,
+      memo: "",
+      pendingId: id,
+      confirmations: 1,
     });
     channel.policies.set(funder, policyWith(policy)).set(fundee, policyWith());
     return Object.assign(channel, {

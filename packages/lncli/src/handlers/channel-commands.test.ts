@@ -25,12 +25,15 @@ test("openchannel takes the node and the amounts as flags or as arguments", asyn
     await assertSends(`openchannel ${given}`, OpenChannel, { ...opening, push_sat: 3 });
   }
   await assertSends("openchannel 02 --fundmax --channel_type anchors", OpenChannel, {
-    ...{ ...opening, local_funding_amount: 0 },
-    ...{ fund_max: true, commitment_type: "ANCHORS" },
+    ...opening,
+    local_funding_amount: 0,
+    fund_max: true,
+    commitment_type: "ANCHORS",
   });
   await assertSends("openchannel 02 9 --base_fee_msat 0 --private", OpenChannel, {
     ...opening,
-    ...{ use_base_fee: true, private: true },
+    use_base_fee: true,
+    private: true,
   });
   const withMax = "cannot be set if attempting to commit the maximum amount out of the wallet";
   await assertRefused({
@@ -76,7 +79,8 @@ const verifying = call(FundingStateStep, {
 test("openchannel --psbt asks for the funded PSBT, then for a signed one or a transaction", async () => {
   const psbt_shim = {
     pending_chan_id: createSeededRandom(1).nextBytes(32),
-    ...{ base_psbt: bytes("04"), no_publish: true },
+    base_psbt: bytes("04"),
+    no_publish: true,
   };
   for (const [typed, signed] of [
     ["Aw==", { signed_psbt: bytes("03") }],
@@ -101,7 +105,8 @@ test("a PSBT funding that fails is canceled, and the first error is reported", a
     reply(FundingStateStep, new RpcError("UNKNOWN", message)),
   );
   const { calls, stdout, stderr } = await runScripted("openchannel 02 9 --psbt", {
-    ...{ clock, typed: ["Ag=="] },
+    clock,
+    typed: ["Ag=="],
     replies: [...psbtReplies, ...refusals],
   });
   const canceling = call(FundingStateStep, { shim_cancel: { pending_chan_id } });
@@ -181,7 +186,11 @@ test("updatechanpolicy changes one channel or all, with inbound fees only as a p
     "updatechanpolicy --base_fee_msat 1 --fee_rate_ppm 7 --time_lock_delta 40 --min_htlc_msat 0 --inbound_base_fee_msat=-2 --inbound_fee_rate_ppm=-3",
     UpdateChannelPolicy,
     {
-      ...{ ...policy, fee_rate: 0, fee_rate_ppm: 7, global: true, min_htlc_msat_specified: true },
+      ...policy,
+      fee_rate: 0,
+      fee_rate_ppm: 7,
+      global: true,
+      min_htlc_msat_specified: true,
       inbound_fee: { base_fee_msat: -2, fee_rate_ppm: -3 },
     },
   );

@@ -23,8 +23,12 @@ test("sendcoins takes the address and the amount as flags or as arguments", asyn
     "sendcoins bc1 --sweepall --utxo ab:2 --min_confs 0 --sat_per_byte 3 --label rent",
     methods.SendCoins,
     {
-      ...{ addr: "bc1", send_all: true, outpoints: [coin] },
-      ...{ spend_unconfirmed: true, sat_per_vbyte: 3, label: "rent" },
+      addr: "bc1",
+      send_all: true,
+      outpoints: [coin],
+      spend_unconfirmed: true,
+      sat_per_vbyte: 3,
+      label: "rent",
     },
   );
   await assertRefused({
@@ -44,11 +48,13 @@ test("sendcoins takes the address and the amount as flags or as arguments", asyn
 test("sendmany and estimatefee take whole satoshis by address, as a JSON object", async () => {
   const AddrToAmount = { a: 1, b: 2 };
   await assertSends('sendmany {"a":1,"b":2} --coin_selection_strategy random', methods.SendMany, {
-    ...{ AddrToAmount, min_confs: 1 },
+    AddrToAmount,
+    min_confs: 1,
     coin_selection_strategy: "STRATEGY_RANDOM",
   });
   await assertSends('estimatefee {"a":1,"b":2} --conf_target 3 --utxo ab:2', methods.EstimateFee, {
-    ...{ AddrToAmount, target_conf: 3 },
+    AddrToAmount,
+    target_conf: 3,
     inputs: [coin],
   });
   for (const json of ["{", "[1]", "7", "null", '{"a":1.5}', '{"a":"1"}']) {
@@ -90,8 +96,10 @@ test("listchaintxns includes unconfirmed transactions unless it has an end", asy
 
 test("wallet bumpfee names an output and its new fee", async () => {
   await assertSends("wallet bumpfee ab:2 --force --budget 9 --deadline_delta 4", BumpFee, {
-    ...{ outpoint: coin, immediate: true },
-    ...{ budget: 9, deadline_delta: 4 },
+    outpoint: coin,
+    immediate: true,
+    budget: 9,
+    deadline_delta: 4,
   });
   await assertShowsHelp("wallet bumpfee", "wallet psbt fund", "wallet psbt finalize");
 });
@@ -99,7 +107,8 @@ test("wallet bumpfee names an output and its new fee", async () => {
 test("wallet psbt fund takes a template or outputs, and by default aims at six blocks", async () => {
   await assertSends('wallet psbt fund --outputs {"a":1} --inputs ["ab:2"]', FundPsbt, {
     raw: { inputs: [coin], outputs: { a: 1 } },
-    ...{ target_conf: 6, min_confs: 1 },
+    target_conf: 6,
+    min_confs: 1,
   });
   const template = { psbt: bytes("01"), min_confs: 1 };
   const fund = "wallet psbt fund --template_psbt AQ==";

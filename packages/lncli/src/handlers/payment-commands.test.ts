@@ -33,7 +33,8 @@ test("sendpayment takes each detail from its flag, or else from the next argumen
   }
   await assertSends(`sendpayment ${key} --amp`, SendPaymentV2, {
     ...usual,
-    ...{ dest: bytes(key), amp: true },
+    dest: bytes(key),
+    amp: true,
   });
   await assertShowsHelp("sendpayment");
 });
@@ -50,7 +51,9 @@ test("a keysend payment carries the preimage of its hash in record 5482373484", 
 test("the flags of a payment reach its request, in lnd's units", async () => {
   const cases: Record<string, lnd.routerrpc.SendPaymentRequestInput> = {
     "--timeout 2999ms --cltv_limit 9 --max_parts 2": {
-      ...{ timeout_seconds: 2, cltv_limit: 9, max_parts: 2 },
+      timeout_seconds: 2,
+      cltv_limit: 9,
+      max_parts: 2,
     },
     [`--max_parts ${2 ** 32 + 1} --cltv_limit ${2 ** 32 + 2}`]: { max_parts: 1, cltv_limit: 2 },
     "--timeout 1ns": { timeout_seconds: 0 },
@@ -193,7 +196,9 @@ test("invoices take their amount, preimage and hash as flags or as arguments", a
     await assertSends(`addinvoice ${given}`, methods.AddInvoice, { value: 5, r_preimage: one });
   }
   await assertSends("addinvoice --amt_msat 5 01 --private", methods.AddInvoice, {
-    ...{ value_msat: 5, r_preimage: one, private: true },
+    value_msat: 5,
+    r_preimage: one,
+    private: true,
   });
   await assertSends(
     "addinvoice --blind --num_blinded_hops 2 --blinded_path_incoming_channel_list 7,8",
@@ -240,10 +245,12 @@ test("a route is built from hops, and its fee is estimated for a node or a payme
   });
   const estimate = "estimateroutefee";
   await assertSends(`${estimate} --dest 02 --amt 5`, EstimateRouteFee, {
-    ...{ dest: bytes("02"), amt_sat: 5 },
+    dest: bytes("02"),
+    amt_sat: 5,
   });
   await assertSends(`${estimate} --pay_req lightning:lnbc`, EstimateRouteFee, {
-    ...{ payment_request: "lnbc", timeout: 60 },
+    payment_request: "lnbc",
+    timeout: 60,
   });
   await assertSends("resetmc", lnd.router.methods.ResetMissionControl, {});
   await assertRefused({

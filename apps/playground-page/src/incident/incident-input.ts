@@ -1,0 +1,106 @@
+import type { Scenario } from "@leaderlab/cluster/scenarios";
+import type { FaultSpec } from "@leaderlab/cluster/state";
+
+type Step = Scenario["steps"][number];
+
+/** A temporary failure. */
+interface FailureMode {
+  /** Its label in the form. */
+  readonly label: string;
+  /** Its description, which is followed by a duration such as "for 45 s". */
+  readonly caption: string;
+  readonly begin: Step;
+  readonly end: Step;
+}
+
+const fault = (inject: FaultSpec) => ({
+  begin: { inject, as: "fault" },
+  end: { undo: "fault" },
+});
+
+/** The failures that the form offers, keyed by the `broke` parameter of a link. */
+export const failureModes = {
+  etcd: { label: "etcd was away", caption: "etcd is away", ...fault({ kind: "etcdDown" }) },
+  cut: {
+    label: "leader lost etcd",
+    caption: "lnd-1 is cut off from etcd",
+    ...fault({ kind: "blackhole", link: "lnd-1:etcd" }),
+  },
+  kill: {
+    label: "leader crashed",
+    caption: "lnd-1 has no power",
+    begin: { kill: "lnd-1" },
+    end: { start: "lnd-1" },
+  },
+  freeze: {
+    label: "leader froze",
+    caption: "lnd-1 is frozen",
+    begin: { pause: "lnd-1" },
+    end: { resume: "lnd-1" },
+  },
+  stop: {
+    label: "leader was stopped",
+    caption: "lnd-1 is stopped",
+    begin: { stop: "lnd-1" },
+    end: { start: "lnd-1" },
+  },
+  member: {
+    label: "one member crashed",
+    caption: "lnd-1's etcd member is down",
+    begin: { kill: "etcd-1" },
+    end: { start: "etcd-1" },
+  },
+} as const satisfies Record<string, FailureMode>;
+
+/**
+ * The form's values: a user's cluster and an incident. The keys are also the link's parameter
+ * names.
+ */
+export type IncidentInput = Readonly<
+  Record<"conf" | "probe" | "nodes" | "members" | "broke" | "seconds" | "tries", string>
+>;
+
+/** The form's initial values, which are lnd's defaults. */
+export const exampleIncident: IncidentInput = {
+  conf: [
+    "[cluster]",
+    "cluster.enable-leader-election=true",
+    "cluster.leader-elector=etcd",
+    "cluster.leader-session-ttl=90",
+    "",
+    "[healthcheck]",
+    "healthcheck.leader.interval=60s",
+    "healthcheck.leader.attempts=1",
+    "healthcheck.leader.timeout=5s",
+  ].join("\n"),
+  probe: "lncli state | grep -q SERVER_ACTIVE",
+  nodes: "3",
+  members: "1",
+  broke: "etcd",
+  seconds: "45",
+  tries: "20",
+};
+
+/**
+ * Matches the lines that affect a run. Other lines may contain passwords, so they are never put in
+ * a link.
+ */
+const sharedLine =
+  /^\s*(cluster\.(leader-\S+|enable-leader-election)|healthcheck\.leader\.\w+|db\.backend)\s*=/;
+
+/** Returns the URL fragment for the form's values. */
+export function writeIncidentLink(formValues: IncidentInput): string {
+  const conf = formValues.conf
+    .split(/\r?\n/)
+    .filter((line) => sharedLine.test(line))
+    .join("\n");
+  return `cluster&${new URLSearchParams({ ...formValues, conf })}`;
+}
+
+/** Parses a URL fragment. Missing parameters get their initial values. */
+export function readIncidentLink(hash: string): IncidentInput {
+  const given = [...new URLSearchParams(hash)].filter(([name]) =>
+    Object.hasOwn(exampleIncident, name),
+  );
+  return { ...exampleIncident, ...Object.fromEntries(given) };
+}

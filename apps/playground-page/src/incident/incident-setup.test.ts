@@ -1,0 +1,147 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { exampleIncident, type IncidentInput, readIncidentLink } from "./incident-input.ts";
+import {
+  candidateChanges,
+  type IncidentSetup,
+  listDeviations,
+  toFlags,
+  validateIncident,
+} from "./incident-setup.ts";
+
+const read = (changes: Partial<IncidentInput>) =>
+  validateIncident({ ...exampleIncident, ...changes });
+const check = "healthcheck.leader";
+
+const setup: IncidentSetup = {
+  settings: { ttl: 90, interval: 60, timeout: 5, backoff: 5, attempts: 1 },
+  probe: exampleIncident.probe,
+  readyIn: ["SERVER_ACTIVE"],
+  nodes: 3,
+  members: 1,
+  broke: "etcd",
+  seconds: 45,
+  tries: 20,
+};
+
+test("the example has lnd's defaults, which become the flags of its nodes", async () => {
+  assert.deepEqual(await read({}), setup);
+  assert.deepEqual(toFlags(setup), [
+    "--cluster.leader-session-ttl=90",
+    ...["interval=60s", "timeout=5s", "backoff=5s", "attempts=1"].map((one) => `--${check}.${one}`),
+  ]);
+  assert.deepEqual(readIncidentLink("#cluster&nodes=2&colour=red"), {
+    ...exampleIncident,
+    nodes: "2",
+  });
+});
+
+test("each count of the form is a whole number within its bounds", async () => {
+  const limits = { nodes: 5, members: 5, seconds: 900, tries: 60 };
+  const most = await read({
+    nodes: "5",
+    members: "5",
+    seconds: "900",
+    tries: "60",
+    broke: "member",
+  });
+  assert.deepEqual(most, { ...setup, ...limits, broke: "member" });
+  for (const [field, limit] of Object.entries(limits)) {
+    for (const value of [0, 1.5, limit + 1]) {
+      const message = `Enter a whole number from 1 to ${limit}.`;
+      await assert.rejects(read({ [field]: String(value) }), { field, message, line: undefined });
+    }
+  }
+});
+
+test("a setting outside what the page plays is refused with the range", async () => {
+  const least = `cluster.leader-session-ttl=2\n${check}.interval=1s\n${check}.timeout=0s\n${check}.backoff=0s\n${check}.attempts=0`;
+  assert.deepEqual((await read({ conf: least })).settings, {
+    ttl: 2,
+    interval: 1,
+    timeout: 0,
+    backoff: 0,
+    attempts: 0,
+  });
+  assert.equal((await read({ conf: `${check}.attempts=20` })).settings.attempts, 20);
+  for (const [name, value, range] of [
+    ["cluster.leader-session-ttl", "601", "2 to 600"],
+    [`${check}.interval`, "999ms", "1s to 600s"],
+    [`${check}.timeout`, "601s", "0s to 600s"],
+    [`${check}.backoff`, "601s", "0s to 600s"],
+    [`${check}.attempts`, "21", "0 to 20"],
+  ]) {
+    const message = `This page plays ${name} from ${range}.`;
+    await assert.rejects(read({ conf: `${name}=${value}` }), { field: "conf", message });
+  }
+});
+
+test("a text is refused when it is too long, when lnd refuses it, or when its check cannot pass", async () => {
+  await read({ conf: ";".repeat(200_000) });
+  for (const field of ["conf", "probe"]) {
+    const message = "This is longer than 200 kB.";
+    await assert.rejects(read({ [field]: " ".repeat(200_001) }), { field, message });
+  }
+  await assert.rejects(read({ conf: "\n\nno-such-flag=1" }), { field: "conf", line: 3 });
+  await assert.rejects(read({ conf: `${check}.timeout=0s` }), /timeout must be at least/);
+});
+
+test("a pod without a probe is ready in every state", async () => {
+  const { probe, readyIn } = await read({ probe: " " });
+  assert.deepEqual([probe, readyIn.length], ["", 6]);
+});
+
+test("a note says when lnd.conf does not turn the election on", () => {
+  const election = "cluster.enable-leader-election";
+  const note = `Played with ${election}=true, which this lnd.conf does not set.`;
+  assert.deepEqual(
+    ["", `${election}=0`, `${election}=False`, `${election}=1\ndb.backend=etcd`].map(
+      listDeviations,
+    ),
+    [[note], [note], [note], []],
+  );
+});
+
+const linesFor = (settings: Partial<IncidentSetup["settings"]>, seconds: number) =>
+  candidateChanges({ ...setup, seconds, settings: { ...setup.settings, ...settings } })
+    .map(({ newLine }) => newLine.replace(/^.*[.-]/, ""))
+    .join(" ");
+
+test("the lines to try outlast the incident and gRPC's backoff, or shorten the lease and the check", () => {
+  // A node is away for 1.6 times the incident and 5 s more; values are rounded up to 5 s.
+  assert.equal(linesFor({}, 45), "timeout=80s attempts=9 ttl=120 ttl=30 interval=10s");
+  assert.equal(
+    linesFor({ ttl: 35, attempts: 0 }, 25),
+    "timeout=45s attempts=1 ttl=70 ttl=15 interval=10s",
+  );
+  assert.equal(
+    linesFor({ ttl: 30, backoff: 0 }, 10),
+    "timeout=25s attempts=6 ttl=40 ttl=10 interval=5s",
+  );
+});
+
+test("a line that is already set, or that cannot be played, is not tried", () => {
+  assert.equal(linesFor({ timeout: 15, interval: 5, attempts: 2 }, 5), "ttl=30");
+  assert.equal(linesFor({}, 900), "ttl=30 interval=10s");
+});
+
+test("a change replaces one line, and a probe that passes in other states is changed first", () => {
+  assert.deepEqual(candidateChanges(setup)[0], {
+    oldLine: `${check}.timeout=5s`,
+    newLine: `${check}.timeout=80s`,
+    setup: { ...setup, settings: { ...setup.settings, timeout: 80 } },
+  });
+  for (const [probe, oldLine] of [
+    ["", "(no probe)"],
+    ["true", "true"],
+  ] as const) {
+    assert.deepEqual(
+      candidateChanges({ ...setup, probe, readyIn: ["LOCKED", "SERVER_ACTIVE"] })[0],
+      {
+        oldLine,
+        newLine: exampleIncident.probe,
+        setup: { ...setup, probe },
+      },
+    );
+  }
+});

@@ -1,0 +1,183 @@
+import { readLeaderSettings } from "@leaderlab/cluster/memory";
+import { explainBadCheck, type LndState, readConfLines } from "@leaderlab/lnd-timing";
+import { findPassingStates, usesUnknownProgram } from "../simulation/start-run.ts";
+import { exampleIncident, failureModes, type IncidentInput } from "./incident-input.ts";
+
+/**
+ * The lnd.conf settings that affect a failover, with their units and the range that can be
+ * simulated.
+ */
+const settingLines = {
+  ttl: { name: "cluster.leader-session-ttl", unit: "", min: 2, max: 600 },
+  interval: { name: "healthcheck.leader.interval", unit: "s", min: 1, max: 600 },
+  timeout: { name: "healthcheck.leader.timeout", unit: "s", min: 0, max: 600 },
+  backoff: { name: "healthcheck.leader.backoff", unit: "s", min: 0, max: 600 },
+  attempts: { name: "healthcheck.leader.attempts", unit: "", min: 0, max: 20 },
+} as const;
+
+type Setting = keyof typeof settingLines;
+const settingNames = Object.keys(settingLines) as readonly Setting[];
+const maxTextLength = 200_000;
+
+/** A validated incident, ready to simulate. Times are in seconds. */
+export interface IncidentSetup {
+  readonly settings: Readonly<Record<Setting, number>>;
+  readonly probe: string;
+  readonly readyIn: readonly LndState[];
+  readonly nodes: number;
+  readonly members: number;
+  readonly broke: keyof typeof failureModes;
+  readonly seconds: number;
+  /** The number of trials, each with a different start time. */
+  readonly tries: number;
+}
+
+/** An invalid form field. */
+export class FieldError extends Error {
+  override readonly name = "FieldError";
+  readonly field: keyof IncidentInput;
+  /** The 1-based line number within the field. */
+  readonly line: number | undefined;
+
+  constructor(field: keyof IncidentInput, message: string, line?: number) {
+    super(message);
+    this.field = field;
+    this.line = line;
+  }
+}
+
+/** Validates the form. Rejects with a FieldError. */
+export async function validateIncident(formValues: IncidentInput): Promise<IncidentSetup> {
+  const count = (field: keyof IncidentInput, max: number) => {
+    const value = Number(formValues[field]);
+    if (Number.isInteger(value) && value >= 1 && value <= max) return value;
+    throw new FieldError(field, `Enter a whole number from 1 to ${max}.`);
+  };
+  for (const field of ["conf", "probe"] as const) {
+    if (formValues[field].length > maxTextLength)
+      throw new FieldError(field, "This is longer than 200 kB.");
+  }
+  const settings = readSettings(formValues.conf);
+  const sizes = {
+    nodes: count("nodes", 5),
+    members: count("members", 5),
+    seconds: count("seconds", 900),
+    tries: count("tries", 60),
+  };
+  if (!Object.hasOwn(failureModes, formValues.broke))
+    throw new FieldError("broke", "Choose what broke.");
+  if (formValues.broke === "member" && sizes.members === 1) {
+    throw new FieldError("broke", "With one member, choose “etcd was away”.");
+  }
+  const probe = formValues.probe.trim();
+  if (probe !== "" && (await usesUnknownProgram(probe))) {
+    throw new FieldError(
+      "probe",
+      "This page can run lncli and curl with grep, jq, sed, awk and test, but no other program.",
+    );
+  }
+  // Kubernetes treats a pod without a readiness probe as ready.
+  const readyIn = await findPassingStates(probe || "true");
+  return { settings, probe, readyIn, ...sizes, broke: formValues.broke as IncidentSetup["broke"] };
+}
+
+function readSettings(text: string): IncidentSetup["settings"] {
+  let read: ReturnType<typeof readLeaderSettings>;
+  try {
+    read = readLeaderSettings({ path: "lnd.conf", text }, {});
+  } catch (error) {
+    const { message } = error as Error;
+    const [, line, reason] = /lnd\.conf:(\d+): (.*)/s.exec(message) ?? [];
+    if (line === undefined) throw new FieldError("conf", message);
+    throw new FieldError("conf", `lnd refuses line ${line}: ${reason}`, Number(line));
+  }
+  const problem = explainBadCheck(read);
+  if (problem !== undefined) throw new FieldError("conf", `${problem}.`);
+  const { intervalMs, timeoutMs, backoffMs, attempts } = read.leaderCheck;
+  const settings = {
+    ttl: read.sessionTtlSeconds,
+    interval: intervalMs / 1000,
+    timeout: timeoutMs / 1000,
+    backoff: backoffMs / 1000,
+    attempts,
+  };
+  const outOfRange = settingNames.find((setting) => !isInRange(setting, settings[setting]));
+  if (outOfRange === undefined) return settings;
+  const { name, min, max, unit } = settingLines[outOfRange];
+  throw new FieldError("conf", `This page plays ${name} from ${min}${unit} to ${max}${unit}.`);
+}
+
+function isInRange(setting: Setting, value: number): boolean {
+  return value >= settingLines[setting].min && value <= settingLines[setting].max;
+}
+
+/** Lists where the simulated nodes differ from a valid lnd.conf. */
+export function listDeviations(conf: string): readonly string[] {
+  const values = new Map(readConfLines(conf).lines.map(({ name, value }) => [name, value]));
+  const backend = values.get("db.backend") ?? "etcd";
+  const notes: string[] = [];
+  if (backend !== "etcd") {
+    notes.push(
+      `Played with lnd's data in etcd, not ${backend}: your leader can still save invoices without etcd.`,
+    );
+  }
+  if (/^(0|f)/i.test(values.get("cluster.enable-leader-election") ?? "false")) {
+    notes.push(
+      "Played with cluster.enable-leader-election=true, which this lnd.conf does not set.",
+    );
+  }
+  return notes;
+}
+
+function formatLine(setting: Setting, value: number): string {
+  const { name, unit } = settingLines[setting];
+  return `${name}=${value}${unit}`;
+}
+
+/** Returns the settings as lnd flags. */
+export function toFlags({ settings }: IncidentSetup): string[] {
+  return settingNames.map((setting) => `--${formatLine(setting, settings[setting])}`);
+}
+
+/** The setup that results from changing one line. */
+export interface LineChange {
+  readonly oldLine: string;
+  readonly newLine: string;
+  readonly setup: IncidentSetup;
+}
+
+/**
+ * Returns the changes worth simulating: those that outlast the incident, and those that fail over
+ * sooner.
+ */
+export function candidateChanges(setup: IncidentSetup): readonly LineChange[] {
+  const { settings, seconds, readyIn, probe } = setup;
+  const { ttl, interval, timeout, backoff } = settings;
+  const roundUp = (value: number) => Math.ceil(value / 5) * 5;
+  // gRPC's reconnect backoff keeps a node disconnected for longer than etcd is down.
+  const disconnectedSeconds = roundUp(1.6 * seconds + 5);
+  const values: readonly (readonly [Setting, number])[] = [
+    ["timeout", disconnectedSeconds],
+    [
+      "attempts",
+      settings.attempts === 0 ? 1 : Math.ceil(disconnectedSeconds / (timeout + backoff)) + 1,
+    ],
+    // Up to a third of the TTL may have passed since the last keep-alive.
+    ["ttl", Math.max(ttl, roundUp(1.5 * disconnectedSeconds))],
+    ["ttl", roundUp(ttl / 3)],
+    ["interval", roundUp(Math.min(ttl, interval) / 6)],
+  ];
+  const changes = values
+    .filter(([setting, value]) => value !== settings[setting] && isInRange(setting, value))
+    .map(([setting, value]) => ({
+      oldLine: formatLine(setting, settings[setting]),
+      newLine: formatLine(setting, value),
+      setup: { ...setup, settings: { ...settings, [setting]: value } },
+    }));
+  if (readyIn.join() === "SERVER_ACTIVE") return changes;
+  const probed = { ...setup, readyIn: ["SERVER_ACTIVE"] } as const;
+  return [
+    { oldLine: probe || "(no probe)", newLine: exampleIncident.probe, setup: probed },
+    ...changes,
+  ];
+}

@@ -1,0 +1,121 @@
+import { type EventPattern, matches } from "@leaderlab/cluster/scenarios";
+import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/cluster/state";
+import type { PosedQuestion, QuestionRun } from "./prompt.ts";
+
+/** The maximum length of the description in a question's link. */
+export const maxSentenceLength = 200;
+/** The answer must occur within this time after the question. */
+export const answerWithinMs = 600_000;
+/** How much virtual time to simulate between checks for the answer. */
+const stepMs = 25_000;
+
+interface Topic {
+  readonly ask: string;
+  readonly asksForNode?: boolean;
+  /** Finds the event that answers the question. */
+  readonly find: (events: readonly TimelineEvent[], stopMs: number) => TimelineEvent | undefined;
+}
+
+const next =
+  (pattern: EventPattern): Topic["find"] =>
+  (events, stopMs) =>
+    events.find((event) => event.atMs > stopMs && matches(event, pattern));
+
+const endOfOutage: Topic["find"] = (events, stopMs) => {
+  const outage = measureService(events).outages.find(({ toMs }) => (toMs ?? 0) > stopMs);
+  return events.find(({ kind, atMs }) => kind === "invoiceAdded" && atMs === outage?.toMs);
+};
+
+/** The questions that can be asked about any run, keyed by their name in links. */
+export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>([
+  ["invoice", { ask: "How long until invoices get through again?", find: endOfOutage }],
+  [
+    "election",
+    { ask: "How long until the next node is elected?", find: next({ kind: "elected" }) },
+  ],
+  [
+    "one-leader",
+    {
+      ask: "How long until only one node leads again?",
+      find: next({ kind: "windowClosed", window: "overlap" }),
+    },
+  ],
+  ["expiry", { ask: "How long until a lease expires?", find: next({ kind: "leaseExpired" }) }],
+  [
+    "who-leads",
+    { ask: "Which node leads next?", asksForNode: true, find: next({ kind: "elected" }) },
+  ],
+  [
+    "who-exits",
+    { ask: "Which node exits next?", asksForNode: true, find: next({ kind: "exited" }) },
+  ],
+]);
+
+/** A question that a user created from a run. */
+export interface CustomQuestion {
+  readonly topic: string;
+  /** The author's description of what has happened so far. */
+  readonly sentence: string;
+}
+
+/**
+ * Returns the question with its answer, and the run trimmed to shortly after it. Returns undefined
+ * if the run does not answer it.
+ */
+export function poseQuestion(
+  { topic: name, sentence }: CustomQuestion,
+  run: Omit<QuestionRun, "answer">,
+): PosedQuestion | undefined {
+  const { stopMs } = run;
+  const topic = questionTopics.get(name);
+  const found = topic?.find(run.events, stopMs);
+  if (topic === undefined || found === undefined) return undefined;
+  const tookMs = found.atMs - stopMs;
+  if (tookMs > answerWithinMs) return undefined;
+  const nowMs = Math.min(run.nowMs, stopMs + Math.max(2 * run.ttlMs, 1.3 * tookMs));
+  const events = run.events.filter(({ atMs }) => atMs <= nowMs);
+  const ask = `${sentence} ${topic.ask}`.trim();
+  if (topic.asksForNode && "node" in found) {
+    const choices = new StateHistory(events).last.nodes.map((node) => node.name);
+    return { prompt: { ask, choices }, run: { ...run, events, nowMs, answer: found.node } };
+  }
+  const time = { closeMs: Math.max(1000, tookMs / 5) };
+  return { prompt: { ask, choices: [], time }, run: { ...run, events, nowMs, answer: tookMs } };
+}
+
+/**
+ * Like `poseQuestion`, but simulates only as far as needed. `playTo` resolves to the events since
+ * its previous call.
+ */
+export async function playToAnswer(
+  question: CustomQuestion,
+  times: Pick<QuestionRun, "stopMs" | "ttlMs">,
+  playTo: (untilMs: number) => Promise<readonly TimelineEvent[]>,
+): Promise<PosedQuestion | undefined> {
+  let events: readonly TimelineEvent[] = [];
+  for (let aheadMs = stepMs; ; aheadMs += stepMs) {
+    const nowMs = times.stopMs + aheadMs;
+    events = events.concat(await playTo(nowMs));
+    const posed = poseQuestion(question, { ...times, events, nowMs });
+    const isComplete = posed !== undefined && posed.run.nowMs < nowMs;
+    if (isComplete || aheadMs >= answerWithinMs) return posed;
+  }
+}
+
+/** Appends a question to a run's link. */
+export function writeQuestionLink(runLink: string, { topic, sentence }: CustomQuestion): string {
+  return `${runLink}&${new URLSearchParams({ ask: topic, ...(sentence !== "" && { say: sentence }) })}`;
+}
+
+/** Parses a link from `writeQuestionLink`. Returns undefined if it has no question. */
+export function readQuestionLink(
+  hash: string,
+): (CustomQuestion & { readonly runLink: string }) | undefined {
+  const fields = new URLSearchParams(hash.replace(/^#/, ""));
+  const topic = fields.get("ask");
+  if (topic === null) return undefined;
+  const sentence = (fields.get("say") ?? "").slice(0, maxSentenceLength);
+  fields.delete("ask");
+  fields.delete("say");
+  return { topic, sentence, runLink: fields.toString() };
+}

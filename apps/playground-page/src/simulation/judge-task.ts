@@ -1,0 +1,45 @@
+import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
+import { measureService } from "@leaderlab/cluster/state";
+import type { LessonExpectation, LessonScenario, Task } from "../lessons/lesson.ts";
+import { formatDuration } from "../view/format-time.ts";
+import type { PlayedRun } from "./played-run.ts";
+import { judgeRun } from "./start-run.ts";
+
+/**
+ * Evaluates each goal of a task. A missed goal has a `problem`, which is the measured value or an
+ * empty string.
+ */
+export function judgeTask(
+  { pass }: Task,
+  run: PlayedRun,
+  scenario: LessonScenario,
+): Promise<readonly ExpectationResult[]> {
+  const judged = pass.map(async (goal) => {
+    const { says, when } = "says" in goal ? goal : { says: undefined, when: [goal] };
+    const results = await judgeRun(when, run, scenario);
+    const expectation = says ?? results[0]?.expectation ?? "";
+    const index = results.findIndex(({ problem }) => problem !== undefined);
+    const missed = when[index];
+    if (missed === undefined) return { expectation };
+    return {
+      expectation,
+      problem: describeMeasurement(missed, results[index]?.problem ?? "", run),
+    };
+  });
+  return Promise.all(judged);
+}
+
+function describeMeasurement(
+  expectation: LessonExpectation,
+  problem: string,
+  run: PlayedRun,
+): string {
+  if ("readyIn" in expectation) return problem;
+  if ("window" in expectation && expectation.window === "noInvoice") {
+    return `none for ${formatDuration(measureService(run.events).longestMs(run.nowMs))}`;
+  }
+  const seconds = /([\d.]+) s$/.exec(problem)?.[1];
+  if (seconds === undefined) return /\d+ times/.exec(problem)?.[0] ?? "";
+  const span = formatDuration(Number(seconds) * 1000);
+  return "event" in expectation ? `took ${span}` : `lasted ${span}`;
+}

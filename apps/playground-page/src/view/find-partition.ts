@@ -1,0 +1,14 @@
+import type { ClusterState, FaultSpec } from "@leaderlab/cluster/state";
+
+/** Returns the fault that partitions two members, if there is one. */
+export function findPartition(
+  { faults }: ClusterState,
+  a: string,
+  b: string,
+): FaultSpec | undefined {
+  if (a === b) return undefined;
+  const links = [`${a}:${b}`, `${b}:${a}`, `*:${a}`, `*:${b}`];
+  return faults.find(
+    ({ spec }) => (spec.kind === "blackhole" || spec.kind === "reset") && links.includes(spec.link),
+  )?.spec;
+}

@@ -1,0 +1,91 @@
+import type { ScenarioRun } from "@leaderlab/cluster/memory";
+import { analyzeIncident } from "../incident/analyze-incident.ts";
+import { applyCustomSettings } from "../lessons/custom-settings.ts";
+import { changeScenario } from "../lessons/lesson.ts";
+import { findAnswer, isQuestionEvent } from "../simulation/find-answer.ts";
+import { judgeTask } from "../simulation/judge-task.ts";
+import type { PlayedRun } from "../simulation/played-run.ts";
+import {
+  findPassingStates,
+  startLessonRun,
+  startRun,
+  usesUnknownProgram,
+} from "../simulation/start-run.ts";
+import { TimelineBatches } from "./timeline-batches.ts";
+import type { RunUpdate, SimulationRequest, SimulationResponses } from "./worker-messages.ts";
+
+/** The maximum virtual time of a lesson's run. */
+const lessonLimitMs = 3_600_000;
+
+const unknownProbe =
+  "This command calls a program that the page does not have. Use lncli or curl with grep, jq, sed, awk or test.";
+
+/** The simulator behind the page. It handles one request at a time and keeps the latest run. */
+export class Simulation {
+  #run: ScenarioRun | undefined;
+  readonly #recordings = new Map<string, string>();
+  #analysis: ReturnType<typeof analyzeIncident> | undefined;
+  readonly #timeline = new TimelineBatches();
+  /** How many events have been sent to the page. */
+  #sentCount = 0;
+
+  async answer(
+    request: SimulationRequest,
+  ): Promise<SimulationResponses[keyof SimulationResponses]> {
+    switch (request.ask) {
+      case "ping":
+        return undefined;
+      case "timeline":
+        return this.#timeline.read(await request.file.text(), request.name);
+      case "analyze":
+        if (request.formValues !== undefined) this.#analysis = analyzeIncident(request.formValues);
+        return (await this.#analysis?.next())?.value ?? { kind: "done" };
+      case "timelinePart":
+        return this.#timeline.batchFrom(request.from);
+      case "recording":
+        this.#recordings.set(request.name, request.text);
+        return undefined;
+      case "run":
+        this.#sentCount = 0;
+        this.#run = await startRun(request.spec);
+        return this.#playTo(this.#run, request.untilMs);
+      case "extend":
+        if (this.#run === undefined) throw new Error("there is no run to extend");
+        return this.#playTo(this.#run, request.untilMs);
+      case "lessonRun": {
+        const { lesson, chosen, seed, custom } = request;
+        const scenario = applyCustomSettings(changeScenario(lesson, chosen), custom);
+        for (const probe of [scenario.readiness, scenario.liveness]) {
+          if (probe !== undefined && (await usesUnknownProgram(probe)))
+            throw new Error(unknownProbe);
+        }
+        const run = await startLessonRun({ scenario, seed, steps: [] }, this.#recordings);
+        await run.runToEnd(lessonLimitMs);
+        return {
+          ...this.#slice(run, 0),
+          stop: run.events.find((event) => isQuestionEvent(lesson.question, event)),
+          answer: await findAnswer(lesson.question, run, scenario),
+          pass: await judgeTask(lesson.task, run, scenario),
+          probe:
+            scenario.readiness === undefined
+              ? undefined
+              : {
+                  command: scenario.readiness,
+                  readyIn: await findPassingStates(scenario.readiness),
+                },
+        };
+      }
+    }
+  }
+
+  async #playTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {
+    await run.runTo(untilMs);
+    const part = this.#slice(run, this.#sentCount);
+    this.#sentCount = run.events.length;
+    return part;
+  }
+
+  #slice({ events, nowMs, problems }: PlayedRun, from: number): RunUpdate {
+    return { events: events.slice(from), nowMs, problems };
+  }
+}

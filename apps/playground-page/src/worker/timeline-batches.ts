@@ -1,0 +1,36 @@
+import { parseTimeline, type TimelineEvent } from "@leaderlab/cluster/state";
+
+/** A summary of a parsed timeline file. */
+export interface TimelineSummary {
+  readonly count: number;
+  /** The time of its last event. */
+  readonly endMs: number;
+  /** The lease TTL, if the file records it. */
+  readonly ttlMs: number | undefined;
+}
+
+/** The page can process this many events at once without a visible pause. */
+const batchSize = 1000;
+
+/** Holds a parsed timeline file and hands out its events in batches. */
+export class TimelineBatches {
+  #events: readonly TimelineEvent[] = [];
+
+  /** Parses a file and keeps its events for `batchFrom`. Throws TimelineFileError. */
+  read(text: string, name: string): TimelineSummary {
+    const { events, header } = parseTimeline(text, name);
+    this.#events = events;
+    const { sessionTtlSeconds, ttlSeconds } = header.options ?? {};
+    const ttl = sessionTtlSeconds ?? ttlSeconds;
+    return {
+      count: events.length,
+      endMs: events.at(-1)?.atMs ?? 0,
+      ttlMs: typeof ttl === "number" ? ttl * 1000 : undefined,
+    };
+  }
+
+  /** Returns the next batch of events from the last file read. */
+  batchFrom(from: number): readonly TimelineEvent[] {
+    return this.#events.slice(from, from + batchSize);
+  }
+}

@@ -1,0 +1,31 @@
+import { make, part } from "./elements.ts";
+
+/** The minimum interval between screen reader announcements. */
+const throttleMs = 5000;
+
+const region = make("p", { class: "unseen", "aria-live": "polite", "data-part": "spoken" });
+part("headline").after(region);
+let latest = "";
+let isThrottled = false;
+
+/**
+ * Announces a sentence to screen readers if it has changed. Of several in quick succession, only
+ * the first and last are announced.
+ */
+export function announce(sentence: string): void {
+  latest = sentence;
+  if (isThrottled || region.textContent === sentence) return;
+  region.textContent = sentence;
+  isThrottled = true;
+  afterFrames(throttleMs, () => {
+    isThrottled = false;
+    announce(latest);
+  });
+}
+
+/** Calls back on the first animation frame after a delay. */
+export function afterFrames(delayMs: number, callback: () => void): void {
+  const dueMs = performance.now() + delayMs;
+  const check = (nowMs: number) => (nowMs >= dueMs ? callback() : requestAnimationFrame(check));
+  requestAnimationFrame(check);
+}

@@ -1,0 +1,298 @@
+import type { ClusterState } from "@leaderlab/cluster/state";
+import { type ClusterLayout, layOut } from "../../src/view/cluster-layout.ts";
+import {
+  actsAsLeader,
+  describeOthers,
+  type NodeView,
+  type ShownState,
+  shownNodes,
+  viewNodes,
+} from "../../src/view/node-view.ts";
+import { buttonAttributes } from "../dom/button-attributes.ts";
+import { make, type PageChild, render } from "../dom/elements.ts";
+import { boxHeight, drawBox } from "./draw-box.ts";
+import { drawEtcdLink } from "./etcd-link.ts";
+import { drawKey, type LeaseView } from "./key-drawing.ts";
+import type { Point } from "./link-icons.ts";
+import { drawMembers, drawMembersHeading } from "./member-drawing.ts";
+import { drawMoney, type MoneyOptions } from "./money-drawing.ts";
+
+/** Options for `drawCluster`. */
+export interface DrawingOptions extends LeaseView, MoneyOptions {
+  readonly selected: string | undefined;
+  readonly isFlat: boolean;
+  readonly canAct: boolean;
+  onSelect(node: string): void;
+  /** Called when the user clicks a link to partition or heal it. */
+  onLink(link: string, isCut: boolean): void;
+}
+
+/** Draws the cluster: apps, proxy, nodes, and each node's key in etcd in the node's row. */
+export function drawCluster(svg: SVGSVGElement, state: ShownState, options: DrawingOptions): void {
+  const all = viewNodes(state);
+  if (all.length === 0) {
+    svg.setAttribute("viewBox", "0 0 900 1");
+    render(svg);
+    return;
+  }
+  const nodes = shownNodes(all, options.selected);
+  const hiddenCount = all.length - nodes.length;
+  const { isNarrow } = options;
+  const hasChannels = state.channels.length > 0;
+  const layout = layOut({
+    hasChannels,
+    memberOfNodes: nodes.map(({ member }) =>
+      Math.max(
+        0,
+        state.members.findIndex(({ name }) => name === member),
+      ),
+    ),
+    hasMore: hiddenCount > 0,
+    members: state.members.length,
+    hasProxy: state.proxyTarget !== undefined,
+    isNarrow,
+    isFlat: options.isFlat,
+  });
+  const { rowHeight, members } = layout;
+  const hasPayer = state.payments.length > 0 && !isNarrow && !hasChannels;
+  const payerEnd = hasPayer ? payerY(layout) + boxHeight + 6 : 0;
+  const money = hasChannels ? drawMoney(state.channels, nodes, layout, options) : undefined;
+  const height = Math.max(layout.height, payerEnd, money?.bottom ?? 0);
+  svg.setAttribute("viewBox", `0 0 ${layout.width} ${height}`);
+  const rowY = (index: number) => layout.rows[index] ?? 0;
+  const keys = { x: layout.keyX, width: layout.keyWidth, height: rowHeight };
+  render(
+    svg,
+    hatching(),
+    members && make("rect", { ...members.background, rx: 10, class: "etcd-ground" }),
+    ...headings(layout, state, isNarrow),
+    money?.element,
+    make("g", {}, ...(hasPayer ? drawPayments(state, nodes, layout, rowY) : [])),
+    !isNarrow &&
+      make(
+        "g",
+        { class: state.outage && "no-service" },
+        ...drawClientPath(state, nodes, layout, rowY),
+      ),
+    ...nodes.flatMap((node, index) => [
+      drawEtcdLink(node, state, layout, rowY(index), options),
+      drawNode(node, layout, rowY(index), options),
+      drawKey(node, state, { ...keys, y: rowY(index) }, options),
+    ]),
+    ...(members === undefined ? [] : drawMembers(state, members, options)),
+    hiddenCount > 0 &&
+      make(
+        "text",
+        { x: layout.nodeX, y: layout.moreY, class: "quiet" },
+        describeOthers(all.filter((node) => !nodes.includes(node))),
+      ),
+  );
+}
+
+/** Returns the SVG pattern that marks a leader without a key. */
+export function hatching(): Element {
+  return make(
+    "defs",
+    {},
+    make(
+      "pattern",
+      {
+        id: "hatch",
+        width: 14,
+        height: 14,
+        patternUnits: "userSpaceOnUse",
+        patternTransform: "rotate(45)",
+      },
+      make("rect", { width: 14, height: 14, class: "hatch-ground" }),
+      make("rect", { width: 5, height: 14, class: "hatch-line" }),
+    ),
+  );
+}
+
+function headings(
+  layout: ClusterLayout,
+  state: ClusterState,
+  isNarrow: boolean,
+): readonly PageChild[] {
+  const heading = (x: number, text: string, anchor = "middle") =>
+    make("text", { x, y: 18, "text-anchor": anchor, class: "quiet" }, text);
+  if (isNarrow)
+    return [heading(2, "nodes", "start"), heading(layout.keyX, "keys in etcd", "start")];
+  const { appsWidth, proxyX, proxyWidth, nodeX, nodeWidth, keyX, keyWidth, members } = layout;
+  return [
+    heading(7 + appsWidth / 2, "clients"),
+    state.proxyTarget !== undefined && heading(proxyX + proxyWidth / 2 - 1, "proxy"),
+    heading(nodeX + nodeWidth / 2, "Lightning nodes, one shared wallet"),
+    ...(members === undefined
+      ? [
+          heading(
+            keyX + keyWidth / 2,
+            state.isEtcdRunning ? "etcd: keys in order, first leads" : "etcd is down",
+          ),
+        ]
+      : [
+          drawMembersHeading({ x: 612, y: 18 }),
+          make("path", { d: keyShape({ x: keyX + 16, y: 13 }, 0.6), class: "key-sign" }),
+          heading(keyX + 46, "keys in order: first leads", "start"),
+        ]),
+  ];
+}
+
+function verticalCentre({ rows, rowHeight }: ClusterLayout): number {
+  return rows.length === 0 ? 0 : (Math.min(...rows) + Math.max(...rows) + rowHeight) / 2;
+}
+
+/** Returns the top of a paying peer's box, which is below the apps. */
+function payerY(layout: ClusterLayout): number {
+  return verticalCentre(layout) + boxHeight / 2 + 18;
+}
+
+/** Draws pending payments in a lab without channels, as a line to the current leader. */
+function drawPayments(
+  { payments }: ClusterState,
+  nodes: readonly NodeView[],
+  layout: ClusterLayout,
+  rowY: (index: number) => number,
+): readonly PageChild[] {
+  const [first] = payments;
+  if (first === undefined) return [];
+  const y = payerY(layout);
+  const caption =
+    payments.length === 1 ? `pays ${first.satoshis} sat` : `${payments.length} payments`;
+  const leader = nodes.findIndex(({ appearance }) => appearance === "leads");
+  const startX = 8 + layout.appsWidth;
+  const startY = y + boxHeight / 2;
+  const endX = layout.nodeX - 4;
+  const endY = leader < 0 ? startY : rowY(leader) + layout.rowHeight * 0.75;
+  const d =
+    leader < 0
+      ? `M${startX} ${startY}H${endX - 60}`
+      : `M${startX} ${startY}C${endX - 120} ${startY} ${endX - 120} ${endY} ${endX} ${endY}`;
+  return [
+    make("path", { d, class: "way held", "data-payment": first.payment }),
+    drawBox({ x: 8, y }, layout.appsWidth, [first.from, caption]),
+  ];
+}
+
+/** Draws the path from the clients to the nodes. */
+function drawClientPath(
+  state: ShownState,
+  nodes: readonly NodeView[],
+  layout: ClusterLayout,
+  rowY: (index: number) => number,
+): readonly PageChild[] {
+  const { nodeX, rowHeight, appsWidth, proxyX, proxyWidth } = layout;
+  const appsEnd = 8 + appsWidth;
+  const isAbovePeers = state.channels.length > 0 && layout.members === undefined;
+  const middle = isAbovePeers ? rowY(0) + rowHeight / 2 : verticalCentre(layout);
+  const hasProxy = state.proxyTarget !== undefined;
+  const serving = nodes.filter(actsAsLeader);
+  const targets = hasProxy ? [state.proxyTarget] : (state.ready ?? serving.map(({ name }) => name));
+  const startX = hasProxy ? proxyX + proxyWidth : appsEnd;
+  const lines = nodes
+    .map((node, index) => ({ isUsed: targets.includes(node.name), y: rowY(index) + rowHeight / 2 }))
+    .filter(({ isUsed }) => isUsed || !isAbovePeers)
+    .sort((a, b) => Number(a.isUsed) - Number(b.isUsed))
+    .map(({ isUsed, y }) => {
+      const endX = nodeX - (isUsed ? 16 : 4);
+      const bend = (nodeX - startX) * 0.45;
+      const curve = `C${startX + bend} ${middle} ${endX - bend} ${y} ${endX} ${y}`;
+      const d = `M${startX} ${middle}${isAbovePeers ? `H${endX - 8}V${y}H${endX}` : curve}`;
+      return make(
+        "g",
+        {},
+        make("path", { d, class: isUsed ? "way used" : "way" }),
+        isUsed && make("path", { d: `M${endX - 2} ${y - 9}l18 9l-18 9z`, class: "arrow" }),
+      );
+    });
+  const box = (x: number, width: number, title: string, text: string) =>
+    drawBox({ x, y: middle - boxHeight / 2 }, width, [title, text]);
+  const answered = targets.some((name) => name !== null && name !== undefined);
+  const found = answered ? "find a node" : "find nobody";
+  return [
+    ...lines,
+    hasProxy && make("path", { d: `M${appsEnd} ${middle}H${proxyX - 16}`, class: "way used" }),
+    hasProxy && make("path", { d: `M${proxyX - 18} ${middle - 9}l18 9l-18 9z`, class: "arrow" }),
+    make("g", { class: "apps" }, box(8, appsWidth, "apps", state.outage ? "no invoice" : found)),
+    hasProxy &&
+      box(
+        proxyX,
+        proxyWidth,
+        "one address",
+        state.proxyTarget === null ? "leads nowhere" : `to ${state.proxyTarget}`,
+      ),
+  ];
+}
+
+function drawNode(
+  node: NodeView,
+  layout: ClusterLayout,
+  y: number,
+  options: DrawingOptions,
+): Element {
+  const { nodeX: x, nodeWidth: width, rowHeight: height } = layout;
+  const isSelected = node.name === options.selected;
+  return make(
+    "g",
+    {
+      ...buttonAttributes(() => options.onSelect(node.name)),
+      class: `node ${node.appearance}`,
+      "aria-pressed": String(isSelected),
+      "data-key": `node ${node.name}`,
+      "data-node": node.name,
+      "data-look": node.appearance,
+    },
+    isSelected &&
+      make("rect", {
+        x: x - 6,
+        y: y - 6,
+        width: width + 12,
+        height: height + 12,
+        rx: 15,
+        class: "chosen",
+      }),
+    make("rect", { x, y, width, height, rx: 10, class: "body" }),
+    make("text", { x: x + 22, y: y + height / 2 - 6, class: "name" }, node.name),
+    make("text", { x: x + 22, y: y + height / 2 + 19, class: "words" }, node.caption),
+    drawIcon(node, x + width - 48, y + height / 2),
+  );
+}
+
+/** Draws an icon next to the caption, so that no state is conveyed by colour alone. */
+function drawIcon({ appearance }: NodeView, x: number, y: number): Element | undefined {
+  const key = keyShape({ x, y });
+  switch (appearance) {
+    case "leads":
+    case "failing":
+      return make("path", { d: key, class: "sign" });
+    case "keyless":
+      return make("path", { d: `${key}M${x + 2} ${y + 15}L${x + 34} ${y - 15}`, class: "sign" });
+    case "starting":
+      return make("path", {
+        d: `M${x + 6} ${y - 9}l12 9l-12 9M${x + 20} ${y - 9}l12 9l-12 9`,
+        class: "sign",
+      });
+    case "frozen":
+      return make("path", {
+        d: `M${x + 12} ${y - 10}v20M${x + 24} ${y - 10}v20`,
+        class: "sign heavy",
+      });
+    case "dead":
+      return make("path", {
+        d: `M${x + 8} ${y - 10}l20 20M${x + 28} ${y - 10}l-20 20`,
+        class: "sign",
+      });
+    default:
+      return make(
+        "g",
+        { class: "dots" },
+        ...[8, 19, 30].map((dx) => make("circle", { cx: x + dx, cy: y, r: 3.6 })),
+      );
+  }
+}
+
+function keyShape({ x, y }: Point, size = 1): string {
+  const scaled = (units: number) => units * size;
+  const ring = `a${scaled(8)} ${scaled(8)} 0 1 0`;
+  return `M${x + scaled(2)} ${y}${ring} ${scaled(16)} 0${ring} ${-scaled(16)} 0M${x + scaled(18)} ${y}h${scaled(18)}v${scaled(7)}M${x + scaled(29)} ${y}v${scaled(6)}`;
+}

@@ -1,0 +1,102 @@
+import type { AnalysisProgress } from "../../src/incident/analysis-progress.ts";
+import {
+  exampleIncident,
+  failureModes,
+  type IncidentInput,
+} from "../../src/incident/incident-input.ts";
+import { type Attributes, keyCap, make, type PageChild } from "../dom/elements.ts";
+
+type Field = keyof IncidentInput;
+
+/** The "Your cluster" form. It is created once, so that the browser keeps what the user types. */
+export class IncidentForm {
+  readonly element: HTMLFormElement;
+  readonly #problem = make("p", { class: "problem", id: "night-problem", role: "alert" });
+
+  constructor(formValues: IncidentInput, onPlay: () => void) {
+    const field = (label: string, tag: string, attributes: Attributes, ...content: PageChild[]) =>
+      make("label", { class: tag }, label, make(tag, attributes, ...content));
+    const text = (name: Field, label: string, rows: number) =>
+      field(label, "textarea", { name, rows, spellcheck: "false", autocapitalize: "off" });
+    const counts = ["1", "2", "3", "4", "5"];
+    const count = (name: Field, label: string) =>
+      field(label, "select", { name }, ...counts.map((option) => make("option", {}, option)));
+    const choices = Object.entries(failureModes).map(([value, { label }]) =>
+      make("option", { value }, label),
+    );
+    const onsubmit = (event: Event) => {
+      event.preventDefault();
+      onPlay();
+    };
+    this.element = make<HTMLFormElement>(
+      "form",
+      { class: "night-form", "data-key": "night", onsubmit },
+      make("h2", {}, "Your cluster"),
+      make(
+        "p",
+        { class: "quiet" },
+        "Paste what you have: it stays in this page. A link holds the probe and the election's settings, no other line.",
+      ),
+      text("conf", "lnd.conf", 9),
+      text("probe", "Readiness probe", 2),
+      count("nodes", "Nodes"),
+      count("members", "etcd members"),
+      field("What broke", "select", { name: "broke" }, ...choices),
+      field("For, in seconds", "input", { name: "seconds", inputmode: "numeric" }),
+      // Only a link can set this field, so show it only if one has.
+      make(
+        "label",
+        { hidden: formValues.tries === exampleIncident.tries },
+        "Tries",
+        make("input", { name: "tries" }),
+      ),
+      make("button", { type: "submit", class: "main wide" }, "Play my night ", keyCap("Enter")),
+      make(
+        "p",
+        { class: "quiet" },
+        `Played ${formValues.tries} times, each a little later: it matters when an outage begins. The worst try counts.`,
+      ),
+    );
+    for (const [name, value] of Object.entries(formValues)) this.#input(name).value = value;
+  }
+
+  get formValues(): IncidentInput {
+    const names = [
+      "conf",
+      "probe",
+      "nodes",
+      "members",
+      "broke",
+      "seconds",
+      "tries",
+    ] satisfies Field[];
+    return Object.fromEntries(
+      names.map((name) => [name, this.#input(name).value]),
+    ) as IncidentInput;
+  }
+
+  /** Shows an error below a field, and selects the offending line. */
+  showError({ field, message, line }: Extract<AnalysisProgress, { kind: "refused" }>): void {
+    const input = this.#input(field);
+    this.#problem.textContent = message;
+    input.parentElement?.after(this.#problem);
+    input.setAttribute("aria-invalid", "true");
+    input.setAttribute("aria-describedby", this.#problem.id);
+    if (line !== undefined) {
+      const upToLine = input.value.split("\n").slice(0, line).join("\n");
+      input.setSelectionRange(upToLine.lastIndexOf("\n") + 1, upToLine.length);
+    }
+    input.focus();
+  }
+
+  clearProblem(): void {
+    this.#problem.remove();
+    const input = this.element.querySelector("[aria-invalid]");
+    input?.removeAttribute("aria-invalid");
+    input?.removeAttribute("aria-describedby");
+  }
+
+  #input(name: string): HTMLInputElement {
+    return this.element.elements.namedItem(name) as HTMLInputElement;
+  }
+}

@@ -1,0 +1,78 @@
+import type { Lesson } from "../../src/lessons/lesson.ts";
+import { currentChoice } from "../../src/lessons/lesson-choices.ts";
+import { getPrompt } from "../../src/lessons/prompt.ts";
+import type { Player } from "../player/player.ts";
+import type { Course, LessonRun } from "./course.ts";
+import { QuestionSession } from "./question-session.ts";
+
+/**
+ * How long a rerun takes to play. It is faster than the first run, because the reader may need
+ * several attempts.
+ */
+const rerunMs = 3000;
+
+/** A lesson in progress: its question, followed by its task. */
+export class LessonSession extends QuestionSession {
+  readonly lesson: Lesson;
+  readonly course: Course;
+  declare run: LessonRun | undefined;
+  declare shown: LessonRun | undefined;
+  /** The current choices in the task. */
+  readonly chosen: Record<string, string | number> = {};
+  readonly custom = { conf: "", probe: "" };
+  isComputing = false;
+  /** The error from the last attempt, or an empty string. */
+  problem = "";
+
+  constructor(lesson: Lesson, player: Player, course: Course) {
+    super(getPrompt(lesson), player);
+    this.lesson = lesson;
+    this.course = course;
+    for (const path of Object.keys(lesson.task.change)) {
+      this.chosen[path] = currentChoice(lesson, path);
+    }
+  }
+
+  /** Whether the displayed run meets every goal. */
+  get isSolved(): boolean {
+    return this.shown?.pass.every(({ problem }) => problem === undefined) ?? false;
+  }
+
+  /** Updates choices in the task, keyed by path. */
+  choose(settings: Readonly<Record<string, string | number>>): void {
+    Object.assign(this.chosen, settings);
+    this.player.invalidate();
+  }
+
+  /** Returns to the explanation, and to the first run that it describes. */
+  explain(): void {
+    this.watch(this.guess);
+    this.player.reveal();
+  }
+
+  /** Reruns the lesson with the current choices. */
+  async rerun(): Promise<void> {
+    this.isComputing = true;
+    this.problem = "";
+    this.goTo("rerun");
+    try {
+      this.show(await this.course.run(this.lesson, this.chosen, this.custom));
+      this.playRest(rerunMs);
+    } catch (error) {
+      this.problem = (error as Error).message;
+      this.goTo("repair");
+    }
+    this.isComputing = false;
+  }
+
+  protected override finish(): void {
+    const { progress } = this.course;
+    if (this.phase === "watch" && this.guess !== undefined) {
+      progress.markGuessed(this.lesson.lesson, this.isRight);
+    }
+    super.finish();
+    if (this.phase !== "rerun" || this.isComputing) return;
+    if (this.isSolved) progress.markSolved(this.lesson.lesson);
+    this.goTo(this.isSolved ? "solved" : "repair");
+  }
+}

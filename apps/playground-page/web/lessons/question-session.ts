@@ -1,0 +1,145 @@
+import {
+  type GuessValue,
+  isRightGuess,
+  type QuestionPrompt,
+  type QuestionRun,
+} from "../../src/lessons/prompt.ts";
+import type { Player } from "../player/player.ts";
+import type { VisibleTime } from "../timeline/timeline-scale.ts";
+
+/**
+ * The phases of a question, followed by those that only lessons have. `why` is only a separate
+ * phase in presentation mode.
+ */
+export type LessonPhase = "guess" | "watch" | "reveal" | "why" | "repair" | "rerun" | "solved";
+
+/** How long the part of the run after the question takes to play. */
+const watchMs = 8000;
+/** The longest time that can be guessed. */
+export const maxGuessMs = 3_600_000;
+
+/** Whether the user has asked for reduced motion. */
+export function prefersReducedMotion(): boolean {
+  return matchMedia("(prefers-reduced-motion: reduce)").matches;
+}
+
+/** A question in progress: the guess, the run that answers it, and the verdict. */
+export class QuestionSession {
+  readonly prompt: QuestionPrompt;
+  readonly player: Player;
+  phase: LessonPhase = "guess";
+  guess: GuessValue | undefined;
+  /** The run that answers the question. Undefined while it is being computed. */
+  run: QuestionRun | undefined;
+  /** The run in the player, which is either `run` or a rerun with the reader's fix. */
+  shown: QuestionRun | undefined;
+
+  constructor(prompt: QuestionPrompt, player: Player) {
+    this.prompt = prompt;
+    this.player = player;
+  }
+
+  get stopMs(): number {
+    return this.shown?.stopMs ?? 0;
+  }
+
+  get isRight(): boolean {
+    return isRightGuess(this.prompt, this.guess, this.run?.answer);
+  }
+
+  /** The guessed time, while the original run is displayed. */
+  get flagMs(): number | undefined {
+    if (typeof this.guess !== "number" || this.shown !== this.run) return undefined;
+    return this.stopMs + this.guess;
+  }
+
+  /** Whether a click on the timeline sets the guess. */
+  get isMarking(): boolean {
+    return this.phase === "guess" && this.prompt.time !== undefined;
+  }
+
+  /** The fraction of the run after the question that has been played. */
+  get playedShare(): number {
+    const { presentMs, knownMs } = this.player;
+    return (presentMs - this.stopMs) / Math.max(1, knownMs - this.stopMs);
+  }
+
+  /** The range from shortly before the incident to the end of the run. */
+  get time(): VisibleTime {
+    const { actions, knownMs } = this.player;
+    const toMs = Math.max(knownMs, this.stopMs + 5000);
+    const earliestMs = this.stopMs - 2 * (toMs - this.stopMs);
+    const first = actions.find(({ event }) => event.atMs >= earliestMs);
+    const beganMs = Math.min(this.stopMs, first?.event.atMs ?? this.stopMs);
+    return { fromMs: Math.max(0, beganMs - 0.08 * (toMs - beganMs)), toMs };
+  }
+
+  /** Shows the run at the question, and plays the rest if the reader has already answered. */
+  begin(run: QuestionRun): void {
+    this.run = run;
+    this.show(run);
+    if (this.phase === "watch") this.playRest();
+  }
+
+  setGuess(guess: GuessValue | undefined): void {
+    this.guess = typeof guess === "number" ? Math.min(maxGuessMs, Math.max(0, guess)) : guess;
+    this.player.invalidate();
+  }
+
+  /** Sets the guess from a time on the timeline, rounded to whole seconds. */
+  mark(atMs: number): void {
+    this.setGuess(1000 * Math.round((atMs - this.stopMs) / 1000));
+  }
+
+  /** Plays the rest of the run. An undefined guess means that the reader skipped it. */
+  watch(guess: GuessValue | undefined): void {
+    this.guess = guess;
+    this.goTo("watch");
+    if (this.run !== undefined) this.begin(this.run);
+  }
+
+  /** Handles the Play button: starts the run during the guess, and replays it at the end. */
+  toggle(): void {
+    const { player } = this;
+    if (this.phase === "guess") {
+      this.watch(this.guess);
+      return;
+    }
+    if (player.cursorMs >= player.knownMs) player.seek(this.stopMs);
+    player.setPlaying(!player.isPlaying);
+  }
+
+  /** Called on every frame, to show the verdict once the run has ended. */
+  tick(): void {
+    const { player } = this;
+    if (this.run === undefined || player.cursorMs < player.knownMs) return;
+    if (player.isPlaying) player.setPlaying(false);
+    this.finish();
+  }
+
+  goTo(phase: LessonPhase): void {
+    this.phase = phase;
+    this.player.invalidate();
+  }
+
+  protected finish(): void {
+    if (this.phase === "watch") this.goTo("reveal");
+  }
+
+  protected show(run: QuestionRun): void {
+    this.shown = run;
+    // Withhold later events, because the player looks ahead for hanging invoices and would reveal
+    // the answer.
+    const past = run.events.filter(({ atMs, kind }) =>
+      kind === "invoiceFailed" ? atMs < run.stopMs : atMs <= run.stopMs,
+    );
+    this.player.load(this.phase === "guess" ? past : run.events, run.nowMs, run.stopMs);
+    this.player.countFromPresent();
+  }
+
+  protected playRest(durationMs = watchMs): void {
+    this.player.speed = Math.max(1, (this.player.knownMs - this.stopMs) / durationMs);
+    if (prefersReducedMotion()) this.player.reveal();
+    else this.player.setPlaying(true);
+  }
+}

@@ -1,0 +1,331 @@
+import {
+  type ClusterState,
+  causesOf,
+  countFirst,
+  initialState,
+  type Outage,
+  ServiceMeter,
+  StateHistory,
+  type TimelineEvent,
+} from "@leaderlab/cluster/state";
+import type { LessonScenario } from "../../src/lessons/lesson.ts";
+import { Lanes } from "../../src/view/lanes.ts";
+import type { ShownState } from "../../src/view/node-view.ts";
+import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
+
+/** What is known about a cluster before its run has been simulated. */
+type PendingCluster = Pick<LessonScenario, "nodes" | "proxy" | "etcdMembers">;
+
+/**
+ * The playback state: the events up to the present, and a cursor that sets the time shown by the
+ * whole page. The events may come from a simulation, a file or a live cluster, and may already be
+ * known beyond the present.
+ */
+export class Player {
+  #events: TimelineEvent[] = [];
+  #history = new StateHistory();
+  #lanes = new Lanes();
+  /**
+   * Receives events beyond the present too, so that a hanging invoice shows as an outage from when
+   * it was sent.
+   */
+  #service = new ServiceMeter();
+  #outagesInStory = 0;
+  #story: StoryLine[] = [];
+  #actions: StoryLine[] = [];
+  /** Incremented whenever a different run is loaded. */
+  #version = 0;
+  readonly #leaseEnds = new Map<string, number>();
+  #presentMs = 0;
+  #cursorMs = 0;
+  #knownMs = 0;
+  #origin: StoryLine | undefined;
+  #isPlaceholder = false;
+  #chosenChannel: string | undefined;
+  isPlaying = false;
+  /** Whether a live lab has stopped responding. */
+  isOffline = false;
+  /** The playback speed, as a multiple of real time. */
+  speed = 10;
+  readonly #listeners = new Set<() => void>();
+
+  /** Subscribes to changes for the lifetime of the page. */
+  onChange(listener: () => void): void {
+    this.#listeners.add(listener);
+  }
+
+  get presentMs(): number {
+    return this.#presentMs;
+  }
+
+  get cursorMs(): number {
+    return this.#cursorMs;
+  }
+
+  /** The time up to which events are known. */
+  get knownMs(): number {
+    return this.#knownMs;
+  }
+
+  get isPast(): boolean {
+    return this.#cursorMs < this.#presentMs;
+  }
+
+  get lanes(): Lanes {
+    return this.#lanes;
+  }
+
+  /** The events that affect leadership, up to the present. */
+  get story(): readonly StoryLine[] {
+    return this.#story;
+  }
+
+  /** The user's actions, up to the present. */
+  get actions(): readonly StoryLine[] {
+    return this.#actions;
+  }
+
+  get version(): number {
+    return this.#version;
+  }
+
+  /** The state at the present, regardless of the cursor. */
+  get presentState(): ClusterState {
+    return this.#history.last;
+  }
+
+  get state(): ShownState {
+    return { ...this.#history.at(this.#cursorMs), outage: this.#service.at(this.#cursorMs) };
+  }
+
+  /** The outages up to the present. */
+  get outages(): readonly Outage[] {
+    return this.#service.until(this.#presentMs);
+  }
+
+  /** The events up to the present. */
+  get events(): readonly TimelineEvent[] {
+    return this.#history.events;
+  }
+
+  /** All known events, including those after the present. */
+  get knownEvents(): readonly TimelineEvent[] {
+    return this.#events;
+  }
+
+  /** Returns an event by its sequence number. */
+  eventBySeq(seq: number): TimelineEvent | undefined {
+    const { events } = this.#history;
+    return events[seq - (events[0]?.seq ?? 1)];
+  }
+
+  /** Returns when a node's key was last deleted before the cursor. */
+  lostAt(node: string): number | undefined {
+    return this.#story.findLast(
+      ({ event }) =>
+        event.kind === "leaseExpired" && event.node === node && event.atMs <= this.#cursorMs,
+    )?.event.atMs;
+  }
+
+  /** The expiry times of leases that are no longer being renewed, by lease ID. */
+  get leaseEnds(): ReadonlyMap<string, number> {
+    return this.#leaseEnds;
+  }
+
+  /**
+   * The origin for displayed times: the user's last action before the cursor, or else the first
+   * action.
+   */
+  get anchor(): StoryLine | undefined {
+    const before = this.#actions.findLast(({ event }) => event.atMs <= this.#cursorMs);
+    return this.#origin ?? before ?? this.#actions[0];
+  }
+
+  /** Makes the present the anchor for the rest of this run, because a question is asked there. */
+  countFromPresent(): void {
+    const last = this.events.at(-1);
+    const line = { caption: "the question", isAction: false, isBad: false };
+    this.#origin = last && { ...line, event: { ...last, atMs: this.#presentMs } };
+  }
+
+  /** Loads a run and sets its present. `before` is the cluster's state before the first event. */
+  load(
+    events: readonly TimelineEvent[],
+    knownMs: number,
+    presentMs: number,
+    before?: ClusterState,
+  ): void {
+    this.#isPlaceholder = false;
+    this.#origin = undefined;
+    this.#events = [...events];
+    this.#leaseEnds.clear();
+    this.isOffline = false;
+    this.#service = new ServiceMeter();
+    this.#outagesInStory = 0;
+    this.#lookAhead(events);
+    this.#history = new StateHistory([], before);
+    this.#lanes = new Lanes(before, events[0]?.atMs);
+    this.#story = [];
+    this.#actions = [];
+    this.#version += 1;
+    this.#knownMs = knownMs;
+    this.#presentMs = 0;
+    this.#cursorMs = presentMs;
+    this.#advancePresent(presentMs);
+    this.#changed();
+  }
+
+  /**
+   * Shows a starting cluster as a placeholder while its run is simulated, unless a run is already
+   * displayed.
+   */
+  showPlaceholder({ nodes: count, proxy, etcdMembers = 1 }: PendingCluster): void {
+    if (this.state.nodes.length > 0) return;
+    const members = Array.from({ length: etcdMembers > 1 ? etcdMembers : 0 }, (_, index) => {
+      return { name: `etcd-${index + 1}`, isRunning: true, isPaused: false, leader: null, term: 0 };
+    });
+    const names = Array.from({ length: count }, (_, index) => `lnd-${index + 1}`);
+    const stopped = initialState(names);
+    const nodes = stopped.nodes.map((node, index) => {
+      const { name: member } = members[index % members.length] ?? {};
+      return { ...node, status: "running", ...(member !== undefined && { member }) } as const;
+    });
+    const proxyTarget = proxy ? null : undefined;
+    this.load([], 0, 0, { ...stopped, nodes, members, isEtcdRunning: true, proxyTarget });
+    this.#isPlaceholder = true;
+  }
+
+  /** Whether only the placeholder is displayed. */
+  get isPlaceholder(): boolean {
+    return this.#isPlaceholder;
+  }
+
+  /** Adds newly known events of the current run. */
+  extend(events: readonly TimelineEvent[], knownMs: number): void {
+    for (const event of events) this.#events.push(event);
+    this.#lookAhead(events);
+    // A live cluster's time is estimated between snapshots, so a new one can be earlier.
+    this.#knownMs = Math.max(knownMs, this.#knownMs);
+  }
+
+  /** Adds a batch of a long recording. Call `reveal` after the last one. */
+  append(events: readonly TimelineEvent[]): void {
+    this.extend(events, this.#knownMs);
+    this.#advancePresent(events.at(-1)?.atMs ?? this.#presentMs);
+  }
+
+  /** Advances the present. The cursor follows if it was playing at the present. */
+  movePresent(atMs: number): void {
+    const isFollowing = !this.isPast && this.isPlaying;
+    this.#advancePresent(Math.max(atMs, this.#presentMs));
+    if (isFollowing) this.#cursorMs = this.#presentMs;
+    this.#changed();
+  }
+
+  /** Records when leases will expire unless renewed, as a live cluster reports it. */
+  recordLeaseEnds(ends: Iterable<readonly [lease: string, atMs: number]>): void {
+    for (const [lease, atMs] of ends) this.#leaseEnds.set(lease, atMs);
+  }
+
+  /** Moves the cursor, no further than the present. */
+  seek(atMs: number): void {
+    this.#cursorMs = Math.min(Math.max(0, atMs), this.#presentMs);
+    this.#changed();
+  }
+
+  /** Advances playback by some real time, moving the present along as far as events are known. */
+  advance(realMs: number): void {
+    if (!this.isPlaying) return;
+    const atMs = Math.min(this.#cursorMs + realMs * this.speed, this.#knownMs);
+    if (atMs > this.#presentMs) this.#advancePresent(atMs);
+    this.#cursorMs = atMs;
+    this.#changed();
+  }
+
+  /** Moves the present and the cursor to the end of the known events. */
+  reveal(): void {
+    this.#advancePresent(this.#knownMs);
+    this.#cursorMs = this.#presentMs;
+    this.#changed();
+  }
+
+  /** The channel point of the selected channel. */
+  get chosenChannel(): string | undefined {
+    return this.#chosenChannel;
+  }
+
+  chooseChannel(channelPoint: string): void {
+    this.#chosenChannel = channelPoint;
+    this.#changed();
+  }
+
+  setPlaying(isPlaying: boolean): void {
+    this.isPlaying = isPlaying;
+    this.#changed();
+  }
+
+  /** The event at the cursor and its chain of causes. Empty if the cursor is between events. */
+  get causes(): readonly TimelineEvent[] {
+    const line = this.#story.findLast(({ event }) => event.atMs <= this.#cursorMs + 0.5);
+    if (line === undefined || line.event.atMs < this.#cursorMs - 0.5) return [];
+    return causesOf(this.#history.events, line.event);
+  }
+
+  /** Returns the story line after or before the cursor. */
+  neighbour(direction: 1 | -1): StoryLine | undefined {
+    const slackMs = 0.5;
+    return direction === 1
+      ? this.#story.find(({ event }) => event.atMs > this.#cursorMs + slackMs)
+      : this.#story.findLast(({ event }) => event.atMs < this.#cursorMs - slackMs);
+  }
+
+  #lookAhead(events: readonly TimelineEvent[]): void {
+    for (const event of events) {
+      this.#service.add(event);
+      if (event.kind === "leaseExpired") this.#leaseEnds.set(event.lease, event.atMs);
+    }
+  }
+
+  #advancePresent(atMs: number): void {
+    for (let index = this.#history.events.length; index < this.#events.length; index++) {
+      const event = this.#events[index] as TimelineEvent;
+      if (event.atMs > atMs) break;
+      this.#history.add(event);
+      this.#lanes.add(event);
+      const line = this.#toStoryLine(event);
+      if (line !== undefined) this.#story.push(line);
+      if (line?.isAction && event.kind !== "nodeStarted") this.#actions.push(line);
+    }
+    this.#presentMs = atMs;
+    this.#addOutageLines();
+  }
+
+  #toStoryLine(event: TimelineEvent): StoryLine | undefined {
+    if (event.kind !== "invoiceAdded") return storyLine(event, this.#history.last);
+    const ended = this.#service.at(event.atMs - 0.001);
+    return ended && recoveryLine(event, ended);
+  }
+
+  /**
+   * Inserts story lines for new outages. A live lab reports a hanging invoice late, so its line may
+   * precede existing ones.
+   */
+  #addOutageLines(): void {
+    for (const outage of this.#service.outages.slice(this.#outagesInStory)) {
+      const { failedMs } = outage;
+      if (failedMs > this.#presentMs) return;
+      const index = countFirst(this.#story, ({ event }) => event.atMs <= failedMs);
+      this.#story.splice(index, 0, outageLine(outage, this.#history.at(failedMs)));
+      this.#outagesInStory += 1;
+    }
+  }
+
+  /** Triggers a redraw after a change outside the player. */
+  invalidate(): void {
+    this.#changed();
+  }
+
+  #changed(): void {
+    for (const listener of this.#listeners) listener();
+  }
+}

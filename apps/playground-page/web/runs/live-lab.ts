@@ -1,0 +1,83 @@
+import { formatSeconds } from "@leaderlab/clock";
+import type { FaultSpec } from "@leaderlab/cluster/state";
+
+/** The parts of a running cluster's snapshot that the page uses. */
+export interface LiveSnapshot {
+  readonly unixMs: number;
+  readonly sessionTtlSeconds: number;
+  readonly etcdEndpoints: readonly string[];
+  readonly isOwnEtcd: boolean;
+  readonly time: { readonly speed: number };
+  readonly queue: readonly { readonly lease: string; readonly leaseRemainingMs: number | null }[];
+  readonly nodes: readonly LiveNode[];
+  /** The etcd members. Empty for a single-member etcd. */
+  readonly members: readonly { readonly name: string; readonly endpoint: string }[];
+  readonly faults: readonly { readonly id: string; readonly spec: FaultSpec }[];
+}
+
+/** A node in a snapshot. */
+export interface LiveNode {
+  readonly name: string;
+  readonly restAddress: string;
+  readonly rpcAddress: string;
+  readonly tlsCertPath: string;
+  readonly knobs: { readonly holdIn: string | null };
+}
+
+/** The request timeout. A graceful stop can take long, because lnd waits for its database. */
+const timeoutMs = 60_000;
+
+/** The URL of the lab's API. Undefined unless a running lab serves this page. */
+export const apiAddress = document.documentElement.dataset["api"];
+
+/** Whether the page opens on the running lab instead of a simulation. */
+export const opensLive = document.documentElement.dataset["opens"] === "live";
+
+/**
+ * Sends a request to the lab's API. Resolves to an error message, or an empty string on success.
+ */
+export async function callApi(method: string, path: string, body?: object): Promise<string> {
+  try {
+    const response = await fetch(`${apiAddress}${path}`, {
+      method,
+      signal: AbortSignal.timeout(timeoutMs),
+      ...(body !== undefined && {
+        headers: { "Content-Type": "application/json" },
+        body: JSON.stringify(body),
+      }),
+    });
+    if (response.ok) return "";
+    const { error } = (await response.json()) as { readonly error?: unknown };
+    return typeof error === "string" ? sentence(error) : `Refused with status ${response.status}.`;
+  } catch (error) {
+    const isTimeout = error instanceof DOMException && error.name === "TimeoutError";
+    return isTimeout ? `No answer within ${formatSeconds(timeoutMs)}.` : "The lab does not answer.";
+  }
+}
+
+function sentence(text: string): string {
+  const whole = `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+  return /[.!?]$/.test(whole) ? whole : `${whole}.`;
+}
+
+/** Returns labelled, ready-to-paste commands for a shell on the lab's machine. */
+export function shellCommands(
+  { restAddress, rpcAddress, tlsCertPath }: LiveNode,
+  etcdEndpoints: readonly string[],
+): readonly (readonly [name: string, command: string])[] {
+  const folder = tlsCertPath.replace(/[/\\][^/\\]*$/, "");
+  const lndDir = shellQuote(`--lnddir=${folder}`);
+  return [
+    ["REST", `curl -sk https://${restAddress}/v1/state`],
+    [
+      "gRPC",
+      `npx --no leaderlab lncli --network=regtest ${lndDir} --rpcserver=${rpcAddress} state`,
+    ],
+    ["etcd", `etcdctl --endpoints=${etcdEndpoints.join(",")} get --prefix ""`],
+  ];
+}
+
+/** Quotes a word for a POSIX shell. */
+function shellQuote(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}

@@ -1,0 +1,150 @@
+import type { ClusterState, TimelineEvent } from "@leaderlab/cluster/state";
+import { buildFault, getFaultId, isFaultType } from "../../src/faults.ts";
+import { type Action, toStep } from "../../src/run-link.ts";
+import type { PageChild } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import { drawLabControls } from "./lab-controls.ts";
+import { apiAddress, callApi, type LiveSnapshot, shellCommands } from "./live-lab.ts";
+import type { RunSource } from "./simulated-run.ts";
+
+const offlineMessage =
+  "The lab does not answer: it was stopped, or this page cannot reach it. Start it with `npm start` or `leaderlab up`; this page then continues.";
+
+/** Follows a running cluster. `leaderlab up` serves this page alongside its API. */
+export class LiveRun implements RunSource {
+  readonly name = "Live";
+  readonly earlier = [];
+  readonly #player: Player;
+  #snapshot: LiveSnapshot | undefined;
+  /** The browser's time when the snapshot arrived. */
+  #receivedMs = 0;
+  /** The lab's wall-clock time at the start of its timeline. */
+  #beganUnixMs = 0;
+  #lastSeq = 0;
+  problem = "";
+
+  constructor(player: Player) {
+    this.#player = player;
+  }
+
+  get ttlMs(): number {
+    return (this.#snapshot?.sessionTtlSeconds ?? 60) * 1000;
+  }
+
+  get canAct(): boolean {
+    return !this.#player.isPast && this.problem !== offlineMessage;
+  }
+
+  /** Loads the timeline so far, and follows new events until the signal aborts. */
+  async start(signal: AbortSignal): Promise<void> {
+    try {
+      await this.#read(signal);
+    } catch {
+      this.problem =
+        apiAddress === undefined
+          ? "No lab runs beside this page: start one with `leaderlab up`."
+          : offlineMessage;
+      this.#player.isOffline = true;
+      return this.#player.invalidate();
+    }
+    const feed = new EventSource(`${apiAddress}events?measure=service`);
+    signal.addEventListener("abort", () => feed.close());
+    feed.addEventListener("timeline", ({ data }) =>
+      this.#onEvent(JSON.parse(data) as TimelineEvent),
+    );
+    feed.addEventListener("snapshot", ({ data }) => {
+      this.#snapshot = JSON.parse(data) as LiveSnapshot;
+      this.#receivedMs = performance.now();
+      if (this.problem === offlineMessage) this.problem = "";
+      this.#player.isOffline = false;
+      const { unixMs, queue } = this.#snapshot;
+      const atMs = unixMs - this.#beganUnixMs;
+      this.#player.recordLeaseEnds(
+        queue.map(
+          ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
+        ),
+      );
+    });
+    feed.addEventListener("error", () => {
+      this.problem = offlineMessage;
+      this.#player.isOffline = true;
+      this.#player.invalidate();
+    });
+  }
+
+  prefetch(): void {
+    if (this.#snapshot === undefined || this.problem === offlineMessage) return;
+    const { unixMs, time } = this.#snapshot;
+    const atMs = unixMs - this.#beganUnixMs + (performance.now() - this.#receivedMs) * time.speed;
+    this.#player.extend([], atMs);
+    this.#player.movePresent(atMs);
+  }
+
+  commandsFor(node: string): readonly (readonly [name: string, command: string])[] {
+    const member = this.#snapshot?.members.find(({ name }) => name === node);
+    if (member !== undefined) {
+      return [["status", `etcdctl --endpoints=${member.endpoint} endpoint status -w table`]];
+    }
+    const found = this.#snapshot?.nodes.find(({ name }) => name === node);
+    return found === undefined ? [] : shellCommands(found, this.#snapshot?.etcdEndpoints ?? []);
+  }
+
+  drawControls(selected: string): readonly PageChild[] {
+    if (this.#snapshot === undefined || !this.canAct) return [];
+    return drawLabControls(this.#snapshot, selected, (method, path, body) => {
+      void this.#callApi(method, path, body);
+    });
+  }
+
+  async act({ verb, on }: Action): Promise<void> {
+    if (on === "etcd" && (verb === "cut" || verb === "heal")) {
+      return this.#callApi("POST", `etcd/${verb === "cut" ? "stop" : "start"}`);
+    }
+    if (verb === "heal") {
+      const fault = this.#snapshot?.faults.find(
+        ({ id, spec }) => id === on || getFaultId(spec) === on,
+      );
+      return this.#callApi("DELETE", `faults/${encodeURIComponent(fault?.id ?? on)}`);
+    }
+    if (verb === "pay") return this.#callApi("POST", "payments", toStep({ verb, on }).pay);
+    if (isFaultType(verb)) return this.#callApi("POST", "faults", buildFault(verb, on));
+    return this.#callApi("POST", `nodes/${encodeURIComponent(on)}/${verb}`);
+  }
+
+  async #callApi(method: string, path: string, body?: object): Promise<void> {
+    this.problem = await callApi(method, path, body);
+    this.#player.invalidate();
+  }
+
+  /** Loads the timeline, with the state before the oldest event that the lab retains. */
+  async #read(signal: AbortSignal): Promise<void> {
+    const response = await fetch(`${apiAddress}timeline?format=state`, { signal });
+    const { before, events } = (await response.json()) as {
+      readonly before: ClusterState;
+      readonly events: readonly TimelineEvent[];
+    };
+    this.#begin(events, before);
+  }
+
+  #begin(events: readonly TimelineEvent[], before?: ClusterState): void {
+    const [first] = events;
+    this.#beganUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
+    this.#lastSeq = events.at(-1)?.seq ?? 0;
+    const lastMs = events.at(-1)?.atMs ?? 0;
+    this.#player.load(events, lastMs, lastMs, before);
+    this.#player.speed = 1;
+    this.#player.setPlaying(true);
+  }
+
+  #onEvent(event: TimelineEvent): void {
+    if (event.seq <= this.#lastSeq) {
+      // The lab replays its events to each new connection. If they differ, the lab has restarted.
+      const known = this.#player.eventBySeq(event.seq);
+      if (known === undefined || known.unixMs === event.unixMs) return;
+      this.#begin([event]);
+      return;
+    }
+    this.#lastSeq = event.seq;
+    this.#player.extend([event], event.atMs);
+  }
+}

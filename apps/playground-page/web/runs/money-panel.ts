@@ -1,0 +1,109 @@
+import { type ChannelBalances, formatSatoshis } from "@leaderlab/cluster/state";
+import type { Action } from "../../src/run-link.ts";
+import {
+  channelRows,
+  clusterName,
+  describePayment,
+  displayName,
+  paymentStatus,
+  viewChannel,
+} from "../../src/view/money-view.ts";
+import { make, type PageChild } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import { select } from "./fault-form.ts";
+
+/**
+ * Draws the selected channel's balances, the last payment before the cursor and, with `onAction`,
+ * buttons to make payments.
+ */
+export function drawMoneyPanel(
+  player: Player,
+  onAction: ((action: Action) => void) | undefined,
+): PageChild {
+  const { channels } = player.state;
+  const channel =
+    channels.find(({ channelPoint }) => channelPoint === player.chosenChannel) ?? channels[0];
+  if (channel === undefined) return undefined;
+  const choices = channels.map(
+    ({ channelPoint, from, to }) => [channelPoint, `${from} – ${to}`] as const,
+  );
+  return make(
+    "div",
+    { class: "money", "data-key": "money" },
+    select("Channel, in sat", choices, channel.channelPoint, ({ target }) =>
+      player.chooseChannel((target as HTMLSelectElement).value),
+    ),
+    drawBalances(channel),
+    drawLastPayment(player),
+    ...(onAction === undefined ? [] : drawAvailableActions(channels, channel, onAction)),
+  );
+}
+
+function drawBalances(channel: ChannelBalances): PageChild {
+  const { near, far, nearBalance, farBalance } = viewChannel(channel);
+  const { capacity, inFlight } = channel;
+  const rows = [
+    [`${displayName(near)} has`, nearBalance],
+    [`${far} has`, farBalance],
+    ["on its way", inFlight],
+    ["kept for closing it", capacity - nearBalance - farBalance - inFlight],
+    ["together", capacity],
+  ] as const;
+  return make(
+    "dl",
+    { "data-part": "channel-sum" },
+    ...rows.map(([caption, amount]) =>
+      make("div", {}, make("dt", {}, caption), make("dd", {}, formatSatoshis(amount))),
+    ),
+  );
+}
+
+function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
+  const last = lanes.payments.findLast(({ fromMs }) => fromMs <= cursorMs);
+  if (last === undefined) return make("p", { class: "quiet" }, "No payment yet.");
+  const { route, feeMsat } = last;
+  return make(
+    "p",
+    { "data-part": "last-payment" },
+    make("strong", {}, `${describePayment(last)}: ${paymentStatus(last, cursorMs)}. `),
+    route.length === 0
+      ? "No route is known."
+      : `${route.join(" → ")}, fee ${formatSatoshis(feeMsat / 1000)} sat.`,
+  );
+}
+
+/**
+ * Draws buttons to pay the far end of the selected channel's row, and to receive from its first
+ * peer.
+ */
+function drawAvailableActions(
+  channels: readonly ChannelBalances[],
+  chosen: ChannelBalances,
+  onAction: (action: Action) => void,
+): readonly PageChild[] {
+  const [first, second] =
+    channelRows(channels, 2).find((row) => row.some(({ channel }) => channel === chosen)) ?? [];
+  if (first === undefined) return [];
+  const payee = (second ?? first).far;
+  const payButton = (on: string, caption: string, effect: string) =>
+    make(
+      "button",
+      {
+        type: "button",
+        class: "offer",
+        "data-deed": `pay ${on}`,
+        onclick: () => onAction({ verb: "pay", on }),
+      },
+      make("strong", {}, caption),
+      make("span", { class: "quiet" }, effect),
+    );
+  return [
+    make("h3", {}, "Move money"),
+    payButton(`${clusterName}:${payee}:10000`, `Pay ${payee} 10,000 sat`, "from the cluster"),
+    payButton(
+      `${first.far}:${clusterName}:5000`,
+      `Let ${first.far} pay 5,000 sat`,
+      "to the cluster",
+    ),
+  ];
+}

@@ -1,0 +1,260 @@
+import { type ClusterState, placeOf } from "@leaderlab/cluster/state";
+import { type AvailableAction, listAvailableActions } from "../../src/available-actions.ts";
+import type { Action } from "../../src/run-link.ts";
+import { formatTime } from "../../src/view/format-time.ts";
+import { viewMembers } from "../../src/view/member-view.ts";
+import { copyButton } from "../dom/copy-link.ts";
+import { keyCap, make, type PageChild, render } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import { EventList } from "./event-list.ts";
+import { drawFaults, FaultForm } from "./fault-form.ts";
+import { drawMoneyPanel } from "./money-panel.ts";
+import type { RunSource } from "./simulated-run.ts";
+
+/** The maximum number of story lines. The rest are on the timeline. */
+const maxLines = 9;
+
+/** Callbacks for the panel's controls. */
+export interface RunPanelCallbacks {
+  readonly onAction: (action: Action) => void;
+  readonly onJump: (atMs: number) => void;
+  readonly onLessons: () => void;
+  readonly onEarlier: (index: number) => void;
+  /** Requests a redraw after a selection in the panel has changed. */
+  readonly onChange: () => void;
+}
+
+/**
+ * The side panel of a run outside a lesson. It shows the available actions, and what the last one
+ * led to.
+ */
+export class RunPanel {
+  readonly #form = new FaultForm();
+  readonly #events = new EventList();
+
+  draw(
+    panel: HTMLElement,
+    player: Player,
+    run: RunSource,
+    selected: string,
+    actions: RunPanelCallbacks,
+  ): void {
+    render(
+      panel,
+      // Wrap this in one element, so that later siblings keep their position and focus as the story
+      // grows.
+      make(
+        "div",
+        { class: "opening" },
+        ...(player.anchor === undefined ? introduction(player) : drawStory(player, actions)),
+        run.problem !== "" && make("p", { class: "problem", role: "alert" }, run.problem),
+      ),
+      drawMoneyPanel(player, run.canAct ? actions.onAction : undefined),
+      ...this.drawAvailableActions(player, run, selected, actions),
+      ...drawFacts(player, run, selected),
+      ...run.drawControls(selected),
+      ...drawEarlier(run, actions),
+      this.#events.draw(player, actions.onJump, actions.onChange),
+      document.querySelector("[data-part=lessons]") !== null &&
+        make(
+          "button",
+          { type: "button", class: "teaser", onclick: actions.onLessons, "data-key": "lessons" },
+          make("strong", {}, "Lessons, three minutes each"),
+          make("span", { class: "quiet" }, "Guess, watch, repair"),
+        ),
+    );
+  }
+
+  /** Draws the actions that are available at the cursor. */
+  drawAvailableActions(
+    player: Player,
+    run: RunSource,
+    selected: string,
+    { onAction, onChange }: RunPanelCallbacks,
+  ): readonly PageChild[] {
+    if (player.isPlaceholder) return [];
+    const { state } = player;
+    const title = make("h3", {}, actionsTitle(player, run));
+    if (!run.canAct) return [title, ...drawFaults(state, false, onAction)];
+    const etcd: AvailableAction = state.isEtcdRunning
+      ? {
+          action: { verb: "cut", on: "etcd" },
+          caption: "Stop etcd",
+          effect: "nobody can renew",
+          key: "E",
+        }
+      : { action: { verb: "heal", on: "etcd" }, caption: "Start etcd again", effect: "", key: "E" };
+    return [
+      title,
+      player.isPast &&
+        make("p", { class: "quiet" }, "A change in the past starts a new run. This one is kept."),
+      ...[...listAvailableActions(state, selected), etcd].map((offer) =>
+        drawActionButton(offer, onAction),
+      ),
+      make(
+        "details",
+        { "data-key": "more faults" },
+        make("summary", {}, "Break something else"),
+        this.#form.draw(state, selected, onAction, onChange),
+      ),
+      ...drawFaults(state, true, onAction),
+    ];
+  }
+}
+
+function drawActionButton(
+  { action, caption, effect, key }: AvailableAction,
+  onAction: (action: Action) => void,
+): PageChild {
+  return make(
+    "button",
+    {
+      type: "button",
+      class: "offer",
+      "data-key": `offer ${key}`,
+      "data-deed": `${action.verb} ${action.on}`,
+      onclick: () => onAction(action),
+    },
+    make("strong", {}, caption),
+    make("span", { class: "quiet" }, effect),
+    keyCap(key),
+  );
+}
+
+function actionsTitle({ isPast, isOffline }: Player, { canAct, name }: RunSource): string {
+  if (isOffline) return "Nothing can be changed until the lab is back";
+  if (canAct) return isPast ? "Try it differently from here" : "Break something";
+  return name === "Live" ? "Back to now to break things" : "A recording: nothing can be changed";
+}
+
+function introduction({ state }: Player): readonly PageChild[] {
+  if (state.nodes.length === 0) return [];
+  if (state.channels.length > 0)
+    return [
+      make("h2", {}, "The channels belong to the wallet. Whichever node leads can use them."),
+    ];
+  return [
+    make("h2", {}, "Several Lightning nodes share one wallet. Only one may serve."),
+    make("p", { class: "quiet" }, "etcd decides which. Break something, and watch who takes over."),
+  ];
+}
+
+function drawStory(player: Player, { onJump }: RunPanelCallbacks): readonly PageChild[] {
+  const { anchor, story, cursorMs } = player;
+  const anchorMs = anchor?.event.atMs ?? 0;
+  const since = story.filter(({ event }) => event.atMs >= anchorMs);
+  const lines = since.slice(0, maxLines);
+  const current = lines.findLast(({ event }) => event.atMs <= cursorMs + 0.5);
+  return [
+    make("h2", {}, "What happened"),
+    make(
+      "ol",
+      { class: "story" },
+      ...lines.map((line) =>
+        make(
+          "li",
+          {},
+          make(
+            "button",
+            {
+              type: "button",
+              "data-key": `story ${line.event.seq}`,
+              "aria-current": line === current && "step",
+              class: line.event.atMs > cursorMs + 0.5 ? "later" : undefined,
+              onclick: () => onJump(line.event.atMs),
+            },
+            make("span", { class: "moment" }, formatTime(line.event.atMs, anchorMs)),
+            make("span", {}, line.caption),
+          ),
+        ),
+      ),
+    ),
+    since.length > maxLines &&
+      make("p", { class: "quiet" }, `… and ${since.length - maxLines} more on the timeline`),
+  ];
+}
+
+function drawFacts(
+  { state, isOffline, isPast }: Player,
+  run: RunSource,
+  selected: string,
+): readonly PageChild[] {
+  if (isOffline && !isPast) return [];
+  const [first, last] = listFacts(state, selected);
+  if (first.length === 0) return [];
+  const drawFact = ([name, value]: Fact) => [make("dt", {}, name), make("dd", {}, value)];
+  return [
+    make("h3", {}, selected, make("span", { class: "quiet" }, " selected")),
+    make(
+      "dl",
+      { class: "facts" },
+      ...first.flatMap(drawFact),
+      ...run
+        .commandsFor(selected)
+        .flatMap(([name, command]) => [make("dt", {}, name), make("dd", {}, copyButton(command))]),
+      ...last.flatMap(drawFact),
+    ),
+  ];
+}
+
+type Fact = readonly [name: string, value: string];
+
+/**
+ * Returns the details of a node or member, split into those shown before and after its commands.
+ */
+function listFacts(
+  state: ClusterState,
+  selected: string,
+): readonly [first: readonly Fact[], last: readonly Fact[]] {
+  const node = state.nodes.find(({ name }) => name === selected);
+  if (node !== undefined) {
+    const queuePosition = placeOf(node, state);
+    const { exit } = node;
+    const answer = node.state === null ? "no answer" : `{"state":"${node.state}"}`;
+    return [
+      [
+        ["/v1/state", node.isPaused ? "no answer: it times out" : answer],
+        ["its key", queuePosition === 0 ? "none" : `${queuePosition} of ${state.queue.length}`],
+      ],
+      exit === null ? [] : [["last exit", `${exit.code} ${exit.message ?? ""}`]],
+    ];
+  }
+  const member = state.members.find(({ name }) => name === selected);
+  if (member === undefined) return [[], []];
+  const { users = [] } = viewMembers(state).find(({ name }) => name === selected) ?? {};
+  return [
+    [
+      ["its leader", member.leader ?? "none known"],
+      ["term", `${member.term} (one more with each vote)`],
+      ["used by", users.join(", ") || "no node"],
+    ],
+    [],
+  ];
+}
+
+function drawEarlier(
+  { earlier }: RunSource,
+  { onEarlier }: RunPanelCallbacks,
+): readonly PageChild[] {
+  if (earlier.length === 0) return [];
+  return [
+    make("h3", {}, "Earlier runs"),
+    ...earlier.map(({ spec }, index) =>
+      make(
+        "button",
+        {
+          type: "button",
+          class: "offer",
+          "data-key": `earlier ${index}`,
+          onclick: () => onEarlier(index),
+        },
+        make("strong", {}, `Run ${index + 1}`),
+        make(
+          "span",
+          { class: "quiet" },
+          `${spec.steps.length} ${spec.steps.length === 1 ? "action" : "actions"}`,
+        ),
+      ),
+    ),
+  ];
+}

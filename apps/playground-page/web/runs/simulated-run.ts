@@ -1,0 +1,133 @@
+import type { TimedStep } from "@leaderlab/cluster/memory";
+import { parseSpan } from "@leaderlab/cluster/scenarios";
+import { type Action, toStep } from "../../src/run-link.ts";
+import type { RunSpec } from "../../src/simulation/start-run.ts";
+import type { SimulationClient } from "../../src/worker/simulation-client.ts";
+import type { PageChild } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import { drawClusterForm } from "./cluster-form.ts";
+
+/** The time at which a new cluster is first shown. Its first leader is serving by then. */
+const initialMs = 10_000;
+/** The maximum length of a run in virtual time. */
+const maxRunMs = 86_400_000;
+
+/** A source of events for the player: a simulation, a live lab or a file. */
+export interface RunSource {
+  /** `Simulation`, `Live`, or a file's name. */
+  readonly name: string;
+  readonly ttlMs: number;
+  /** The last error, or an empty string. */
+  readonly problem: string;
+  /** Whether actions can be taken at the cursor. */
+  readonly canAct: boolean;
+  readonly earlier: readonly EarlierRun[];
+  act(action: Action): Promise<void>;
+  /** Returns labelled shell commands that query a node or an etcd member. */
+  commandsFor(name: string): readonly (readonly [name: string, command: string])[];
+  /** Draws controls that are specific to this source. */
+  drawControls(selected: string): readonly PageChild[];
+  /** Called on every frame to fetch more of the run if needed. */
+  prefetch(): void | Promise<void>;
+}
+
+/** A run that the user branched away from. */
+export interface EarlierRun {
+  readonly spec: RunSpec;
+  readonly presentMs: number;
+}
+
+/**
+ * A simulated cluster that the user can break and repair. Every action replays the run from its
+ * seed, so acting in the past works the same way as acting in the present.
+ */
+export class SimulatedRun implements RunSource {
+  readonly name = "Simulation";
+  readonly #player: Player;
+  readonly #simulation: SimulationClient;
+  #spec: RunSpec;
+  readonly earlier: EarlierRun[] = [];
+  /** The pending request to the worker, if any. */
+  #work: Promise<void> | undefined;
+  /** The last error, or an empty string. */
+  problem = "";
+
+  constructor(player: Player, simulation: SimulationClient, spec: RunSpec) {
+    this.#player = player;
+    this.#simulation = simulation;
+    this.#spec = spec;
+  }
+
+  get spec(): RunSpec {
+    return this.#spec;
+  }
+
+  get canAct(): boolean {
+    return !this.#player.isPlaceholder;
+  }
+
+  get ttlMs(): number {
+    return parseSpan(this.#spec.scenario.ttl) ?? 0;
+  }
+
+  /** How far beyond the present to simulate, which must exceed a lease's TTL. */
+  get #aheadMs(): number {
+    return 2 * this.ttlMs + 30_000;
+  }
+
+  /** Simulates a run and shows it from `atMs`. */
+  async show(spec: RunSpec, atMs = Math.max(initialMs, ...spec.steps.map((step) => step.atMs))) {
+    this.#player.showPlaceholder(spec.scenario);
+    await this.#compute(async () => {
+      const untilMs = atMs + this.#aheadMs;
+      const { events, nowMs, problems } = await this.#simulation.ask("run", { spec, untilMs });
+      this.#spec = spec;
+      this.problem = problems[0] ?? "";
+      this.#player.load(events, nowMs, atMs);
+    });
+  }
+
+  /** Takes an action at the cursor and resumes playback. */
+  async act(action: Action): Promise<void> {
+    while (this.#work !== undefined) await this.#work;
+    const { cursorMs, presentMs, isPast } = this.#player;
+    if (isPast) this.earlier.push({ spec: this.#spec, presentMs });
+    const atMs = Math.round(cursorMs);
+    const before = this.#spec.steps.filter((step) => step.atMs <= atMs);
+    const step: TimedStep = { atMs, step: toStep(action) };
+    await this.show({ ...this.#spec, steps: [...before, step] }, atMs);
+    this.#player.setPlaying(true);
+  }
+
+  /** Returns nothing, because simulated nodes have no network address. */
+  commandsFor(): readonly [] {
+    return [];
+  }
+
+  drawControls(): readonly PageChild[] {
+    return [drawClusterForm(this.#spec)];
+  }
+
+  /** Extends the simulation before playback reaches its end. */
+  async prefetch(): Promise<void> {
+    const { knownMs, presentMs } = this.#player;
+    if (this.#work || knownMs - presentMs > this.#aheadMs / 2 || knownMs >= maxRunMs) return;
+    await this.#compute(async () => {
+      const untilMs = presentMs + this.#aheadMs;
+      const update = await this.#simulation.ask("extend", { untilMs });
+      this.#player.extend(update.events, update.nowMs);
+    });
+  }
+
+  #compute(task: () => Promise<void>): Promise<void> {
+    const work = task()
+      .catch((error: Error) => {
+        this.problem = error.message;
+      })
+      .finally(() => {
+        if (this.#work === work) this.#work = undefined;
+      });
+    this.#work = work;
+    return work;
+  }
+}

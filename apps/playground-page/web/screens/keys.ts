@@ -1,0 +1,103 @@
+import { part } from "../dom/elements.ts";
+
+/** The commands bound to keys and buttons. */
+export interface PageActions {
+  readonly toggle: () => void;
+  readonly step: (direction: 1 | -1) => void;
+  readonly seek: (byMs: number) => void;
+  readonly toStart: () => void;
+  readonly toEnd: () => void;
+  readonly zoom: (factor: number) => void;
+  readonly showAll: () => void;
+  readonly selectNext: (direction: 1 | -1) => void;
+  readonly present: () => void;
+  /** Resets the screen to how it was opened. */
+  readonly reset: () => void;
+  /** Handles a letter, which acts on the selected node, or a digit, which picks an answer. */
+  readonly press: (key: string) => void;
+}
+
+/**
+ * Binds the keyboard shortcuts. Letters only apply while no field has focus, and can be turned off.
+ */
+export function listenToKeys(actions: PageActions): void {
+  const help = part<HTMLDialogElement>("help");
+  const letters = part<HTMLInputElement>("letters");
+  const named: Readonly<Record<string, (event: KeyboardEvent) => void>> = {
+    " ": actions.toggle,
+    ArrowLeft: ({ shiftKey }) => (shiftKey ? actions.seek(-1000) : actions.step(-1)),
+    ArrowRight: ({ shiftKey }) => (shiftKey ? actions.seek(1000) : actions.step(1)),
+    ArrowUp: () => actions.selectNext(-1),
+    ArrowDown: () => actions.selectNext(1),
+    Home: actions.toStart,
+    End: actions.toEnd,
+    "+": () => actions.zoom(0.5),
+    "-": () => actions.zoom(2),
+    "0": actions.showAll,
+    "?": () => help.showModal(),
+    Escape: () => {
+      if (document.body.classList.contains("presenting")) actions.present();
+    },
+  };
+  keepSpaceForPlaying(actions.toggle);
+  addEventListener("keydown", (event) => {
+    const { key, target } = event;
+    if (event.ctrlKey || event.metaKey || event.altKey || isDialogOpen()) return;
+    const element = target as HTMLElement;
+    const isNextStep = key === "n" && element.matches(".guess-field input");
+    if (element.matches("input, textarea, select") && key !== "Escape" && !isNextStep) return;
+    if (key === " " && element.matches("button, a, summary")) return;
+    const act = Object.hasOwn(named, key) ? named[key] : undefined;
+    if (act !== undefined) {
+      event.preventDefault();
+      act(event);
+    } else if (letters.checked && !event.repeat && /^[a-z1-9]$/i.test(key)) {
+      if (key.toUpperCase() === "P") actions.present();
+      else if (key.toUpperCase() === "R") actions.reset();
+      else actions.press(key.toUpperCase());
+    }
+  });
+}
+
+function isDialogOpen(): boolean {
+  return document.querySelector("dialog[open]") !== null;
+}
+
+/**
+ * Makes Space toggle playback after a mouse click. A clicked button keeps focus, and "Kill" has
+ * become "Start" by then, so Space only presses a button that was focused with the keyboard.
+ */
+function keepSpaceForPlaying(toggle: () => void): void {
+  let clicked: Element | null = null;
+  addEventListener("pointerdown", ({ target }) => {
+    clicked = (target as Element).closest("button, [role=button]");
+  });
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key === "Tab") clicked = null;
+    if (event.key !== " " || event.target !== clicked || isDialogOpen()) return;
+    event.preventDefault();
+    event.stopPropagation();
+    toggle();
+  };
+  addEventListener("keydown", onKey, { capture: true });
+}
+
+/** Binds the buttons that also have a shortcut. */
+export function listenToButtons(actions: PageActions): void {
+  const buttons: Readonly<Record<string, () => void>> = {
+    play: actions.toggle,
+    previous: () => actions.step(-1),
+    next: () => actions.step(1),
+    "to-end": actions.toEnd,
+    "zoom-in": () => actions.zoom(0.5),
+    "zoom-out": () => actions.zoom(2),
+    "show-all": actions.showAll,
+    present: actions.present,
+    leave: actions.present,
+    keys: () => part<HTMLDialogElement>("help").showModal(),
+    lessons: () => {
+      location.hash = "lessons";
+    },
+  };
+  for (const [name, act] of Object.entries(buttons)) part(name).addEventListener("click", act);
+}

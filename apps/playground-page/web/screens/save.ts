@@ -1,0 +1,102 @@
+import {
+  type TimelineEvent,
+  timelineEventLine,
+  timelineHeaderLine,
+} from "@leaderlab/cluster/state";
+import type { PosedQuestion } from "../../src/lessons/prompt.ts";
+import { part } from "../dom/elements.ts";
+
+/** The data needed to save a run. */
+interface SavedRun {
+  readonly events: readonly TimelineEvent[];
+  readonly ttlMs: number;
+}
+
+/** Downloads text as a file. */
+function download(name: string, type: string, text: string): void {
+  const url = URL.createObjectURL(new Blob([text], { type }));
+  const link = document.createElement("a");
+  link.href = url;
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(url);
+}
+
+/** Saves the events as a timeline file, which this page and `leaderlab replay --page` can open. */
+function saveEvents(run: SavedRun): void {
+  download("run.jsonl", "application/jsonl", timelineText(run));
+}
+
+function timelineText({ events, ttlMs }: SavedRun): string {
+  const header = timelineHeaderLine({ options: { sessionTtlSeconds: ttlMs / 1000 } });
+  return [header, ...events.map(timelineEventLine)].join("");
+}
+
+/** Saves the lanes as a self-contained SVG. */
+async function savePicture(svg: SVGSVGElement): Promise<void> {
+  const style = await (await fetch("style.css")).text();
+  const picture = svg.cloneNode(true) as SVGSVGElement;
+  const { width, height } = svg.getBoundingClientRect();
+  picture.setAttribute("xmlns", "http://www.w3.org/2000/svg");
+  picture.setAttribute("width", String(Math.round(width)));
+  picture.setAttribute("height", String(Math.round(height)));
+  picture.removeAttribute("style");
+  const sheet = document.createElementNS("http://www.w3.org/2000/svg", "style");
+  sheet.textContent = `${style}\nsvg { background: var(--surface); }`;
+  const hatch = document.querySelector("#hatch")?.parentElement?.cloneNode(true);
+  picture.prepend(sheet, ...(hatch === undefined ? [] : [hatch]));
+  download("lanes.svg", "image/svg+xml", new XMLSerializer().serializeToString(picture));
+}
+
+/** Saves a run or a question as one HTML file that works offline. */
+export async function savePage(content: SavedRun | PosedQuestion): Promise<void> {
+  const [html, style, script] = await Promise.all(
+    ["index.html", "style.css", "page.js"].map(async (file) => (await fetch(file)).text()),
+  );
+  const isQuestion = "prompt" in content;
+  const data = JSON.stringify(isQuestion ? content : timelineText(content)).replaceAll(
+    "<",
+    "\\u003c",
+  );
+  const inline = (text = "") => text.replaceAll("</script", "<\\/script");
+  const page = (html ?? "")
+    .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${style}</style>`)
+    .replace(/<link rel="icon"[^>]*>/, "")
+    .replace(/<script [^>]*><\/script>/g, "")
+    .replace('data-screen="intro"', 'data-screen="loading"')
+    .replace("</body>", () =>
+      [
+        `<script type="application/json" id="${isQuestion ? "question" : "recording"}">${data}</script>`,
+        `<script type="module">${inline(script)}</script></body>`,
+      ].join("\n"),
+    );
+  download(isQuestion ? "question.html" : "run.html", "text/html", page);
+}
+
+/** Returns the timeline embedded in a saved page, if any. */
+export function savedTimeline(): string | undefined {
+  const text = document.querySelector("#recording")?.textContent;
+  return text === undefined || text === null ? undefined : (JSON.parse(text) as string);
+}
+
+/** Returns the question embedded in a saved page, if any. */
+export function savedQuestion(): PosedQuestion | undefined {
+  const text = document.querySelector("#question")?.textContent;
+  return text ? (JSON.parse(text) as PosedQuestion) : undefined;
+}
+
+/** Whether this is a saved single-file page, which has neither lessons nor a simulator. */
+export const isSavedPage = document.querySelector("#recording, #question") !== null;
+
+/** Binds the dialog that saves the run as a page, a picture or a timeline. */
+export function bindSaveDialog(run: () => SavedRun): void {
+  const saving = part<HTMLDialogElement>("saving");
+  part("save").addEventListener("click", () => saving.showModal());
+  saving.addEventListener("close", () => {
+    const what = saving.returnValue;
+    saving.returnValue = "";
+    if (what === "page") void savePage(run());
+    if (what === "picture") void savePicture(part<SVGSVGElement>("timeline"));
+    if (what === "events") saveEvents(run());
+  });
+}

@@ -1,0 +1,27 @@
+import type { PosedQuestion } from "../../src/lessons/prompt.ts";
+
+/** A top-level view such as a run, a lesson or the lesson list. The page shows one at a time. */
+export interface Screen {
+  /** The name in the top bar: `Simulation`, `Live`, `Lessons` or a file name. */
+  readonly name: string;
+  /** The body's `data-screen` attribute, which the style sheets use. */
+  readonly layout: string;
+  /** The URL fragment for "Copy link". Undefined hides that button. */
+  readonly link?: string | undefined;
+  /** The screen's question, for saving it as a page. */
+  readonly question?: PosedQuestion | undefined;
+  /**
+   * Loads the screen's content, while key presses are buffered. `abortSignal` aborts when another
+   * screen opens. The screen must not touch the player after that, and its pending worker requests
+   * never settle.
+   */
+  open(abortSignal: AbortSignal): Promise<void>;
+  /** Called after every change to the player, even while the screen is loading. */
+  draw(): void;
+  /** Called on every frame. */
+  tick?(): void;
+  /** Handles a letter or digit that has no global shortcut. */
+  press?(key: string): void;
+  /** Overrides the Play button and the Space key. */
+  toggle?(): void;
+}

@@ -1,0 +1,114 @@
+import {
+  maxSentenceLength,
+  poseQuestion,
+  questionTopics,
+  writeQuestionLink,
+} from "../../src/lessons/custom-question.ts";
+import { confirmOn, copyLink } from "../dom/copy-link.ts";
+import { make, type PageChild, part } from "../dom/elements.ts";
+import type { PlayerView } from "./player-view.ts";
+import { savePage } from "./save.ts";
+import type { Screen } from "./screen.ts";
+
+const isLocal = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
+const localWarning =
+  "A link to this address works only on your computer. One HTML file works for anyone, without a server.";
+
+/**
+ * Handles "Copy link". On a loopback address, which others cannot open, it offers to save a file
+ * instead.
+ */
+export async function shareScreen(
+  { link = "", question }: Screen,
+  { player, ttlMs }: PlayerView,
+): Promise<void> {
+  if (!isLocal || player.events.length === 0)
+    return confirmOn(part("copy-link"), await copyLink(link));
+  const save = () => savePage(question ?? { events: player.events, ttlMs });
+  showDialog("Share this", ...drawShareOptions(save, () => link));
+}
+
+/**
+ * Handles "Make this a question". It only offers the questions that the run answers after the
+ * cursor.
+ */
+export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): void {
+  player.setPlaying(false);
+  const run = {
+    events: [...player.knownEvents],
+    nowMs: player.knownMs,
+    stopMs: Math.round(player.cursorMs),
+    ttlMs,
+  };
+  const topics = [...questionTopics].filter(([topic]) =>
+    poseQuestion({ topic, sentence: "" }, run),
+  );
+  const title = "Make this a question";
+  if (topics.length === 0) {
+    const advice =
+      "Nothing happens after this moment. Break something, or go back on the timeline to before the cluster recovers.";
+    showDialog(title, make("p", {}, advice));
+    return;
+  }
+  const suggested = player.actions.findLast(({ event }) => event.atMs <= run.stopMs);
+  const sentence = make<HTMLInputElement>("input", {
+    maxlength: maxSentenceLength,
+    value: suggested && `${suggested.caption}.`,
+  });
+  const topic = make<HTMLSelectElement>(
+    "select",
+    {},
+    ...topics.map(([value, { ask }]) => make("option", { value }, ask)),
+  );
+  const chosen = () => ({ topic: topic.value, sentence: sentence.value.trim() });
+  showDialog(
+    title,
+    make("p", { class: "quiet" }, "It opens stopped at this moment, and asks for a guess."),
+    make("label", {}, "What has happened, in one sentence", sentence),
+    make("label", {}, "Your question", topic),
+    ...drawShareOptions(
+      () => savePage(poseQuestion(chosen(), run) ?? run),
+      link === undefined ? undefined : () => writeQuestionLink(link, chosen()),
+    ),
+  );
+}
+
+/**
+ * Draws the buttons for saving a file and copying a link, the more useful one first. Live and
+ * recorded runs have no link.
+ */
+function drawShareOptions(
+  save: () => Promise<void>,
+  link: (() => string) | undefined,
+): readonly PageChild[] {
+  const button = (caption: string, isMain: boolean, act: () => Promise<string>) => {
+    const onclick = async ({ target }: Event) => confirmOn(target as Element, await act());
+    return make(
+      "button",
+      { type: "button", class: isMain && "main", "aria-live": "polite", onclick },
+      caption,
+    );
+  };
+  const file = button("Save one HTML file", isLocal || link === undefined, () =>
+    save().then(
+      () => "Saved",
+      () => "Not saved: the server does not answer",
+    ),
+  );
+  if (link === undefined) return [file];
+  const copy = button(isLocal ? "Copy the link anyway" : "Copy the link", !isLocal, () =>
+    copyLink(link()),
+  );
+  return isLocal ? [make("p", {}, localWarning), file, copy] : [copy, file];
+}
+
+function showDialog(title: string, ...content: readonly PageChild[]): void {
+  const dialog: HTMLDialogElement = make(
+    "dialog",
+    { class: "share", "aria-label": title, onclose: () => dialog.remove() },
+    make("h2", {}, title),
+    ...content,
+    make("button", { type: "button", class: "plain", onclick: () => dialog.close() }, "Close"),
+  );
+  document.body.appendChild(dialog).showModal();
+}

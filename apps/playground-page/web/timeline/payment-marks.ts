@@ -1,0 +1,41 @@
+import { visibleItems } from "../../src/view/lanes.ts";
+import { describePayment, type PaymentView, paymentStatus } from "../../src/view/money-view.ts";
+import { make, type PageChild } from "../dom/elements.ts";
+import type { TimelineScale } from "./timeline-scale.ts";
+
+/** The approximate width of a character. */
+const letterWidth = 6.6;
+
+/**
+ * Draws the payments lane: a bar while a payment is held, then a dot, or a cross if it failed.
+ * Clicking one jumps to its end.
+ */
+export function drawPaymentMarks(
+  payments: readonly PaymentView[],
+  y: number,
+  scale: TimelineScale,
+  onJump: (atMs: number) => void,
+): readonly PageChild[] {
+  const { x, presentMs } = scale;
+  const lasting = payments.filter(({ toMs = presentMs }) => toMs >= scale.fromMs);
+  const shown = visibleItems(lasting, ({ fromMs }) => Math.max(fromMs, scale.fromMs), scale);
+  return shown.map((payment, index) => {
+    const { fromMs, toMs = presentMs } = payment;
+    const status = paymentStatus(payment, presentMs);
+    const caption = `${describePayment(payment)}${status === "settled" ? "" : `, ${status}`}`;
+    const [start, end] = [x(fromMs), x(toMs)];
+    const width = caption.length * letterWidth + 18;
+    const captionX = end - start > width ? start : end;
+    const hasRoom = captionX + width < x(shown[index + 1]?.fromMs ?? scale.toMs);
+    return make(
+      "g",
+      { class: "payment-mark", onclick: () => onJump(toMs) },
+      make("title", {}, caption),
+      make("rect", { x: start, y, width: end - start < 2 ? 0 : end - start, height: 20, rx: 3 }),
+      status === "settled" && make("circle", { cx: end, cy: y + 10, r: 5.5 }),
+      status === "failed" &&
+        make("path", { d: `M${end - 5} ${y + 5}l10 10m0 -10l-10 10`, class: "mark bad-mark" }),
+      hasRoom && make("text", { x: captionX + 11, y: y + 15, class: "small" }, caption),
+    );
+  });
+}

@@ -1,0 +1,246 @@
+import type { Outage } from "@leaderlab/cluster/state";
+import { formatDuration } from "../../src/view/format-time.ts";
+import {
+  type LaneSpan,
+  type TimelineLane,
+  visibleItems,
+  visibleSpans,
+  withOutages,
+} from "../../src/view/lanes.ts";
+import { make, type PageChild } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import { drawOutages } from "./outage-bars.ts";
+import { drawPaymentMarks } from "./payment-marks.ts";
+import { lanesTop, laneTop, type TimelineScale } from "./timeline-scale.ts";
+
+/** The minimum width of anything that must stay visible. */
+const minWidth = 2.5;
+/**
+ * In a lane with many spans, narrower ones lose their caption and border and are merged into one
+ * path per appearance.
+ */
+const thinWidth = 12;
+const manySpans = 60;
+/** The width of an action's marker. */
+const markWidth = 10;
+/** With more actions than this, their vertical lines would hide the lanes. */
+const maxActionLines = 40;
+/** The approximate width of a character. */
+const letterWidth = 7;
+
+/** Draws the lanes, the user's actions and the incidents. */
+export function drawLanes(
+  player: Player,
+  lanes: readonly TimelineLane[],
+  scale: TimelineScale,
+  onJump: (atMs: number) => void,
+): readonly PageChild[] {
+  const { x, toMs, presentMs, bottom } = scale;
+  const payments = lanes.findIndex(({ kind }) => kind === "payments");
+  const outages = visibleTimes(player.outages, scale);
+  return [
+    ...drawIncidents(player, outages, lanes, scale),
+    make("rect", {
+      x: x(presentMs),
+      y: lanesTop - 6,
+      width: Math.max(0, x(toMs) - x(presentMs)),
+      height: bottom - lanesTop + 6,
+      class: "unknown",
+    }),
+    ...lanes.flatMap((lane, index) =>
+      drawLane(lane, laneTop(lanes, index), scale, { outages, onJump }),
+    ),
+    ...(payments < 0
+      ? []
+      : drawPaymentMarks(player.lanes.payments, laneTop(lanes, payments), scale, onJump)),
+    ...drawActions(player.actions, scale, onJump),
+  ];
+}
+
+/** Returns the periods that overlap the visible range and are far enough apart to distinguish. */
+function visibleTimes<Time extends Pick<Outage, "fromMs" | "toMs">>(
+  times: readonly Time[],
+  scale: TimelineScale,
+): readonly Time[] {
+  let drawnX = Number.NEGATIVE_INFINITY;
+  return times.filter(({ fromMs, toMs = scale.presentMs }) => {
+    const isHidden =
+      toMs < scale.fromMs || fromMs > scale.toMs || scale.x(toMs) < drawnX + minWidth;
+    if (!isHidden) drawnX = scale.x(toMs);
+    return !isHidden;
+  });
+}
+
+/**
+ * Returns a function that places labels in a row from left to right, omitting any that would
+ * overlap.
+ */
+function labelRow(y: number, appearance: string, { x, toMs }: TimelineScale) {
+  let freeX = 0;
+  return (middle: number, caption: string): PageChild => {
+    const half = (caption.length * letterWidth) / 2;
+    const at = Math.max(half, Math.min(middle, x(toMs) + 10 - half));
+    if (at - half < freeX) return undefined;
+    freeX = at + half + letterWidth;
+    return make("text", { x: at, y, "text-anchor": "middle", class: appearance }, caption);
+  };
+}
+
+/** Highlights periods with two leaders, and periods with none that no outage bar already covers. */
+function drawIncidents(
+  player: Player,
+  outages: readonly Outage[],
+  lanes: readonly TimelineLane[],
+  scale: TimelineScale,
+) {
+  const { x, bottom, presentMs } = scale;
+  const top = lanes[0]?.kind === "invoices" ? laneTop(lanes, 1) - 5 : 32;
+  const label = labelRow(25, "bad strong small", scale);
+  return visibleTimes(player.lanes.incidents, scale).flatMap(
+    ({ window, fromMs, toMs = presentMs }) => {
+      const covers = (outage: Outage) => outage.fromMs < toMs && (outage.toMs ?? presentMs) >= toMs;
+      if (window === "noLeader" && outages.some(covers)) return [];
+      const width = Math.max(minWidth, x(toMs) - x(fromMs));
+      const caption = window === "overlap" ? "two leaders" : "no leader";
+      return [
+        make("rect", {
+          x: x(fromMs),
+          y: top,
+          width,
+          height: bottom - top,
+          class: "incident-ground",
+        }),
+        make("rect", { x: x(fromMs), y: 29, width, height: 4, class: "incident-bar" }),
+        (width > 40 || window === "overlap") &&
+          label(x(fromMs) + width / 2, `${caption} ${formatDuration(toMs - fromMs)}`),
+      ];
+    },
+  );
+}
+
+function drawActions(
+  actions: Player["actions"],
+  scale: TimelineScale,
+  onJump: (atMs: number) => void,
+): readonly PageChild[] {
+  const { x, bottom } = scale;
+  const visibleActions = visibleItems(actions, ({ event }) => event.atMs, scale);
+  const lines = visibleActions.map(({ event }) => `M${x(event.atMs)} 56V${bottom}`).join("");
+  const label = labelRow(10, "strong small", scale);
+  let lastMark = Number.NEGATIVE_INFINITY;
+  const marks = visibleActions.map(({ event, caption }) => {
+    const at = x(event.atMs);
+    if (at - lastMark < markWidth) return undefined;
+    lastMark = at;
+    return make(
+      "g",
+      { class: "deed-mark", onclick: () => onJump(event.atMs) },
+      make("title", {}, caption),
+      make("path", { d: `M${at - markWidth / 2} 28h${markWidth}l-5 7z` }),
+      label(at, caption),
+    );
+  });
+  return [
+    visibleActions.length <= maxActionLines && make("path", { d: lines, class: "deed" }),
+    ...marks,
+  ];
+}
+
+/** Draws one lane and its name, with its top at `y`. */
+export function drawLane(
+  lane: TimelineLane,
+  y: number,
+  scale: TimelineScale,
+  {
+    outages,
+    onJump,
+  }: { readonly outages: readonly Outage[]; readonly onJump?: (atMs: number) => void },
+): readonly PageChild[] {
+  const { x, toMs, presentMs } = scale;
+  if (lane.kind === "invoices") {
+    return [
+      drawName(lane, y + 5, scale),
+      make("path", { d: `M0 ${y + 35}H${x(toMs)}`, class: "grid" }),
+      make(
+        "g",
+        { "data-lane": lane.name },
+        ...drawMarks(lane, y + 5, scale),
+        ...drawOutages(outages, y, scale, onJump),
+      ),
+    ];
+  }
+  const visible = visibleSpans(withOutages(visibleSpans(lane.spans, scale), outages), scale);
+  const thin = new Map<LaneSpan["appearance"], string>();
+  const spans = visible.map((span) => {
+    const endMs = Math.min(presentMs, span.toMs ?? presentMs, toMs);
+    if (endMs < scale.fromMs) return undefined;
+    const startX = x(span.fromMs);
+    const width = Math.max(minWidth, x(endMs) - startX);
+    if (visible.length < manySpans || width >= thinWidth) return drawSpan(span, startX, y, width);
+    if (span.appearance === "dead") return undefined;
+    const isLine = isThinLine(span.appearance);
+    const shape = isLine ? `M${startX} ${y + 9}h${width}v2h${-width}z` : bar(startX, y, width);
+    thin.set(span.appearance, (thin.get(span.appearance) ?? "") + shape);
+    return undefined;
+  });
+  const bars = [...thin].map(([appearance, d]) => make("path", { d, class: `thin ${appearance}` }));
+  return [
+    drawName(lane, y, scale),
+    make("g", { "data-lane": lane.name }, ...spans, ...bars),
+    ...drawMarks(lane, y, scale),
+  ];
+}
+
+function drawName({ name, kind }: TimelineLane, y: number, { x, fromMs }: TimelineScale): Element {
+  const letters = Math.floor(x(fromMs) / 8);
+  const isMain = kind === "node" || kind === "invoices" || kind === "payments";
+  const shown = name.length > letters ? `${name.slice(0, letters - 1)}…` : name;
+  return make("text", { x: 2, y: y + 15, class: isMain ? "strong" : "quiet" }, shown);
+}
+
+function bar(x: number, y: number, width: number): string {
+  return `M${x} ${y}h${width}v20h${-width}z`;
+}
+
+/** Draws a lane's marks, with one path per kind. */
+function drawMarks(lane: TimelineLane, y: number, scale: TimelineScale): readonly Element[] {
+  const marks = visibleItems(lane.marks, ({ atMs }) => atMs, scale);
+  const shapes = new Map<string, string>();
+  for (const { atMs, isGood } of marks) {
+    const at = scale.x(atMs);
+    const appearance = isGood ? "good" : "ended";
+    const cross = `M${at - 4.5} ${y + 5.5}l9 9M${at + 4.5} ${y + 5.5}l-9 9`;
+    shapes.set(
+      appearance,
+      (shapes.get(appearance) ?? "") + (isGood ? `M${at} ${y + 5}v10` : cross),
+    );
+  }
+  return [...shapes].map(([appearance, d]) => make("path", { d, class: `mark ${appearance}` }));
+}
+
+function isThinLine(appearance: LaneSpan["appearance"]): boolean {
+  return appearance === "waits" || appearance === "runs" || appearance === "stranded";
+}
+
+/** Draws a standby as a thin line, and anything else as a bar. */
+function drawSpan({ appearance, caption }: LaneSpan, x: number, y: number, width: number): Element {
+  const text =
+    width > caption.length * 7 + 14 && caption !== ""
+      ? make("text", { x: x + 8, y: y + 15, class: "small span-words" }, caption)
+      : undefined;
+  if (appearance === "dead") return make("g", {});
+  if (isThinLine(appearance)) {
+    return make(
+      "g",
+      { class: `span ${appearance}` },
+      make("path", { d: `M${x} ${y + 10}h${width}` }),
+      text,
+    );
+  }
+  return make(
+    "g",
+    { class: `span ${appearance}` },
+    make("rect", { x, y, width, height: 20, rx: 3 }),
+    text,
+  );
+}

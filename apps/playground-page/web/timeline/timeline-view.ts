@@ -1,0 +1,165 @@
+import type { TimelineEvent } from "@leaderlab/cluster/state";
+import { formatTime } from "../../src/view/format-time.ts";
+import type { TimelineLane } from "../../src/view/lanes.ts";
+import { make, type PageChild, render } from "../dom/elements.ts";
+import type { Player } from "../player/player.ts";
+import { listOutages } from "./outage-bars.ts";
+import { drawLanes } from "./timeline-lanes.ts";
+import { clearRulerAt, drawRuler } from "./timeline-ruler.ts";
+import {
+  createScale,
+  laneTop,
+  type TimelineScale,
+  timeAt,
+  timeToPixel,
+  type VisibleTime,
+} from "./timeline-scale.ts";
+
+/** Options for `TimelineView.draw`. */
+export interface TimelineOptions {
+  readonly onJump: (atMs: number) => void;
+  readonly guessMs: number | undefined;
+  /** The event at the cursor and its causes, latest first. */
+  readonly causes: readonly TimelineEvent[];
+  /** The nodes that have a lane. */
+  readonly nodes: ReadonlySet<string>;
+  /**
+   * Shows only the lanes of nodes and their clients, to leave room for the diagram on a short
+   * screen.
+   */
+  readonly isShort: boolean;
+}
+
+/** The width to assume before the first layout. */
+const defaultWidth = 1030;
+
+/**
+ * The timeline, in three layers: the ruler at the back, then the lanes, then causes and the guess.
+ * The lanes can have thousands of elements, so they are redrawn only when they change, not when the
+ * cursor moves.
+ */
+export class TimelineView {
+  readonly #svg: SVGSVGElement;
+  readonly #ruler = make<SVGGElement>("g");
+  readonly #lanes = make<SVGGElement>("g");
+  readonly #marks = make<SVGGElement>("g");
+  readonly #outages = make("div");
+  /** Cached from a ResizeObserver, because measuring during a draw would force a reflow. */
+  #width = defaultWidth;
+  /** The cache keys of the layers as last drawn. */
+  #drawnLanes = "";
+  #drawnMarks = "";
+
+  /** `onResize` is called when the timeline's width changes. */
+  constructor(svg: SVGSVGElement, onResize: () => void) {
+    this.#svg = svg;
+    svg.replaceChildren(this.#ruler, this.#lanes, this.#marks);
+    svg.parentElement?.after(this.#outages);
+    new ResizeObserver(([entry]) => {
+      const width = entry?.contentRect.width || defaultWidth;
+      if (width === this.#width) return;
+      this.#width = width;
+      onResize();
+    }).observe(svg);
+  }
+
+  /** Converts a screen position to a time. */
+  timeAt(clientX: number, time: VisibleTime): number {
+    // The timeline is scaled up in presentation mode.
+    const { left, width } = this.#svg.getBoundingClientRect();
+    return timeAt(this.#width, ((clientX - left) / width) * this.#width, time);
+  }
+
+  /** Redraws the layers that have changed. */
+  draw(
+    player: Player,
+    time: VisibleTime,
+    { onJump, guessMs, nodes, causes, isShort }: TimelineOptions,
+  ): void {
+    const { presentMs, anchor, version } = player;
+    const lanesKey = JSON.stringify([version, presentMs, this.#width, time, [...nodes], isShort]);
+    const marksKey = JSON.stringify([lanesKey, guessMs, anchor?.event.seq, causes[0]?.seq]);
+    if (marksKey === this.#drawnMarks) return;
+    const lanes = player.lanes.all.filter(({ name, kind }) =>
+      kind === "node"
+        ? nodes.has(name)
+        : !isShort || ["invoices", "client", "payments"].includes(kind),
+    );
+    const height = laneTop(lanes, lanes.length) + 6;
+    const scale = createScale(this.#width, time, { presentMs, bottom: height - 4 });
+    if (lanesKey !== this.#drawnLanes) {
+      this.#svg.setAttribute("viewBox", `0 0 ${this.#width} ${height}`);
+      this.#svg.style.height = `${height}px`;
+      render(this.#lanes, ...drawLanes(player, lanes, scale, onJump));
+      render(this.#outages, ...listOutages(player.outages, onJump));
+    }
+    render(this.#ruler, ...drawRuler(scale, anchor?.event.atMs, guessMs));
+    render(
+      this.#marks,
+      ...drawCauses(causes, lanes, scale),
+      guessMs !== undefined && drawGuess(guessMs, scale),
+    );
+    this.#drawnLanes = lanesKey;
+    this.#drawnMarks = marksKey;
+  }
+
+  /** Positions the cursor and updates its label. */
+  placeCursor(cursor: HTMLElement, player: Player, time: VisibleTime): void {
+    const { cursorMs, isPast } = player;
+    const { fromMs, toMs } = time;
+    const share = (cursorMs - fromMs) / (toMs - fromMs);
+    cursor.hidden = share < 0 || share > 1;
+    const at = timeToPixel(this.#width, time, cursorMs);
+    const isAtEnd = at > this.#width - 40;
+    cursor.style.transform = `translateX(${at}px)`;
+    clearRulerAt(this.#ruler, cursor.hidden ? undefined : at - (isAtEnd ? 26 : 0));
+    const moment = formatTime(cursorMs, player.anchor?.event.atMs);
+    cursor.classList.toggle("at-end", isAtEnd);
+    const label = cursor.firstElementChild;
+    if (label !== null) label.textContent = isPast || player.anchor ? moment : "now";
+  }
+}
+
+/** Draws a line from each event to the one that it caused. */
+function drawCauses(
+  causes: readonly TimelineEvent[],
+  lanes: readonly TimelineLane[],
+  { x, fromMs, toMs }: TimelineScale,
+): readonly PageChild[] {
+  const eventPosition = (event: TimelineEvent) => {
+    const name = "node" in event ? event.node : "member" in event ? "etcd" : "first key";
+    const lane = lanes.findIndex((candidate) => candidate.name === name);
+    return [x(event.atMs), laneTop(lanes, lane) + 10] as const;
+  };
+  return causes.slice(1).flatMap((cause, index) => {
+    const effect = causes[index] as TimelineEvent;
+    if (effect.atMs < fromMs || cause.atMs > toMs) return [];
+    const [[startX, startY], [endX, endY]] = [eventPosition(cause), eventPosition(effect)];
+    const bend = Math.min(40, Math.max(12, (endX - startX) / 2));
+    const curve = `C${startX + bend} ${startY} ${endX - bend} ${endY} ${endX} ${endY}`;
+    return [
+      make("path", { d: `M${startX} ${startY}${curve}`, class: "cause" }),
+      make("circle", { cx: endX, cy: endY, r: 4, class: "effect" }),
+    ];
+  });
+}
+
+/**
+ * Draws the guess marker on the ruler. Its line only crosses the lanes while they are still empty
+ * at that time.
+ */
+function drawGuess(atMs: number, { x, presentMs, toMs, bottom }: TimelineScale): Element {
+  const y = laneTop([], 0);
+  const middle = Math.min(x(atMs), x(toMs) - 32);
+  return make(
+    "g",
+    { class: "guess" },
+    make("path", { d: `M${x(atMs)} ${y - 6}V${atMs > presentMs ? bottom : y + 4}` }),
+    make("rect", { x: middle - 42, y: y - 28, width: 84, height: 22, rx: 4 }),
+    make(
+      "text",
+      { x: middle, y: y - 13, "text-anchor": "middle", class: "strong small" },
+      "your guess",
+    ),
+  );
+}
