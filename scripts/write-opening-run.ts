@@ -24,7 +24,7 @@ export async function renderOpeningRun(): Promise<string> {
     ask: "lessonRun",
     lesson: readLesson(readFileSync(new URL(file, lessons), "utf8"), file),
     chosen: {},
-    own: { conf: "", probe: "" },
+    custom: { conf: "", probe: "" },
     seed: 1,
   });
   return `${JSON.stringify(played).replaceAll("},{", "},\n{")}\n`;
