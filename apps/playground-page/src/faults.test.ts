@@ -13,7 +13,7 @@ import {
 } from "./faults.ts";
 import { members, stateAfter, waits } from "./testing/timelines.ts";
 
-test("everything that the page offers to break can be broken, and is found again by its name", async () => {
+test("every fault that the page offers can be injected, and looked up by name", async () => {
   await using cluster = await startCluster({
     runtime: "memory",
     seed: 1,
@@ -39,14 +39,14 @@ test("everything that the page offers to break can be broken, and is found again
   }
 });
 
-test("what cannot happen somewhere is no fault", () => {
+test("a fault is rejected for a target that does not support it", () => {
   assert.equal(buildFault("mute", "client:lnd-1"), undefined);
   assert.equal(buildFault("refuse", "lnd-1:etcd"), undefined);
   assert.equal(buildFault("cut", "lnd-1:etcd.5"), undefined);
   assert.equal(getFaultId({ kind: "pause", node: "lnd-1" }), undefined);
 });
 
-test("a fault has the amount of its link, or else the usual one", () => {
+test("a fault uses the amount in the URL, or else its default", () => {
   const link = "lnd-1:etcd";
   assert.deepEqual(
     [

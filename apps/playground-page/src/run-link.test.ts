@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { playgroundScenario, readLink, toStep, writeLink } from "./run-link.ts";
 
-test("a link has the whole run, and leaves out what is as usual", () => {
+test("a link encodes the whole run and omits defaults", () => {
   const steps = [
     { atMs: 66_000, step: toStep({ verb: "cut", on: "lnd-1:etcd" }) },
     { atMs: 70_250, step: toStep({ verb: "kill", on: "lnd-2" }) },
@@ -31,7 +31,7 @@ test("a link says how many members etcd has, and what was done to them", () => {
   assert.deepEqual(readLink(`#${link}`).spec, spec);
 });
 
-test("what a link does not mean is named, and the rest counts", () => {
+test("invalid parts of a link are reported, and the rest applies", () => {
   const { spec, problems } = readLink(
     "#nodes=99&colour=red&do=5s.explode.lnd-1,6s.kill.lnd-1&ttl=long",
   );
@@ -102,7 +102,7 @@ test("a link is written as it was read", () => {
   }
 });
 
-test("a deed needs a time, a place where it can happen, and an amount that can be paid", () => {
+test("an action needs a time, a valid target and a payable amount", () => {
   for (const action of [
     "soon.kill.lnd-1",
     "1s.kill",

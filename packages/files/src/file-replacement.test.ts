@@ -57,7 +57,7 @@ test("two replacements at the same time, and other files of any name, do not dis
   for (const other of others) assert.equal(readFileSync(other, "utf8"), "precious");
 });
 
-test("a file with a second name is written in place, and the old content stays until the end", () => {
+test("a file with a hard link is written in place, and the old content stays until the end", () => {
   const path = join(folder, "one.txt");
   const other = join(folder, "two.txt");
   const long = "new ".repeat(400_000);

@@ -70,7 +70,7 @@ test("of many that start at once, one at a time owns the file", async () => {
   assert.deepEqual(readdirSync(folder), []);
 });
 
-/** Another process that owns the file, as far as one that looks can see. */
+/** Starts another process that appears to own the file. */
 async function startOwner(): Promise<ChildProcess> {
   const program = `require("net").createServer().listen(process.argv[1], () => console.log("listens"))`;
   const owner = spawn(process.execPath, ["-e", program, `${path}.lock-0000000a`], {

@@ -29,7 +29,7 @@ test("a file is read up to its limit, and refused beyond it", () => {
   assert.ok(readDatabaseFile(path).equals(whole));
 });
 
-test("a device without an end is refused, one that is empty is read", () => {
+test("an endless device is rejected, and an empty one is read", () => {
   for (const path of ["/dev/zero", "/dev/urandom"]) {
     assert.throws(() => readFile(path), /too large: at most 1 MiB are read/);
     assert.throws(() => readDatabaseFile(path), new FileLimitError("not a regular file"));
@@ -37,7 +37,7 @@ test("a device without an end is refused, one that is empty is read", () => {
   assert.equal(readFile("/dev/null").length, 0);
 });
 
-test("a missing file and a folder are Node's errors", () => {
+test("a missing file and a directory throw Node's errors", () => {
   assert.throws(() => readFile(join(folder, "missing")), { code: "ENOENT" });
   assert.throws(() => readFile(folder), { code: "EISDIR" });
   symlinkSync("circle", join(folder, "circle"));
@@ -52,7 +52,7 @@ test("a pipe is read to its end, however its writer divides the text", () => {
   assert.deepEqual([bytes.length, bytes.toString("latin1", 0, 2)], [300_002, "ab"]);
 });
 
-test("a pipe into which nothing is written is refused after a while", (t) => {
+test("a pipe that receives no data times out", (t) => {
   const looks = t.mock.method(Atomics, "wait", () => "timed-out" as const);
   const error = new FileLimitError("a pipe into which nothing is written");
   assert.throws(() => readFile(makePipe()), error);

@@ -28,7 +28,7 @@ test("the folder is created, and one that cannot be is Node's error", () => {
   assert.throws(() => realPathForWriting(join(folder, "file", "state.db")), { syscall: "mkdir" });
 });
 
-test("links in a circle are Node's error", () => {
+test("a symlink loop throws Node's error", () => {
   symlinkSync("b", join(folder, "a"));
   symlinkSync("a", join(folder, "b"));
   assert.throws(() => realPathForWriting(join(folder, "a")), { code: "ELOOP" });

@@ -14,7 +14,7 @@ import { GoValueError } from "./go-quote.ts";
 const signed = { isSigned: true, bits: 64, anyBase: true } as const;
 const decimal = { isSigned: true, bits: 32, anyBase: false } as const;
 
-test("whole numbers are read as Go reads them", () => {
+test("integers are parsed as in Go", () => {
   const numbers = {
     "0": 0n,
     "-12": -12n,
@@ -70,7 +70,7 @@ test("an integer stays within the range of its type", () => {
   );
 });
 
-test("a refusal says whether the syntax or the range is wrong", () => {
+test("a parse error says whether the syntax or the range is wrong", () => {
   const reasonOf = (reason: GoNumberError["reason"]) => (error: unknown) =>
     error instanceof GoNumberError && error.reason === reason;
   assert.throws(() => parseGoInteger("x", signed), reasonOf("invalid syntax"));

@@ -3,12 +3,12 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { goQuote, goTimeQuote, goTrimSpace, goUnquote } from "./go-quote.ts";
 
-test("a text is quoted as Go quotes it", () => {
+test("a string is quoted as Go quotes it", () => {
   assert.equal(goQuote('a "b"\n\\'), '"a \\"b\\"\\n\\\\"');
   assert.equal(goQuote("é\u007f\u00a0"), '"é\\x7f\\u00a0"');
 });
 
-test("a text that is quoted and unquoted again is the same", () => {
+test("a string that is quoted and unquoted again is the same", () => {
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       assert.equal(goUnquote(goQuote(text)), text);

@@ -51,7 +51,7 @@ const toAscii = (text: string) =>
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 
-test("a text is quoted, unquoted and trimmed as Go does it", () => {
+test("a string is quoted, unquoted and trimmed as Go does it", () => {
   compare(/^quote$/, (text) => `= ${goQuote(text)}`);
   compare(/^unquote$/, (text) => attempt(() => toAscii(goUnquote(text))));
   compare(/^trim$/, (text) => `= ${toAscii(goTrimSpace(text))}`);
@@ -91,7 +91,7 @@ test("hexadecimal digits are what Go decodes", () => {
   compare(/^hex$/, (text) => attempt(() => parseGoHex(text).toString("hex")).trimEnd());
 });
 
-test("a flag's value is refused in the words of Go's package flag", () => {
+test("a flag's value is refused with the message of Go's flag package", () => {
   const int = { bits: 64, isSigned: true, anyBase: true } as const;
   const readers: { readonly [kind: string]: (text: string) => unknown } = {
     flagint: (text) => parseGoInteger(text, int),

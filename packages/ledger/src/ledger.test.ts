@@ -117,7 +117,7 @@ test("of two processes with one key, the one whose copy of a channel is old lose
   assert.equal(first.closing?.isForced, true);
 });
 
-test("a node whose database was put back loses the channels that have changed since", () => {
+test("a node whose database was rolled back loses the channels that have changed since", () => {
   const { ledger, alice, bob, first } = threeNodes();
   const point = channelPoint(first);
   const [before, after] = [first.updates, first.updates + 2];
@@ -186,7 +186,7 @@ test("a channel opens, is lost with its peer, comes back, and closes, block by b
   assert.equal(alice.funds - before, 800_000n - 336n);
 });
 
-test("who breaks a channel gets its part after the delay", () => {
+test("the side that force closes gets its balance after the delay", () => {
   const { ledger, bob, carol, second } = threeNodes();
   const before = bob.funds;
   ledger.closeChannel({ channel: second, by: bob.identity, isForced: true, satPerVbyte: 2n });

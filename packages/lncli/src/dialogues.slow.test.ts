@@ -41,7 +41,7 @@ or 'n' to create a new seed (Enter y/x/n): `;
 
 const passwordTwice = "Input wallet password: \nConfirm password: \n";
 
-test("create asks what a real lncli asks, in its order, until the answers will do", async () => {
+test("create asks what a real lncli asks, in its order, until the answers are valid", async () => {
   using folder = temporaryFolder();
   await using lab = await startWalletless(folder.path);
   const typed = [

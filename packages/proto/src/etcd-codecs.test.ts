@@ -59,7 +59,7 @@ test("a method of etcd is described as its .proto file describes it", () => {
   }
 });
 
-test("any invalid bytes are refused with a text", () => {
+test("any invalid bytes are rejected with a message", () => {
   for (const { ours } of pairs) {
     fc.assert(
       fc.property(
@@ -157,7 +157,7 @@ const recorded: readonly (readonly [keyof typeof services, string, string, strin
   ["kv", "Range", "0a0161188080808080808080808000", "proto: integer overflow"],
 ];
 
-test("invalid bytes are refused in the words of the real etcd", () => {
+test("invalid bytes are refused with the real etcd's messages", () => {
   for (const [service, method, hex, text] of recorded) {
     const { decodeRequest } = definitionOf(service, method);
     assert.throws(

@@ -17,7 +17,7 @@ test("a field with its default value is not written, at any depth", () => {
   assert.deepEqual(encodeResponse({ kvs: [kv], more: false, count: 0 }), sparse);
 });
 
-test("a compare of a oneof field with zero is written: being set is the question asked", () => {
+test("a oneof field that is zero is encoded, because its presence matters", () => {
   const { encodeRequest, decodeRequest } = etcd.kv.methods.Txn;
   const compare = { target: "CREATE", key: Buffer.from("k"), create_revision: 0 } as const;
   const [decoded] = decodeRequest(encodeRequest({ compare: [compare] })).compare;

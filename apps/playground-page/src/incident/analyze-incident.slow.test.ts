@@ -11,7 +11,7 @@ import {
 } from "./incident-input.ts";
 import { listDeviations } from "./incident-setup.ts";
 
-/** A night at one moment, up to its best line. */
+/** Analyzes an incident with one start time, up to its best suggestion. */
 async function study(changes: Partial<IncidentInput>) {
   const tries: Trial[] = [];
   for await (const progress of analyzeIncident({
@@ -53,7 +53,7 @@ test("a shorter lease helps against a crash, at the price of two leaders when a 
   );
 });
 
-test("a probe that standbys pass is the line to change", async () => {
+test("a probe that standbys pass is the suggested change", async () => {
   const conf = "cluster.leader-session-ttl=15\nhealthcheck.leader.interval=5s";
   const { newLine, before, after } = await study({ conf, probe: "lncli state", broke: "stop" });
   assert.equal(newLine, exampleIncident.probe);
@@ -61,7 +61,7 @@ test("a probe that standbys pass is the line to change", async () => {
   assert.ok(after.wrongTrafficMs < 32_000);
 });
 
-test("what cannot be played is refused at its field", async () => {
+test("input that cannot be simulated is rejected with its field", async () => {
   for (const [field, value, caption] of [
     ["conf", "alias=a\ncluster.leader-ttl=5", /line 2: .*cluster\.leader-ttl/],
     ["conf", "cluster.leader-session-ttl=9999", /from 2 to 600/],
@@ -97,7 +97,7 @@ test("a link has the settings, and no other line of lnd.conf", () => {
   assert.deepEqual(readIncidentLink(`#${link}`), formValues);
 });
 
-test("a study reports each try, then each line that it tries and each incident that it checks", async () => {
+test("an analysis reports each trial, then each candidate change and each incident that it checks", async () => {
   const conf =
     "cluster.leader-session-ttl=5\nhealthcheck.leader.interval=2s\nhealthcheck.leader.timeout=1s";
   const formValues = {
@@ -161,7 +161,7 @@ test("a node that gives up the lead is restarted, as on Kubernetes", async () =>
   assert.deepEqual([marks.length, spans.at(-1)?.appearance], [1, "waits"]);
 });
 
-test("an incident that does no harm needs no other line", async () => {
+test("a harmless incident gets no suggestion", async () => {
   const conf = "cluster.leader-session-ttl=15";
   const formValues = {
     ...exampleIncident,

@@ -54,7 +54,7 @@ test("each count of the form is a whole number within its bounds", async () => {
   }
 });
 
-test("a setting outside what the page plays is refused with the range", async () => {
+test("a setting outside the supported range is rejected with that range", async () => {
   const least = `cluster.leader-session-ttl=2\n${check}.interval=1s\n${check}.timeout=0s\n${check}.backoff=0s\n${check}.attempts=0`;
   assert.deepEqual((await read({ conf: least })).settings, {
     ttl: 2,
@@ -107,7 +107,7 @@ const linesFor = (settings: Partial<IncidentSetup["settings"]>, seconds: number)
     .map(({ newLine }) => newLine.replace(/^.*[.-]/, ""))
     .join(" ");
 
-test("the lines to try outlast the incident and gRPC's backoff, or shorten the lease and the check", () => {
+test("candidate changes outlast the incident and gRPC's backoff, or shorten the lease and the check", () => {
   // A node is away for 1.6 times the incident and 5 s more; values are rounded up to 5 s.
   assert.equal(linesFor({}, 45), "timeout=80s attempts=9 ttl=120 ttl=30 interval=10s");
   assert.equal(
@@ -120,7 +120,7 @@ test("the lines to try outlast the incident and gRPC's backoff, or shorten the l
   );
 });
 
-test("a line that is already set, or that cannot be played, is not tried", () => {
+test("a change that is already set, or cannot be simulated, is skipped", () => {
   assert.equal(linesFor({ timeout: 15, interval: 5, attempts: 2 }, 5), "ttl=30");
   assert.equal(linesFor({}, 900), "ttl=30 interval=10s");
 });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { playgroundScenario } from "../run-link.ts";
 import { applyCustomSettings } from "./custom-settings.ts";
 
-test("the times of an own lnd.conf and an own probe go into any lesson", () => {
+test("timings from a custom lnd.conf and a custom probe apply to any lesson", () => {
   const conf = [
     "[Application Options]",
     "; mine",
@@ -21,7 +21,7 @@ test("the times of an own lnd.conf and an own probe go into any lesson", () => {
   assert.equal(applyCustomSettings(scenario, { conf: " ", probe: "" }), scenario);
 });
 
-test("an lnd.conf without such times, or with a line that is none, is refused", () => {
+test("an lnd.conf without timing settings, or with a malformed line, is rejected", () => {
   const use = (conf: string) => applyCustomSettings(playgroundScenario(), { conf, probe: "" });
   assert.throws(() => use("alias=shop"), /has no election timings/);
   assert.throws(() => use("alias=shop\nalias"), /Line 2 of your lnd\.conf/);

@@ -230,7 +230,7 @@ test("a guess is right up to the end of the range, and a choice only when it is 
   assert.equal(isRightGuess(choice, 1, 2), false);
 });
 
-test("own settings turn probes on, and follow the flags that a lesson has", () => {
+test("custom settings turn probes on, and follow the flags that a lesson has", () => {
   const lesson = lessonWith({ scenario: { ...scenario, lnd: { "*": ["--a"], "lnd-1": ["--b"] } } });
   const own = { conf: "healthcheck.leader.attempts=2", probe: "true" };
   const { lnd, probes } = applyCustomSettings(lesson.scenario, own);
@@ -249,7 +249,7 @@ const pose = (topic: string, ...script: Script) =>
     },
   );
 
-test("a reader's question is answered by the first fitting event after its moment", () => {
+test("a custom question is answered by the first matching event after its time", () => {
   const script: Script = [
     ...[invoiceAdded, 1000, invoiceFails, 10_000, invoiceAdded, elected("a"), 10_500, invoiceFails],
     ...[11_000, expires("a"), 12_000, elected("b"), 13_000, expires("b"), invoiceAdded],

@@ -90,7 +90,7 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
   });
 }
 
-test("a lesson with a mistake names its place", () => {
+test("an invalid lesson reports where the error is", () => {
   const text = readFileSync(`${folder}02-two-leaders.md`, "utf8");
   const wrong = text.replace("ttl: 60s", "ttl: soon");
   assert.throws(

@@ -134,7 +134,7 @@ test("an etcd without nodes is not a cluster that has yet to start", () => {
   assert.match(said(stateAfter(etcdStops)), /^Nobody leads yet/);
 });
 
-test("a node has a look and words for each stage of its life", () => {
+test("a node has an appearance and a caption for each lifecycle state", () => {
   const node = "a";
   const started = { kind: "nodeStarted", node } as const;
   const stopping = { kind: "stopping", node } as const;

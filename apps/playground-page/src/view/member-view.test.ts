@@ -41,7 +41,7 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     viewMembers(stateAt(seconds)).map(({ appearance }) => appearance);
   const sentence = (seconds: number) => etcdStatus(stateAt(seconds)).sentence.join(" ");
 
-  test("each member has a look, and a sentence says whether etcd works", () => {
+  test("each member has an appearance, and a status line says whether etcd works", () => {
     assert.deepEqual(looks(19), ["follows", "follows", "leads"]);
     assert.equal(sentence(19), "3 of 3 members agree.");
     assert.deepEqual(looks(21), ["follows", "cut", "leads"]);
@@ -82,7 +82,7 @@ describe("an etcd of three members, of which etcd-3 leads", () => {
     assert.equal(more(61), "While etcd has no leader, nobody can take over.");
   });
 
-  test("the members have a lane beside that of the first key, and their elections are told", () => {
+  test("the members have a lane beside that of the first key, and their elections appear in the story", () => {
     const lanes = new Lanes();
     for (const event of events) lanes.add(event);
     const names = lanes.all.map(({ name }) => name);

@@ -17,7 +17,7 @@ async function cutOffLeader(nodes = 3, untilMs = 186_000) {
   return run.events;
 }
 
-test("the sentence, the nodes and the lanes tell of a leader that does not know that it lost", async () => {
+test("the headline, the nodes and the lanes show a stale leader", async () => {
   const events = await cutOffLeader();
   const history = new StateHistory(events);
   const sentence = (atMs: number) => buildHeadline(history.at(atMs), atMs, () => 120_000).title;
@@ -89,7 +89,7 @@ test("of many thin spans in one place few are drawn, and a leader without a key 
   assert.ok(shown.some(({ appearance }) => appearance === "keyless"));
 });
 
-test("times are short words", () => {
+test("times are formatted compactly", () => {
   assert.deepEqual([240, 59_000, 185_000, 7_800_000].map(formatDuration), [
     "0.24 s",
     "59.0 s",

@@ -25,7 +25,7 @@ const lessonRun = {
   custom: { conf: "", probe: "" },
 } as const;
 
-test("a run is handed over in parts, each event once, and a new run begins at its first event", async () => {
+test("a run is delivered in batches, each event once, and a new run begins at its first event", async () => {
   const ask = startSimulation();
   assert.equal(await ask({ ask: "ping" }), undefined);
   await assert.rejects(ask({ ask: "extend", untilMs: 1 }), /there is no run/);
@@ -70,7 +70,7 @@ test("a lesson with a recording is played once the recording has arrived", async
   assert.equal((await ask(request)).answer, "b");
 });
 
-test("a night is studied a step at a time, until it is done", async () => {
+test("an incident is analyzed one step per request, until it is done", async () => {
   const ask = startSimulation();
   assert.deepEqual(await ask({ ask: "analyze" }), { kind: "done" });
   assert.equal(
@@ -80,7 +80,7 @@ test("a night is studied a step at a time, until it is done", async () => {
   assert.deepEqual(await ask({ ask: "analyze" }), { kind: "done" });
 });
 
-test("a timeline's file is handed over in parts of 1000 events", async () => {
+test("a timeline file is delivered in batches of 1000 events", async () => {
   const ask = startSimulation();
   const file = new Blob([timelineFile([Array(1000).fill(invoiceAdded), 7, invoiceAdded])]);
   assert.deepEqual(await ask({ ask: "timeline", file, name: "x" }), {

@@ -122,7 +122,7 @@ test("a leader that was unreachable leads again when it is back, and takes nothi
   await tracker.stop();
 });
 
-test("a node that came back into reach may have been elected meanwhile: it leads when no other serves", async () => {
+test("a node that became reachable again may have been elected meanwhile: it leads when no other serves", async () => {
   const { clock, tracker, one, two } = await track();
   one.cut();
   await clock.advance(second);
@@ -181,7 +181,7 @@ test("a key without a lease does not count, and an unknown holder means that the
   await tracker.stop();
 });
 
-test("when etcd is away the newest known election still excludes an older leader", async () => {
+test("while etcd is unreachable the newest known election still excludes an older leader", async () => {
   const etcd = new FakeElection();
   const first = etcd.join("lnd-1");
   const { clock, tracker, two, three } = await track({ etcd });
@@ -201,7 +201,7 @@ test("when etcd is away the newest known election still excludes an older leader
   await tracker.stop();
 });
 
-test("an etcd that swallows requests counts as away within a bounded time", async () => {
+test("an etcd that drops requests counts as unreachable within a bounded time", async () => {
   const etcd = new FakeElection();
   etcd.join("lnd-1");
   const { clock, tracker } = await track({ etcd });

@@ -12,7 +12,7 @@ import type { MethodDefinition, MethodTypes } from "./service-definition.ts";
 const codecOf = createSchemaCodecs(lndSchema);
 const invalid = "proto: cannot parse invalid wire-format data";
 
-/** Messages that are declared in no other one; those inside of them are met as their fields. */
+/** Top-level messages. Nested ones are covered as their fields. */
 const outerMessages = Object.keys(lndSchema.messages).filter(
   (name) => name.split(".").length === 2,
 );

@@ -13,7 +13,7 @@ test("a stream that waits for its client leaves no listener behind, and ends whe
   const left = once(events, "left");
   let sent = 0;
   const state = implement(lnd.state, {
-    /** Sends without an end, more than a socket takes at once. */
+    /** Streams endlessly, in messages larger than the socket buffer. */
     async *SubscribeState() {
       try {
         for (;;) {

@@ -18,7 +18,7 @@ function openWriter() {
   return { clock, transport, writer, stream };
 }
 
-test("the answer to a ping that measures goes after the next reply, in the same write", () => {
+test("the ACK of a BDP ping goes after the next reply, in the same write", () => {
   const { transport, writer, stream } = openWriter();
   writer.batch(() => writer.pong(measuring));
   assert.equal(transport.read(), null);
@@ -27,7 +27,7 @@ test("the answer to a ping that measures goes after the next reply, in the same 
   assert.deepEqual(transport.read(), Buffer.concat([reply, pong(measuring)]));
 });
 
-test("the answer to a ping that measures waits no longer than 50 ms for a reply", async () => {
+test("the ACK of a BDP ping waits no longer than 50 ms for a reply", async () => {
   const { clock, transport, writer } = openWriter();
   writer.batch(() => writer.pong(measuring));
   await clock.advance(49);

@@ -132,7 +132,7 @@ test("headers beyond the limit are left out, and the connection's table stays in
   assert.deepEqual(decoder.decode(hex("be")).raw, ["e", "f"]);
 });
 
-test("a block with a text beyond the limit is invalid, as in Go", () => {
+test("a block with a string beyond the limit is invalid, as in Go", () => {
   const decoder = new HpackDecoder({ maxListBytes: 3 });
   assert.throws(() => decoder.decode(hex("4001610461626364")), HpackError);
 });
@@ -165,7 +165,7 @@ test("invalid blocks are refused", () => {
   );
 });
 
-test("a Huffman-coded text is padded with ones, less than a byte", () => {
+test("a Huffman-coded string is padded with ones, less than a byte", () => {
   assert.equal(decodeHuffman(hex("a8eb10649cbf")), "no-cache");
   assert.equal(decodeHuffman(hex("a8eb10649cbe")), undefined);
   assert.equal(decodeHuffman(hex("a8eb10649cbfff")), undefined);

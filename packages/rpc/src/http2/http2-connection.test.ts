@@ -11,7 +11,7 @@ import { flags, frameOf, frameTypes, preface, uint32 } from "./frames.ts";
 import { encodeHeaders } from "./hpack-encoder.ts";
 
 const clock = createVirtualClock();
-/** Every client's; a test that fails must not keep the file from ending. */
+/** Every client's socket, so that a failing test cannot keep the process alive. */
 const sockets = new Set<Socket>();
 let server: Server;
 let port: number;

@@ -200,7 +200,7 @@ test("data after its end, a window that does not grow and invalid trailers reset
   }
 });
 
-test("a header list above the limit resets its stream, and a block without an end closes the connection", async () => {
+test("a header list above the limit resets its stream, and an endless block closes the connection", async () => {
   const { client } = await connect({ maxHeaderBytes: 100 });
   const long = headersFrame(1, { ...post, a: "x".repeat(30), b: "x".repeat(30) });
   assert.deepEqual(await client.send(long), ["RST_STREAM 1 code=6"]);
