@@ -80,7 +80,7 @@ describe("leaderlab up", { concurrency: 2 }, () => {
     assert.deepEqual(events.slice(0, recorded.events.length), recorded.events);
     assert.ok(events.some(({ kind, cause }) => kind === "elected" && cause !== undefined));
     await using refused = leaderlab(["up", "--timeline", join(path, "no-folder"), ...freePorts]);
-    await refused.line(/leaderlab up: --timeline: .*no-folder is not written: ENOTDIR/);
+    await refused.line(/leaderlab up: --timeline: .*no-folder could not be written: ENOTDIR/);
     assert.equal((await refused.ended).code, 1);
   });
 

@@ -28,7 +28,7 @@ test("a program in any language finds a node by its ready file, which goes with 
 test("a place that cannot be written is named before the node starts", async () => {
   await using node = leaderlab(["lnd", "--ready-file=/nosuch/ready.json", ...flags]);
   assert.deepEqual(await node.ended, { code: 1, signal: null });
-  assert.match(node.output, /leaderlab lnd: \/nosuch\/ready\.json is not written: ENOENT/);
+  assert.match(node.output, /leaderlab lnd: \/nosuch\/ready\.json could not be written: ENOENT/);
   await using empty = leaderlab(["lnd", "--ready-file"]);
   assert.deepEqual(await empty.ended, { code: 1, signal: null });
   assert.match(empty.output, /--ready-file takes the path of a file/);

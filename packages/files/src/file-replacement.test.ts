@@ -77,7 +77,7 @@ test("a file with a hard link is written in place, and the old content stays unt
 test("a file that cannot be written is named, and keeps its old content", {
   skip: !existsSync("/dev/full") && "this system has no /dev/full",
 }, () => {
-  const message = /^\/dev\/full is not written: ENOSPC/;
+  const message = /^\/dev\/full could not be written: ENOSPC/;
   assert.throws(() => replaceFile("/dev/full", "text"), { code: "ENOSPC", message });
   const path = join(folder, "no", "where.jsonl");
   assert.throws(() => replaceFile(path, "text"), { code: "ENOENT", message: new RegExp(path) });

@@ -114,7 +114,7 @@ export class FileReplacement {
   /** Runs `work`, and discards the new content if it throws. */
   #attempt(work: () => void): void {
     if (this.#isDone)
-      throw new Error(`${this.#path} is not written: the replacement has already ended`);
+      throw new Error(`${this.#path} could not be written: the replacement has already ended`);
     try {
       work();
     } catch (error) {
@@ -126,7 +126,7 @@ export class FileReplacement {
 
 function writeError(path: string, error: unknown): Error {
   const { message } = error as Error;
-  return Object.assign(error as Error, { message: `${path} is not written: ${message}` });
+  return Object.assign(error as Error, { message: `${path} could not be written: ${message}` });
 }
 
 /** Writes a file completely or not at all. Throws the same errors as `FileReplacement`. */

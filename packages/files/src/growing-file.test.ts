@@ -24,7 +24,7 @@ test("text is appended to what replaced the old content", () => {
 test("a file that is removed, replaced or changed gets nothing more, and the error says what happened", () => {
   const cases = {
     "it was removed": (path: string) => rmSync(path),
-    "another file has taken its place": (path: string) => new GrowingFile(path, "theirs\n"),
+    "it was replaced by another file": (path: string) => new GrowingFile(path, "theirs\n"),
     "another program has changed it": (path: string) => appendFileSync(path, "theirs\n"),
   };
   for (const [message, disturb] of Object.entries(cases)) {

@@ -41,7 +41,7 @@ export class GrowingFile {
     const found = statSync(this.#path, { throwIfNoEntry: false, bigint: true });
     if (found === undefined) throw new Error("it was removed");
     const { dev, ino } = this.#identity;
-    if (found.ino !== ino || found.dev !== dev) throw new Error("another file has taken its place");
+    if (found.ino !== ino || found.dev !== dev) throw new Error("it was replaced by another file");
     if (found.size !== BigInt(this.#bytes)) throw new Error("another program has changed it");
   }
 }

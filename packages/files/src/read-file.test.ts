@@ -24,14 +24,14 @@ test("a file is read up to its limit, and refused beyond it", () => {
   const whole = Buffer.alloc(2 * mib, "a");
   writeFileSync(path, whole);
   assert.ok(readFile(path, 2 * mib).equals(whole));
-  const error = new FileLimitError("too large: at most 1 MiB are read");
+  const error = new FileLimitError("too large: the limit is 1 MiB");
   assert.throws(() => readFile(path), error);
   assert.ok(readDatabaseFile(path).equals(whole));
 });
 
 test("an endless device is rejected, and an empty one is read", () => {
   for (const path of ["/dev/zero", "/dev/urandom"]) {
-    assert.throws(() => readFile(path), /too large: at most 1 MiB are read/);
+    assert.throws(() => readFile(path), /too large: the limit is 1 MiB/);
     assert.throws(() => readDatabaseFile(path), new FileLimitError("not a regular file"));
   }
   assert.equal(readFile("/dev/null").length, 0);
@@ -54,7 +54,7 @@ test("a pipe is read to its end, however its writer divides the text", () => {
 
 test("a pipe that receives no data times out", (t) => {
   const looks = t.mock.method(Atomics, "wait", () => "timed-out" as const);
-  const error = new FileLimitError("a pipe into which nothing is written");
+  const error = new FileLimitError("a pipe that receives no data");
   assert.throws(() => readFile(makePipe()), error);
   assert.equal(looks.mock.callCount(), 300);
   assert.throws(() => readDatabaseFile(join(folder, "pipe")), /not a regular file/);

@@ -27,7 +27,7 @@ export function readFile(path: string, maxBytes = mib): Buffer {
     chunks.push(chunk);
     bytes += chunk.length;
     if (bytes <= maxBytes) continue;
-    throw new FileLimitError(`too large: at most ${Math.floor(maxBytes / mib)} MiB are read`);
+    throw new FileLimitError(`too large: the limit is ${Math.floor(maxBytes / mib)} MiB`);
   }
   return Buffer.concat(chunks);
 }
@@ -89,5 +89,5 @@ function readPipe(file: number, chunk: Buffer, hasRead: boolean): number {
     }
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pollMs);
   }
-  throw new FileLimitError("a pipe into which nothing is written");
+  throw new FileLimitError("a pipe that receives no data");
 }

@@ -54,13 +54,13 @@ test("a reader that closes the pipe, or never reads, ends it once and with the r
   const unread = new StreamWriter(path, clock, (problem) => ends.push(`${problem?.message}`));
   const part = "x".repeat(16 * 1024 * 1024);
   for (let count = 0; count < 7; count++) unread.write(part);
-  assert.deepEqual(ends.slice(1), ["it is not read"]);
+  assert.deepEqual(ends.slice(1), ["its reader is not keeping up"]);
 });
 
 test("a full device is an error that names it", {
   skip: !existsSync("/dev/full") && "this system has no /dev/full",
 }, async () => {
-  const message = /^\/dev\/full is not written: ENOSPC/;
+  const message = /^\/dev\/full could not be written: ENOSPC/;
   await assert.rejects(writeOutput("/dev/full", "text", createVirtualClock()), { message });
   await writeOutput("/dev/null", "text", createVirtualClock());
 });

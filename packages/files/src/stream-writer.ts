@@ -41,7 +41,7 @@ export class StreamWriter {
   write(text: string): void {
     if (this.#isClosed) return;
     if (this.#bufferedBytes > maxBufferedBytes) {
-      this.#finish(new Error("it is not read"));
+      this.#finish(new Error("its reader is not keeping up"));
       return;
     }
     const bytes = Buffer.from(text);

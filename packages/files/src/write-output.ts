@@ -11,7 +11,7 @@ export async function writeOutput(path: string, text: string, clock: Clock): Pro
   await new Promise<void>((resolve, reject) => {
     const writer = new StreamWriter(path, clock, (error) => {
       if (error === undefined) resolve();
-      else reject(new Error(`${path} is not written: ${error.message}`));
+      else reject(new Error(`${path} could not be written: ${error.message}`));
     });
     writer.write(text);
     writer.end();

@@ -19,7 +19,7 @@ test("a file is read up to its limit, and refused beyond it", () => {
   const whole = Buffer.alloc(2 * mib, "a");
   const path = file(whole);
   assert.ok(readFile(path, 2 * mib).equals(whole));
-  const message = `${path} is too large: at most 1 MiB are read`;
+  const message = `${path} is too large: the limit is 1 MiB`;
   assert.throws(() => readFile(path, mib), { message });
 });
 

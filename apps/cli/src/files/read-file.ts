@@ -4,7 +4,7 @@ import { InputError } from "../command-line/usage-error.ts";
 const mib = 1024 * 1024;
 
 const tooLarge = (what: string, maxBytes: number) =>
-  new InputError(`${what} is too large: at most ${maxBytes / mib} MiB are read`);
+  new InputError(`${what} is too large: the limit is ${maxBytes / mib} MiB`);
 
 /** The content of a file of any type. Throws Node's error, or an InputError beyond the limit. */
 export function readFile(path: string, maxBytes: number): Buffer {

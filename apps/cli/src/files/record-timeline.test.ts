@@ -52,7 +52,7 @@ test("a file that is removed is reported once, and a new recording in its place 
   second.report(event(2));
   assert.deepEqual(parseTimeline(readFileSync(path, "utf8"), path).events, [event(1), event(2)]);
   assert.deepEqual(problems, [
-    `the timeline is no longer recorded in ${path}: another file has taken its place`,
+    `the timeline is no longer recorded in ${path}: it was replaced by another file`,
   ]);
   assert.deepEqual(others, []);
 });
@@ -69,7 +69,10 @@ test("an old timeline stays until there is a new one", () => {
   const path = join(folder, "old.jsonl");
   writeFileSync(path, "old");
   const place = join(path, "new.jsonl");
-  assert.match(checkTimelineFile(place) ?? "", /^--timeline: .*new\.jsonl is not written: ENOTDIR/);
+  assert.match(
+    checkTimelineFile(place) ?? "",
+    /^--timeline: .*new\.jsonl could not be written: ENOTDIR/,
+  );
   assert.equal(checkTimelineFile(path), undefined);
   assert.equal(readFileSync(path, "utf8"), "old");
 });

@@ -16,7 +16,7 @@ export function showState(path: string, atMs: number, terminal: Terminal): Endin
     const history = new StateHistory(events);
     const count = history.countUntil(atMs);
     const state = visibleValue(history.after(count));
-    const heading = `After ${atMs / 1000} s, ${count} of ${events.length} events:`;
+    const heading = `After ${formatSeconds(atMs)}, ${count} of ${events.length} events:`;
     terminal.out(`${[heading, ...describeState(state, atMs)].join("\n")}\n`);
     return { code: 0 };
   } catch (error) {

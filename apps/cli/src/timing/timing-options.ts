@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import {
   defaultProbe,
   defaultTakeover,
@@ -120,7 +121,7 @@ const flags = {
   }),
   simulate: flag({
     placeholder: "N",
-    help: `Simulate clusters with N seeds; 0 for none but a suggestion. Default: ${defaultSeeds.most} seeds, or as many as run in ${defaultSeeds.ms / 1000} s.`,
+    help: `Simulate clusters with N seeds; 0 for none but a suggestion. Default: ${defaultSeeds.most} seeds, or as many as run in ${formatSeconds(defaultSeeds.ms)}.`,
     read: integerBetween(0, maxSeeds),
   }),
   json: toggle("Print JSON; an unbounded time is null."),

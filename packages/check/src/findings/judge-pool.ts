@@ -1,3 +1,4 @@
+import { formatRoundedSeconds } from "@leaderlab/clock";
 import { leaderDefaults } from "@leaderlab/lnd-timing";
 import { leadsToLeaderProxy, lndPools } from "../model/deployment/lnd-pools.ts";
 import {
@@ -122,8 +123,8 @@ function judgeDetection(pool: ProxiedPool): readonly BrokenRule[] {
   if (detectMs === undefined || detectMs <= nextLeadsMs) return [];
   const formula = detectFormula === undefined ? "" : ` (${detectFormula})`;
   const message =
-    `a dead server is removed after ${inSeconds(detectMs)}${formula}, but the next one may lead after ` +
-    `${inSeconds(nextLeadsMs)} (session TTL ${ttlSeconds} s less a keep-alive)`;
+    `a dead server is removed after ${formatRoundedSeconds(detectMs, 1)}${formula}, but the next one may lead after ` +
+    `${formatRoundedSeconds(nextLeadsMs, 1)} (session TTL ${ttlSeconds} s less a keep-alive)`;
   return [{ rule: "PROXY002", message, position: detectPosition ?? position }];
 }
 
@@ -139,7 +140,7 @@ function judgeIdleLimits({ idleLimits }: ProxiedPool): readonly BrokenRule[] {
     const { name, ms, position, passesPings } = limit;
     if (!isTooShort(limit) || position === undefined) return [];
     const message =
-      `${name} cuts SubscribeState after ${inSeconds(ms)} without a message` +
+      `${name} cuts SubscribeState after ${formatRoundedSeconds(ms, 1)} without a message` +
       (passesPings ? ", and lnd pings only once a minute" : ": a leader keeps its state for days");
     return [{ rule: "PROXY004", message, position }];
   });
@@ -158,8 +159,4 @@ function unknownAnswer(pool: ProxiedPool): readonly Notice[] {
   if (check.kind !== "unknown" && !isOther) return [];
   const asked = check.kind === "unknown" ? check.reason : `asks another program for ${check.path}`;
   return [{ message: `${subject} ${asked}: whether that finds the leader is unknown`, position }];
-}
-
-function inSeconds(ms: number): string {
-  return `${Number((ms / 1000).toFixed(1))} s`;
 }

@@ -1,3 +1,4 @@
+import { formatRoundedSeconds } from "@leaderlab/clock";
 import type { ProbeRun, StateVerdict } from "./check-report.ts";
 import type { ProbeAction, ProbeRole } from "./deployment/probe.ts";
 import type { Position } from "./finding.ts";
@@ -54,7 +55,7 @@ export function slowestMs(runs: readonly ProbeRun[]): number {
 export function spanWord(ms: number): string {
   if (ms >= Number.MAX_SAFE_INTEGER) return "forever";
   if (ms < 999.5) return `${Math.round(ms)} ms`;
-  if (ms < 59_950) return `${Number((ms / 1000).toFixed(1))} s`;
+  if (ms < 59_950) return formatRoundedSeconds(ms, 1);
   const wholeSeconds = Math.round(ms / 1000);
   const [large, unit, small, part] =
     wholeSeconds < 3600

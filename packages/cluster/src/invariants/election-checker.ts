@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { longestReconnectMs } from "@leaderlab/election";
 import type { InvariantName } from "../timeline/invariant-table.ts";
 import type { Timeline } from "../timeline/timeline.ts";
@@ -98,7 +99,7 @@ export class ElectionChecker {
     this.#waiting.isReported = true;
     report({
       invariant: "firstInLineLeads",
-      message: `${holder.name} is first in the queue for ${Math.round(waitedMs / 1000)} s and not elected`,
+      message: `${holder.name} is first in the queue for ${formatSeconds(waitedMs, 0)} and not elected`,
     });
   }
 

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { createChainNetwork } from "@leaderlab/lnd-sim";
 import { EtcdPrograms } from "../clients/etcd-programs.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
@@ -197,7 +198,7 @@ async function waitFor(
   const timeout = new AbortController();
   const timer = clock.setTimer(timeoutMs, () =>
     timeout.abort(
-      new Error(`${describePattern(pattern)} did not happen within ${timeoutMs / 1000} s`),
+      new Error(`${describePattern(pattern)} did not happen within ${formatSeconds(timeoutMs)}`),
     ),
   );
   const predicate = (event: TimelineEvent) => matches(event, pattern);

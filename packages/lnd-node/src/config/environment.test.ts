@@ -21,7 +21,7 @@ test("the home folder is the user's, whatever $HOME says", () => {
 });
 
 test("a configuration file without an end is refused, and not only left out", () => {
-  const message = "open /dev/zero: too large: at most 1 MiB are read";
+  const message = "open /dev/zero: too large: the limit is 1 MiB";
   assert.throws(() => systemEnvironment().readTextFile("/dev/zero"), new ConfigError(message));
   const argv = ["--configfile=/dev/zero", "--bitcoin.regtest"];
   const outcome = parseLndConfig(argv, systemEnvironment());

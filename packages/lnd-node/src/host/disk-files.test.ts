@@ -20,6 +20,6 @@ test("a file is replaced without touching others, and a full disk is an error th
   symlinkSync("/dev/full", full);
   assert.throws(() => diskFiles.write(full, Buffer.from("new"), 0o600), {
     code: "ENOSPC",
-    message: new RegExp(`^${full} is not written: ENOSPC`),
+    message: new RegExp(`^${full} could not be written: ENOSPC`),
   });
 });

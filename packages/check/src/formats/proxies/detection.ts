@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { type SerialChecks, takenOutMs } from "@leaderlab/lnd-timing";
 import type { ProxiedPool } from "../../model/deployment/proxied-pool.ts";
 import type { Position } from "../../model/finding.ts";
@@ -15,7 +16,10 @@ export function detectionOf(
   schedule: CheckSchedule,
 ): Pick<ProxiedPool, "detectMs" | "detectFormula" | "detectPosition"> {
   const { intervalMs, timeoutMs, failures, overlaps = false, position } = schedule;
-  const [interval, timeout] = [`interval ${intervalMs / 1000} s`, `timeout ${timeoutMs / 1000} s`];
+  const [interval, timeout] = [
+    `interval ${formatSeconds(intervalMs)}`,
+    `timeout ${formatSeconds(timeoutMs)}`,
+  ];
   return {
     detectMs: overlaps ? intervalMs * failures + timeoutMs : takenOutMs(schedule),
     detectFormula: overlaps

@@ -1,3 +1,5 @@
+import { formatSeconds } from "@leaderlab/clock";
+
 const units: { readonly [unit: string]: number } = {
   us: 0.001,
   µs: 0.001,
@@ -28,6 +30,6 @@ export function spanMs(text: string, bareUnit: "ms" | "s"): number | undefined {
 /** A time that a file sets, or the proxy's own, which the name then explains. */
 export function spanOr(name: string, set: string | undefined, defaultMs: number) {
   return set === undefined
-    ? { name: `${name}, which is ${defaultMs / 1000} s when it is not set,`, ms: defaultMs }
+    ? { name: `${name}, which is ${formatSeconds(defaultMs)} when it is not set,`, ms: defaultMs }
     : { name, ms: spanMs(set, "s") ?? 0 };
 }

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import * as z from "zod";
 import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { nodeField } from "../fields.ts";
@@ -34,7 +35,7 @@ export const clockDrift: FaultKind<typeof schema> = {
   describe: ({ node, partsPerMillion, skewMs = 0 }) => {
     const drift = `goes ${Math.abs(partsPerMillion)} ppm too ${partsPerMillion < 0 ? "slow" : "fast"}`;
     if (skewMs === 0) return `the clock of ${node} ${drift}`;
-    const skew = `is ${Math.abs(skewMs) / 1000} s ${skewMs < 0 ? "behind" : "ahead"}`;
+    const skew = `is ${formatSeconds(Math.abs(skewMs))} ${skewMs < 0 ? "behind" : "ahead"}`;
     return `the clock of ${node} ${skew}${partsPerMillion === 0 ? "" : ` and ${drift}`}`;
   },
   start: ({ node, partsPerMillion, skewMs }, targets) =>

@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import * as z from "zod";
 import { allRuntimes, type FaultKind } from "../fault-kind.ts";
 import { msField } from "../fields.ts";
@@ -24,7 +25,9 @@ export const etcdDown: FaultKind<typeof schema> = {
   fabrics: allRuntimes,
   summary: "etcd is stopped, and started again when the fault is undone",
   describe: ({ stopMs = 0, member = "etcd" }) =>
-    stopMs === 0 ? `${member} is down` : `${member} is down, and takes ${stopMs / 1000} s to end`,
+    stopMs === 0
+      ? `${member} is down`
+      : `${member} is down, and takes ${formatSeconds(stopMs)} to end`,
   start: ({ stopMs = 0, member }, targets) =>
     member === undefined ? targets.stopEtcd(stopMs) : targets.stopEtcd(stopMs, member),
 };

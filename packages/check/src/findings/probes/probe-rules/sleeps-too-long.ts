@@ -1,3 +1,4 @@
+import { formatSeconds } from "@leaderlab/clock";
 import { parseDurationMs } from "../../../play/scripts/programs/parse-flags.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
@@ -22,7 +23,7 @@ export const sleepsTooLong: ProbeRule<"PROBE009"> = {
       const sleepMs = command.name === "sleep" ? parseDurationMs(command.args[0]) : undefined;
       if (sleepMs === undefined || sleepMs < limitMs) continue;
       yield {
-        message: `it sleeps for ${sleepMs / 1000} s, but times out after ${limitMs / 1000} s`,
+        message: `it sleeps for ${formatSeconds(sleepMs)}, but times out after ${formatSeconds(limitMs)}`,
         position: probe.positionOf(command),
       };
       return;
