@@ -5,7 +5,7 @@ import { after, describe, test } from "node:test";
 import { runToEnd } from "../harness/child-process.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { root } from "../tidy/source-files.ts";
-import { tryProgram } from "./try-seeds.ts";
+import { tryProgram, untilCaughtMs } from "./try-seeds.ts";
 
 // Inside the workspace, so that the examples can import its packages.
 mkdirSync(join(root, ".cache"), { recursive: true });
@@ -21,7 +21,11 @@ const timeout = 180_000;
 
 describe("docs/race.md", { concurrency: 2 }, () => {
   test("its first worker is caught", { timeout }, async () => {
-    const { found } = await tryProgram([process.execPath, join(folder, "worker.mjs")], 1);
+    const { found } = await tryProgram(
+      [process.execPath, join(folder, "worker.mjs")],
+      1,
+      untilCaughtMs,
+    );
     assert.equal(found?.moment.kind, "two");
   });
 

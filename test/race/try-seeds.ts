@@ -10,15 +10,25 @@ export interface TriedRace {
   readonly error: string | undefined;
 }
 
+/**
+ * The duration of a race that is expected to fail. It ends at the first violation, normally in the first round, but a
+ * busy machine can excuse a short overlap.
+ */
+export const untilCaughtMs = 140_000;
+
 /** Races one of the workers next to this file, such as `wrong/no_lease.py`, or a program at an absolute path. */
-export function tryRace(program: string, seed: number): Promise<TriedRace> {
+export function tryRace(program: string, seed: number, durationMs?: number): Promise<TriedRace> {
   const path = fileURLToPath(new URL(program, new URL("workers/", import.meta.url)));
-  if (program.endsWith(".py")) return tryProgram(["python3", path], seed);
-  return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed);
+  if (program.endsWith(".py")) return tryProgram(["python3", path], seed, durationMs);
+  return tryProgram(program.endsWith(".mjs") ? [process.execPath, path] : [path], seed, durationMs);
 }
 
 /** Races a program with default settings until its first violation. */
-export async function tryProgram(command: readonly string[], seed: number): Promise<TriedRace> {
+export async function tryProgram(
+  command: readonly string[],
+  seed: number,
+  durationMs?: number,
+): Promise<TriedRace> {
   const clock = createRealClock();
   const startMs = clock.now();
   let found: TriedRace["found"];
@@ -34,7 +44,7 @@ export async function tryProgram(command: readonly string[], seed: number): Prom
     seed,
   };
   try {
-    const { moments, evidence } = await runRace(options, { onMoment });
+    const { moments, evidence } = await runRace({ ...options, durationMs }, { onMoment });
     if (moments[0] !== undefined) onMoment(moments[0]);
     return { found, error: found === undefined ? evidence.missing[0] : undefined };
   } catch (error) {

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { needs, parts } from "../harness/required-part.ts";
 import { seedsOf } from "../harness/seeds.ts";
-import { tryRace } from "./try-seeds.ts";
+import { tryRace, untilCaughtMs } from "./try-seeds.ts";
 
 const folder = new URL("workers/wrong/", import.meta.url);
 const wrong = readdirSync(folder).filter((name) => /\.(py|mjs)$/.test(name));
@@ -18,7 +18,7 @@ describe("races", { concurrency: 4 }, () => {
       const isWrong = program.startsWith("wrong/");
       const name = isWrong ? "is caught" : "passes";
       test(`${program} ${name}, seed ${seed}`, { ...options, timeout: 180_000 }, async () => {
-        const { found, error } = await tryRace(program, seed);
+        const { found, error } = await tryRace(program, seed, isWrong ? untilCaughtMs : undefined);
         assert.equal(error, undefined);
         assert.equal(found !== undefined, isWrong, JSON.stringify(found));
       });

@@ -32,7 +32,7 @@ def keep_alive(lease, timeout=1.0):
     return int(call("lease/keepalive", {"ID": lease}, timeout)["result"].get("TTL", 0))
 
 
-def put_if_absent(key, lease=0):
+def put_if_absent(key, lease=0, timeout=1.0):
     """Create the key and return its revision, or return None if it already exists."""
     answer = call(
         "kv/txn",
@@ -40,6 +40,7 @@ def put_if_absent(key, lease=0):
             "compare": [{"key": text(key), "target": "CREATE", "create_revision": 0}],
             "success": [{"request_put": {"key": text(key), "value": text(NAME), "lease": lease}}],
         },
+        timeout,
     )
     return int(answer["header"]["revision"]) if answer.get("succeeded") else None
 

@@ -20,7 +20,8 @@ works = False
 signal.signal(signal.SIGTERM, end)
 while True:
     try:
-        if not works and etcd.put_if_absent("worker/lock") is not None:
+        # If this timed out after succeeding, the lock would be lost before any copy had worked.
+        if not works and etcd.put_if_absent("worker/lock", timeout=60) is not None:
             works = True
             print("working=true")
     except OSError as error:
