@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { runAt } from "../../apps/cli/src/testing/fake-terminal.ts";
 import { describeApi } from "../../apps/playground/src/openapi/describe-api.ts";
+import { programFiles, readAsInstalled } from "./old-programs.ts";
 import { olderVersions, readSurface } from "./older-versions.ts";
 
 for (const version of olderVersions) {
@@ -39,3 +40,20 @@ for (const version of olderVersions) {
     );
   });
 }
+
+test("the old programs call every function and class of the package's modules", async () => {
+  const programs = programFiles
+    .map(readAsInstalled)
+    .join("\n")
+    .replaceAll(/^import [^;]*;/gm, "");
+  const unused: string[] = [];
+  for (const version of olderVersions) {
+    for (const [module, names] of Object.entries(readSurface(version).exports)) {
+      if (!module.startsWith("leaderlab/")) continue;
+      const exported = (await import(module)) as Readonly<Record<string, unknown>>;
+      const functions = names.filter((name) => typeof exported[name] === "function");
+      unused.push(...functions.filter((name) => !new RegExp(`\\b${name}\\b`).test(programs)));
+    }
+  }
+  assert.deepEqual(unused, []);
+});

@@ -2,6 +2,9 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { testOldCommandLines } from "../compatibility/old-command-lines.ts";
+import { testOldPrograms } from "../compatibility/old-programs.ts";
+import { testOldRoutes } from "../compatibility/old-routes.ts";
 import { documentedExamples, pagesWithExamples } from "../embedding/documented-examples.ts";
 import { needs, parts } from "../harness/required-part.ts";
 import { temporaryFolder } from "../harness/temporary-folder.ts";
@@ -28,7 +31,10 @@ before(
     copy = await install(parts.node20.program, { spec: pack(place.path), flags });
     for (const folder of ["as-written", "typed"]) mkdirSync(join(copy.folder, folder));
     for (const { name, runner, code } of examples) {
-      writeFileSync(join(copy.folder, "as-written", `${name}.${wordOf(runner)}.test.mjs`), code);
+      writeFileSync(
+        join(copy.folder, "as-written", `${name}.${toFileName(runner)}.test.mjs`),
+        code,
+      );
       writeFileSync(join(copy.folder, "typed", `${name}.ts`), code);
     }
   },
@@ -36,7 +42,7 @@ before(
 );
 after(() => copy?.[Symbol.dispose]());
 
-/** How somebody runs the files of each runner. */
+/** The command that runs each test runner's files. */
 const commands: Readonly<Record<string, readonly [string, ...string[]]>> = {
   node: ["node", "--test"],
   "node:test": ["node", "--test"],
@@ -52,7 +58,7 @@ for (const runner of new Set(examples.map((example) => example.runner))) {
     assert.ok(command, `no command for ${runner}`);
     const files = examples
       .filter((example) => example.runner === runner)
-      .map(({ name }) => join(copy.folder, "as-written", `${name}.${wordOf(runner)}.test.mjs`));
+      .map(({ name }) => join(copy.folder, "as-written", `${name}.${toFileName(runner)}.test.mjs`));
     const { code, output } = await copy.run(...command, ...files);
     assert.equal(code, 0, output);
   });
@@ -69,7 +75,12 @@ test("the examples are strict TypeScript, with the types of all packages checked
   assert.equal(code, 0, output);
 });
 
-function wordOf(runner: string): string {
+// An installation is expensive, so the compatibility tests share this one.
+for (const register of [testOldPrograms, testOldCommandLines, testOldRoutes]) {
+  register(() => copy, { ...needed, timeout });
+}
+
+function toFileName(runner: string): string {
   return runner.replace(":", "-");
 }
 

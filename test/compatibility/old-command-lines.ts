@@ -1,0 +1,103 @@
+import assert from "node:assert/strict";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { before, describe, type TestOptions, test } from "node:test";
+import type { InstalledCopy } from "../installation/installed-copy.ts";
+import { missingFields, readStored, storedPath } from "./older-versions.ts";
+
+const probes = {
+  "ready.sh": "#!/bin/sh\nlncli state | grep -q SERVER_ACTIVE\n",
+  "ready-perl.sh": "#!/bin/sh\nlncli state | perl -0ne 'exit !/SERVER_ACTIVE/'\n",
+};
+
+/** Shell command lines that worked in an earlier version, with their exit code and a part of their output. */
+const commandLines: readonly (readonly [line: string, code: number, output: RegExp])[] = [
+  [
+    'check --no-scenarios --timeout 60s --run-anything --format json --command "$PWD/ready.sh"',
+    0,
+    /"holds"/,
+  ],
+  [
+    'check --no-scenarios --timeout 60s --run-anything --format json --shell dash --command "$PWD/ready-perl.sh"',
+    0,
+    /"holds"/,
+  ],
+  [
+    "check --lint-only --contract serving --kind script --role readiness --seed 2 --rest-port 8081 --rpc-port 10010 --kubernetes 1.30 --format sarif wrong.sh",
+    1,
+    /PROBE001/,
+  ],
+  ["fix --contract leader --kind script --role readiness --shell dash wrong.sh", 0, /^\+.*lncli/m],
+  ["explain PROBE001", 0, /PROBE001/],
+  [
+    "generate nginx --contract leader --node a=10.0.0.1 --node b=10.0.0.2 --listen :1234 --proxy 127.0.0.1:4321:4322 --proxy-admin 9111",
+    0,
+    /1234.*4321|4321.*1234/s,
+  ],
+  ["scenario run killed-leader --fabric memory --seed 2 --json", 0, /"kind":"failover"/],
+  ["scenario run killed-leader --runtime memory --phases 2", 0, /./],
+  [
+    "sim --seed 3 --runs 1 --nodes 2 --ttl 5 --hours 0.05 --faults chaos --proxy --etcd-members 3 --limit 600 --out . --timeline run.jsonl --json",
+    0,
+    /"violations":\[\]/,
+  ],
+  ["replay --at 30s run.jsonl", 0, /lnd-1/],
+  [
+    "timing --cluster.leader-session-ttl 30 --healthcheck.leader.interval 5s --healthcheck.leader.attempts 1 --healthcheck.leader.timeout 2s --healthcheck.leader.backoff 1s --probe.period 2s --probe.timeout 1s --probe.failure-threshold 2 --probe.success-threshold 1 --takeover 1s --max-outage 2m --max-overlap 1m --simulate 0 --json",
+    0,
+    /"ttlSeconds":30/,
+  ],
+  ["completion fish", 0, /complete -c leaderlab/],
+];
+
+/** Servers, with a line that each prints once it is ready. */
+const servers: readonly (readonly [line: string, ready: RegExp])[] = [
+  [
+    "serve-lab --ports a:LOCKED=0/0,b:slow --slow 10 --control 0 --json",
+    /"kind":"ready".*"places"/,
+  ],
+  [
+    "link --listen 127.0.0.1:0 --to 127.0.0.1:1 --name a:b --control 0 --seed 1 --json",
+    /"name":"a:b"/,
+  ],
+  ["replay --page --port 0 run.jsonl", /http:\/\/127\.0\.0\.1:\d+/],
+];
+
+/** Runs old command lines with the installed command. Later lines may read files that earlier ones wrote. */
+export function testOldCommandLines(getCopy: () => InstalledCopy, options: TestOptions): void {
+  describe("command lines of earlier versions", options, () => {
+    before(() => {
+      const { folder } = getCopy();
+      for (const [name, text] of Object.entries(probes))
+        writeFileSync(join(folder, name), text, { mode: 0o755 });
+      copyFileSync(storedPath("425fbad", "reports/probe.sh"), join(folder, "wrong.sh"));
+    });
+
+    for (const [line, expectedCode, expectedOutput] of commandLines) {
+      test(line, async () => {
+        const { code, output } = await getCopy().run("sh", "-c", `leaderlab ${line}`);
+        assert.equal(code, expectedCode, output);
+        assert.match(output, expectedOutput);
+      });
+    }
+
+    for (const [line, ready] of servers) {
+      test(line, async () => {
+        await using server = getCopy().leaderlab(...line.split(" "));
+        await server.line(ready);
+      });
+    }
+
+    test("check writes every field of the JSON report of 425fbad", async () => {
+      const copy = getCopy();
+      const flags = ["--timeout=60s", "--format=json", "--output=report.json"];
+      const { code, output } = await copy.run("leaderlab", "check", ...flags, "wrong.sh");
+      assert.equal(code, 1, output);
+      const report = JSON.parse(readFileSync(join(copy.folder, "report.json"), "utf8"));
+      assert.deepEqual(
+        missingFields(JSON.parse(readStored("425fbad", "reports/check.json")), report),
+        [],
+      );
+    });
+  });
+}
