@@ -8,7 +8,7 @@ const terminal = createProcessTerminal();
 const report = (error: unknown) => terminal.err(describeUnexpected(name, error, terminal.env));
 const failureCode = getFailureCode(name);
 
-/** An unhandled rejection is a bug of ours, but no reason to stop a running server. */
+/** An unhandled rejection is a bug in leaderlab, but it should not stop a running server. */
 process.on("unhandledRejection", report);
 process.on("uncaughtException", (error) => {
   report(error);

@@ -3,7 +3,16 @@ import { createSystemRandom } from "@leaderlab/clock";
 import { createRealClock } from "@leaderlab/clock/real";
 import { lncliInProcess } from "./lncli/lncli-in-process.ts";
 
-/** The `lncli` of the probes that a program checks: the lab's, as in `leaderlab check`. */
+/**
+ * The simulated `lncli` that `leaderlab check` provides to probes. Pass it to the contract API to
+ * check probes that call lncli.
+ *
+ * @example
+ * import { probeContract } from "leaderlab/contract";
+ * import { lncli } from "leaderlab/lncli";
+ *
+ * const contract = probeContract({ lncli });
+ */
 export const lncli: RunLncli = lncliInProcess({
   clock: createRealClock(),
   random: createSystemRandom(),

@@ -9,17 +9,17 @@ import { describeUnexpected } from "./unexpected-error.ts";
 test("a mistyped command or flag is refused with the one that was probably meant", async () => {
   const refused = {
     chekc:
-      'leaderlab: there is no command "chekc"; did you mean check? `leaderlab help` lists all commands\n',
+      'leaderlab: unknown command "chekc"; did you mean check? `leaderlab help` lists all commands\n',
     "--verison":
-      'leaderlab: there is no flag "--verison"; did you mean --version? `leaderlab help` lists all commands\n',
+      'leaderlab: unknown flag "--verison"; did you mean --version? `leaderlab help` lists all commands\n',
     version:
-      'leaderlab: there is no command "version"; did you mean --version? `leaderlab help` lists all commands\n',
+      'leaderlab: unknown command "version"; did you mean --version? `leaderlab help` lists all commands\n',
     "check -lint-only x":
-      "leaderlab check: there is no flag -lint-only; did you mean --lint-only? `leaderlab check --help` lists all flags\n",
+      "leaderlab check: unknown flag -lint-only; did you mean --lint-only? `leaderlab check --help` lists all flags\n",
     "up --nodes=two":
       'leaderlab up: --nodes takes a whole number from 0 to 50, not "two"\n\nUsage: leaderlab up [flags]\n`leaderlab up --help` explains the flags.\n',
     "sim --sead=1":
-      "leaderlab sim: there is no flag --sead; did you mean --seed? `leaderlab sim --help` lists all flags\n",
+      "leaderlab sim: unknown flag --sead; did you mean --seed? `leaderlab sim --help` lists all flags\n",
   };
   for (const [line, stderr] of Object.entries(refused)) {
     const outcome = await runAt(line.split(" "));
@@ -41,8 +41,11 @@ test("a mistyped flag of etcd or lnd is refused in their words, and then the rig
 });
 
 test("without a command, the last line says what is missing", async () => {
-  assert.match((await runAt([])).stderr, /^Usage: leaderlab .*\n\nleaderlab: name a command\n$/s);
-  const unknown = /^Usage: leaderlab .*\n\nleaderlab: there is no command "nosuch"\n$/s;
+  assert.match(
+    (await runAt([])).stderr,
+    /^Usage: leaderlab .*\n\nleaderlab: a command is required\n$/s,
+  );
+  const unknown = /^Usage: leaderlab .*\n\nleaderlab: unknown command "nosuch"\n$/s;
   assert.match((await runAt(["nosuch"])).stderr, unknown);
 });
 
@@ -94,7 +97,10 @@ test("a command that could not run exits with 2 where 1 is a result, and otherwi
 test("a bug is called unexpected, a file's error is not, and LEADERLAB_STACK shows the stack", () => {
   const bug = new Error("a\nb");
   const described = (error: unknown, env = {}) => describeUnexpected("up", error, env);
-  assert.equal(described(bug), "leaderlab up: unexpected: a\\nb (LEADERLAB_STACK=1 shows where)\n");
+  assert.equal(
+    described(bug),
+    "leaderlab up: unexpected: a\\nb (LEADERLAB_STACK=1 prints a stack trace)\n",
+  );
   assert.equal(described(bug, { LEADERLAB_STACK: "1" }), `leaderlab up: ${bug.stack}\n`);
   assert.equal(
     described(Object.assign(new Error("full"), { syscall: "write" })),

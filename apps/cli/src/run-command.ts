@@ -5,18 +5,23 @@ import type { Ending, Terminal } from "./terminal/terminal.ts";
 import { visibleTerminal } from "./terminal/visible-terminal.ts";
 import { describeUnexpected } from "./unexpected-error.ts";
 
-/** A command, loaded on use: a probe that runs every second must not load the playground. */
-interface CommandRow {
-  /** For the list of commands; undefined for one that the last paragraph of the help names. */
+/**
+ * Commands are loaded lazily, so that a probe that runs every second does not load the playground.
+ */
+interface CommandEntry {
+  /**
+   * The line in the list of commands. Playground commands have none, because the help groups them
+   * separately.
+   */
   readonly summary?: string;
   readonly load: () => Promise<Command>;
 }
 
-const labCommandOf = (name: LabVerbName): CommandRow => ({
+const labCommand = (name: LabVerbName): CommandEntry => ({
   load: async () => (await import("./commands/lab.ts")).labCommand(name),
 });
 
-/** Every command by its name. */
+/** All commands, by name. */
 export const commands = {
   up: {
     summary: "The playground: etcd, several lnd nodes and a web page in one process.",
@@ -43,11 +48,11 @@ export const commands = {
     load: async () => (await import("./commands/fix.ts")).runFix,
   },
   explain: {
-    summary: "Explains a rule of check: the reason, what to do instead, examples.",
+    summary: "Explains one of check's rules, with a fix and examples.",
     load: async () => (await import("./commands/explain.ts")).runExplain,
   },
   generate: {
-    summary: "Writes a configuration of a proxy or of Kubernetes that finds the leader.",
+    summary: "Generates a proxy or Kubernetes configuration that routes to the leader.",
     load: async () => (await import("./commands/generate.ts")).runGenerate,
   },
   proxy: {
@@ -55,7 +60,7 @@ export const commands = {
     load: async () => (await import("./commands/proxy.ts")).runProxy,
   },
   scenario: {
-    summary: "Runs a scenario: faults in a cluster, and the expected result.",
+    summary: "Runs a scripted sequence of faults and checks the expected outcome.",
     load: async () => (await import("./commands/scenario.ts")).runScenarioCommand,
   },
   race: {
@@ -71,11 +76,11 @@ export const commands = {
     load: async () => (await import("./commands/sim.ts")).runSim,
   },
   replay: {
-    summary: "Repeats a recorded simulation, and compares the two event by event.",
+    summary: "Reruns a recorded simulation, and compares the two event by event.",
     load: async () => (await import("./commands/replay.ts")).runReplay,
   },
   timing: {
-    summary: "Calculates the longest outage, and the longest time with two leaders.",
+    summary: "Calculates the worst-case outage and split-brain window.",
     load: async () => (await import("./commands/timing.ts")).runTiming,
   },
   "serve-lab": {
@@ -95,28 +100,31 @@ export const commands = {
     load: async (): Promise<Command> =>
       (await import("./commands/completion.ts")).completionCommand(commands),
   },
-  kill: labCommandOf("kill"),
-  stop: labCommandOf("stop"),
-  start: labCommandOf("start"),
-  restart: labCommandOf("restart"),
-  pause: labCommandOf("pause"),
-  resume: labCommandOf("resume"),
-  fault: labCommandOf("fault"),
-  faults: labCommandOf("faults"),
-  heal: labCommandOf("heal"),
-  invariants: labCommandOf("invariants"),
-  time: labCommandOf("time"),
-  mine: labCommandOf("mine"),
-  fund: labCommandOf("fund"),
-  "etcd-stop": labCommandOf("etcd-stop"),
-  "etcd-start": labCommandOf("etcd-start"),
-} satisfies { readonly [name: string]: CommandRow };
+  kill: labCommand("kill"),
+  stop: labCommand("stop"),
+  start: labCommand("start"),
+  restart: labCommand("restart"),
+  pause: labCommand("pause"),
+  resume: labCommand("resume"),
+  fault: labCommand("fault"),
+  faults: labCommand("faults"),
+  heal: labCommand("heal"),
+  invariants: labCommand("invariants"),
+  time: labCommand("time"),
+  mine: labCommand("mine"),
+  fund: labCommand("fund"),
+  "etcd-stop": labCommand("etcd-stop"),
+  "etcd-start": labCommand("etcd-start"),
+} satisfies { readonly [name: string]: CommandEntry };
 
-/** Commands that print what the real programs print, byte for byte. */
-const asTheRealOne: ReadonlySet<string> = new Set(["etcd", "lnd", "lncli"]);
+/** Commands that imitate real programs. Their output is passed through byte for byte. */
+const imitations: ReadonlySet<string> = new Set(["etcd", "lnd", "lncli"]);
 
-/** Commands whose exit code 1 is a result: they exit with 2 when they could not run. */
-const answersWithOne: ReadonlySet<string> = new Set([
+/**
+ * Commands that use exit code 1 for a negative result, and therefore exit with 2 when they cannot
+ * run.
+ */
+const verdictCommands: ReadonlySet<string> = new Set([
   "check",
   "fix",
   "explain",
@@ -131,38 +139,38 @@ const answersWithOne: ReadonlySet<string> = new Set([
   "doctor",
 ]);
 
-/** The exit code of a command that could not run. */
+/** Returns the exit code that a command uses when it cannot run. */
 export function getFailureCode(name: string): number {
-  return answersWithOne.has(name) ? 2 : 1;
+  return verdictCommands.has(name) ? 2 : 1;
 }
 
 const usage = `Usage: leaderlab <command> [flags]
 
 ${Object.entries(commands)
-  .flatMap(([name, row]) => ("summary" in row ? [`  ${name.padEnd(11)} ${row.summary}`] : []))
+  .flatMap(([name, entry]) => ("summary" in entry ? [`  ${name.padEnd(11)} ${entry.summary}`] : []))
   .join("\n")}
 
 In a running playground:
 
-  kill, stop, start, restart, pause, resume   One of its nodes.
-  fault, faults, heal                         The faults between its parts.
-  invariants                                  Whether its invariants hold.
-  time                                        How fast its time runs.
-  etcd-stop, etcd-start                       Its etcd.
-  mine, fund                                  Its chain: blocks, and coins for a node.
+  kill, stop, start, restart, pause, resume   Control a node.
+  fault, faults, heal                         Inject, list and remove faults.
+  invariants                                  Check the invariants.
+  time                                        Pause, advance or speed up time.
+  etcd-stop, etcd-start                       Stop or start etcd.
+  mine, fund                                  Mine blocks, or send coins to a node.
 
 \`leaderlab help <command>\` shows a command's flags.
 `;
 
 /**
- * Runs the command that a command line names. An unknown one exits with 2. An unexpected error becomes one line, and
- * the exit code is the command's own for "could not run".
+ * Runs the command named by the first argument. An unknown command exits with 2. An unexpected
+ * error is printed as one line, and exits with the command's failure code.
  */
 export async function runCommand(argv: readonly string[], process: Terminal): Promise<Ending> {
   const [name, ...rest] = argv;
-  // Patches are applied by programs, to files with any content.
-  const keepsOut = name === "fix" && process.isOutRead !== true;
-  const terminal = asTheRealOne.has(name ?? "") ? process : visibleTerminal(process, { keepsOut });
+  // A patch must reach `patch` unescaped, whatever the file contains.
+  const rawStdout = name === "fix" && process.isOutRead !== true;
+  const terminal = imitations.has(name ?? "") ? process : visibleTerminal(process, { rawStdout });
   if (name === "--version" || name === "-V" || name === "-v") {
     terminal.out(`leaderlab ${version}\n`);
     return { code: 0 };
@@ -172,13 +180,13 @@ export async function runCommand(argv: readonly string[], process: Terminal): Pr
     terminal.out(usage);
     return { code: 0 };
   }
-  const row = commandOf(name);
-  if (row === undefined) {
+  const entry = findCommand(name);
+  if (entry === undefined) {
     terminal.err(await unknownCommand(name));
     return { code: 2 };
   }
   try {
-    const command = await row.load();
+    const command = await entry.load();
     return await command(rest, terminal);
   } catch (error) {
     process.err(describeUnexpected(name ?? "", error, terminal.env));
@@ -186,17 +194,17 @@ export async function runCommand(argv: readonly string[], process: Terminal): Pr
   }
 }
 
-/** What to do about a missing or unknown command; the last line says what is wrong. */
+/** Formats the error for a missing or unknown command. The last line states the problem. */
 async function unknownCommand(name: string | undefined): Promise<string> {
-  if (name === undefined) return `${usage}\nleaderlab: name a command\n`;
+  if (name === undefined) return `${usage}\nleaderlab: a command is required\n`;
   const { didYouMean } = await import("./command-line/suggestion.ts");
   const hint = didYouMean(name, [...Object.keys(commands), "--version", "--help"]);
-  const what = name.startsWith("-") ? "flag" : "command";
+  const kind = name.startsWith("-") ? "flag" : "command";
   return hint === ""
-    ? `${usage}\nleaderlab: there is no ${what} "${name}"\n`
-    : `leaderlab: there is no ${what} "${name}"${hint} \`leaderlab help\` lists all commands\n`;
+    ? `${usage}\nleaderlab: unknown ${kind} "${name}"\n`
+    : `leaderlab: unknown ${kind} "${name}"${hint} \`leaderlab help\` lists all commands\n`;
 }
 
-function commandOf(name = ""): CommandRow | undefined {
+function findCommand(name = ""): CommandEntry | undefined {
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }

@@ -1,12 +1,12 @@
 import { visibleText } from "@leaderlab/check/visible-text";
 import { UsageError } from "./command-line/usage-error.ts";
 
-/** The environment variable that prints stacks. */
+/** The environment variable that enables stack traces. */
 const stackVariable = "LEADERLAB_STACK";
 
 /**
- * An error that no command handled, as one line. Bad input, and a path or port that cannot be read, written or opened,
- * are reported with their own message; anything else is a bug in leaderlab.
+ * Formats an unhandled error as one line. Usage errors and failed system calls are printed as they
+ * are. Anything else is a bug in leaderlab and is marked as unexpected.
  */
 export function describeUnexpected(
   command: string,
@@ -19,5 +19,5 @@ export function describeUnexpected(
   const isExpected = error instanceof UsageError || (error instanceof Error && "syscall" in error);
   return isExpected
     ? `${name}: ${message}\n`
-    : `${name}: unexpected: ${message} (${stackVariable}=1 shows where)\n`;
+    : `${name}: unexpected: ${message} (${stackVariable}=1 prints a stack trace)\n`;
 }

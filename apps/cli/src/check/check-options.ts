@@ -18,8 +18,8 @@ import {
   repeatedFlag,
   toggle,
 } from "../command-line/flag.ts";
+import { parseInteger } from "../command-line/integer.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { parseInteger } from "../command-line/whole-number.ts";
 import { checkOutput } from "../files/check-output.ts";
 import { checkContractFlag, checkFiles, kindFlag, roles } from "./file-flags.ts";
 

@@ -4,33 +4,36 @@ import type { Flag, Flags, FlagValues } from "./flag.ts";
 import { findSimilarWord } from "./suggestion.ts";
 import { InputError, UsageError, withUsage } from "./usage-error.ts";
 
-/** What a command accepts: parsing, `--help`, completion and error messages all come from this. */
+/**
+ * Defines a command's arguments. Parsing, `--help`, shell completion and usage errors are all
+ * derived from it.
+ */
 export interface CommandLine<Known extends Flags, Options> {
-  /** As in `leaderlab NAME`. */
+  /** The command's name, as in `leaderlab NAME`. */
   readonly name: string;
-  /** Its arguments, one text for each form: `[flags] FILE ...`. */
+  /** The usage lines without the command's name, such as `[flags] FILE ...`. */
   readonly forms: readonly string[];
-  /** What it does, as paragraphs. */
+  /** The description in `--help`, as paragraphs. */
   readonly about: string;
   readonly flags: Known;
-  /** What people type after the name. */
+  /** Example arguments, without the command's name. */
   readonly examples: readonly string[];
-  /** Further paragraphs after the flags, such as the exit codes. */
+  /** Text to print at the end of `--help`, such as the exit codes. */
   readonly notes?: string;
-  /** Whether it takes arguments besides flags; default false. */
+  /** Whether the command accepts positional arguments. Defaults to false. */
   readonly hasWords?: boolean;
-  /** Combines the values. Throws a UsageError when they do not fit together. */
-  read(values: FlagValues<Known>, words: readonly string[]): Options;
+  /** Builds the options from the parsed values. Throws a UsageError if they conflict. */
+  read(values: FlagValues<Known>, positionals: readonly string[]): Options;
 }
 
-/** A command of `leaderlab`, for the arguments after its name. */
+/** A `leaderlab` command. It receives the arguments that follow its name. */
 export interface Command {
   (argv: readonly string[], terminal: Terminal): Promise<Ending>;
-  /** Undefined for commands with the flags of another program. */
+  /** Undefined for commands that imitate another program's flags. */
   readonly line?: CommandLine<Flags, unknown>;
 }
 
-/** A command that runs with its options. Bad usage is reported in a few lines, and exits with 2. */
+/** Creates a command that parses its arguments and calls `run`. A usage error exits with code 2. */
 export function defineCommand<Known extends Flags, Options>(
   line: CommandLine<Known, Options>,
   run: (options: Options, terminal: Terminal) => Ending | Promise<Ending>,
@@ -43,41 +46,41 @@ export function defineCommand<Known extends Flags, Options>(
       return { code: 0 };
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      terminal.err(`leaderlab ${line.name}: ${withUsage(error, usageOf(line))}`);
+      terminal.err(`leaderlab ${line.name}: ${withUsage(error, formatShortUsage(line))}`);
       return { code: 2 };
     }
   };
   return Object.assign(command, { line: line as unknown as CommandLine<Flags, unknown> });
 }
 
-/** The options on a command line; "help" when it asks for that. Throws UsageError. */
+/** Parses the arguments into options, or returns "help" for `--help`. Throws a UsageError. */
 export function readCommandLine<Known extends Flags, Options>(
   { name: command, flags, hasWords = false, read }: CommandLine<Known, Options>,
   argv: readonly string[],
 ): Options | "help" {
-  refuseMistypedFlag(command, flags, argv);
-  const { values, words } = parse(flags, argv, hasWords);
+  rejectMistypedFlag(command, flags, argv);
+  const { values, positionals } = parse(flags, argv, hasWords);
   if (values.get("help") !== undefined) return "help";
   const entries = Object.entries(flags).map(([name, flag]) => {
     return [name, flag.read(values.get(name) ?? [], name)] as const;
   });
-  return read(Object.fromEntries(entries) as FlagValues<Known>, words);
+  return read(Object.fromEntries(entries) as FlagValues<Known>, positionals);
 }
 
-/** Throws an InputError that names the flag that was probably meant. */
-function refuseMistypedFlag(command: string, flags: Flags, argv: readonly string[]): void {
+/** Throws an InputError with a suggestion if a flag looks like a typo of a known one. */
+function rejectMistypedFlag(command: string, flags: Flags, argv: readonly string[]): void {
   const names = [...Object.keys(flags), "help"];
-  const letters = Object.values(flags).map(({ short }) => short);
+  const shortNames = Object.values(flags).map(({ short }) => short);
   for (const text of argv) {
     if (text === "--") return;
     const [, dashes, name = "", letter] = /^(--?)(([^-=])[^=]+)/.exec(text) ?? [];
-    // `-oFILE` is a letter with its value.
-    if (dashes === undefined || (dashes === "-" && letters.includes(letter))) continue;
+    // `-oFILE` is a short flag with its value attached.
+    if (dashes === undefined || (dashes === "-" && shortNames.includes(letter))) continue;
     if (dashes === "--" && names.includes(name)) continue;
-    const meant = findSimilarWord(name, names);
-    if (meant === undefined) continue;
+    const suggestion = findSimilarWord(name, names);
+    if (suggestion === undefined) continue;
     const advice = `\`leaderlab ${command} --help\` lists all flags`;
-    throw new InputError(`there is no flag ${dashes}${name}; did you mean --${meant}? ${advice}`);
+    throw new InputError(`unknown flag ${dashes}${name}; did you mean --${suggestion}? ${advice}`);
   }
 }
 
@@ -93,21 +96,24 @@ function parse(flags: Flags, argv: readonly string[], allowPositionals: boolean)
     const values = Object.entries(parsed.values).map(([name, given]) => {
       return [name, [given ?? []].flat().map(String)] as const;
     });
-    return { values: new Map(values), words: parsed.positionals };
+    return { values: new Map(values), positionals: parsed.positionals };
   } catch (error) {
     const { message } = error as Error;
-    // Node explains how an argument can begin with a dash, which hardly anybody wants.
+    // Drop Node's hint about positional arguments that start with a dash, which is rarely the
+    // problem.
     throw new UsageError(message.replace(/\. To specify a positional argument .*$/s, ""));
   }
 }
 
 const lineWidth = 100;
-/** The column of the flags' descriptions; a longer flag has its description below. */
+/**
+ * The column where flag descriptions start. A longer flag gets its description on the next line.
+ */
 const textColumn = 21;
 
 type AnyCommandLine = Pick<CommandLine<Flags, never>, "name" | "forms">;
 
-function formsOf({ name, forms }: AnyCommandLine): string {
+function formatUsageLines({ name, forms }: AnyCommandLine): string {
   return forms
     .map((form, index) =>
       `${index === 0 ? "Usage:" : "      "} leaderlab ${name} ${form}`.trimEnd(),
@@ -115,28 +121,28 @@ function formsOf({ name, forms }: AnyCommandLine): string {
     .join("\n");
 }
 
-/** What follows an error in a command line. */
-function usageOf(line: AnyCommandLine): string {
-  return `${formsOf(line)}\n\`leaderlab ${line.name} --help\` explains the flags.\n`;
+/** Formats the short usage text that follows a usage error. */
+function formatShortUsage(line: AnyCommandLine): string {
+  return `${formatUsageLines(line)}\n\`leaderlab ${line.name} --help\` explains the flags.\n`;
 }
 
-/** The output of `--help`. */
+/** Formats the output of `--help`. */
 export function formatHelp<Known extends Flags, Options>(
   line: CommandLine<Known, Options>,
 ): string {
   const { name, about, flags, examples, notes } = line;
-  const parts = [
-    formsOf(line),
+  const sections = [
+    formatUsageLines(line),
     wrap(about, 0),
     [
-      // A flag without a text is explained in `about`.
+      // A flag with empty help is documented in `about` instead.
       ...Object.entries(flags).flatMap((row) => (row[1].help === "" ? [] : [flagLines(...row)])),
       "  -h, --help",
     ].join("\n"),
     ["Examples:", ...examples.map((text) => `  leaderlab ${name} ${text}`.trimEnd())].join("\n"),
     ...(notes === undefined ? [] : [wrap(notes, 0)]),
   ];
-  return `${parts.join("\n\n")}\n`;
+  return `${sections.join("\n\n")}\n`;
 }
 
 function flagLines(name: string, { placeholder, short, help }: Flag): string {
@@ -148,7 +154,7 @@ function flagLines(name: string, { placeholder, short, help }: Flag): string {
     : `${head.padEnd(textColumn)}${text}`;
 }
 
-/** Paragraphs of a text, each wrapped; an indented line stays as it is. */
+/** Word-wraps each line of a text. Indented lines are left unchanged. */
 function wrap(text: string, indent: number): string {
   const margin = `\n${" ".repeat(indent)}`;
   return text

@@ -4,15 +4,15 @@ import { UsageError } from "./usage-error.ts";
 const nanosecondsPerMs = 1_000_000;
 
 /**
- * Parses a duration such as `10s`, `1m30s` or `250ms` as milliseconds. Throws a UsageError that names the flag or
- * argument.
+ * Parses a duration such as `10s`, `1m30s` or `250ms` into milliseconds. Throws a UsageError that
+ * mentions `name`.
  */
 export function parseMs(name: string, text: string): number {
   try {
     const ms = Number(parseGoDuration(text)) / nanosecondsPerMs;
     if (ms >= 0) return ms;
   } catch {
-    // Reported below.
+    // Fall through to the UsageError below.
   }
   const example = /^\d{1,9}$/.test(text) ? `${text}s` : "10s";
   throw new UsageError(

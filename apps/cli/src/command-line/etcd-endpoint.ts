@@ -2,17 +2,20 @@ import { UsageError } from "./usage-error.ts";
 
 const maxPort = 65_535;
 
-/** `host:port` of a URL, and whether it is https. Throws UsageError. */
+/** Parses an etcd URL into `host:port` and whether it uses TLS. Throws a UsageError. */
 export function parseEtcdEndpoint(url: string): { address: string; isTls: boolean } {
   const [, scheme = "http", host, port] =
     /^(?:(https?):\/\/)?(\[[0-9a-fA-F:]+\]|[A-Za-z0-9._-]+):(\d{1,5})\/?$/.exec(url.trim()) ?? [];
   if (host === undefined || Number(port) > maxPort) {
+    // The URL must not be echoed if it may contain a password.
+    if (url.includes("@"))
+      throw new UsageError("--etcd takes a URL without credentials; pass them with --etcd-user");
     throw new UsageError(`--etcd takes a URL such as http://127.0.0.1:2379, not "${url}"`);
   }
   return { address: `${host}:${port}`, isTls: scheme === "https" };
 }
 
-/** The name and the password in NAME:PASSWORD. Throws UsageError. */
+/** Parses `NAME:PASSWORD`. Throws a UsageError. */
 export function parseEtcdUser(
   text: string | undefined,
 ): { name: string; password: string } | undefined {

@@ -1,29 +1,32 @@
 import { parseMs } from "./duration.ts";
+import { parseInteger } from "./integer.ts";
 import { UsageError } from "./usage-error.ts";
-import { parseInteger } from "./whole-number.ts";
 
-/** One flag of a command, in one place: its help, its default and its check. */
+/** Defines one flag: its help text, its default and its parser. */
 export interface Flag<Value = unknown> {
-  /** The placeholder for its value, such as `FILE`; undefined for a switch. */
+  /** The placeholder for the value, such as `FILE`. Undefined for a boolean flag. */
   readonly placeholder?: string;
-  /** The help, as sentences. */
+  /** The description in `--help`, in full sentences. */
   readonly help: string;
   readonly short?: string;
   /** All possible values, for shell completion. */
   readonly choices?: readonly string[];
-  /** Its value, from every text that the command line gives it; an absent flag has no texts. Throws UsageError. */
+  /**
+   * Parses the values of all occurrences of the flag, of which there may be none. Throws a
+   * UsageError.
+   */
   read(given: readonly string[], name: string): Value;
 }
 
-/** The flags of a command, by their names without dashes. */
+/** A command's flags, keyed by name without the dashes. */
 export type Flags = { readonly [name: string]: Flag };
 
-/** The values of a command's flags. */
+/** The parsed values of a command's flags. */
 export type FlagValues<Known extends Flags> = {
   readonly [Name in keyof Known]: Known[Name] extends Flag<infer Value> ? Value : never;
 };
 
-/** Converts the text of the flag `name`. Throws a UsageError that says what the flag takes. */
+/** Parses the value of the flag `name`. Throws a UsageError that says which values are valid. */
 export type ReadText<Value> = (text: string, name: string) => Value;
 
 interface ValueFlag<Value> {
@@ -34,14 +37,16 @@ interface ValueFlag<Value> {
   readonly read: ReadText<Value>;
 }
 
-/** A flag without a value: it is there or not. */
+/** Defines a boolean flag. */
 export function toggle(help: string, short?: string): Flag<boolean> {
   return { help, ...(short !== undefined && { short }), read: (given) => given.length > 0 };
 }
 
-/** A flag with a value. Given more than once, the last one counts. `initial` is used when it is absent. */
-export function flag<Value>(parts: ValueFlag<Value> & { readonly initial: string }): Flag<Value>;
-export function flag<Value>(parts: ValueFlag<Value>): Flag<Value | undefined>;
+/**
+ * Defines a flag with a value. If it is repeated, the last value wins. `initial` is the default.
+ */
+export function flag<Value>(options: ValueFlag<Value> & { readonly initial: string }): Flag<Value>;
+export function flag<Value>(options: ValueFlag<Value>): Flag<Value | undefined>;
 export function flag<Value>({
   read,
   initial,
@@ -58,12 +63,12 @@ export function flag<Value>({
   };
 }
 
-/** A flag that may be given more than once. */
+/** Defines a flag that can be repeated and collects all its values. */
 export function repeatedFlag<Value>({ read, ...rest }: ValueFlag<Value>): Flag<readonly Value[]> {
   return { ...rest, read: (given, name) => given.map((text) => read(text, name)) };
 }
 
-/** A flag whose value is one of these names. `initial` is used when it is absent. */
+/** Defines a flag whose value must be one of `names`. `initial` is the default. */
 export function choice<
   const Name extends string,
   const Initial extends Name | undefined = undefined,
@@ -74,43 +79,45 @@ export function choice<
   readonly names: readonly Name[];
   readonly initial?: Initial;
 }): Flag<Initial extends string ? Name : Name | undefined> {
-  const made = flag({ ...rest, read: oneOf(names) } as ValueFlag<Name>);
-  return { ...made, choices: names } as unknown as Flag<
+  const base = flag({ ...rest, read: oneOf(names) } as ValueFlag<Name>);
+  return { ...base, choices: names } as unknown as Flag<
     Initial extends string ? Name : Name | undefined
   >;
 }
 
-/** Takes any text. */
+/** Accepts any string. */
 export const anyText: ReadText<string> = (text) => text;
 
-/** Takes one of these names. */
+/** Returns a parser that accepts one of `names`. */
 export function oneOf<Name extends string>(names: readonly Name[]): ReadText<Name> {
   return (text, name) => {
-    const found = names.find((one) => one === text);
+    const found = names.find((candidate) => candidate === text);
     if (found !== undefined) return found;
     const list = `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;
     throw new UsageError(`--${name} takes ${list}, not "${text}"`);
   };
 }
 
-/** Takes a whole number within these bounds. */
-export function integerBetween(least: number, most: number): ReadText<number> {
-  return (text, name) => parseInteger(name, text, least, most);
+/** Returns a parser that accepts an integer from `min` to `max`, inclusive. */
+export function integerBetween(min: number, max: number): ReadText<number> {
+  return (text, name) => parseInteger(name, text, min, max);
 }
 
-/** Takes whole seconds within these bounds, without a unit. */
-export function secondsBetween(least: number, most: number): ReadText<number> {
+/** Returns a parser that accepts whole seconds from `min` to `max`, without a unit. */
+export function secondsBetween(min: number, max: number): ReadText<number> {
   return (text, name) => {
-    if (/^\d+$/.test(text)) return parseInteger(name, text, least, most);
-    const example = secondsOf(text) ?? 30;
+    if (/^\d+$/.test(text)) return parseInteger(name, text, min, max);
+    const example = toSeconds(text) ?? 30;
     throw new UsageError(
       `--${name} takes seconds without a unit, such as ${example}, not "${text}"`,
     );
   };
 }
 
-/** The whole seconds of a duration such as `1m30s`; undefined for another text. */
-function secondsOf(text: string): number | undefined {
+/**
+ * Converts a duration such as `1m30s` to whole seconds. Returns undefined if it is not a duration.
+ */
+function toSeconds(text: string): number | undefined {
   try {
     return Math.ceil(parseMs("", text) / 1000);
   } catch {
@@ -118,13 +125,13 @@ function secondsOf(text: string): number | undefined {
   }
 }
 
-/** Takes a TCP port; 0 means a free one. */
+/** Parses a TCP port. Port 0 stands for any free port. */
 export const port = integerBetween(0, 65_535);
 
-/** Takes a duration such as `10s`, and returns milliseconds. */
+/** Parses a duration such as `10s` into milliseconds. */
 export const duration: ReadText<number> = (text, name) => parseMs(`--${name}`, text);
 
-/** Takes an environment variable as `NAME=TEXT`. */
+/** Parses an environment variable in the form `NAME=TEXT`. */
 export function readVariable(text: string, name: string): readonly [string, string] {
   const [, variable, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(text) ?? [];
   if (variable !== undefined && value !== undefined) return [variable, value];

@@ -1,13 +1,19 @@
 import { nearest } from "@leaderlab/options";
 
-/** The known word that a mistyped one probably means, or that it begins; undefined if none is similar. */
+/**
+ * Returns the known word that is closest to `typed` or starts with it, or undefined if none is
+ * similar.
+ */
 export function findSimilarWord(typed: string, known: readonly string[]): string | undefined {
-  const isBeginning = (word: string) => typed.length > 2 && word.startsWith(typed);
-  return nearest(typed, known) ?? known.find(isBeginning);
+  const hasPrefix = (word: string) => typed.length > 2 && word.startsWith(typed);
+  return nearest(typed, known) ?? known.find(hasPrefix);
 }
 
-/** The end of a message about a mistyped word: `; did you mean check?`, or nothing if none is similar. */
+/**
+ * Returns a message suffix such as `; did you mean check?`, or an empty string if no word is
+ * similar.
+ */
 export function didYouMean(typed: string, known: readonly string[]): string {
-  const meant = findSimilarWord(typed, known);
-  return meant === undefined ? "" : `; did you mean ${meant}?`;
+  const suggestion = findSimilarWord(typed, known);
+  return suggestion === undefined ? "" : `; did you mean ${suggestion}?`;
 }

@@ -17,27 +17,27 @@ const completionLine: CommandLine<Record<never, Flag>, Shell> = {
   flags: {},
   examples: ["", "fish"],
   hasWords: true,
-  read(_values, [shell = "bash", ...more]) {
-    if (Object.hasOwn(scripts, shell) && more.length === 0) return shell as Shell;
+  read(_values, [shell = "bash", ...extra]) {
+    if (Object.hasOwn(scripts, shell) && extra.length === 0) return shell as Shell;
     throw new UsageError(`expected one of ${Object.keys(scripts).join(", ")}`);
   },
 };
 
-interface Row {
+interface CommandEntry {
   readonly summary?: string;
   load(): Promise<Command>;
 }
 
-/** `leaderlab completion`, for these commands. It loads them all, to read their flags. */
-export function completionCommand(commands: { readonly [name: string]: Row }): Command {
+/** Creates `leaderlab completion`, which loads every command to read its flags. */
+export function completionCommand(commands: { readonly [name: string]: CommandEntry }): Command {
   return defineCommand(completionLine, async (shell, terminal) => {
-    const rows = await Promise.all(
+    const entries = await Promise.all(
       Object.entries(commands).map(async ([name, { summary, load }]) => {
         const flags = name === completionLine.name ? {} : (await load()).line?.flags;
         return { name, summary, flags };
       }),
     );
-    terminal.out(scripts[shell](rows));
+    terminal.out(scripts[shell](entries));
     return { code: 0 };
   });
 }

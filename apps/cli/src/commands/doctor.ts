@@ -7,15 +7,14 @@ const doctorLine: CommandLine<typeof flags, { readonly isJson: boolean }> = {
   name: "doctor",
   forms: ["[flags]"],
   about:
-    "Checks what leaderlab needs on this machine: Node, free ports, the programs that probes call. For each problem it says what to do.",
+    "Checks this machine for what leaderlab needs: Node, free ports and the programs that probes call. Suggests a fix for each problem.",
   flags,
   examples: [""],
-  notes:
-    "Exit code 0: `leaderlab up` can start; 1: it cannot until you follow the advice; 2: bad input.",
+  notes: "Exit code 0: `leaderlab up` can start; 1: a problem must be fixed first; 2: bad input.",
   read: ({ json }) => ({ isJson: json }),
 };
 
-/** `leaderlab doctor`. */
+/** Runs `leaderlab doctor`. Exits with 1 if `leaderlab up` could not start on this machine. */
 export const runDoctor = defineCommand(doctorLine, async ({ isJson }, terminal) => {
   const { diagnose } = await import("../doctor/diagnoses.ts");
   const diagnoses = await diagnose(terminal.env["PATH"] ?? "");

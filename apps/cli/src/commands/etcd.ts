@@ -1,12 +1,15 @@
 import { runEtcd as runEtcdProcess } from "@leaderlab/etcd-server";
 import { ReadyFile } from "../files/ready-file.ts";
-import { saveMemoryAtRest } from "../process/idle-memory.ts";
+import { trimMemoryWhenIdle } from "../process/idle-memory.ts";
 import { bySignal, type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
-/** `leaderlab etcd`: the etcd-compatible server alone, with etcd's flags, log lines and exit codes. */
+/**
+ * Runs `leaderlab etcd`: a standalone etcd-compatible server with etcd's flags, logs and exit
+ * codes.
+ */
 export function runEtcd(argv: readonly string[], terminal: Terminal): Promise<Ending> {
   const { clock, random, env: variables } = terminal;
-  const stopSaving = saveMemoryAtRest({ clock });
+  const stopTrimming = trimMemoryWhenIdle({ clock });
   return runEtcdProcess(argv, {
     variables,
     clock,
@@ -22,7 +25,7 @@ export function runEtcd(argv: readonly string[], terminal: Terminal): Promise<En
       const { startControlledEtcd } = await import("../etcd/start-controlled-etcd.ts");
       return startControlledEtcd(etcd, terminal);
     },
-    // Writing the snapshot of a large store takes a while.
-    untilSignal: () => firstSignal(terminal, { ending: bySignal, isPatient: true }),
-  }).finally(stopSaving);
+    // Saving a large store's snapshot can take longer than the usual shutdown timeout.
+    untilSignal: () => firstSignal(terminal, { ending: bySignal, hasNoTimeout: true }),
+  }).finally(stopTrimming);
 }

@@ -6,7 +6,7 @@ const explainLine: CommandLine<Record<never, Flag>, readonly string[]> = {
   name: "explain",
   forms: ["[RULE ...]"],
   about:
-    "Explains a rule of `leaderlab check`: the reason, what to do instead, a wrong and a correct example. Without a RULE: lists all of them.",
+    "Explains a rule of `leaderlab check`: why it matters and how to fix it, with examples. Without a RULE, lists all rules.",
   flags: {},
   examples: ["", "PROBE001"],
   notes: "Exit code 0; 2 for an unknown rule.",
@@ -14,7 +14,10 @@ const explainLine: CommandLine<Record<never, Flag>, readonly string[]> = {
   read: (_values, rules) => rules,
 };
 
-/** `leaderlab explain`: a rule in full, or the list of rules. Exits with 0, or with 2 for an unknown rule. */
+/**
+ * Runs `leaderlab explain`, which prints rules in full or lists them all. Exits with 2 for an
+ * unknown rule.
+ */
 export const runExplain = defineCommand(explainLine, (names, terminal) => {
   if (names.length === 0) {
     for (const id of ruleIds) {
@@ -26,10 +29,10 @@ export const runExplain = defineCommand(explainLine, (names, terminal) => {
   const rules = names.map((text) => ({ text, id: ruleIdOf(text) }));
   for (const { text, id } of rules) {
     if (id !== undefined) continue;
-    const near = nearRules(text);
-    const hint = near.length > 0 ? `did you mean ${near.join(", ")}?` : "the rules:";
-    terminal.err(`leaderlab explain: there is no rule "${text}"; ${hint}\n`);
-    if (near.length === 0) terminal.err(`${ruleIds.join(" ")}\n`);
+    const similar = nearRules(text);
+    const hint = similar.length > 0 ? `did you mean ${similar.join(", ")}?` : "available rules:";
+    terminal.err(`leaderlab explain: unknown rule "${text}"; ${hint}\n`);
+    if (similar.length === 0) terminal.err(`${ruleIds.join(" ")}\n`);
     return { code: 2 };
   }
   const texts = rules.flatMap(({ id }) => (id === undefined ? [] : [ruleLines(id).join("\n")]));

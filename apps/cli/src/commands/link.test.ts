@@ -42,10 +42,7 @@ test("a link prints one line for people, and exits with 1 when its port is taken
   const argv = ["link", `--to=127.0.0.1:${port}`, "--control=0"];
   const { terminal, shows, interrupt } = startAt([...argv, "--listen=127.0.0.1:0"]);
   await shows("\n");
-  assert.match(
-    terminal.stdout,
-    /^link client:server: [\d.:]+ → [\d.:]+; faults are set at http:\S+\n$/,
-  );
+  assert.match(terminal.stdout, /^link client:server: [\d.:]+ → [\d.:]+; fault API at http:\S+\n$/);
   await interrupt();
   const { stderr, ending } = await runAt([...argv, `--listen=127.0.0.1:${port}`]);
   const message = `leaderlab link: cannot listen on port ${port} (EADDRINUSE)\n`;

@@ -7,23 +7,27 @@ import { UsageError } from "../command-line/usage-error.ts";
 import { firstSignal } from "../terminal/terminal.ts";
 
 const flags = {
-  listen: flag({ placeholder: "HOST:PORT", help: "Where clients connect.", read: readAddress }),
-  to: flag({ placeholder: "HOST:PORT", help: "The server.", read: readAddress }),
+  listen: flag({ placeholder: "HOST:PORT", help: "The address to listen on.", read: readAddress }),
+  to: flag({
+    placeholder: "HOST:PORT",
+    help: "The server to forward connections to.",
+    read: readAddress,
+  }),
   name: flag({
     placeholder: "FROM:TO",
-    help: "The link's name in faults.",
+    help: "The name that identifies this link in `leaderlab fault --link`.",
     initial: "client:server",
     read: readName,
   }),
   control: flag({
     placeholder: "PORT",
-    help: "The port of 127.0.0.1 for faults; 0 picks a free one.",
+    help: "The port of the fault API on 127.0.0.1; 0 picks a free one.",
     initial: "5171",
     read: port,
   }),
   seed: flag({
     placeholder: "N",
-    help: "Makes jitter repeatable. Default: different each time.",
+    help: "The random seed for jitter. Default: random.",
     read: integerBetween(0, 0xffff_ffff),
   }),
   json: toggle("Print the addresses as one JSON object."),
@@ -42,20 +46,20 @@ const linkLine: CommandLine<typeof flags, LinkOptions> = {
   name: "link",
   forms: ["--listen HOST:PORT --to HOST:PORT [flags]"],
   about:
-    "A link between any two programs, such as a real lnd and a real etcd: connect the client to --listen. It forwards everything, until there is a fault, which `leaderlab fault` sets with --api http://127.0.0.1:5171.",
+    "A TCP proxy that injects faults between any two programs, such as a real lnd and a real etcd. Point the client at --listen. Traffic passes unchanged until you add a fault with `leaderlab fault --api http://127.0.0.1:5171`.",
   flags,
   examples: ["--listen 127.0.0.1:12379 --to 127.0.0.1:2379"],
   read({ listen, to, name, control, seed, json }) {
     if (listen === undefined || to === undefined) {
       throw new UsageError(
-        "both ends are required, such as --listen 127.0.0.1:12379 --to 127.0.0.1:2379",
+        "--listen and --to are required, such as --listen 127.0.0.1:12379 --to 127.0.0.1:2379",
       );
     }
     return { listen, to, name, controlPort: control, seed, isJson: json };
   },
 };
 
-/** `leaderlab link`: a relay for faults; runs until it is asked to stop, and then exits with 0. */
+/** Runs `leaderlab link`, a TCP proxy that injects faults, until it receives a signal. */
 export const runLink = defineCommand(linkLine, async (options, terminal) => {
   const { name, listen, to, seed, isJson } = options;
   const stopped = firstSignal(terminal);
@@ -75,7 +79,7 @@ export const runLink = defineCommand(linkLine, async (options, terminal) => {
       to: formatAddress(to),
       api: link.controlUrl,
     };
-    const text = `link ${ready.name}: ${ready.listen} → ${ready.to}; faults are set at ${ready.api}`;
+    const text = `link ${ready.name}: ${ready.listen} → ${ready.to}; fault API at ${ready.api}`;
     terminal.out(`${isJson ? JSON.stringify(ready) : text}\n`);
     await stopped;
     return { code: 0 };

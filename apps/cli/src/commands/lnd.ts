@@ -6,9 +6,9 @@ import {
   parseLndConfig,
   startLndNode,
 } from "@leaderlab/lnd-sim";
-import { addFolderToError } from "../files/name-folder.ts";
+import { addFolderToError } from "../files/folder-error.ts";
 import { ReadyFile } from "../files/ready-file.ts";
-import { isReady, readyNode, splitReadyFile } from "../lnd/ready-node.ts";
+import { describeNode, isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import {
   bySignal,
   type Ending,
@@ -17,7 +17,7 @@ import {
   type Terminal,
 } from "../terminal/terminal.ts";
 
-/** `leaderlab lnd`: one simulated lnd as its own process, with lnd's flags, log lines and exit codes. */
+/** Runs `leaderlab lnd`: one simulated lnd with lnd's flags, logs and exit codes. */
 export async function runLnd(argv: readonly string[], terminal: Terminal): Promise<Ending> {
   const { clock, random } = terminal;
   const { flags, readyPath, problem } = splitReadyFile(argv);
@@ -46,41 +46,41 @@ export async function runLnd(argv: readonly string[], terminal: Terminal): Promi
       log,
       onEvent: (event) => {
         if (event.kind !== "state" || !isReady(event.state, config)) return;
-        void starting.then((node) => readyFile?.write(readyNode(node, config)));
+        void starting.then((node) => readyFile?.write(describeNode(node, config)));
       },
     });
-    return await untilExit(await starting, log, terminal);
+    return await waitForExit(await starting, log, terminal);
   } catch (error) {
-    return refuseStart(addFolderToError(error, config.lndDir), log, terminal);
+    return reportStartError(addFolderToError(error, config.lndDir), log, terminal);
   }
 }
 
-async function untilExit(node: LndNode, log: Log, terminal: Terminal): Promise<Ending> {
+async function waitForExit(node: LndNode, log: Log, terminal: Terminal): Promise<Ending> {
   for (const address of node.rpcAddresses) log("INF", "RPCS", `RPC server listening on ${address}`);
   for (const address of node.restAddresses) {
     log("INF", "RPCS", `gRPC proxy started at ${address}`);
   }
-  // Without its etcd, lnd waits for a long time before it ends.
-  const asked = firstSignal(terminal, { ending: bySignal, isPatient: true });
-  void asked.then((signal) => node.stop(signalWords[signal]));
+  // If etcd is unreachable, lnd takes a long time to shut down, so there is no timeout.
+  const signalled = firstSignal(terminal, { ending: bySignal, hasNoTimeout: true });
+  void signalled.then((signal) => node.stop(signalNames[signal]));
   const exit = await node.exited;
   if (exit.message !== undefined) terminal.err(`${exit.message}\n`);
   log("INF", "LTND", "Shutdown complete");
   return { code: exit.code };
 }
 
-const signalWords: { readonly [S in EndSignal]: "interrupt" | "terminated" } = {
+const signalNames: { readonly [S in EndSignal]: "interrupt" | "terminated" } = {
   SIGINT: "interrupt",
   SIGTERM: "terminated",
   SIGHUP: "terminated",
 };
 
-function refuseStart(error: unknown, log: Log, terminal: Terminal): Ending {
+function reportStartError(error: unknown, log: Log, terminal: Terminal): Ending {
   if (!(error instanceof ListenError)) throw error;
   log("ERR", "RPCS", error.message);
   const { address, flag } = error.place;
   terminal.err(
-    `${error.message}\nleaderlab: ${address} is taken; choose another one with --${flag}.\n`,
+    `${error.message}\nleaderlab: ${address} is already in use. Pass --${flag} to choose another.\n`,
   );
   return { code: 1 };
 }

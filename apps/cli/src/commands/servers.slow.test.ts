@@ -12,7 +12,7 @@ import { ProcessGroup } from "@leaderlab/race/run";
 import { isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { takenPort, tempFolder } from "../testing/fixtures.ts";
-import { explainTakenPort } from "../up/explain-taken-port.ts";
+import { explainTakenPort } from "../up/listen-error.ts";
 import { planOf } from "../up/network-plan.ts";
 import type { UpOptions } from "../up/up-options.ts";
 
@@ -130,7 +130,9 @@ test("lnd logs its addresses, keeps a ready file while it runs, and shuts down o
   const refused = await runAt(lnd(folder, `--rpclisten=${address}`), { clock });
   assert.deepEqual(refused.ending, { code: 1 });
   assert.match(refused.stdout, /\[ERR\] RPCS: .*address already in use/);
-  assert.ok(refused.stderr.endsWith(`${address} is taken; choose another one with --rpclisten.\n`));
+  assert.ok(
+    refused.stderr.endsWith(`${address} is already in use. Pass --rpclisten to choose another.\n`),
+  );
 });
 
 test("--ready-file is taken out of lnd's flags, and needs a path", async () => {

@@ -6,56 +6,56 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { defaultSeeds, type TimingOptions, timingLine } from "../timing/timing-options.ts";
 import { renderSuggestion, renderTimings } from "../timing/timing-table.ts";
 
-/** `leaderlab timing`. Exits with 0, with 1 when a target cannot be met, with 2 for bad input. */
+/** Runs `leaderlab timing`. Exits with 1 if a target cannot be met, and with 2 for bad input. */
 export const runTiming = defineCommand(timingLine, async (options, terminal) => {
-  const answers = await answersTo(options, terminal);
+  const results = await analyzeNodes(options, terminal);
   const { isJson } = options;
   if (isJson)
     terminal.out(
-      `${JSON.stringify(answers.map((answer) => ({ version: 1, ...asJson(answer) })))}\n`,
+      `${JSON.stringify(results.map((result) => ({ version: 1, ...toJson(result) })))}\n`,
     );
   else {
     const style = createStyle(terminal.hasColor);
-    for (const { node, simulated, suggestion } of answers) {
+    for (const { node, simulated, suggestion } of results) {
       terminal.out(renderTimings(node, simulated, style));
       if (suggestion !== undefined) terminal.out(renderSuggestion(node, suggestion, style));
     }
   }
-  return { code: answers.every(({ suggestion }) => suggestion?.isMet ?? true) ? 0 : 1 };
+  return { code: results.every(({ suggestion }) => suggestion?.isMet ?? true) ? 0 : 1 };
 });
 
-interface Answer {
+interface NodeResult {
   readonly node: TimingOptions["nodes"][number];
   readonly simulated: SimulatedTimings;
   readonly suggestion: Suggestion | undefined;
 }
 
-async function answersTo(
+async function analyzeNodes(
   { nodes, target, seeds }: TimingOptions,
   { clock }: Pick<Terminal, "clock">,
-): Promise<readonly Answer[]> {
+): Promise<readonly NodeResult[]> {
   const { simulateSuggestion, simulateTimings } = await import("@leaderlab/cluster");
   const hasTarget = Object.keys(target).length > 0;
-  const beganMs = clock.now();
-  const answers: Answer[] = [];
+  const startMs = clock.now();
+  const results: NodeResult[] = [];
   for (const [index, node] of nodes.entries()) {
-    const shareMs = (defaultSeeds.ms * (index + 1)) / nodes.length;
-    const isOver = () => seeds === undefined && clock.now() - beganMs > shareMs;
-    const extent = { seeds: seeds ?? defaultSeeds.most, isOver };
-    answers.push({
+    const deadlineMs = (defaultSeeds.ms * (index + 1)) / nodes.length;
+    const isOver = () => seeds === undefined && clock.now() - startMs > deadlineMs;
+    const limits = { seeds: seeds ?? defaultSeeds.max, isOver };
+    results.push({
       node,
-      simulated: await simulateTimings(node.settings, extent),
+      simulated: await simulateTimings(node.settings, limits),
       suggestion:
         hasTarget || !noticesInTime(node.settings)
           ? await simulateSuggestion(node.settings, target)
           : undefined,
     });
   }
-  return answers;
+  return results;
 }
 
-/** JSON has no infinity: it becomes null. */
-function asJson({ node, simulated, suggestion }: Answer) {
+/** Builds one node's JSON report. JSON.stringify turns unbounded times (Infinity) into null. */
+function toJson({ node, simulated, suggestion }: NodeResult) {
   const { name, settings } = node;
   return {
     name,

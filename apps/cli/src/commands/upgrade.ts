@@ -1,7 +1,10 @@
 import { defineCommand } from "../command-line/command-line.ts";
 import { upgradeLine } from "../upgrade/upgrade-options.ts";
 
-/** `leaderlab upgrade`. Exits with 1 when the upgrade breaks the program, with 2 when the runs prove nothing. */
+/**
+ * Runs `leaderlab upgrade`. Exits with 1 if the upgrade breaks the program, and with 2 if the
+ * result is inconclusive.
+ */
 export const runUpgrade = defineCommand(upgradeLine, async (options, terminal) => {
   const { rehearseUpgrade } = await import("../upgrade/rehearse-upgrade.ts");
   return rehearseUpgrade(options, terminal);

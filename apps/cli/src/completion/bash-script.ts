@@ -1,10 +1,10 @@
 import type { Flags } from "../command-line/flag.ts";
 import type { CompletedCommand } from "./completed-command.ts";
 
-/** A script that completes commands, flags and their values in bash, and in zsh. */
+/** Generates a bash and zsh completion script for commands, flags and flag values. */
 export function bashScript(commands: readonly CompletedCommand[]): string {
   const cases = commands.flatMap(({ name, flags }) =>
-    flags === undefined ? [] : casesOf(name, flags),
+    flags === undefined ? [] : caseBranches(name, flags),
   );
   return `[ -z "\${ZSH_VERSION-}" ] || { autoload -U +X bashcompinit && bashcompinit; }
 _leaderlab() {
@@ -19,8 +19,11 @@ complete -o default -F _leaderlab leaderlab
 `;
 }
 
-/** The words after `NAME FLAG`, then those after `NAME` and anything else. */
-function casesOf(name: string, flags: Flags): readonly string[] {
+/**
+ * Generates a command's `case` branches: one per flag with choices, then a fallback that offers the
+ * flags.
+ */
+function caseBranches(name: string, flags: Flags): readonly string[] {
   const values = Object.entries(flags).flatMap(([flag, { choices }]) =>
     choices === undefined ? [] : [`    "${name} --${flag}") words="${choices.join(" ")}" ;;`],
   );

@@ -1,10 +1,10 @@
 import type { Flags } from "../command-line/flag.ts";
 
-/** A command, as far as a shell completes it. */
+/** The information that shell completion needs about a command. */
 export interface CompletedCommand {
   readonly name: string;
-  /** One sentence; undefined for one that the list of commands only names. */
+  /** A one-sentence description. Undefined for the commands that control a running playground. */
   readonly summary: string | undefined;
-  /** Undefined for a command with the flags of another program. */
+  /** Undefined for commands that imitate another program's flags. */
   readonly flags: Flags | undefined;
 }

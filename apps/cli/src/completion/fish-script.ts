@@ -1,7 +1,7 @@
 import type { Flag } from "../command-line/flag.ts";
 import type { CompletedCommand } from "./completed-command.ts";
 
-/** A script that completes commands, flags and their values in fish, with their descriptions. */
+/** Generates a fish completion script for commands, flags and flag values, with descriptions. */
 export function fishScript(commands: readonly CompletedCommand[]): string {
   const lines = commands.flatMap(({ name, summary, flags }) => [
     `complete -c leaderlab -n __fish_use_subcommand -f -a ${name}${describe(summary)}`,
@@ -18,7 +18,7 @@ function flagLine(
   const words = [
     `complete -c leaderlab -n '__fish_seen_subcommand_from ${command}' -l ${name}`,
     ...(short === undefined ? [] : [`-s ${short}`]),
-    // -x: its value is one of these, -r: its value may be a file.
+    // -x restricts the value to the listed choices. -r requires a value, which may be a file.
     ...(choices === undefined
       ? placeholder === undefined
         ? []
@@ -28,7 +28,7 @@ function flagLine(
   return `${words.join(" ")}${describe(help)}`;
 }
 
-/** The first sentence, quoted for fish. */
+/** Returns fish's `-d` option with the first sentence of the text. */
 function describe(text = ""): string {
   const [first = ""] = text.split(/(?<=[^.]\.)\s/);
   return first === "" ? "" : ` -d '${first.replaceAll(/['\\]/g, "\\$&")}'`;

@@ -3,38 +3,41 @@ import { createServer } from "node:net";
 import { probePrograms } from "@leaderlab/check/run";
 import { defaultWebPort, upLine } from "../up/up-options.ts";
 
-/** One thing that leaderlab needs, as it is on this machine. */
+/** The result of checking one requirement. */
 export interface Diagnosis {
-  /** ok; problem: `leaderlab up` would fail; missing: a part of its work is not possible. */
+  /**
+   * `problem` means that `leaderlab up` would fail. `missing` means that an optional feature is
+   * unavailable.
+   */
   readonly result: "ok" | "problem" | "missing";
   readonly what: string;
-  /** What to do about it; undefined when it is ok. */
+  /** How to fix it. Undefined if the result is `ok`. */
   readonly advice?: string;
 }
 
 const { flags } = upLine;
 const nodes = flags.nodes.read([], "nodes");
 
-/** What `leaderlab up` needs ports for: how many, from the default of a flag on. */
+/** The port ranges that `leaderlab up` uses. Each starts at its flag's default. */
 const ports = [
   { flag: "port", count: 1, what: "the page" },
   { flag: "etcd-port", count: 1, what: "etcd" },
-  { flag: "rest-port", count: nodes, what: "REST of the nodes" },
-  { flag: "rpc-port", count: nodes, what: "gRPC of the nodes" },
+  { flag: "rest-port", count: nodes, what: "the nodes' REST API" },
+  { flag: "rpc-port", count: nodes, what: "the nodes' gRPC API" },
 ] as const;
 
-/** Looks at everything that leaderlab needs; `path` is the PATH. */
+/** Checks every requirement. `path` is the value of the PATH environment variable. */
 export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
   const node: Diagnosis = { result: "ok", what: `Node ${process.versions.node}` };
-  const places = await Promise.all(
+  const portChecks = await Promise.all(
     ports.map(async ({ flag, count, what }): Promise<Diagnosis> => {
       const first = flags[flag].read([], flag) ?? defaultWebPort;
       const wanted = Array.from({ length: count }, (_, index) => first + index);
-      const refusals = await Promise.all(wanted.map(refusalOf));
-      const taken = wanted.filter((_, index) => refusals[index] !== undefined);
+      const errors = await Promise.all(wanted.map(tryListen));
+      const taken = wanted.filter((_, index) => errors[index] !== undefined);
       const range = count === 1 ? `port ${first}` : `ports ${first} to ${first + count - 1}`;
       if (taken.length === 0) return { result: "ok", what: `${range}, ${what}` };
-      const reasons = [...new Set(refusals.filter((reason) => reason !== undefined))].join(", ");
+      const reasons = [...new Set(errors.filter((reason) => reason !== undefined))].join(", ");
       return {
         result: "problem",
         what: `port ${taken.join(", ")}, ${what}: ${reasons}`,
@@ -42,11 +45,13 @@ export async function diagnose(path: string): Promise<readonly Diagnosis[]> {
       };
     }),
   );
-  return [node, ...places, ...programs(path)];
+  return [node, ...portChecks, ...checkPrograms(path)];
 }
 
-/** Those that are there in one line, each missing one with how to get it. */
-function programs(path: string): readonly Diagnosis[] {
+/**
+ * Lists the installed programs in one line, and each missing program with its installation hint.
+ */
+function checkPrograms(path: string): readonly Diagnosis[] {
   const all = probePrograms(path);
   const names = all.flatMap(({ name, path }) => (path === undefined ? [] : [name]));
   return [
@@ -59,8 +64,8 @@ function programs(path: string): readonly Diagnosis[] {
   ];
 }
 
-/** Why a port of 127.0.0.1 cannot be listened on; undefined when it can. */
-async function refusalOf(port: number): Promise<string | undefined> {
+/** Tries to listen on a port of 127.0.0.1. Returns the reason if that fails. */
+async function tryListen(port: number): Promise<string | undefined> {
   const server = createServer().listen(port, "127.0.0.1");
   try {
     await once(server, "listening");

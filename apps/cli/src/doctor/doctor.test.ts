@@ -30,8 +30,8 @@ test("a port that cannot be opened is a problem, with a flag that avoids it", as
     "ok       port 5170, the page",
     "problem  port 2379, etcd: EACCES",
     "         leaderlab up --etcd-port 0 picks a free one",
-    "ok       ports 8080 to 8082, REST of the nodes",
-    "problem  port 10010, 10011, gRPC of the nodes: in use",
+    "ok       ports 8080 to 8082, the nodes' REST API",
+    "problem  port 10010, 10011, the nodes' gRPC API: in use",
     "         leaderlab up --rpc-port 0 picks a free one",
     "ok       programs that `check` can run: none",
   ]);

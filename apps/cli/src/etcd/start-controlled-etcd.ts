@@ -4,7 +4,9 @@ import type { ControllableEtcd, ControlledEtcd } from "@leaderlab/etcd-server";
 import { startPlayground } from "@leaderlab/playground";
 import type { Terminal } from "../terminal/terminal.ts";
 
-/** Starts an etcd, and the playground's API for it. Rejects with Node's error when a port cannot be had. */
+/**
+ * Starts etcd together with its control API. Rejects with Node's error if a port is unavailable.
+ */
 export async function startControlledEtcd(
   etcd: ControllableEtcd,
   terminal: Pick<Terminal, "clock" | "random" | "onExit">,
@@ -13,8 +15,8 @@ export async function startControlledEtcd(
   terminal.onExit(removeRunFolders);
   const cluster = await controlEtcd(etcd, random);
   try {
-    const served = { cluster, clock, port: etcd.controlPort, hasPage: false };
-    const control = await startPlayground(served);
+    const options = { cluster, clock, port: etcd.controlPort, hasPage: false };
+    const control = await startPlayground(options);
     return {
       endpoints: cluster.etcdEndpoints,
       control: control.url.replace(/\/$/, ""),

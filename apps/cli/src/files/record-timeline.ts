@@ -2,7 +2,10 @@ import type { Clock } from "@leaderlab/clock";
 import { type Timeline, timelineEventLine, timelineHeaderLine } from "@leaderlab/cluster";
 import { FileReplacement, GrowingFile, isStream, StreamWriter } from "@leaderlab/files";
 
-/** Whether a timeline can be written there; changes nothing yet. Returns the error if not. */
+/**
+ * Checks that a timeline can be written to `path`, without changing the file. Returns an error
+ * message if not.
+ */
 export function checkTimelineFile(path: string): string | undefined {
   try {
     if (!isStream(path)) new FileReplacement(path).discard();
@@ -12,7 +15,7 @@ export function checkTimelineFile(path: string): string | undefined {
   }
 }
 
-/** How a timeline is recorded. */
+/** Options for `recordTimeline`. */
 export interface TimelineRecording {
   readonly path: string;
   readonly clock: Clock;
@@ -20,35 +23,35 @@ export interface TimelineRecording {
 }
 
 /**
- * Replaces a file by a header and all past events, and appends each future event before anything follows from it, so
- * that a crash of this process loses none. A pipe gets the same as fast as it is read. When the file can no longer be
- * written, or another one has taken its place, that is reported once, and recording ends with the last complete event.
+ * Writes a header and all past events to a file, then appends each new event synchronously, so that
+ * a crash loses none. A pipe is written only as fast as it is read. If a write fails or the file is
+ * replaced, `onProblem` is called once and the recording ends after the last complete event.
  */
 export function recordTimeline(
   timeline: Pick<Timeline, "events" | "onEvent">,
   { path, clock, onProblem }: TimelineRecording,
 ): void {
-  let isOver = false;
+  let hasFailed = false;
   const fail = (error?: Error) => {
-    if (!isOver) onProblem(`the timeline is no longer recorded in ${path}: ${error?.message}`);
-    isOver = true;
+    if (!hasFailed) onProblem(`the timeline is no longer recorded in ${path}: ${error?.message}`);
+    hasFailed = true;
   };
   const attempt = (write: () => void) => {
     try {
-      if (!isOver) write();
+      if (!hasFailed) write();
     } catch (error) {
       fail(error as Error);
     }
   };
-  const begun = [timelineHeaderLine(), ...timeline.events.map(timelineEventLine)].join("");
+  const backlog = [timelineHeaderLine(), ...timeline.events.map(timelineEventLine)].join("");
   if (isStream(path)) {
     const stream = new StreamWriter(path, clock, fail);
-    stream.write(begun);
+    stream.write(backlog);
     timeline.onEvent((event) => stream.write(timelineEventLine(event)));
     return;
   }
   attempt(() => {
-    const file = new GrowingFile(path, begun);
+    const file = new GrowingFile(path, backlog);
     timeline.onEvent((event) => attempt(() => file.append(timelineEventLine(event))));
   });
 }

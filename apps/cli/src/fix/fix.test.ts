@@ -116,7 +116,7 @@ test("fix exits with the worst code of its files, and does not touch one in UTF-
 
 test("explain lists the ids when none is similar, and ends its list with exit code 0", async () => {
   const { err } = await run(runExplain, "?");
-  assert.match(err, /^leaderlab explain: there is no rule "\?"; the rules:\n.*PROBE001 /);
+  assert.match(err, /^leaderlab explain: unknown rule "\?"; available rules:\n.*PROBE001 /);
   assert.match((await run(runExplain, "time9")).err, /^[^\n]*\?\n$/);
   assert.equal((await run(runExplain)).code, 0);
 });

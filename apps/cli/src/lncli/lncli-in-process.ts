@@ -4,17 +4,15 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { runLncli } from "./run-lncli.ts";
 
 /**
- * `leaderlab lncli` for the probes that `check` runs: in this process, so that it responds as fast as lnd's own,
- * without the start of another Node. It has no input; a caller that gives up ends it as SIGTERM does.
+ * Creates the `lncli` that `check` provides to probes. It runs in this process, because Node's
+ * startup time would make it much slower than the real lncli. Its standard input is empty, and
+ * aborting a call acts like SIGTERM.
  */
-export function lncliInProcess(parts: {
-  readonly clock: Clock;
-  readonly random: Random;
-}): RunLncli {
+export function lncliInProcess(deps: { readonly clock: Clock; readonly random: Random }): RunLncli {
   return async ({ argv, env, out, err, signal }) => {
     const terminal: Terminal = {
-      ...parts,
-      startedMs: parts.clock.now(),
+      ...deps,
+      startedMs: deps.clock.now(),
       env,
       hasColor: false,
       input: noInput,

@@ -2,7 +2,7 @@ import { runLncli as run } from "@leaderlab/lncli";
 import { thisMachine } from "@leaderlab/lncli/this-machine";
 import { bySignal, type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
 
-/** `leaderlab lncli`: what lncli does, for simulated nodes and real ones. */
+/** Runs `leaderlab lncli`, which works with both simulated and real nodes. */
 export async function runLncli(argv: readonly string[], terminal: Terminal): Promise<Ending> {
   const cancelOnSignal = () => {
     const cancelled = new AbortController();

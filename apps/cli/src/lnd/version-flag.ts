@@ -2,13 +2,13 @@ import { parseLndRelease, versionChoices } from "@leaderlab/lnd-sim/versions";
 import { flag } from "../command-line/flag.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 
-/** A version of lnd as the user wrote it, and whose API it has. */
+/** An lnd version as the user typed it (`0.19.1`), and its API version (`0.19`). */
 export interface ChosenVersion {
   readonly text: string;
   readonly api: string;
 }
 
-/** A flag that takes a version of lnd. */
+/** Defines a flag that takes an lnd version. */
 export function versionFlag(purpose: string) {
   return flag({
     placeholder: "VERSION",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createVirtualClock } from "@leaderlab/clock";
-import { saveMemoryAtRest } from "./idle-memory.ts";
+import { trimMemoryWhenIdle } from "./idle-memory.ts";
 
 const [on, off] = ["--optimize-for-size", "--no-optimize-for-size"];
 
@@ -9,7 +9,7 @@ test("V8 is asked for memory for some seconds after work, and not while there is
   const clock = createVirtualClock();
   const flags: string[] = [];
   let usedMs = 0;
-  const end = saveMemoryAtRest({
+  const end = trimMemoryWhenIdle({
     clock,
     cpuMs: () => usedMs,
     setFlag: (flag) => flags.push(flag),
@@ -37,7 +37,7 @@ test("200 ms of processor time in 2 s is work, after which memory is saved for 1
     const clock = createVirtualClock();
     const changes: [number, string][] = [];
     const cpuMs = () => (clock.now() === 0 ? 0 : workMs);
-    saveMemoryAtRest({ clock, cpuMs, setFlag: (flag) => changes.push([clock.now(), flag]) });
+    trimMemoryWhenIdle({ clock, cpuMs, setFlag: (flag) => changes.push([clock.now(), flag]) });
     await clock.advance(30_000);
     return changes;
   };

@@ -1,46 +1,50 @@
 import { setFlagsFromString } from "node:v8";
 import type { Clock } from "@leaderlab/clock";
 
-/** How often the process's work is looked at. */
-const lookMs = 2000;
-/** With less processor time than this between two looks, the process rests. */
+/** The interval between samples of CPU usage. */
+const sampleIntervalMs = 2000;
+/** The process counts as idle if it used less CPU time than this in one interval. */
 const busyMs = 200;
-/** For how many looks V8 is asked for memory: it collects its garbage in small steps, up to three times. */
-const savingLooks = 5;
+/**
+ * How many intervals V8 stays in its low-memory mode. It collects incrementally, in up to three
+ * cycles.
+ */
+const trimIntervals = 5;
 
-/** The parts of the process that a test can replace. */
-export interface MemoryAtRestParts {
+/** Dependencies that tests can replace. */
+export interface IdleMemoryDeps {
   readonly clock: Pick<Clock, "setTimer">;
-  /** The processor time that was used so far. */
+  /** Returns the CPU time that the process has used so far. */
   readonly cpuMs?: () => number;
   readonly setFlag?: (flag: string) => void;
 }
 
 /**
- * Returns memory to the system when the process rests after work: left alone, V8 keeps the garbage of the last requests
- * until others come. V8 is asked for memory for a few seconds only, because it runs a quarter slower meanwhile. The
- * returned function ends this.
+ * Returns memory to the operating system when the process goes idle. Otherwise V8 keeps the garbage
+ * from the last requests until new ones arrive. `--optimize-for-size` slows V8 down by about a
+ * quarter, so it is enabled for only a few seconds. Returns a function that stops the sampling.
  */
-export function saveMemoryAtRest(parts: MemoryAtRestParts): () => void {
-  const { clock, cpuMs = processCpuMs, setFlag = (flag) => setFlagsFromString(flag) } = parts;
-  let seenMs = cpuMs();
-  let hasWorked = false;
-  let looksLeft = 0;
-  const saveFor = (looks: number) => {
-    if (looks > 0 !== looksLeft > 0) setFlag(`--${looks > 0 ? "" : "no-"}optimize-for-size`);
-    looksLeft = looks;
+export function trimMemoryWhenIdle(deps: IdleMemoryDeps): () => void {
+  const { clock, cpuMs = processCpuMs, setFlag = (flag) => setFlagsFromString(flag) } = deps;
+  let lastCpuMs = cpuMs();
+  let wasBusy = false;
+  let intervalsLeft = 0;
+  const trimFor = (intervals: number) => {
+    if (intervals > 0 !== intervalsLeft > 0)
+      setFlag(`--${intervals > 0 ? "" : "no-"}optimize-for-size`);
+    intervalsLeft = intervals;
   };
-  const look = () => {
-    const usedMs = cpuMs() - seenMs;
-    seenMs += usedMs;
+  const sample = () => {
+    const usedMs = cpuMs() - lastCpuMs;
+    lastCpuMs += usedMs;
     const isBusy = usedMs >= busyMs;
-    if (isBusy) saveFor(0);
-    else if (hasWorked) saveFor(savingLooks);
-    else if (looksLeft > 0) saveFor(looksLeft - 1);
-    hasWorked = isBusy;
-    timer = clock.setTimer(lookMs, look);
+    if (isBusy) trimFor(0);
+    else if (wasBusy) trimFor(trimIntervals);
+    else if (intervalsLeft > 0) trimFor(intervalsLeft - 1);
+    wasBusy = isBusy;
+    timer = clock.setTimer(sampleIntervalMs, sample);
   };
-  let timer = clock.setTimer(lookMs, look);
+  let timer = clock.setTimer(sampleIntervalMs, sample);
   return () => timer.cancel();
 }
 

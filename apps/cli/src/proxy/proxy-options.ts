@@ -21,14 +21,14 @@ import { readFile } from "../files/read-file.ts";
 /** The options of `leaderlab proxy`. */
 export interface ProxyOptions {
   readonly backends: readonly Backend[];
-  /** Undefined: this port is not opened. */
+  /** The listen addresses. Undefined disables a port. */
   readonly grpc: SocketAddress | undefined;
   readonly rest: SocketAddress | undefined;
   readonly admin: SocketAddress | undefined;
   readonly contract: TrafficContract;
-  /** PEM; undefined: the backends' certificates are not verified. */
+  /** PEM certificates for verifying the backends. Undefined disables verification. */
   readonly ca: Buffer | undefined;
-  /** Undefined: states alone decide. */
+  /** Without etcd, the proxy finds the leader from the nodes' wallet states alone. */
   readonly etcd: ProxyEtcd | undefined;
   readonly checkIntervalMs: number;
   readonly checkTimeoutMs: number;
@@ -36,9 +36,9 @@ export interface ProxyOptions {
   readonly isJson: boolean;
 }
 
-/** How to reach the election in etcd. */
+/** Connection settings for the etcd that holds the election. */
 export interface ProxyEtcd {
-  /** `host:port` of each member. */
+  /** The `host:port` of each member. */
   readonly endpoints: readonly string[];
   readonly tls:
     | {
@@ -49,13 +49,13 @@ export interface ProxyEtcd {
       }
     | undefined;
   readonly user: { readonly name: string; readonly password: string } | undefined;
-  /** Namespace and election prefix concatenated, as lnd does it. */
+  /** The namespace followed by the election prefix, as in lnd. */
   readonly prefix: string;
 }
 
 const maxBackends = 100;
 const maxPemBytes = 1024 * 1024;
-const checkMs = integerBetween(10, 600_000);
+const readCheckMs = integerBetween(10, 600_000);
 
 const flags = {
   backend: repeatedFlag({
@@ -65,30 +65,30 @@ const flags = {
   }),
   grpc: flag({
     placeholder: "ADDR",
-    help: "Where gRPC clients connect.",
+    help: "The listen address for gRPC clients.",
     initial: "127.0.0.1:11009",
     read: listenAddress,
   }),
   rest: flag({
     placeholder: "ADDR",
-    help: "Where REST clients connect. Default: 127.0.0.1:8090 if the backends have REST.",
+    help: "The listen address for REST clients. Default: 127.0.0.1:8090 if the backends have REST.",
     read: anyText,
   }),
   admin: flag({
     placeholder: "ADDR",
-    help: "Serves /leader, /ready, /live, /metrics and grpc.health.v1, without TLS. ADDR is HOST:PORT, only PORT for 127.0.0.1, or off. Port 0 picks a free one.",
+    help: "Serves /leader, /ready, /live, /metrics and grpc.health.v1, without TLS. ADDR is HOST:PORT, PORT (on 127.0.0.1) or off. Port 0 picks a free one.",
     initial: "127.0.0.1:9110",
     read: listenAddress,
   }),
   contract: contractFlag,
   "backend-ca": flag({
     placeholder: "FILE",
-    help: "Verify the nodes' certificates against this file: all their tls.cert, one after the other. Default: any certificate is accepted, since they are self-signed.",
+    help: "Verify the nodes' certificates against this file: their tls.cert files, concatenated. Default: any certificate is accepted, since they are self-signed.",
     read: readPem,
   }),
   etcd: repeatedFlag({
     placeholder: "URL",
-    help: "Watch the election itself, so that a node which lost it is disconnected at once; repeat it for several members. Without etcd, the traffic goes to the node that became ready last, if two serve.",
+    help: "Watch the election in etcd, so that a node that loses it is disconnected immediately. Repeat the flag for each member. Without it, if two nodes are serving, traffic goes to the one that became ready last.",
     read: anyText,
   }),
   "etcd-prefix": flag({
@@ -103,50 +103,58 @@ const flags = {
   }),
   "etcd-user": flag({
     placeholder: "NAME:PASSWORD",
-    help: "The user to log in with.",
+    help: "The etcd user to log in as.",
     read: anyText,
   }),
   "etcd-ca": flag({
     placeholder: "FILE",
-    help: "The CA certificate of an https etcd.",
+    help: "The CA certificate for verifying etcd.",
     read: readPem,
   }),
-  "etcd-cert": flag({ placeholder: "FILE", help: "The client certificate.", read: readPem }),
-  "etcd-key": flag({ placeholder: "FILE", help: "Its key.", read: readPem }),
-  "etcd-insecure-skip-verify": toggle("Accept any certificate of an https etcd."),
+  "etcd-cert": flag({
+    placeholder: "FILE",
+    help: "The client certificate for etcd.",
+    read: readPem,
+  }),
+  "etcd-key": flag({
+    placeholder: "FILE",
+    help: "The private key for --etcd-cert.",
+    read: readPem,
+  }),
+  "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
   "check-interval": flag({
     placeholder: "MS",
-    help: "How often a node must answer. A hanging node is detected within this interval plus the timeout.",
+    help: "The interval between health checks. An unresponsive node is detected within this interval plus the timeout.",
     initial: "1000",
-    read: checkMs,
+    read: readCheckMs,
   }),
   "check-timeout": flag({
     placeholder: "MS",
-    help: "How long an answer may take.",
+    help: "The timeout of a health check.",
     initial: "2000",
-    read: checkMs,
+    read: readCheckMs,
   }),
   "max-connections": flag({
     placeholder: "N",
-    help: "The maximum number of clients of each port.",
+    help: "The maximum number of client connections per port.",
     initial: "1000",
     read: integerBetween(1, 100_000),
   }),
   json: toggle("Print each line as a JSON object."),
 };
 
-/** The command line of `leaderlab proxy`. */
+/** The command-line definition of `leaderlab proxy`. */
 export const proxyLine: CommandLine<typeof flags, ProxyOptions> = {
   name: "proxy",
   forms: ["--backend [NAME=]GRPC[,REST] ... [flags]"],
   about:
-    "A proxy in front of an lnd cluster: each client is connected to the leader, TLS included. When another node leads, connections to the old one are cut at once; while no node leads, clients are refused at once.",
+    "A TCP proxy that routes every client to the leader of an lnd cluster, passing TLS through. After a failover it immediately closes connections to the old leader. While there is no leader, it refuses new connections.",
   flags,
   examples: ["--backend 127.0.0.1:10009,127.0.0.1:8080 --backend 127.0.0.1:10010,127.0.0.1:8081"],
-  notes: "Exit code 0: it was asked to stop; 1: a port is not available; 2: bad input.",
+  notes: "Exit code 0: stopped by a signal; 1: a port is not available; 2: bad input.",
   read(values) {
-    const backends = backendsOf(values.backend);
-    const rest = listenAddress(restListen(values.rest, backends), "rest");
+    const backends = parseBackends(values.backend);
+    const rest = listenAddress(chooseRestAddress(values.rest, backends), "rest");
     if (values.grpc === undefined && rest === undefined) {
       throw new UsageError("--grpc and --rest are both off: no client could connect");
     }
@@ -157,7 +165,7 @@ export const proxyLine: CommandLine<typeof flags, ProxyOptions> = {
       admin: values.admin,
       contract: values.contract,
       ca: values["backend-ca"],
-      etcd: etcdOf(values),
+      etcd: readEtcdOptions(values),
       checkIntervalMs: values["check-interval"],
       checkTimeoutMs: values["check-timeout"],
       maxConnections: values["max-connections"],
@@ -168,7 +176,7 @@ export const proxyLine: CommandLine<typeof flags, ProxyOptions> = {
 
 type Values = FlagValues<typeof flags>;
 
-function backendsOf(texts: readonly string[]): readonly Backend[] {
+function parseBackends(texts: readonly string[]): readonly Backend[] {
   if (texts.length === 0) {
     throw new UsageError(
       "at least one node is required, such as --backend lnd-1=127.0.0.1:10009,127.0.0.1:8080 --backend lnd-2=…",
@@ -177,7 +185,7 @@ function backendsOf(texts: readonly string[]): readonly Backend[] {
   if (texts.length > maxBackends) {
     throw new UsageError(`--backend can be given ${maxBackends} times at most`);
   }
-  const backends = texts.map(backendOf);
+  const backends = texts.map(parseBackend);
   for (const [index, { name, grpcAddress }] of backends.entries()) {
     const before = backends.slice(0, index);
     if (before.some((other) => other.name === name)) {
@@ -190,13 +198,13 @@ function backendsOf(texts: readonly string[]): readonly Backend[] {
   return backends;
 }
 
-function backendOf(text: string): Backend {
+function parseBackend(text: string): Backend {
   const equals = text.indexOf("=");
-  const [grpcAddress = "", restAddress, ...more] = text.slice(equals + 1).split(",");
+  const [grpcAddress = "", restAddress, ...extra] = text.slice(equals + 1).split(",");
   const name = equals < 0 ? grpcAddress : text.slice(0, equals);
   for (const address of restAddress === undefined ? [grpcAddress] : [grpcAddress, restAddress]) {
     const parsed = parseAddress(address);
-    if (parsed === undefined || parsed.port === 0 || more.length > 0 || name === "") {
+    if (parsed === undefined || parsed.port === 0 || extra.length > 0 || name === "") {
       throw new UsageError(
         `--backend takes [NAME=]HOST:PORT[,HOST:PORT], such as lnd-1=127.0.0.1:10009,127.0.0.1:8080, not "${text}"`,
       );
@@ -205,14 +213,14 @@ function backendOf(text: string): Backend {
   return { name, grpcAddress, restAddress };
 }
 
-function restListen(given: string | undefined, backends: readonly Backend[]): string {
-  const without = backends.find(({ restAddress }) => restAddress === undefined);
-  if (given !== undefined && given !== "off" && without !== undefined) {
+function chooseRestAddress(given: string | undefined, backends: readonly Backend[]): string {
+  const grpcOnly = backends.find(({ restAddress }) => restAddress === undefined);
+  if (given !== undefined && given !== "off" && grpcOnly !== undefined) {
     throw new UsageError(
-      `--rest needs the REST address of every backend; ${without.name} has none: add it after a comma`,
+      `--rest needs the REST address of every backend; ${grpcOnly.name} has none: add it after a comma`,
     );
   }
-  return given ?? (without === undefined ? "127.0.0.1:8090" : "off");
+  return given ?? (grpcOnly === undefined ? "127.0.0.1:8090" : "off");
 }
 
 function listenAddress(text: string, name: string): SocketAddress | undefined {
@@ -222,12 +230,12 @@ function listenAddress(text: string, name: string): SocketAddress | undefined {
   throw new UsageError(`--${name} takes HOST:PORT, PORT or off, not "${text}"`);
 }
 
-function etcdOf(values: Values): ProxyEtcd | undefined {
-  const named = Object.entries(values).filter(
+function readEtcdOptions(values: Values): ProxyEtcd | undefined {
+  const etcdFlags = Object.entries(values).filter(
     ([name, value]) => name.startsWith("etcd-") && value !== undefined && value !== false,
   );
   if (values.etcd.length === 0) {
-    const [stray] = named;
+    const [stray] = etcdFlags;
     if (stray !== undefined) throw new UsageError(`--${stray[0]} requires --etcd`);
     return undefined;
   }
@@ -243,13 +251,13 @@ function etcdOf(values: Values): ProxyEtcd | undefined {
   }
   return {
     endpoints: endpoints.map(({ address }) => address),
-    tls: isTls ? etcdTls(values) : undefined,
+    tls: isTls ? readEtcdTls(values) : undefined,
     user: parseEtcdUser(values["etcd-user"]),
     prefix: `${values["etcd-namespace"] ?? ""}${values["etcd-prefix"] ?? "/leader/"}`,
   };
 }
 
-function etcdTls(values: Values): NonNullable<ProxyEtcd["tls"]> {
+function readEtcdTls(values: Values): NonNullable<ProxyEtcd["tls"]> {
   const { "etcd-ca": ca, "etcd-cert": cert, "etcd-key": key } = values;
   if ((cert === undefined) !== (key === undefined)) {
     throw new UsageError("--etcd-cert and --etcd-key must be given together");

@@ -5,30 +5,30 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { timeOfDay } from "../terminal/time-of-day.ts";
 import type { ProxyOptions } from "./proxy-options.ts";
 
-/** What a proxy prints: its addresses, then a line for each change. */
+/** Prints the proxy's addresses, then one line for each change. */
 export interface ProxyReport {
   begin(proxy: LeaderProxy): void;
   end(): void;
 }
 
-/** A report as lines for people, or with `--json` as one object a line. */
+/** Creates a report that prints text, or one JSON object per line with `--json`. */
 export function createProxyReport(options: ProxyOptions, terminal: Terminal): ProxyReport {
   const { isJson } = options;
   const style = createStyle(terminal.hasColor);
-  let isOver = false;
-  const report = (json: object, words: string) =>
-    !isOver &&
-    terminal.out(isJson ? `${JSON.stringify({ ...json, ...times(terminal) })}\n` : `${words}\n`);
+  let hasEnded = false;
+  const report = (json: object, text: string) =>
+    !hasEnded &&
+    terminal.out(isJson ? `${JSON.stringify({ ...json, ...timestamp(terminal) })}\n` : `${text}\n`);
   return {
     begin(proxy) {
-      report(readyOf(proxy, options), banner(proxy, options, terminal));
+      report(createReadyEvent(proxy, options), renderBanner(proxy, options, terminal));
       const time = () => style.dim(timeOfDay(terminal.clock.unixNow()));
       proxy.tracker.onChange(({ from, to, why }: LeaderChange) => {
         const json = { kind: "turn", from: from?.name ?? null, to: to?.name ?? null, why };
-        const who = to === undefined ? style.bad("no node leads") : style.good(`${to.name} leads`);
+        const status = to === undefined ? style.bad("no leader") : style.good(`${to.name} leads`);
         report(
           json,
-          `  ${time()}  ${style.bold(who)}${from ? `, no more ${from.name}` : ""}: ${why}`,
+          `  ${time()}  ${style.bold(status)}${from ? ` (was ${from.name})` : ""}: ${why}`,
         );
       });
       followStates(proxy.tracker, ({ backend, state, was }) => {
@@ -37,7 +37,7 @@ export function createProxyReport(options: ProxyOptions, terminal: Terminal): Pr
       });
     },
     end() {
-      isOver = true;
+      hasEnded = true;
       if (!isJson) terminal.out("\n  stopping …\n");
     },
   };
@@ -62,43 +62,44 @@ function followStates(tracker: LeaderTracker, report: (change: StateChange) => v
   });
 }
 
-function readyOf(proxy: LeaderProxy, { backends, contract, etcd }: ProxyOptions): object {
+function createReadyEvent(proxy: LeaderProxy, { backends, contract, etcd }: ProxyOptions): object {
   const { grpcAddress = null, restAddress = null, adminAddress = null } = proxy;
-  const looksInto = etcd === undefined ? null : etcd.endpoints;
-  const places = { grpc: grpcAddress, rest: restAddress, admin: adminAddress };
-  return { kind: "ready", version, ...places, contract, backends, etcd: looksInto };
+  const etcdEndpoints = etcd === undefined ? null : etcd.endpoints;
+  const addresses = { grpc: grpcAddress, rest: restAddress, admin: adminAddress };
+  return { kind: "ready", version, ...addresses, contract, backends, etcd: etcdEndpoints };
 }
 
-function banner(proxy: LeaderProxy, options: ProxyOptions, terminal: Terminal): string {
+function renderBanner(proxy: LeaderProxy, options: ProxyOptions, terminal: Terminal): string {
   const style = createStyle(terminal.hasColor);
   const arrow = style.good("➜");
-  const place = (title: string, text: string | undefined, words: string) =>
+  const row = (title: string, text: string | undefined, note: string) =>
     text === undefined
       ? []
-      : [`  ${arrow}  ${style.bold(title.padEnd(8))}${style.accent(text)}  ${style.dim(words)}`];
+      : [`  ${arrow}  ${style.bold(title.padEnd(8))}${style.accent(text)}  ${style.dim(note)}`];
   const { grpcAddress, restAddress, adminAddress } = proxy;
   const admin = adminAddress && `http://${adminAddress}`;
-  const wanted = options.contract === "serving" ? "is SERVER_ACTIVE" : "is past WAITING_TO_START";
+  const condition =
+    options.contract === "serving" ? "is SERVER_ACTIVE" : "is past WAITING_TO_START";
   const etcd = options.etcd?.endpoints.join(", ");
   return [
     "",
     `  ${style.bold(style.good("leaderlab proxy"))} ${version}`,
     "",
-    ...place("gRPC", grpcAddress, `to the node that leads and ${wanted}`),
-    ...place("REST", restAddress && `https://${restAddress}`, "the same; TLS is the node's own"),
-    ...place("Admin", admin, "/leader /ready /live /metrics, grpc.health.v1"),
-    ...place("etcd", etcd, `the election under ${options.etcd?.prefix}/`),
+    ...row("gRPC", grpcAddress, `routes to the leader once it ${condition}`),
+    ...row("REST", restAddress && `https://${restAddress}`, "likewise; TLS is passed through"),
+    ...row("Admin", admin, "/leader /ready /live /metrics, grpc.health.v1"),
+    ...row("etcd", etcd, `the election under ${options.etcd?.prefix}/`),
     "",
     ...options.backends.map(
       ({ name, grpcAddress: grpc, restAddress: rest }) =>
         `  ${name}  ${style.dim([grpc, rest].filter((text) => text !== undefined).join("  "))}`,
     ),
     "",
-    `  ${style.dim("Ctrl-C stops it.")}`,
+    `  ${style.dim("Press Ctrl-C to stop.")}`,
     "",
   ].join("\n");
 }
 
-function times({ clock }: Terminal) {
+function timestamp({ clock }: Terminal) {
   return { unixMs: Math.round(clock.unixNow()) };
 }

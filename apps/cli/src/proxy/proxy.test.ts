@@ -72,7 +72,7 @@ test("it prints its addresses and the leader, and exits with 0 on a signal", asy
   const closed = t.mock.method(Server.prototype, "close");
   terminal.signal("SIGINT");
   assert.deepEqual(await ended, { code: 0 });
-  assert.match(terminal.stdout, /gRPC {4}127\.0\.0\.1:\d+ {2}to the node that leads/);
+  assert.match(terminal.stdout, /gRPC {4}127\.0\.0\.1:\d+ {2}routes to the leader/);
   assert.ok(closed.mock.callCount() >= 2, "both ports are closed");
   assert.match(terminal.stdout, /stopping …\n$/);
 });
@@ -119,8 +119,8 @@ function reportOf(...flags: readonly string[]): readonly string[] {
 test("the proxy prints its open ports, then each change of a state or of the leader once", () => {
   const lines = reportOf("--etcd=e:1").map((line) => line.replace(/\d\d:[\d:.]{9}/, "TIME"));
   assert.deepEqual(lines.slice(1), [
-    "  ➜  gRPC    p:1  to the node that leads and is SERVER_ACTIVE",
-    "  ➜  REST    https://p:2  the same; TLS is the node's own",
+    "  ➜  gRPC    p:1  routes to the leader once it is SERVER_ACTIVE",
+    "  ➜  REST    https://p:2  likewise; TLS is passed through",
     "  ➜  etcd    e:1  the election under /leader//",
     "  a  a:1  a:2",
     "  b  b:1",

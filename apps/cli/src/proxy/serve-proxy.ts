@@ -5,7 +5,7 @@ import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts
 import type { ProxyEtcd, ProxyOptions } from "./proxy-options.ts";
 import { createProxyReport } from "./proxy-report.ts";
 
-/** Runs the proxy until it is asked to stop. */
+/** Runs the proxy until the process receives a signal. */
 export async function serveProxy(options: ProxyOptions, terminal: Terminal): Promise<Ending> {
   const stopped = firstSignal(terminal);
   const client = options.etcd && connectEtcd(options.etcd, terminal);
@@ -23,10 +23,10 @@ export async function serveProxy(options: ProxyOptions, terminal: Terminal): Pro
       readonly port?: number;
     };
     if (code === undefined || port === undefined) throw error;
-    const place = `${address}:${port}`;
-    const what = code === "EADDRINUSE" ? "is in use" : `is not available (${code})`;
+    const listenAddress = `${address}:${port}`;
+    const problem = code === "EADDRINUSE" ? "is in use" : `is not available (${code})`;
     terminal.err(
-      `leaderlab proxy: ${place} ${what}; choose another one with ${flagOf(port, options)}\n`,
+      `leaderlab proxy: ${listenAddress} ${problem}; choose another one with ${findPortFlag(port, options)}\n`,
     );
     return { code: 1 };
   } finally {
@@ -59,7 +59,7 @@ function connectEtcd({ endpoints, tls, user }: ProxyEtcd, { clock }: Terminal): 
   });
 }
 
-function flagOf(port: number, { grpc, rest }: ProxyOptions): string {
+function findPortFlag(port: number, { grpc, rest }: ProxyOptions): string {
   if (grpc?.port === port) return "--grpc";
   return rest?.port === port ? "--rest" : "--admin";
 }

@@ -2,14 +2,14 @@ import type { HeldPorts } from "@leaderlab/check/lab";
 import { type HeldState, heldStates } from "@leaderlab/check/lint";
 import type { CommandLine } from "../command-line/command-line.ts";
 import { anyText, flag, integerBetween, repeatedFlag, toggle } from "../command-line/flag.ts";
+import { parseInteger } from "../command-line/integer.ts";
 import { UsageError } from "../command-line/usage-error.ts";
-import { parseInteger } from "../command-line/whole-number.ts";
 
-/** A node to hold. */
+/** A node to start, and the state to hold it in. */
 export interface RequestedNode {
   readonly name: string;
   readonly state: HeldState;
-  /** 0 for a free port. */
+  /** 0 picks a free port. */
   readonly ports: HeldPorts;
 }
 
@@ -21,18 +21,18 @@ export interface ServeLabOptions {
   readonly isJson: boolean;
 }
 
-const maxPlaces = 100;
-const highestPort = 65_535;
+const maxNodes = 100;
+const maxPort = 65_535;
 
 const flags = {
   ports: repeatedFlag({
     placeholder: "LIST",
-    help: "Where each state is held, separated by commas: [NAME:]STATE=REST[/GRPC], for example lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:WAITING_TO_START=8081/10010. A missing port is a free one; missing names are lnd-1, lnd-2 and so on.",
+    help: "The nodes and their ports, separated by commas: [NAME:]STATE=REST[/GRPC], for example lnd-1:SERVER_ACTIVE=8080/10009,lnd-2:WAITING_TO_START=8081/10010. Ports default to free ones, and names to lnd-1, lnd-2 and so on.",
     read: anyText,
   }),
   states: flag({
     placeholder: "LIST",
-    help: "Instead: these states, separated by commas, on free ports. Default: all.",
+    help: "Instead of --ports: a comma-separated list of states, one node each, on free ports. Default: all.",
     read: anyText,
   }),
   "rest-port": flag({
@@ -40,10 +40,10 @@ const flags = {
     help: "With --states: the first state's REST port; the others use the next ones.",
     read: anyText,
   }),
-  "rpc-port": flag({ placeholder: "N", help: "The same for gRPC.", read: anyText }),
+  "rpc-port": flag({ placeholder: "N", help: "Like --rest-port, for gRPC.", read: anyText }),
   slow: flag({
     placeholder: "MS",
-    help: "How late a node in the state slow answers, in milliseconds.",
+    help: "The response delay of a node in the state slow, in milliseconds.",
     initial: "1000",
     read: integerBetween(1, 3_600_000),
   }),
@@ -51,12 +51,12 @@ const flags = {
     placeholder: "PORT",
     help: `A port for changing states while it runs, 0 for a free one: curl -X POST 127.0.0.1:PORT/places/lnd-2 -d '{"state":"SERVER_ACTIVE"}'.`,
     initial: "0",
-    read: integerBetween(0, highestPort),
+    read: integerBetween(0, maxPort),
   }),
   json: toggle("Print all addresses as one JSON object."),
 };
 
-/** The command line of `leaderlab serve-lab`. */
+/** The command-line definition of `leaderlab serve-lab`. */
 export const serveLabLine: CommandLine<typeof flags, ServeLabOptions> = {
   name: "serve-lab",
   forms: ["[flags]"],
@@ -70,33 +70,33 @@ export const serveLabLine: CommandLine<typeof flags, ServeLabOptions> = {
   notes: `States: ${heldStates.join(", ")}.`,
   read(values) {
     const { ports, states } = values;
-    const isCounted = ["rest-port", "rpc-port"] as const;
-    if (ports.length > 0 && (states !== undefined || isCounted.some((name) => values[name]))) {
+    const portFlags = ["rest-port", "rpc-port"] as const;
+    if (ports.length > 0 && (states !== undefined || portFlags.some((name) => values[name]))) {
       throw new UsageError("--ports cannot be combined with --states, --rest-port and --rpc-port");
     }
     const places =
       ports.length === 0
-        ? placesOfStates(states ?? heldStates.join(","), values["rest-port"], values["rpc-port"])
-        : ports.join(",").split(",").map(placeOf);
-    checkPlaces(places);
+        ? parseStateList(states ?? heldStates.join(","), values["rest-port"], values["rpc-port"])
+        : ports.join(",").split(",").map(parseNode);
+    validateNodes(places);
     return { places, slowMs: values.slow, controlPort: values.control, isJson: values.json };
   },
 };
 
-function placesOfStates(
+function parseStateList(
   states: string,
   rest: string | undefined,
   rpc: string | undefined,
 ): readonly RequestedNode[] {
   const names = states.split(",");
-  const highestFirst = highestPort - names.length + 1;
+  const maxFirstPort = maxPort - names.length + 1;
   const first = {
-    rest: rest === undefined ? 0 : parseInteger("rest-port", rest, 1, highestFirst),
-    rpc: rpc === undefined ? 0 : parseInteger("rpc-port", rpc, 1, highestFirst),
+    rest: rest === undefined ? 0 : parseInteger("rest-port", rest, 1, maxFirstPort),
+    rpc: rpc === undefined ? 0 : parseInteger("rpc-port", rpc, 1, maxFirstPort),
   };
   return names.map((name, index) => ({
     name: `lnd-${index + 1}`,
-    state: stateOf(name),
+    state: parseState(name),
     ports: {
       rest: first.rest === 0 ? 0 : first.rest + index,
       rpc: first.rpc === 0 ? 0 : first.rpc + index,
@@ -104,7 +104,7 @@ function placesOfStates(
   }));
 }
 
-function placeOf(text: string, index: number): RequestedNode {
+function parseNode(text: string, index: number): RequestedNode {
   const [, name = `lnd-${index + 1}`, state = "", rest = "0", rpc = "0"] =
     /^(?:([\w.-]+):)?([\w-]+)(?:=(\d+)(?:\/(\d+))?)?$/.exec(text.trim()) ?? [];
   if (state === "") {
@@ -112,26 +112,25 @@ function placeOf(text: string, index: number): RequestedNode {
       `--ports takes [NAME:]STATE=REST[/GRPC], separated by commas, not "${text}"`,
     );
   }
-  const port = (digits: string) => parseInteger("ports", digits, 0, highestPort);
-  return { name, state: stateOf(state), ports: { rest: port(rest), rpc: port(rpc) } };
+  const port = (digits: string) => parseInteger("ports", digits, 0, maxPort);
+  return { name, state: parseState(state), ports: { rest: port(rest), rpc: port(rpc) } };
 }
 
-/** Throws a UsageError that names the states. */
-export function stateOf(text: string): HeldState {
+/** Parses a state name, ignoring case. Throws a UsageError that lists the valid states. */
+export function parseState(text: string): HeldState {
   const found = heldStates.find((state) => state.toLowerCase() === text.trim().toLowerCase());
   if (found !== undefined) return found;
-  throw new UsageError(`there is no state "${text}"; states: ${heldStates.join(", ")}`);
+  throw new UsageError(`unknown state "${text}"; states: ${heldStates.join(", ")}`);
 }
 
-function checkPlaces(places: readonly RequestedNode[]): void {
-  if (places.length > maxPlaces)
-    throw new UsageError(`at most ${maxPlaces} nodes are held at once`);
+function validateNodes(places: readonly RequestedNode[]): void {
+  if (places.length > maxNodes) throw new UsageError(`at most ${maxNodes} nodes are held at once`);
   const names = places.map(({ name }) => name);
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) throw new UsageError(`two nodes are named ${twice}`);
+  const duplicateName = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicateName !== undefined) throw new UsageError(`two nodes are named ${duplicateName}`);
   const ports = places
     .flatMap(({ ports: { rest, rpc } }) => [rest, rpc])
     .filter((port) => port !== 0);
-  const taken = ports.find((port, index) => ports.indexOf(port) !== index);
-  if (taken !== undefined) throw new UsageError(`port ${taken} is given twice`);
+  const duplicatePort = ports.find((port, index) => ports.indexOf(port) !== index);
+  if (duplicatePort !== undefined) throw new UsageError(`port ${duplicatePort} is given twice`);
 }

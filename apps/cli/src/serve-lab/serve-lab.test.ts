@@ -41,7 +41,7 @@ async function serve(argv: readonly string[]) {
   };
 }
 
-const stateOf = (node: Described) =>
+const parseState = (node: Described) =>
   runAt(
     ["lncli", `--rpcserver=${node.rpc}`, `--lnddir=${node.lndDir}`, "--network=regtest", "state"],
     {
@@ -62,18 +62,18 @@ test("nodes are held in the given states at the given ports, and can be changed 
   const [first, second] = places;
   assert.ok(first !== undefined && second !== undefined);
   assert.deepEqual([second.name, second.state], ["second", "WAITING_TO_START"]);
-  assert.match((await stateOf(first)).stdout, /"SERVER_ACTIVE"/);
-  assert.match((await stateOf(second)).stdout, /"WAITING_TO_START"/);
+  assert.match((await parseState(first)).stdout, /"SERVER_ACTIVE"/);
+  assert.match((await parseState(second)).stdout, /"WAITING_TO_START"/);
   const moved = await call(`${control}/places/second`, "POST", '{"state":"RPC_ACTIVE"}');
   assert.deepEqual(moved, { status: 200, body: { ...second, state: "RPC_ACTIVE" } });
-  assert.match((await stateOf(second)).stdout, /"RPC_ACTIVE"/);
+  assert.match((await parseState(second)).stdout, /"RPC_ACTIVE"/);
   assert.match(terminal.stdout, /\{"kind":"state","name":"second","state":"RPC_ACTIVE"/);
   const listed = await call(`${control}/places`);
   assert.deepEqual(listed, { status: 200, body: [first, moved.body] });
   assert.deepEqual(await call(`${control}/places/first`), { status: 200, body: first });
 
   const refusals = [
-    [["/places/third"], 404, /there is no third; there are first, second/],
+    [["/places/third"], 404, /unknown node third; the nodes are first, second/],
     [["/nowhere"], 404, /there is no \/nowhere/],
     [["/places", "POST"], 405, /supports only GET/],
     [["/places/first", "PUT"], 405, /GET or POST/],
@@ -105,10 +105,7 @@ test("without a list every state is served, as a table", async () => {
   assert.match(lines[13] ?? "", /^lnd-13 +slow +127\.0\.0\.1:\d+ +127\.0\.0\.1:\d+ +\//);
   assert.equal(lines[1]?.indexOf("127.0.0.1"), lines[0]?.indexOf("REST"));
   assert.match(lines[14] ?? "", /^lnd-14 +syncing /);
-  assert.match(
-    lines[15] ?? "",
-    /^ready: states are changed at http:\/\/127\.0\.0\.1:\d+\/places\/NAME/,
-  );
+  assert.match(lines[15] ?? "", /^ready: POST to http:\/\/127\.0\.0\.1:\d+\/places\/NAME/);
   assert.deepEqual(await stop(), { code: 0 });
 });
 

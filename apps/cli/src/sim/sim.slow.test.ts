@@ -238,7 +238,8 @@ test("the error of a worker ends the search with exit code 2", async (t) => {
   const { terminal, ended } = startAt([...brief, "--runs=2"]);
   await workers.answer(1, "error", new Error("out of memory"));
   assert.deepEqual(await ended, { code: 2 });
-  const message = "leaderlab sim: unexpected: out of memory (LEADERLAB_STACK=1 shows where)\n";
+  const message =
+    "leaderlab sim: unexpected: out of memory (LEADERLAB_STACK=1 prints a stack trace)\n";
   assert.equal(terminal.stderr, message);
 });
 

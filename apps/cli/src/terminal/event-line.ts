@@ -4,15 +4,15 @@ import type { Style } from "./style.ts";
 import { timeOfDay } from "./time-of-day.ts";
 import { visibleValue } from "./visible-terminal.ts";
 
-/** One event as one line: the time of day, the node, what happened. */
-export function renderEvent(happened: TimelineEvent, style: Style): string {
-  const event = visibleValue(happened);
+/** Renders an event as one line with the time of day, the node and a description. */
+export function renderEvent(rawEvent: TimelineEvent, style: Style): string {
+  const event = visibleValue(rawEvent);
   const node = "node" in event ? event.node : "";
   const { words, tone } = eventWords(event, describeFault);
-  return `  ${style.dim(timeOfDay(event.unixMs))}  ${node.padEnd(7)} ${paint(words, tone, style)}\n`;
+  return `  ${style.dim(timeOfDay(event.unixMs))}  ${node.padEnd(7)} ${colorize(words, tone, style)}\n`;
 }
 
-function paint(words: string, tone: EventTone, style: Style): string {
+function colorize(words: string, tone: EventTone, style: Style): string {
   if (tone === "plain") return words;
   return tone === "lead" ? style.bold(words) : style[tone](words);
 }

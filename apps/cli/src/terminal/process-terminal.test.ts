@@ -125,3 +125,14 @@ test("a command waits for its reader until a signal ends it, but only for 0.3 s 
 test("the time of day is local, with leading zeros", () => {
   assert.equal(timeOfDay(new Date(2026, 0, 1, 9, 5, 3, 7).getTime()), "09:05:03.007");
 });
+
+test("an exit callback that throws is reported, and the others still run", (t) => {
+  inFakeProcess(t, (fake) => {
+    const terminal = createProcessTerminal();
+    terminal.onExit(() => assert.fail("the ready file cannot be removed"));
+    terminal.onExit(() => fake.did.push("killed the children"));
+    fake.emit("exit");
+    assert.deepEqual(fake.did, ["killed the children"]);
+    assert.match(fake.stderr.text, /the ready file cannot be removed/);
+  });
+});

@@ -7,40 +7,38 @@ import { createTextOutput } from "./text-output.ts";
 
 const endSignals: readonly EndSignal[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
-/** How long the reader of a command that was asked to end may take for the last output. */
-const lastOutputMs = 300;
+/** How long to wait for pending output to be flushed after a signal. */
+const flushTimeoutMs = 300;
 
-/** The terminal of this process. */
+/** The Terminal implementation for the real process. */
 export interface ProcessTerminal extends Terminal {
   /**
-   * Ends the process when its output has been read; once it was asked to end, it does not wait for that. Output that
-   * could not be written turns success into `failureCode`.
+   * Exits once all output is flushed, or shortly after a signal. If output could not be written, a
+   * successful exit becomes `failureCode`.
    */
   finish(ending: Ending, failureCode: number): void;
 }
 
-/** Takes control of this process: its streams, its signals and its exit. */
+/** Creates the terminal that owns this process's streams, signal handlers and exit. */
 export function createProcessTerminal(): ProcessTerminal {
   const clock = createRealClock();
   const { stdout, stderr } = process;
   const err = createTextOutput(stderr, () => {});
-  const complain = (problem: string) => err.write(`leaderlab: ${problem}\n`);
-  const out = createTextOutput(stdout, complain);
+  const reportProblem = (problem: string) => err.write(`leaderlab: ${problem}\n`);
+  const out = createTextOutput(stdout, reportProblem);
   const exitListeners: (() => void)[] = [];
-  let isAsked = false;
-  process.on("exit", () => {
-    for (const listener of exitListeners.splice(0)) listener();
-  });
+  let hasSignal = false;
+  process.on("exit", () => runAll(exitListeners, reportProblem));
   const end = (ending: Ending) => {
     if ("code" in ending) process.exit(ending.code);
-    for (const listener of exitListeners.splice(0)) listener();
+    runAll(exitListeners, reportProblem);
     process.removeAllListeners(ending.signal);
     process.kill(process.pid, ending.signal);
   };
   return {
     clock,
     startedMs: clock.now(),
-    // Web Crypto, the default, takes some 5 ms to load.
+    // The default, Web Crypto, takes about 5 ms to load.
     random: createSystemRandom((into) =>
       process.getBuiltinModule("node:crypto").randomFillSync(into),
     ),
@@ -56,10 +54,10 @@ export function createProcessTerminal(): ProcessTerminal {
     out: out.write,
     err: err.write,
     onSignal: (listener) => {
-      for (const stream of [stdout, stderr]) neverBlock(stream);
+      for (const stream of [stdout, stderr]) setNonBlocking(stream);
       for (const signal of endSignals) {
         process.on(signal, () => {
-          isAsked = true;
+          hasSignal = true;
           listener(signal);
         });
       }
@@ -67,25 +65,37 @@ export function createProcessTerminal(): ProcessTerminal {
     onExit: (listener) => exitListeners.push(listener),
     end,
     finish: (ending, failureCode) => {
-      const over = () => {
-        const isLost = out.problem !== undefined && "code" in ending && ending.code === 0;
-        end(isLost ? { code: failureCode } : ending);
+      const exit = () => {
+        const hasLostOutput = out.problem !== undefined && "code" in ending && ending.code === 0;
+        end(hasLostOutput ? { code: failureCode } : ending);
       };
-      if (isAsked) clock.setTimer(lastOutputMs, over);
-      // From here on a signal ends this process as it ends any program that waits for a reader.
+      if (hasSignal) clock.setTimer(flushTimeoutMs, exit);
+      // Restore the default handlers, so that a signal still ends a process that is blocked on its
+      // reader.
       else for (const signal of endSignals) process.removeAllListeners(signal);
-      out.whenWritten(() => err.whenWritten(over));
+      out.whenWritten(() => err.whenWritten(exit));
     },
   };
 }
 
 /**
- * Node blocks while it writes to a terminal. One that is paused (Ctrl-S) would then keep a command from receiving its
- * signals.
+ * Makes writes to a TTY non-blocking. Otherwise a terminal that is paused with Ctrl-S blocks the
+ * event loop, and signal handlers never run.
  */
-function neverBlock(stream: NodeJS.WriteStream): void {
+function setNonBlocking(stream: NodeJS.WriteStream): void {
   const { _handle: handle } = stream as {
     readonly _handle?: { readonly setBlocking?: (isBlocking: boolean) => void };
   };
   if (stream.isTTY) handle?.setBlocking?.(false);
+}
+
+/** Runs and removes the exit callbacks. One that fails must not stop the others from killing child processes. */
+function runAll(callbacks: (() => void)[], onProblem: (problem: string) => void): void {
+  for (const callback of callbacks.splice(0)) {
+    try {
+      callback();
+    } catch (error) {
+      onProblem(`cleanup failed: ${(error as Error).message}`);
+    }
+  }
 }

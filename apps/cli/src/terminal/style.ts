@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 
-/** Colours text for a terminal; elsewhere the text stays as it is. */
+/** Functions that colour text. They return it unchanged if colour is disabled. */
 export interface Style {
   bold(text: string): string;
   dim(text: string): string;
@@ -9,15 +9,14 @@ export interface Style {
   bad(text: string): string;
 }
 
-/** A style with colours, or without. */
 export function createStyle(hasColor: boolean): Style {
-  const paint = (format: Parameters<typeof styleText>[0]) => (text: string) =>
+  const colorize = (format: Parameters<typeof styleText>[0]) => (text: string) =>
     hasColor ? styleText(format, text) : text;
   return {
-    bold: paint("bold"),
-    dim: paint("dim"),
-    accent: paint("cyan"),
-    good: paint("green"),
-    bad: paint("red"),
+    bold: colorize("bold"),
+    dim: colorize("dim"),
+    accent: colorize("cyan"),
+    good: colorize("green"),
+    bad: colorize("red"),
   };
 }

@@ -128,14 +128,16 @@ test("a stream is not opened before something is read", async () => {
   assert.equal(opened, 1);
 });
 
-test("an error of the input rejects the pending read", async () => {
+test("an error of the input rejects the pending read and every later one", async () => {
   const stream = new PassThrough();
-  const line = createTerminalInput(
+  const input = createTerminalInput(
     () => stream as unknown as InputStream,
     () => {},
-  ).readLine();
+  );
+  const line = input.readLine();
   stream.destroy(new Error("read EIO"));
   await assert.rejects(line, /read EIO/);
+  await assert.rejects(input.readLine(), /read EIO/);
 });
 
 test("the stream is paused whenever no line is awaited", async () => {

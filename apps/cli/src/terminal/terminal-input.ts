@@ -1,28 +1,28 @@
 import type { ReadStream } from "node:tty";
 
-/** What is typed or piped into a command. */
+/** A command's standard input. */
 export interface TerminalInput {
-  /** Whether input comes from a terminal, not from a pipe or a file. */
+  /** Whether the input is a TTY rather than a pipe or a file. */
   readonly isTerminal: boolean;
   /**
-   * The next line with its line end; without one where the input has ended, and empty after that. Rejects with the
-   * signal's reason when it aborts first, and with an Error for a line of more than 1 MiB.
+   * Reads the next line, including its terminator. At the end of the input it returns the rest, and
+   * then empty buffers. Rejects if `signal` aborts or the line exceeds 1 MiB.
    */
   readLine(signal?: AbortSignal): Promise<Buffer>;
   /**
-   * The next line without its line end, not shown while it is typed: for passwords, and only where `isTerminal`.
-   * Undefined when the terminal was closed before anything was typed. Rejects as `readLine` does.
+   * Reads a password without echo, and returns it without the terminator. Requires `isTerminal`.
+   * Returns undefined if the terminal closes before anything is typed. Rejects like `readLine`.
    */
   readHiddenLine(signal?: AbortSignal): Promise<Buffer | undefined>;
 }
 
-/** The part of a readable stream that is used, so that a test can provide the input. */
+/** The subset of a readable stream that is used here, so that tests can fake it. */
 export type InputStream = Pick<NodeJS.ReadStream, "on" | "pause" | "resume"> &
   Partial<Pick<ReadStream, "isTTY" | "setRawMode">>;
 
 const maxLineBytes = 1024 * 1024;
 
-/** Keys as a terminal sends them. */
+/** The bytes that a terminal sends for control keys. */
 const key = {
   interrupt: 0x03,
   endOfInput: 0x04,
@@ -36,26 +36,26 @@ const key = {
 } as const;
 
 /**
- * Reads lines from a stream. `open` is called before the first read, so that a command which reads nothing does not
- * touch the stream. `onInterrupt` is called for Ctrl-C in a hidden line, where the terminal passes on the key instead
- * of sending a signal.
+ * Creates a line reader. `open` is called on first use, so that a command that reads nothing never
+ * touches the stream. `onInterrupt` handles Ctrl-C during a password prompt, when raw mode delivers
+ * it as a byte instead of SIGINT.
  */
 export function createTerminalInput(
   open: () => InputStream,
   onInterrupt: () => void,
 ): TerminalInput {
-  let source: Source | undefined;
-  const sourceOf = () => {
-    source ??= new Source(open());
-    return source;
+  let reader: StreamReader | undefined;
+  const getReader = () => {
+    reader ??= new StreamReader(open());
+    return reader;
   };
   return {
     get isTerminal() {
-      return sourceOf().stream.isTTY === true;
+      return getReader().stream.isTTY === true;
     },
-    readLine: (signal) => sourceOf().readLine(signal),
+    readLine: (signal) => getReader().readLine(signal),
     readHiddenLine: async (signal) => {
-      const opened = sourceOf();
+      const opened = getReader();
       opened.setRaw(true);
       try {
         return await readEditedLine(opened, onInterrupt, signal);
@@ -66,8 +66,8 @@ export function createTerminalInput(
   };
 }
 
-/** Bytes of a stream on demand: between two reads the stream is paused and what came too early is kept. */
-class Source {
+/** Reads a stream on demand. The stream is paused between reads, and surplus bytes are buffered. */
+class StreamReader {
   readonly stream: InputStream;
   #pending: Buffer = Buffer.alloc(0);
   #hasEnded = false;
@@ -92,7 +92,7 @@ class Source {
     stream.pause();
   }
 
-  /** A raw terminal shows nothing of what is typed and hands over every key. */
+  /** In raw mode, the terminal does not echo input and delivers every key press. */
   setRaw(isRaw: boolean): void {
     this.#isRaw = isRaw;
     this.stream.setRawMode?.(isRaw);
@@ -104,13 +104,13 @@ class Source {
       if (end >= 0) return this.#take(end + 1);
       if (this.#hasEnded) return this.#take(this.#pending.length);
       if (this.#pending.length > maxLineBytes) throw new Error("the line is too long");
-      await this.#more(signal);
+      await this.#waitForData(signal);
     }
   }
 
-  /** The next byte, or undefined at the end. */
+  /** Returns the next byte, or undefined at the end of the input. */
   async readByte(signal?: AbortSignal): Promise<number | undefined> {
-    while (this.#pending.length === 0 && !this.#hasEnded) await this.#more(signal);
+    while (this.#pending.length === 0 && !this.#hasEnded) await this.#waitForData(signal);
     return this.#take(1)[0];
   }
 
@@ -120,9 +120,10 @@ class Source {
     return taken;
   }
 
-  /** Waits until there is more, or the end. */
-  async #more(signal?: AbortSignal): Promise<void> {
+  /** Waits for more data or the end of the stream. */
+  async #waitForData(signal?: AbortSignal): Promise<void> {
     signal?.throwIfAborted();
+    if (this.#failure !== undefined) throw this.#failure;
     await new Promise<void>((resolve) => {
       const wake = () => {
         signal?.removeEventListener("abort", wake);
@@ -138,20 +139,25 @@ class Source {
   }
 }
 
-/** The Enter key of a raw terminal is a carriage return, also for lines that are typed ahead of their question. */
+/**
+ * Converts carriage returns, which Enter sends in raw mode, to line feeds. This also covers
+ * type-ahead.
+ */
 function withLineFeeds(bytes: Buffer): Buffer {
   return Buffer.from(bytes.map((byte) => (byte === key.carriageReturn ? key.lineFeed : byte)));
 }
 
-/** A line with the editing keys that a terminal has while it does not hand over every key. */
+/**
+ * Reads a line in raw mode, emulating the terminal's line editing (Backspace, Ctrl-U and Ctrl-W).
+ */
 async function readEditedLine(
-  source: Source,
+  reader: StreamReader,
   onInterrupt: () => void,
   signal?: AbortSignal,
 ): Promise<Buffer | undefined> {
   let typed: number[] = [];
   for (;;) {
-    const byte = await source.readByte(signal);
+    const byte = await reader.readByte(signal);
     switch (byte) {
       case undefined:
         return typed.length === 0 ? undefined : Buffer.from(typed);
@@ -181,8 +187,8 @@ async function readEditedLine(
 
 /** Removes one whole UTF-8 character, as a terminal's line editing does. */
 function withoutLastCharacter(bytes: readonly number[]): number[] {
-  const isContinued = (byte: number) => (byte & 0xc0) === 0x80;
-  const lead = bytes.findLastIndex((byte) => !isContinued(byte));
+  const isContinuationByte = (byte: number) => (byte & 0xc0) === 0x80;
+  const lead = bytes.findLastIndex((byte) => !isContinuationByte(byte));
   return bytes.slice(0, Math.max(0, lead));
 }
 

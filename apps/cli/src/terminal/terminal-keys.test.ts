@@ -27,6 +27,7 @@ function keyboard() {
   return {
     did,
     pressed,
+    hangUp: () => events.emit("error", new Error("read EIO")),
     listen: () => keys.listen((key) => pressed.push(key)),
     press: (text: string) => events.emit("data", Buffer.from(text)),
     continue(inForeground: boolean) {
@@ -67,4 +68,12 @@ test("a job that stops listening in the background does not take the terminal ba
   end();
   proceed(true);
   assert.deepEqual(did, []);
+});
+
+test("a terminal that hangs up does not end the process, even after listening has stopped", () => {
+  const { listen, hangUp } = keyboard();
+  const stop = listen();
+  assert.doesNotThrow(hangUp);
+  stop();
+  assert.doesNotThrow(hangUp);
 });

@@ -2,39 +2,48 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import type { ReadStream } from "node:tty";
 
-/** Single keys, without Enter. */
+/** Delivers single key presses without waiting for Enter. */
 export interface TerminalKeys {
-  /** Calls back for each key that prints something, and for Enter ("\r"). The returned function ends that. */
+  /**
+   * Calls `listener` for each printable key and for Enter ("\r"). Returns a function that stops
+   * listening.
+   */
   listen(listener: (key: string) => void): () => void;
 }
 
-/** What keys are read from, so that a test can replace it. */
-export interface KeyboardParts {
+/** Dependencies that tests can replace. */
+export interface KeyboardDeps {
   readonly stream: Pick<ReadStream, "on" | "off" | "pause" | "resume" | "setRawMode">;
-  /** Whether this process may read its terminal: a job in the background is stopped when it tries. */
+  /**
+   * Whether this process is in the foreground. A background job is suspended if it reads from the
+   * terminal.
+   */
   isInForeground(): boolean;
-  /** Sends a signal to every process of this job, as the terminal does. */
+  /** Sends a signal to the whole process group, as the terminal would. */
   raise(signal: NodeJS.Signals): void;
-  /** Calls back each time a stopped process continues; the returned function ends that. */
+  /**
+   * Calls `listener` whenever the process resumes after a suspension. Returns a function that
+   * unsubscribes.
+   */
   onContinue(listener: () => void): () => void;
 }
 
-/** Keys that a terminal turns into signals, unless it hands over every key. */
+/** Keys that a terminal turns into signals, except in raw mode. */
 const signalKeys: { readonly [key: string]: NodeJS.Signals } = {
   "\x03": "SIGINT",
   "\x1a": "SIGTSTP",
   "\x1c": "SIGQUIT",
 };
 
-/** The keys of a terminal; Ctrl-C, Ctrl-Z and Ctrl-\ work as everywhere. */
-export function createTerminalKeys(parts: KeyboardParts): TerminalKeys {
-  const { stream, raise } = parts;
-  const take = () => {
-    if (!parts.isInForeground()) return;
+/** Reads key presses in raw mode. Ctrl-C, Ctrl-Z and Ctrl-\ still send their usual signals. */
+export function createTerminalKeys(deps: KeyboardDeps): TerminalKeys {
+  const { stream, raise } = deps;
+  const enterRawMode = () => {
+    if (!deps.isInForeground()) return;
     stream.setRawMode(true);
     stream.resume();
   };
-  const release = () => {
+  const leaveRawMode = () => {
     stream.setRawMode(false);
     stream.pause();
   };
@@ -44,25 +53,27 @@ export function createTerminalKeys(parts: KeyboardParts): TerminalKeys {
         const text = bytes.toString("latin1");
         for (const key of text) {
           const signal = signalKeys[key];
-          if (signal === "SIGTSTP") release();
+          if (signal === "SIGTSTP") leaveRawMode();
           if (signal !== undefined) raise(signal);
         }
-        // More than one at once was pasted, or is an arrow or another key with a name.
+        // Several bytes at once are pasted text or an escape sequence, such as an arrow key.
         if (/^[ -~\r]$/.test(text)) listener(text);
       };
+      // Reading from a terminal that has hung up fails with EIO. The SIGHUP that follows ends the command.
+      stream.on("error", () => {});
       stream.on("data", read);
-      const forget = parts.onContinue(take);
-      take();
+      const unsubscribe = deps.onContinue(enterRawMode);
+      enterRawMode();
       return () => {
-        forget();
+        unsubscribe();
         stream.off("data", read);
-        if (parts.isInForeground()) release();
+        if (deps.isInForeground()) leaveRawMode();
       };
     },
   };
 }
 
-/** The keys of this process's terminal; undefined without one. */
+/** Returns the key reader for this process's terminal, or undefined if it has no TTY. */
 export function processKeys(): TerminalKeys | undefined {
   if (!process.stdout.isTTY || !process.stdin.isTTY) return undefined;
   return createTerminalKeys({
@@ -76,7 +87,10 @@ export function processKeys(): TerminalKeys | undefined {
   });
 }
 
-/** Whether this process belongs to the job that its terminal listens to; false where that cannot be found out. */
+/**
+ * Reports whether this process is in the terminal's foreground process group. Returns false if that
+ * is unknown.
+ */
 function isInForeground(): boolean {
   try {
     const [, status = ""] = /^.*\) (.*)$/s.exec(readFileSync("/proc/self/stat", "latin1")) ?? [];

@@ -2,66 +2,69 @@ import type { Clock, Random } from "@leaderlab/clock";
 import type { TerminalInput } from "./terminal-input.ts";
 import type { TerminalKeys } from "./terminal-keys.ts";
 
-/** What a command needs of its process, so that a test can replace it. */
+/** Everything that a command needs from its process, so that tests can replace it. */
 export interface Terminal {
   readonly clock: Clock;
-  /** When the command began, on its clock; installing and building before that does not count. */
+  /** When the command started, on `clock`. Time spent installing or building is not included. */
   readonly startedMs: number;
   readonly random: Random;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Whether `out` goes to a terminal that shows colours. */
+  /** Whether standard output is a terminal that supports colour. */
   readonly hasColor: boolean;
-  /** Whether `out` goes to a terminal. Default: to a file or a program, which get every byte unchanged. */
+  /** Whether standard output is a TTY. Defaults to false. */
   readonly isOutRead?: boolean;
-  /** Whether a person reads `err` while it is written: a terminal. Default: false. */
+  /** Whether standard error is a TTY. Defaults to false. */
   readonly isErrRead?: boolean;
   readonly input: TerminalInput;
-  /** Single keys, where a person sees the output; undefined elsewhere. */
+  /** Key presses. Undefined unless both input and output are a TTY. */
   readonly keys?: TerminalKeys | undefined;
   out(text: string): void;
   err(text: string): void;
-  /** Calls back for each SIGINT, SIGTERM and SIGHUP from now on, instead of ending the process. */
+  /** Registers a handler for SIGINT, SIGTERM and SIGHUP, which then no longer end the process. */
   onSignal(listener: (signal: EndSignal) => void): void;
-  /** Calls back when the process ends for any reason except SIGKILL; the callback must be synchronous. */
+  /**
+   * Registers a synchronous callback that runs when the process exits for any reason except
+   * SIGKILL.
+   */
   onExit(listener: () => void): void;
-  /** Ends the process at once, after the `onExit` callbacks; pending output is lost. */
+  /** Runs the `onExit` callbacks and exits immediately. Pending output is lost. */
   end(ending: Ending): void;
 }
 
-/** The signals that ask a process to end. */
+/** The signals that request a shutdown. */
 export type EndSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
 
-/** How a command ended: with an exit code, or by a signal that is to be raised again, as etcd does. */
+/** How a command ends: with an exit code, or by re-raising a signal, as etcd does. */
 export type Ending = { readonly code: number } | { readonly signal: EndSignal };
 
-/** How long a command may take to stop once it is asked to; the last of its output gets 0.3 s more. */
+/** How long a graceful shutdown may take after a signal. Flushing the output may add 0.3 s. */
 export const maxStoppingMs = 1200;
 
-/** How a command is ended that does not end on its own. */
+/** Options for ending a command whose graceful shutdown hangs. */
 export interface ForcedEnding {
-  /** Default: exit code 0. */
+  /** How the process exits when it is forced to. Defaults to exit code 0. */
   readonly ending?: (signal: EndSignal) => Ending;
-  /** It may take as long as it needs, until a second signal. */
-  readonly isPatient?: boolean;
+  /** Disables the shutdown timeout, so that only a second signal forces an exit. */
+  readonly hasNoTimeout?: boolean;
 }
 
 /**
- * Resolves with the first signal that asks the process to end. A command that still runs `maxStoppingMs` later, or at a
- * second signal, is forced to end: it may wait for something that never comes.
+ * Resolves with the first shutdown signal. If the command is still running after `maxStoppingMs`,
+ * or a second signal arrives, the process is forced to exit.
  */
 export function firstSignal(terminal: Terminal, forced: ForcedEnding = {}): Promise<EndSignal> {
-  const { ending = () => ({ code: 0 }), isPatient = false } = forced;
+  const { ending = () => ({ code: 0 }), hasNoTimeout = false } = forced;
   return new Promise((resolve) => {
-    let isAsked = false;
+    let hasSignal = false;
     terminal.onSignal((signal) => {
       const end = () => terminal.end(ending(signal));
-      if (isAsked) return end();
-      isAsked = true;
-      if (!isPatient) terminal.clock.setTimer(maxStoppingMs, end);
+      if (hasSignal) return end();
+      hasSignal = true;
+      if (!hasNoTimeout) terminal.clock.setTimer(maxStoppingMs, end);
       resolve(signal);
     });
   });
 }
 
-/** A command that ends by the signal that asked it to. */
+/** Ends a command by re-raising the signal that it received. */
 export const bySignal = (signal: EndSignal): Ending => ({ signal });

@@ -1,4 +1,4 @@
-/** The part of standard output that is used, so that a test can replace it. */
+/** The subset of a writable stream that is used here, so that tests can fake it. */
 export interface OutputStream {
   readonly writableLength: number;
   write(text: string, callback?: (error?: Error | null) => void): boolean;
@@ -6,51 +6,55 @@ export interface OutputStream {
   once(event: "drain", listener: () => void): unknown;
 }
 
-/** Writes text to a stream that may be read slowly, or not at all. */
+/** Writes text to a stream whose reader may be slow or gone. */
 export interface TextOutput {
   write(text: string): void;
-  /** Why nothing can be written any more; undefined while it can, or when the reader has closed the stream. */
+  /**
+   * The error that stopped the output. A reader that closes the stream does not count as an error.
+   */
   readonly problem: Error | undefined;
-  /** Calls back when all has been written, or cannot be. */
+  /** Calls `callback` once everything is flushed or writing has failed. */
   whenWritten(callback: () => void): void;
 }
 
-/** How many bytes may wait for the reader; text beyond that is dropped. */
-const maxWaitingBytes = 64 * 1024 * 1024;
+/** The maximum number of buffered bytes. Further text is dropped. */
+const maxBufferedBytes = 64 * 1024 * 1024;
 
-/** The reader of a terminal or pipe is gone (`leaderlab … | head`), which is not an error. */
-const goneReader: ReadonlySet<string | undefined> = new Set(["EPIPE", "EIO"]);
+/** Error codes that mean the reader is gone, as in `leaderlab … | head`. That is not a failure. */
+const closedPipeCodes: ReadonlySet<string | undefined> = new Set(["EPIPE", "EIO"]);
 
-/** Writes to a stream. `onProblem` is called once when that fails, and after texts that were left out. */
+/**
+ * Wraps a stream. `onProblem` is called when writing first fails, and after messages were dropped.
+ */
 export function createTextOutput(
   stream: OutputStream,
   onProblem: (problem: string) => void,
 ): TextOutput {
-  let isOver = false;
+  let isClosed = false;
   let problem: Error | undefined;
-  let leftOut = 0;
+  let dropped = 0;
   const fail = (error: NodeJS.ErrnoException) => {
-    if (isOver) return;
-    isOver = true;
-    if (goneReader.has(error.code)) return;
+    if (isClosed) return;
+    isClosed = true;
+    if (closedPipeCodes.has(error.code)) return;
     problem = error;
     onProblem(`the output cannot be written: ${error.message}`);
   };
-  const failed = (error?: Error | null) => {
+  const onWritten = (error?: Error | null) => {
     if (error != null) fail(error);
   };
   stream.on("error", fail);
   const write = (text: string) => {
-    if (isOver) return;
-    if (stream.writableLength <= maxWaitingBytes) {
-      stream.write(text, failed);
+    if (isClosed) return;
+    if (stream.writableLength <= maxBufferedBytes) {
+      stream.write(text, onWritten);
       return;
     }
-    leftOut += 1;
-    if (leftOut > 1) return;
+    dropped += 1;
+    if (dropped > 1) return;
     stream.once("drain", () => {
-      onProblem(`${leftOut} messages were dropped because the output was not read`);
-      leftOut = 0;
+      onProblem(`${dropped} messages were dropped because the output was not read`);
+      dropped = 0;
     });
   };
   return {
@@ -59,10 +63,10 @@ export function createTextOutput(
       return problem;
     },
     whenWritten(callback) {
-      if (isOver) callback();
+      if (isClosed) callback();
       else {
         stream.write("", (error) => {
-          failed(error);
+          onWritten(error);
           callback();
         });
       }

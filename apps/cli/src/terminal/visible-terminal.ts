@@ -1,7 +1,10 @@
 import { visibleText } from "@leaderlab/check/visible-text";
 import type { Terminal } from "./terminal.ts";
 
-/** What commands use for layout: line feeds, tabs, colours, and a line that is overwritten. */
+/**
+ * The control sequences that commands use on purpose: newlines, tabs, colours and progress-line
+ * redraws.
+ */
 const layout = {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what the commands write.
   coloured: /(\r?\n|\t|\u001b\[(?:1|2|22|3[1236]|39)m)/,
@@ -11,33 +14,37 @@ const layout = {
 } as const;
 
 /**
- * A terminal for text from anywhere (etcd's keys, files, requests): control characters are printed as `\x1b`, so that
- * none takes effect. In JSON they stay JSON escapes. With `keepsOut`, standard output is unchanged.
+ * Wraps a terminal so that untrusted text (etcd keys, files, requests) cannot control it. Control
+ * characters are printed as escapes such as `\x1b`, and JSON output stays valid. `rawStdout` leaves
+ * standard output unchanged.
  */
-export function visibleTerminal(terminal: Terminal, { keepsOut = false } = {}): Terminal {
-  const kept = terminal.hasColor ? layout.coloured : layout.plain;
+export function visibleTerminal(terminal: Terminal, { rawStdout = false } = {}): Terminal {
+  const allowed = terminal.hasColor ? layout.coloured : layout.plain;
   return {
     ...terminal,
-    out: (text) => terminal.out(keepsOut ? text : visible(text, kept)),
-    err: (text) => terminal.err(visible(text, terminal.isErrRead ? layout.progress : layout.plain)),
+    out: (text) => terminal.out(rawStdout ? text : escapeControls(text, allowed)),
+    err: (text) =>
+      terminal.err(escapeControls(text, terminal.isErrRead ? layout.progress : layout.plain)),
   };
 }
 
-function visible(text: string, kept: RegExp): string {
+function escapeControls(text: string, allowed: RegExp): string {
   return text
-    .split(kept)
-    .map((part, index) => (index % 2 === 1 ? part : visibleText(part.replace(high, jsonEscape))))
+    .split(allowed)
+    .map((part, index) =>
+      index % 2 === 1 ? part : visibleText(part.replace(c1Controls, jsonEscape)),
+    )
     .join("");
 }
 
-/** Those that JSON.stringify does not escape. */
-const high = /[\u007f-\u009f]/g;
+/** DEL and the C1 control characters, which JSON.stringify does not escape. */
+const c1Controls = /[\u007f-\u009f]/g;
 const jsonEscape = (character: string) =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 
 /**
- * A value whose texts are each on one line, for people: an event with fields from etcd must not print lines of its own.
- * Everything except texts stays unchanged.
+ * Escapes control characters, including newlines, in every string of a value. This stops data from
+ * etcd from forging output lines.
  */
 export function visibleValue<T>(value: T): T {
   const visit = (part: unknown): unknown => {

@@ -8,7 +8,7 @@ export {
   type FakeTerminalOptions,
 } from "@leaderlab/lncli/testing";
 
-/** How a command ended, and what it wrote. */
+/** A command's exit status and output. */
 export interface Outcome {
   readonly ending: Ending;
   readonly stdout: string;
@@ -16,7 +16,7 @@ export interface Outcome {
   readonly seen: string;
 }
 
-/** Runs `leaderlab …` at a fake terminal, from its command line to its exit. */
+/** Runs `leaderlab …` to completion in a fake terminal. */
 export async function runAt(
   argv: readonly string[],
   options: FakeTerminalOptions = {},
@@ -27,16 +27,19 @@ export async function runAt(
   return { ending, stdout, stderr, seen };
 }
 
-/** Starts `leaderlab …` at a fake terminal with these parts. `exit` does what the end of the process does. */
-export function startAt(argv: readonly string[], parts: Partial<Terminal> = {}) {
+/**
+ * Starts `leaderlab …` in a fake terminal. Call `exit` on the result to run the process's exit
+ * callbacks.
+ */
+export function startAt(argv: readonly string[], overrides: Partial<Terminal> = {}) {
   const terminal = createFakeTerminal();
   const exitListeners: (() => void)[] = [];
   const onExit = (listener: () => void) => void exitListeners.push(listener);
-  const ended = runCommand(argv, { ...terminal, onExit, ...parts });
+  const ended = runCommand(argv, { ...terminal, onExit, ...overrides });
   return {
     terminal,
     ended,
-    /** Resolves when standard output has this text; rejects when the command ends without it. */
+    /** Waits until standard output contains `text`. Rejects if the command ends first. */
     async shows(text: string): Promise<void> {
       await Promise.race([terminal.shows(text), ended]);
       if (!terminal.stdout.includes(text)) throw new Error(`no "${text}" in:\n${terminal.seen}`);

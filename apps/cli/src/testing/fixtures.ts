@@ -6,14 +6,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 
-/** A folder that is removed after the test. */
+/** Creates a temporary folder that is removed after the test. */
 export function tempFolder(t: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), "leaderlab-test-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
-/** A port that is in use until the test ends; it resets every connection. */
+/** Occupies a port until the test ends. The server resets every connection. */
 export async function takenPort(t: TestContext): Promise<number> {
   const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -21,7 +21,9 @@ export async function takenPort(t: TestContext): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** Replaces an export of one of Node's modules until the test ends, also where it is imported by name. */
+/**
+ * Replaces an export of a Node built-in module until the test ends, including its named imports.
+ */
 export function replaceBuiltin(t: TestContext, module: object, name: string, value: unknown): void {
   const original: unknown = Reflect.get(module, name);
   const set = (to: unknown) => {

@@ -25,9 +25,9 @@ import {
 import { InputError, UsageError } from "../command-line/usage-error.ts";
 import { readFile } from "../files/read-file.ts";
 
-/** One node whose timings are computed. */
+/** A node whose timings are to be computed. */
 export interface TimedNode {
-  /** The lnd.conf's path; `flags` without one. */
+  /** The path of its lnd.conf, or `flags` if there is none. */
   readonly name: string;
   readonly settings: TimingSettings;
 }
@@ -36,59 +36,62 @@ export interface TimedNode {
 export interface TimingOptions {
   readonly nodes: readonly TimedNode[];
   readonly target: TimingTarget;
-  /** How many seeds to simulate; undefined: as many as fit into the default time. */
+  /** The number of seeds to simulate. Undefined means as many as `defaultSeeds` allows. */
   readonly seeds: number | undefined;
   readonly isJson: boolean;
 }
 
-/** Without `--simulate`: at most this many seeds, and none begins after this time, over all nodes. */
-export const defaultSeeds = { most: 20, ms: 3000 } as const;
+/**
+ * The limits without `--simulate`: the number of seeds, and the total time after which no new seed
+ * starts.
+ */
+export const defaultSeeds = { max: 20, ms: 3000 } as const;
 const maxSeeds = 100_000;
 const maxCount = 999_999;
-/** lnd's sample configuration has 80 KiB. */
+/** For comparison, lnd's sample configuration is 80 KiB. */
 const maxConfBytes = 1024 * 1024;
 
 const flags = {
   "cluster.leader-session-ttl": flag({
     placeholder: "S",
     help: "The election's session TTL in seconds. lnd's default: 90.",
-    read: forLnd(secondsBetween(0, Number.MAX_SAFE_INTEGER)),
+    read: validateOnly(secondsBetween(0, Number.MAX_SAFE_INTEGER)),
   }),
   ttl: flag({
     placeholder: "S",
-    help: "The same.",
-    read: forLnd(secondsBetween(0, Number.MAX_SAFE_INTEGER)),
+    help: "Short for --cluster.leader-session-ttl.",
+    read: validateOnly(secondsBetween(0, Number.MAX_SAFE_INTEGER)),
   }),
   "healthcheck.leader.interval": flag({
     placeholder: "D",
     help: "How often a leader checks whether it still leads. lnd's default: 1m.",
-    read: forLnd(duration),
+    read: validateOnly(duration),
   }),
   "healthcheck.leader.attempts": flag({
     placeholder: "N",
     help: "How many checks must fail; 0 for no checks. lnd's default: 1.",
-    read: forLnd(integerBetween(0, maxCount)),
+    read: validateOnly(integerBetween(0, maxCount)),
   }),
   "healthcheck.leader.timeout": flag({
     placeholder: "D",
     help: "How long one check may take. lnd's default: 5s.",
-    read: forLnd(duration),
+    read: validateOnly(duration),
   }),
   "healthcheck.leader.backoff": flag({
     placeholder: "D",
     help: "The time between two attempts. lnd's default: 5s.",
-    read: forLnd(duration),
+    read: validateOnly(duration),
   }),
   "probe.period": flag({
     placeholder: "D",
     help: "The period of the readiness probe, or of the proxy's check.",
-    initial: seconds(defaultProbe.periodMs),
+    initial: toDurationFlag(defaultProbe.periodMs),
     read: duration,
   }),
   "probe.timeout": flag({
     placeholder: "D",
     help: "The timeout of that probe.",
-    initial: seconds(defaultProbe.timeoutMs),
+    initial: toDurationFlag(defaultProbe.timeoutMs),
     read: duration,
   }),
   "probe.failure-threshold": flag({
@@ -106,7 +109,7 @@ const flags = {
   takeover: flag({
     placeholder: "D",
     help: "The longest time from a won election to SERVER_ACTIVE.",
-    initial: seconds(defaultTakeover.maxMs),
+    initial: toDurationFlag(defaultTakeover.maxMs),
     read: duration,
   }),
   "max-outage": flag({
@@ -121,7 +124,7 @@ const flags = {
   }),
   simulate: flag({
     placeholder: "N",
-    help: `Simulate clusters with N seeds; 0 for none but a suggestion. Default: ${defaultSeeds.most} seeds, or as many as run in ${formatSeconds(defaultSeeds.ms)}.`,
+    help: `Simulate clusters with N seeds; 0 simulates only the suggestion. Default: ${defaultSeeds.max} seeds, or as many as run in ${formatSeconds(defaultSeeds.ms)}.`,
     read: integerBetween(0, maxSeeds),
   }),
   json: toggle("Print JSON; an unbounded time is null."),
@@ -129,17 +132,17 @@ const flags = {
 
 type Values = FlagValues<typeof flags>;
 
-/** The command line of `leaderlab timing`. */
+/** The command-line definition of `leaderlab timing`. */
 export const timingLine: CommandLine<typeof flags, TimingOptions> = {
   name: "timing",
   forms: ["[flags] [lnd.conf ...]"],
   about:
-    "Calculates how long a failover can take and how long two nodes can both lead, and measures both in simulations. Takes settings from flags or from lnd.conf files. Suggests others if they conflict, or for --max-outage and --max-overlap; each suggestion has held in a simulation, and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
+    "Calculates how long a failover can take and how long two nodes can both be leader, and measures both in simulations. Reads settings from flags or lnd.conf files. Suggests better settings if they conflict, or to meet --max-outage and --max-overlap. Every suggestion is verified in a simulation and passes `leaderlab check`. Flags take precedence over a file; missing settings have lnd's defaults.",
   flags,
   examples: ["--ttl 30 --max-outage 40s", "--ttl 90 --simulate 200 --json"],
   notes: "Durations are written as in Go: 500ms, 5s, 1m30s.",
   hasWords: true,
-  read(values, words) {
+  read(values, paths) {
     const maxMs = values.takeover;
     const rest = {
       probe: {
@@ -150,7 +153,7 @@ export const timingLine: CommandLine<typeof flags, TimingOptions> = {
       },
       takeover: { minMs: Math.min(defaultTakeover.minMs, maxMs), maxMs },
     };
-    const files = words.length === 0 ? [undefined] : words;
+    const files = paths.length === 0 ? [undefined] : paths;
     const nodes = files.map((path) => {
       const { sessionTtlSeconds, leaderCheck } = leaderSettings(path, values);
       const settings: TimingSettings = { ttlSeconds: sessionTtlSeconds, leaderCheck, ...rest };
@@ -196,21 +199,24 @@ function readConf(path: string): string {
   }
 }
 
-/** What to name instead of a file that is not an lnd.conf. */
+/** Returns advice for a file that is not a valid lnd.conf. */
 function confAdvice(path: string): string {
   const isManifest = /\.ya?ml$/i.test(path);
   const advice = "pass an lnd.conf, or its settings as flags, such as --ttl 30";
   return isManifest ? `${advice}; manifests are for \`leaderlab check\`` : advice;
 }
 
-/** Checks a text that lnd's own rules read later, together with the file's. */
-function forLnd(check: ReadText<unknown>): ReadText<string> {
+/**
+ * Validates a value but keeps it as text, because lnd's own parser reads it later along with the
+ * file.
+ */
+function validateOnly(check: ReadText<unknown>): ReadText<string> {
   return (text, name) => {
     check(text, name);
     return text;
   };
 }
 
-function seconds(ms: number): string {
+function toDurationFlag(ms: number): string {
   return `${ms / 1000}s`;
 }

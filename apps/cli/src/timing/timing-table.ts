@@ -13,7 +13,9 @@ import type { TimedNode } from "./timing-options.ts";
 const lineWidth = 110;
 const indent = " ".repeat(6);
 
-/** One node's timings: each from best to worst, the cause of the worst, and what simulations measured. */
+/**
+ * Renders a node's timings: the best and worst case of each, its formula, and the simulated values.
+ */
 export function renderTimings(
   { name, settings }: TimedNode,
   simulated: SimulatedTimings,
@@ -27,24 +29,27 @@ export function renderTimings(
     const range = `${seconds(timing.minMs)} to ${seconds(timing.maxMs)}`;
     return [
       `  ${style.bold(range.padEnd(20))} ${timing.title}`,
-      ...wrapped(`= ${timing.formula}`).map((line) => style.dim(`${indent}${line}`)),
-      ...spread(timing.name, simulated).map((line) => `${indent}${line}`),
+      ...wrapText(`= ${timing.formula}`).map((line) => style.dim(`${indent}${line}`)),
+      ...renderDistribution(timing.name, simulated).map((line) => `${indent}${line}`),
     ].join("\n");
   });
   return `${[style.bold(heading), ...rows].join("\n")}\n`;
 }
 
-/** The simulated values of one time; empty if it was not simulated. */
-function spread(timing: TimingName, { distributions }: SimulatedTimings): string[] {
+/** Renders the simulated distribution of one timing. Returns no lines if it was not simulated. */
+function renderDistribution(timing: TimingName, { distributions }: SimulatedTimings): string[] {
   const found = distributions.find(({ name }) => name === timing);
   if (found === undefined) return [];
   const { count, minMs, p50Ms, p99Ms, maxMs } = found;
-  const figures = Object.entries({ min: minMs, p50: p50Ms, p99: p99Ms, max: maxMs });
-  const shown = figures.map(([name, ms]) => `${name} ${seconds(ms)}`).join(" · ");
+  const percentiles = Object.entries({ min: minMs, p50: p50Ms, p99: p99Ms, max: maxMs });
+  const shown = percentiles.map(([name, ms]) => `${name} ${seconds(ms)}`).join(" · ");
   return [`simulated, ${count} seed${count === 1 ? "" : "s"}: ${shown}`];
 }
 
-/** Whether the settings fit together, which ones reach a target, and at what cost. */
+/**
+ * Renders any conflict between the settings, the changes that meet the target, and their
+ * trade-offs.
+ */
 export function renderSuggestion(
   { settings }: TimedNode,
   suggestion: Suggestion,
@@ -59,19 +64,19 @@ export function renderSuggestion(
   const lines = [
     ...(noticesInTime(settings)
       ? []
-      : wrapped(`These settings conflict: ${explainLateNotice(settings)}.`).map((line) =>
+      : wrapText(`These settings conflict: ${explainLateNotice(settings)}.`).map((line) =>
           style.bad(line),
         )),
     heading,
     ...changes.map((change) => `  ${change}`),
     ...remarks.flatMap((remark) =>
-      wrapped(`Note: ${remark}.`).map((line) => style.dim(`  ${line}`)),
+      wrapText(`Note: ${remark}.`).map((line) => style.dim(`  ${line}`)),
     ),
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function wrapped(text: string): string[] {
+function wrapText(text: string): string[] {
   const lines: string[] = [];
   let line = "";
   for (const word of text.split(" ")) {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Peer } from "@leaderlab/cluster";
 import { startMemoryCluster } from "@leaderlab/cluster/memory";
 import { createStyle } from "../terminal/style.ts";
-import { type BannerFacts, renderBanner } from "./banner.ts";
+import { type BannerInfo, renderBanner } from "./banner.ts";
 
 test("the banner mentions a feature only when the playground has it", async () => {
   await using cluster = await startMemoryCluster({ seed: 1, nodes: 1, proxy: {} });
@@ -28,8 +28,8 @@ test("the banner mentions a feature only when the playground has it", async () =
     rpcAddress: "bob:2",
     tlsCertPath: "/bob/tls.cert",
   } as Peer;
-  const features: readonly (readonly [Partial<BannerFacts>, RegExp])[] = [
-    [{ peers: [bob] }, /: not in the cluster/],
+  const features: readonly (readonly [Partial<BannerInfo>, RegExp])[] = [
+    [{ peers: [bob] }, /: outside the cluster/],
     [{ peers: [bob] }, /--lnddir=\/bob --rpcserver=bob:2 payinvoice/],
     [{ webUrl: undefined }, /API +http:\S+\/api\//],
     [{ hasKeys: true }, /o opens the page, k kills the leader/],
@@ -51,7 +51,10 @@ test("the banner mentions a feature only when the playground has it", async () =
     banner,
     /\n {2}➜ {2}etcd {4}\S+ {2}in memory.*\n {2}➜ {2}TTL {5}\d+ s .*\n.*Time {4}real /,
   );
-  assert.match(banner, /\n {2}Macaroons are in data\/chain\/bitcoin\/regtest below it/);
+  assert.match(
+    banner,
+    /\n {2}Macaroons appear in the subfolder data\/chain\/bitcoin\/regtest once/,
+  );
   assert.match(banner, /\n {4}curl -X POST http:\/\/127\.0\.0\.1:5170\/api\/nodes\/lnd-1\/kill\n/);
   const rows = banner.split("\n").filter((line) => /^ {2}(node|lnd-1|bob) /.test(line));
   const starts = rows.map((row) => [...row.matchAll(/ {2}(?=\S)/g)].map(({ index }) => index));

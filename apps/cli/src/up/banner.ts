@@ -3,30 +3,30 @@ import type { ClusterSnapshot, Peer } from "@leaderlab/cluster";
 import type { Style } from "../terminal/style.ts";
 import { defaultWebPort } from "./up-options.ts";
 
-/** The content of the start-up block. */
-export interface BannerFacts {
+/** The data shown in the startup banner. */
+export interface BannerInfo {
   readonly version: string;
   readonly readyInMs: number;
   readonly snapshot: ClusterSnapshot;
   /** Undefined with `--no-web`. */
   readonly webUrl: string | undefined;
-  /** Where `leaderlab time` and others reach the cluster. */
+  /** The URL that commands such as `leaderlab time` use to reach the cluster. */
   readonly apiUrl: string;
-  /** Nodes outside of the cluster. */
+  /** Nodes outside the cluster. */
   readonly peers: readonly Peer[];
   readonly isOwnEtcd: boolean;
   readonly isOwnPostgres: boolean;
   readonly electionPrefix: string;
-  /** Whether single keys work: on a terminal. */
+  /** Whether keyboard shortcuts are available, which requires a TTY. */
   readonly hasKeys: boolean;
 }
 
-/** The start-up block: every address, and what to try next. */
-export function renderBanner(facts: BannerFacts, style: Style): string {
-  const { snapshot, webUrl, apiUrl } = facts;
+/** Renders the startup banner with every address and some commands to try. */
+export function renderBanner(info: BannerInfo, style: Style): string {
+  const { snapshot, webUrl, apiUrl } = info;
   const arrow = style.good("➜");
-  const kind = facts.isOwnEtcd ? "in memory, gone when this stops" : "yours";
-  const places = [
+  const kind = info.isOwnEtcd ? "in memory, discarded on exit" : "external";
+  const addresses = [
     ...(webUrl === undefined
       ? [`  ${arrow}  ${style.bold("API")}     ${style.accent(`${apiUrl}api/`)}`]
       : [
@@ -37,24 +37,24 @@ export function renderBanner(facts: BannerFacts, style: Style): string {
       const name = (snapshot.members[index]?.name ?? "etcd").padEnd(6);
       return `  ${arrow}  ${style.bold(name)}  ${style.accent(endpoint)}  ${style.dim(kind)}`;
     }),
-    ...postgresLine(snapshot, facts, style),
+    ...postgresLine(snapshot, info, style),
     ...proxyLines(snapshot, style),
     ...ttlLine(snapshot, style),
-    `  ${arrow}  ${style.bold("Time")}    ${timeWords(facts, style)}`,
+    `  ${arrow}  ${style.bold("Time")}    ${describeTime(info, style)}`,
   ];
-  const heading = `  ${style.bold(style.good("leaderlab"))} ${facts.version}  ready in ${style.bold(`${Math.round(facts.readyInMs)} ms`)}`;
+  const heading = `  ${style.bold(style.good("leaderlab"))} ${info.version}  ready in ${style.bold(`${Math.round(info.readyInMs)} ms`)}`;
   return [
     "",
     heading,
     "",
-    ...places,
+    ...addresses,
     "",
-    ...nodeTable(facts, style),
+    ...nodeTable(info, style),
     "",
     `  ${style.bold("Try next")}`,
-    ...nextCommands(facts).map((command) => `    ${command}`),
+    ...nextCommands(info).map((command) => `    ${command}`),
     "",
-    `  ${style.dim(`${keysLine(facts)}Ctrl-C stops everything.`)}`,
+    `  ${style.dim(`${keysLine(info)}Ctrl-C stops everything.`)}`,
     "",
     "",
   ].join("\n");
@@ -62,41 +62,41 @@ export function renderBanner(facts: BannerFacts, style: Style): string {
 
 function ttlLine({ nodes, sessionTtlSeconds }: ClusterSnapshot, style: Style): string[] {
   if (nodes.length === 0) return [];
-  const words =
-    "of the election session: a killed leader is replaced within that (lnd's default: 90 s)";
+  const text =
+    "election session TTL: the longest wait for a killed leader's lease to expire (lnd's default: 90 s)";
   return [
-    `  ${style.good("➜")}  ${style.bold("TTL")}     ${sessionTtlSeconds} s  ${style.dim(words)}`,
+    `  ${style.good("➜")}  ${style.bold("TTL")}     ${sessionTtlSeconds} s  ${style.dim(text)}`,
   ];
 }
 
-function keysLine({ hasKeys, webUrl }: BannerFacts): string {
+function keysLine({ hasKeys, webUrl }: BannerInfo): string {
   if (!hasKeys) return "";
-  return `${webUrl === undefined ? "" : "o opens the page, "}k kills the leader, h helps; `;
+  return `${webUrl === undefined ? "" : "o opens the page, "}k kills the leader, h shows help; `;
 }
 
-/** A command for this playground, which it finds by itself only at the default port. */
-function labCommand(words: string, { apiUrl }: BannerFacts): string {
+/** Formats a command for this playground, adding `--api` unless it uses the default port. */
+function labCommand(text: string, { apiUrl }: BannerInfo): string {
   const isDefault = new URL(apiUrl).port === `${defaultWebPort}`;
-  return `leaderlab ${words}${isDefault ? "" : ` --api ${apiUrl}`}`;
+  return `leaderlab ${text}${isDefault ? "" : ` --api ${apiUrl}`}`;
 }
 
-function timeWords(facts: BannerFacts, style: Style): string {
-  const { snapshot, isOwnEtcd } = facts;
+function describeTime(info: BannerInfo, style: Style): string {
+  const { snapshot, isOwnEtcd } = info;
   const { speed } = snapshot.time;
   const hint = isOwnEtcd
-    ? `${labCommand("time pause", facts)}, or step, advance 60s, speed 10`
+    ? `${labCommand("time pause", info)}, or step, advance 60s, speed 10`
     : "fixed: an external etcd runs in real time";
-  const words = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
-  return `${words}  ${style.dim(hint)}`;
+  const text = speed === 0 ? "stopped" : speed === 1 ? "real" : `${speed} × real time`;
+  return `${text}  ${style.dim(hint)}`;
 }
 
 function postgresLine(
   { postgres }: ClusterSnapshot,
-  { isOwnPostgres }: BannerFacts,
+  { isOwnPostgres }: BannerInfo,
   style: Style,
 ): string[] {
   if (postgres === null) return [];
-  const kind = isOwnPostgres ? "the nodes' state, in memory, gone when this stops" : "yours";
+  const kind = isOwnPostgres ? "the nodes' state, in memory, discarded on exit" : "external";
   return [
     `  ${style.good("➜")}  ${style.bold("State")}   ${style.accent(postgres)}  ${style.dim(kind)}`,
   ];
@@ -104,19 +104,19 @@ function postgresLine(
 
 function proxyLines({ proxy }: ClusterSnapshot, style: Style): string[] {
   if (proxy === null) return [];
-  const line = (title: string, address: string, words: string) =>
-    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(address)}  ${style.dim(words)}`;
+  const line = (title: string, address: string, text: string) =>
+    `  ${style.good("➜")}  ${style.bold(title.padEnd(7))} ${style.accent(address)}  ${style.dim(text)}`;
   return [
     line(
       "Proxy",
       `https://${proxy.restAddress}`,
-      `gRPC ${proxy.grpcAddress}: to the node that leads`,
+      `gRPC ${proxy.grpcAddress}; routes to the leader`,
     ),
     line("", `http://${proxy.adminAddress}`, "/leader /ready /live /metrics, grpc.health.v1"),
   ];
 }
 
-function nodeTable({ snapshot: { nodes }, peers }: BannerFacts, style: Style): string[] {
+function nodeTable({ snapshot: { nodes }, peers }: BannerInfo, style: Style): string[] {
   if (nodes.length === 0) return ["  No nodes: this etcd is for your own programs."];
   const rows = [...nodes, ...peers].map((node) => [
     node.name,
@@ -138,19 +138,19 @@ function nodeTable({ snapshot: { nodes }, peers }: BannerFacts, style: Style): s
   return [
     style.dim(line(head)),
     ...rows.map(line),
-    style.dim(`  Macaroons are in ${macaroons} below it, once a node has led.`),
+    style.dim(`  Macaroons appear in the subfolder ${macaroons} once a node has been leader.`),
     ...(peers.length === 0
       ? []
       : [
           style.dim(
-            `  ${peers.map(({ name }) => name).join(", ")}: not in the cluster, on one chain with it.`,
+            `  ${peers.map(({ name }) => name).join(", ")}: outside the cluster, on the same chain.`,
           ),
         ]),
   ];
 }
 
-function nextCommands(facts: BannerFacts): string[] {
-  const { snapshot, apiUrl, peers, electionPrefix } = facts;
+function nextCommands(info: BannerInfo): string[] {
+  const { snapshot, apiUrl, peers, electionPrefix } = info;
   const [first] = snapshot.nodes;
   const [peer] = peers;
   const endpoints = snapshot.etcdEndpoints.join(",");
@@ -158,7 +158,7 @@ function nextCommands(facts: BannerFacts): string[] {
     return [
       `etcdctl --endpoints=${endpoints} put key value`,
       `curl -H Content-Type:application/json -d '{"name":"worker-1"}' ${apiUrl}api/programs`,
-      `npx --no ${labCommand("fault blackhole --link worker-1:etcd", facts)}`,
+      `npx --no ${labCommand("fault blackhole --link worker-1:etcd", info)}`,
     ];
   }
   const lncli = ({ tlsCertPath, rpcAddress }: { tlsCertPath: string; rpcAddress: string }) =>
@@ -171,7 +171,7 @@ function nextCommands(facts: BannerFacts): string[] {
       : [
           `${lncli(first)} addinvoice 1000`,
           `${lncli(peer)} payinvoice --force PAYMENT_REQUEST`,
-          `npx --no ${labCommand("mine 6", facts)}`,
+          `npx --no ${labCommand("mine 6", info)}`,
         ]),
     `curl -X POST ${apiUrl}api/nodes/${first.name}/kill`,
   ];

@@ -7,8 +7,8 @@ import { channelOptionsFor } from "@leaderlab/rpc/client";
 const timeoutMs = 5000;
 
 /**
- * Reads a key from each etcd, and reports the first one that does not respond. lnd itself would wait forever without a
- * message, but users of this command need one.
+ * Reads a key from each etcd endpoint, and returns an error message for the first one that fails.
+ * Without this check, the nodes would wait forever in silence, as the real lnd does.
  */
 export async function checkEtcd(
   endpoints: readonly EtcdEndpoint[],

@@ -5,30 +5,32 @@ import { InputError } from "../command-line/usage-error.ts";
 import { decodeText, readFile } from "../files/read-file.ts";
 import type { PeersOptions } from "./up-options.ts";
 
-/** The largest file for --network. */
+/** The size limit for the `--network` file. */
 const maxPlanBytes = 1024 * 1024;
 
-/** What the command line and a file ask for, together. Throws an InputError that names the mistake. */
-export function planOf({ file, ...given }: PeersOptions): NetworkPlan {
+/**
+ * Merges the command line with the `--network` file. Throws an InputError if the result is invalid.
+ */
+export function buildNetworkPlan({ file, ...given }: PeersOptions): NetworkPlan {
   if ((given.mineEveryMs ?? shortestPeriodMs) < shortestPeriodMs) {
     throw new InputError(`--mine-every takes ${shortestPeriodMs}ms or longer, such as 10s`);
   }
   if (file === undefined) return given;
-  const read = readPlan(file);
+  const fromFile = readPlan(file);
   const plan = {
-    peers: [...new Set([...given.peers, ...read.peers])],
-    channels: [...read.channels, ...given.channels],
-    mineEveryMs: given.mineEveryMs ?? read.mineEveryMs,
+    peers: [...new Set([...given.peers, ...fromFile.peers])],
+    channels: [...fromFile.channels, ...given.channels],
+    mineEveryMs: given.mineEveryMs ?? fromFile.mineEveryMs,
   };
   const known = [clusterName, ...plan.peers];
-  const named = plan.channels.flatMap(({ from, to }) => [from, to]);
-  const unknown = named.find((name) => !known.includes(name));
+  const endpoints = plan.channels.flatMap(({ from, to }) => [from, to]);
+  const unknown = endpoints.find((name) => !known.includes(name));
   if (unknown === undefined) return plan;
   throw new InputError(`${file}: a channel names ${unknown}, which is not among the peers`);
 }
 
-/** Opens the channels. Rejects with an InputError when a node refuses one. */
-export async function openPlanned(network: LabNetwork, plan: NetworkPlan): Promise<void> {
+/** Opens the plan's channels. Rejects with an InputError if a node refuses one. */
+export async function openPlannedChannels(network: LabNetwork, plan: NetworkPlan): Promise<void> {
   try {
     await network.openChannels(plan.channels);
   } catch (error) {

@@ -1,12 +1,12 @@
 import { spawn } from "node:child_process";
 
-/** The program that opens an address in the user's browser, with its arguments. */
+/** The command that opens a URL in the default browser, by platform. */
 const openers: { readonly [platform: string]: readonly [string, ...string[]] } = {
   darwin: ["open"],
   win32: ["cmd", "/c", "start", ""],
 };
 
-/** Opens an address in the browser. Resolves with whether that was possible. */
+/** Opens a URL in the default browser. Resolves with whether that succeeded. */
 export function openPage(url: string, platform: string = process.platform): Promise<boolean> {
   const [program, ...args] = openers[platform] ?? ["xdg-open"];
   return new Promise((resolve) => {

@@ -32,7 +32,7 @@ test("keys open the page, kill the leader and list themselves", async () => {
   press("k");
   assert.equal(cluster.node(leader).status, "killed");
   press("k");
-  assert.match(said, /no node leads now/);
+  assert.match(said, /there is no leader to kill/);
   press("o");
   await Promise.resolve();
   assert.deepEqual(opened, ["http://127.0.0.1:5170/"]);

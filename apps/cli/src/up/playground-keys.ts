@@ -1,8 +1,8 @@
 import type { Cluster } from "@leaderlab/cluster";
 import type { TerminalKeys } from "../terminal/terminal-keys.ts";
 
-/** What the keys of `leaderlab up` need. */
-export interface PlaygroundKeysParts {
+/** Dependencies of `listenToKeys`. */
+export interface PlaygroundKeysDeps {
   readonly cluster: Pick<Cluster, "snapshot" | "node">;
   /** Undefined with `--no-web`. */
   readonly webUrl: string | undefined;
@@ -14,14 +14,14 @@ const pageHelp = `
   o       opens the page`;
 const keysHelp = `
   k       kills the leader
-  h       shows this
+  h       shows this help
   Ctrl-C  stops everything
 
 `;
 
-/** Lets a person steer a playground by single keys. The returned function ends that. */
-export function listenToKeys(keys: TerminalKeys, parts: PlaygroundKeysParts): () => void {
-  const { cluster, webUrl, openPage, out } = parts;
+/** Handles the keyboard shortcuts of `leaderlab up`. Returns a function that stops listening. */
+export function listenToKeys(keys: TerminalKeys, deps: PlaygroundKeysDeps): () => void {
+  const { cluster, webUrl, openPage, out } = deps;
   const help = () => out(`${webUrl === undefined ? "" : pageHelp}${keysHelp}`);
   const actions: { readonly [key: string]: () => void | Promise<void> } = {
     async o() {
@@ -30,7 +30,7 @@ export function listenToKeys(keys: TerminalKeys, parts: PlaygroundKeysParts): ()
     },
     async k() {
       const { leader } = cluster.snapshot();
-      if (leader === null) out("  no node leads now\n");
+      if (leader === null) out("  there is no leader to kill\n");
       else await cluster.node(leader).kill();
     },
     h: help,
@@ -38,7 +38,8 @@ export function listenToKeys(keys: TerminalKeys, parts: PlaygroundKeysParts): ()
     "\r": () => out("\n"),
   };
   return keys.listen((key) => {
-    const act = Object.hasOwn(actions, key) ? actions[key] : undefined;
-    void act?.();
+    const action = Object.hasOwn(actions, key) ? actions[key] : undefined;
+    // A node that is already stopping refuses to be killed.
+    Promise.resolve(action?.()).catch((error: Error) => out(`  ${error.message}\n`));
   });
 }

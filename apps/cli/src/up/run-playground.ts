@@ -25,7 +25,7 @@ import {
 } from "@leaderlab/lnd-sim";
 import { type Playground, startPlayground } from "@leaderlab/playground";
 import { InputError } from "../command-line/usage-error.ts";
-import { addFolderToError } from "../files/name-folder.ts";
+import { addFolderToError } from "../files/folder-error.ts";
 import { checkTimelineFile, recordTimeline } from "../files/record-timeline.ts";
 import { version } from "../process/version.ts";
 import { renderEvent } from "../terminal/event-line.ts";
@@ -34,8 +34,8 @@ import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts
 import { visibleValue } from "../terminal/visible-terminal.ts";
 import { renderBanner } from "./banner.ts";
 import { checkEtcd } from "./check-etcd.ts";
-import { explainTakenPort } from "./explain-taken-port.ts";
-import { openPlanned, planOf } from "./network-plan.ts";
+import { explainListenError } from "./listen-error.ts";
+import { buildNetworkPlan, openPlannedChannels } from "./network-plan.ts";
 import { openPage } from "./open-page.ts";
 import { listenToKeys } from "./playground-keys.ts";
 import { defaultWebPort, type UpOptions } from "./up-options.ts";
@@ -45,7 +45,7 @@ const startLimitMs = 30_000;
 const noLeaderText =
   "no node became SERVER_ACTIVE, so no channel can be opened; start without channels to see why";
 
-/** Runs the playground until it is asked to stop, and leaves nothing behind. */
+/** Runs the playground until the process receives a signal, then removes its temporary files. */
 export async function runPlayground(options: UpOptions, terminal: Terminal): Promise<Ending> {
   const stopped = firstSignal(terminal);
   const folder = createRunFolder();
@@ -64,13 +64,13 @@ async function run(
   stopped: Promise<unknown>,
   terminal: Terminal,
 ): Promise<Ending> {
-  const complain = (problem: string) => terminal.err(`leaderlab up: ${visibleValue(problem)}\n`);
+  const printError = (problem: string) => terminal.err(`leaderlab up: ${visibleValue(problem)}\n`);
   const { timelinePath } = options;
   const problem =
     (timelinePath === undefined ? undefined : checkTimelineFile(timelinePath)) ??
     (await checkEtcd(options.etcd, terminal.clock));
   if (problem !== undefined) {
-    complain(problem);
+    printError(problem);
     return { code: 1 };
   }
   let cluster: Cluster | undefined;
@@ -81,10 +81,10 @@ async function run(
     ({ cluster, peers } = started);
     playground = await serve(started, options, terminal);
     if (timelinePath !== undefined) {
-      const recording = { path: timelinePath, clock: terminal.clock, onProblem: complain };
+      const recording = { path: timelinePath, clock: terminal.clock, onProblem: printError };
       recordTimeline(cluster.timeline, recording);
     }
-    show({ ...started, playground }, options, terminal);
+    printOutput({ ...started, playground }, options, terminal);
     if (terminal.keys !== undefined && !options.isJson) {
       const { keys, out } = terminal;
       const webUrl = options.hasWeb ? playground.url : undefined;
@@ -95,9 +95,9 @@ async function run(
     return { code: 0 };
   } catch (error) {
     const text =
-      error instanceof MissingPackageError ? error.message : explainTakenPort(error, options);
+      error instanceof MissingPackageError ? error.message : explainListenError(error, options);
     if (text === undefined) throw addFolderToError(error, folder);
-    complain(text);
+    printError(text);
     return { code: 1 };
   } finally {
     await playground?.stop();
@@ -106,37 +106,41 @@ async function run(
   }
 }
 
-/** Serves the API and, unless it was left out, the page. */
+/** Serves the API and, unless `--no-web` is set, the page. */
 async function serve(
   { cluster, network }: Started,
   { webPort, hasWeb: hasPage }: UpOptions,
   { clock }: Terminal,
 ): Promise<Playground> {
-  const served = { cluster, network, clock, hasPage };
+  const options = { cluster, network, clock, hasPage };
   try {
-    return await startPlayground({ ...served, port: webPort ?? defaultWebPort });
+    return await startPlayground({ ...options, port: webPort ?? defaultWebPort });
   } catch (error) {
-    const isTaken = (error as NodeJS.ErrnoException).code === "EADDRINUSE";
-    // Several playgrounds without a page run beside each other: this port was not asked for.
-    if (!isTaken || hasPage || webPort !== undefined) throw error;
-    return startPlayground({ ...served, port: 0 });
+    const isInUse = (error as NodeJS.ErrnoException).code === "EADDRINUSE";
+    // With --no-web and no explicit --port, fall back to a free port so that several playgrounds
+    // can run at once.
+    if (!isInUse || hasPage || webPort !== undefined) throw error;
+    return startPlayground({ ...options, port: 0 });
   }
 }
 
 interface Started {
   readonly cluster: Cluster;
   readonly peers: readonly Peer[];
-  /** The chain and the channels; undefined without peers. */
+  /** The chain and its channels. Undefined if there are no peers. */
   readonly network: LabNetwork | undefined;
 }
 
-/** The cluster and its peers, with their channels; when one of them does not start, all are stopped. */
+/**
+ * Starts the cluster and its peers, and opens their channels. If anything fails, everything is
+ * stopped.
+ */
 async function start(options: UpOptions, folder: string, terminal: Terminal): Promise<Started> {
   const { random } = terminal;
   const clock = createScaledClock(terminal.clock);
   const { nodes, rpcPort, restPort, lightningNetworkDir } = options;
   const etcd: readonly EtcdEndpoint[] = options.etcd;
-  const plan = planOf(options.network);
+  const plan = buildNetworkPlan(options.network);
   checkLndFlags(options.lndFlags, folder);
   const lightning: LightningNetwork =
     lightningNetworkDir === ""
@@ -163,8 +167,8 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
   });
   const peers: Peer[] = [];
   const startingPeers = plan.peers.map(async (name, index) => {
-    const behind = (first: number) => (first === 0 ? 0 : first + nodes + index);
-    const ports = { rpcPort: behind(rpcPort), restPort: behind(restPort) };
+    const peerPort = (first: number) => (first === 0 ? 0 : first + nodes + index);
+    const ports = { rpcPort: peerPort(rpcPort), restPort: peerPort(restPort) };
     const flags = withAddress(options.lndFlags, index + 1);
     peers[index] = await startPeer({ name, clock, random, folder, lightning, flags, ...ports });
   });
@@ -176,11 +180,12 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
     const network = ledger && networkOf(ledger, cluster, peers);
     void watchPayments(cluster.timeline, peers, () => !ledger?.channels.length);
     if (ledger !== undefined) await watchLedger(ledger, cluster, peers);
-    // Channels need a wallet, and so does a script that reads the macaroon once the network is ready.
-    const isServed = network !== undefined && nodes > 0 && (await servesSoon(cluster));
+    // Wait for the wallet: channels need it, and scripts read the macaroon as soon as the banner is
+    // printed.
+    const hasLeader = network !== undefined && nodes > 0 && (await waitForLeader(cluster));
     if (network !== undefined && plan.channels.length > 0) {
-      if (nodes > 0 && !isServed) throw new InputError(noLeaderText);
-      await openPlanned(network, plan);
+      if (nodes > 0 && !hasLeader) throw new InputError(noLeaderText);
+      await openPlannedChannels(network, plan);
     }
     if (network !== undefined && plan.mineEveryMs !== undefined) {
       mineEvery(plan.mineEveryMs, network, clock);
@@ -194,8 +199,11 @@ async function start(options: UpOptions, folder: string, terminal: Terminal): Pr
   }
 }
 
-/** Waits for a leader that serves. False if there is none in time: a flag holds it, or another cluster leads. */
-function servesSoon({ clock, timeline, sessionTtlSeconds }: Cluster): Promise<boolean> {
+/**
+ * Waits for a node to reach SERVER_ACTIVE. Returns false on timeout, as when a flag holds the node
+ * or another cluster leads.
+ */
+function waitForLeader({ clock, timeline, sessionTtlSeconds }: Cluster): Promise<boolean> {
   const isActive = (event: TimelineEvent) =>
     event.kind === "state" && event.state === "SERVER_ACTIVE";
   // On an external etcd, the keys of an earlier run may have to expire first.
@@ -213,12 +221,16 @@ function mineEvery(everyMs: number, network: LabNetwork, clock: Clock): void {
   });
 }
 
-interface Shown extends Started {
+interface Running extends Started {
   readonly playground: Playground;
 }
 
-/** Prints the start-up block, then every event, including earlier ones. */
-function show({ cluster, peers, playground }: Shown, options: UpOptions, terminal: Terminal): void {
+/** Prints the startup banner and the events so far, then each new event. */
+function printOutput(
+  { cluster, peers, playground }: Running,
+  options: UpOptions,
+  terminal: Terminal,
+): void {
   const snapshot = cluster.snapshot();
   const readyInMs = terminal.clock.now() - terminal.startedMs;
   const apiUrl = playground.url;
@@ -236,7 +248,7 @@ function show({ cluster, peers, playground }: Shown, options: UpOptions, termina
   const style = createStyle(terminal.hasColor);
   const isOwnEtcd = options.etcd.length === 0;
   const isOwnPostgres = options.postgres?.dsn === undefined;
-  const facts = {
+  const info = {
     version,
     readyInMs,
     snapshot,
@@ -248,20 +260,20 @@ function show({ cluster, peers, playground }: Shown, options: UpOptions, termina
     electionPrefix,
     hasKeys: terminal.keys !== undefined,
   };
-  terminal.out(renderBanner(facts, style));
+  terminal.out(renderBanner(info, style));
   for (const event of cluster.timeline.events) terminal.out(renderEvent(event, style));
   cluster.timeline.onEvent((event) => {
-    // An open page tries an invoice every second, which would bury everything else.
+    // An open page creates an invoice every second, which would flood the output.
     if (!event.kind.startsWith("invoice")) terminal.out(renderEvent(event, style));
   });
 }
 
-/** Where a peer is, as plain JSON. */
+/** Returns a peer's connection details as JSON. */
 function describePeer({ name, rpcAddress, restAddress, tlsCertPath, macaroonPath }: Peer) {
   return { name, rpcAddress, restAddress, tlsCertPath, macaroonPath };
 }
 
-/** Throws an InputError with lnd's reason for flags that no node would start with. */
+/** Throws an InputError with lnd's own message if lnd would reject these flags. */
 function checkLndFlags(flags: readonly string[], folder: string): void {
   if (flags.length === 0) return;
   const parsed = parseLndConfig([`--lnddir=${folder}`, "--bitcoin.regtest", ...flags]);
@@ -269,8 +281,8 @@ function checkLndFlags(flags: readonly string[], folder: string): void {
   throw new InputError(`--lnd-flag: ${parsed.stderr.at(-1) ?? "lnd exits at once with it"}`);
 }
 
-/** Apps want a node's URI, so each node of a network announces an address unless the user has named one. */
-function withAddress(flags: readonly string[], place: number): readonly string[] {
+/** Adds `--externalip` unless the user has set an address, because apps often need a node's URI. */
+function withAddress(flags: readonly string[], index: number): readonly string[] {
   if (flags.some((flag) => flag.startsWith("--external"))) return flags;
-  return [...flags, `--externalip=127.0.0.1:${9735 + place}`];
+  return [...flags, `--externalip=127.0.0.1:${9735 + index}`];
 }

@@ -22,42 +22,47 @@ import { versionFlag } from "../lnd/version-flag.ts";
 export interface UpOptions {
   readonly nodes: number;
   readonly ttlSeconds: number;
-  /** How much faster the cluster's time runs than the machine's. */
+  /** The speed of the cluster's clock, as a multiple of real time. */
   readonly speed: number;
-  /** Empty: an etcd in memory. */
+  /** External etcd endpoints. If there are none, an in-memory etcd is started. */
   readonly etcd: readonly EtcdEndpoint[];
   readonly namespace: string;
-  /** Undefined: the nodes' state is stored in etcd. */
+  /** Undefined if the nodes store their state in etcd. */
   readonly postgres: PostgresOptions | undefined;
-  /** The port of the page and the API; undefined: the default one or, without a page, a free one if that is taken. */
+  /**
+   * The port of the page and the API. Undefined means the default port, with a fallback to a free
+   * one under `--no-web`.
+   */
   readonly webPort: number | undefined;
-  /** Ports; 0 for free ones. */
+  /** For this and the other ports, 0 picks a free one. */
   readonly etcdPort: number;
-  /** How many members the etcd in memory has. */
+  /** The number of members of the in-memory etcd. */
   readonly etcdMembers: number;
   readonly restPort: number;
   readonly rpcPort: number;
-  /** The ports of a proxy in front of the nodes; undefined for none. */
+  /** The ports of the proxy in front of the nodes. Undefined if there is no proxy. */
   readonly proxy: ProxyPorts | undefined;
-  /** Nodes outside of the cluster, channels and blocks. */
+  /** Peers outside the cluster, channels and mining. */
   readonly network: PeersOptions;
-  /** A folder in which other processes' nodes are found for payments; empty: none. */
+  /**
+   * A folder shared with other processes so that their nodes can pay each other. Empty if unused.
+   */
   readonly lightningNetworkDir: string;
-  /** Flags of lnd for every node and peer. */
+  /** lnd flags for every node and peer. */
   readonly lndFlags: readonly string[];
   readonly hasWeb: boolean;
   readonly isJson: boolean;
-  /** A file for the timeline as JSON lines. */
+  /** The file that the timeline is written to, as JSON lines. */
   readonly timelinePath: string | undefined;
 }
 
-/** Who the cluster is connected to. */
+/** The peers and channels given on the command line. */
 export interface PeersOptions extends NetworkPlan {
-  /** A file with more of the same. */
+  /** The `--network` file, which adds further peers and channels. */
   readonly file: string | undefined;
 }
 
-/** The proxy's ports for clients, and for probes and people. */
+/** The proxy's client ports and its admin port. */
 export interface ProxyPorts {
   readonly grpcPort: number;
   readonly restPort: number;
@@ -66,11 +71,11 @@ export interface ProxyPorts {
 
 const maxNodes = 50;
 const maxMembers = 7;
-/** etcd's own limit on a lease. */
+/** etcd's maximum lease TTL. */
 const maxTtlSeconds = 9_000_000_000;
 const maxPort = 65_535;
 const maxSpeed = 1000;
-/** The port of the page and the API. */
+/** The default port of the page and the API. */
 export const defaultWebPort = 5170;
 
 const flags = {
@@ -88,21 +93,21 @@ const flags = {
   }),
   speed: flag({
     placeholder: "X",
-    help: "The cluster's time runs X times as fast as this machine's, up to 1000; with 0 it is stopped. Not with --etcd, whose leases run in real time.",
+    help: "Run the cluster's clock at X times real time, up to 1000; 0 pauses it. Cannot be combined with --etcd, whose leases run in real time.",
     initial: "1",
     read: readSpeed,
   }),
   etcd: repeatedFlag({
     placeholder: "URL",
-    help: "A real etcd instead of the one in memory; repeat it for several members, over which the nodes are distributed.",
+    help: "Use an external etcd instead of the in-memory one. Repeat the flag for several members; the nodes are spread across them.",
     read: anyText,
   }),
   "etcd-user": flag({
     placeholder: "NAME:PASSWORD",
-    help: "The user to log in with.",
+    help: "The etcd user to log in as.",
     read: anyText,
   }),
-  "etcd-insecure-skip-verify": toggle("Accept any certificate of an https etcd."),
+  "etcd-insecure-skip-verify": toggle("Do not verify etcd's TLS certificate."),
   db: choice({
     placeholder: "BACKEND",
     help: "etcd or postgres: where the nodes store their state. With postgres, etcd is only used for the election. Default: etcd.",
@@ -110,11 +115,11 @@ const flags = {
   }),
   postgres: flag({
     placeholder: "DSN",
-    help: "A real Postgres instead of the one in memory; implies --db postgres.",
+    help: "Use an external Postgres instead of the in-memory one; implies --db postgres.",
     read: anyText,
   }),
   "no-election": toggle(
-    "With postgres: all nodes run at once on one database, which nothing prevents.",
+    "With postgres: disable leader election, so that all nodes write to one database at once.",
   ),
   namespace: flag({
     placeholder: "NS",
@@ -129,13 +134,13 @@ const flags = {
   }),
   "etcd-port": flag({
     placeholder: "P",
-    help: "The port of the etcd in memory.",
+    help: "The port of the in-memory etcd.",
     initial: "2379",
     read: port,
   }),
   "etcd-members": flag({
     placeholder: "N",
-    help: `The number of members of the etcd in memory, from 1 to ${maxMembers}, on the ports after the first one's. With several they elect a leader of their own, and each node talks to one of them.`,
+    help: `The number of members of the in-memory etcd, from 1 to ${maxMembers}, on consecutive ports. The members elect their own Raft leader, and each node connects to one of them.`,
     initial: "1",
     read: integerBetween(1, maxMembers),
   }),
@@ -156,31 +161,31 @@ const flags = {
   ),
   "proxy-ports": flag({
     placeholder: "GRPC,REST,ADMIN",
-    help: "Other ports for it, 0 for free ones; implies --proxy.",
+    help: "The proxy's ports, with 0 for a free one; implies --proxy.",
     read: readProxyPorts,
   }),
   peer: toggle(
-    "Adds a node outside the cluster, alice, with her own wallet and the ports after the nodes': it pays the nodes and is paid by them.",
+    "Adds alice, a node outside the cluster with its own wallet, which can pay the cluster and be paid by it. It uses the next ports after the nodes.",
   ),
   peers: flag({
     placeholder: "NAME,…",
-    help: "More such nodes, by their names.",
+    help: "Adds further peers with these names.",
     initial: "",
     read: readPeers,
   }),
   channel: repeatedFlag({
     placeholder: "FROM:TO=SAT",
-    help: "A channel that is open from the start; lnd is the cluster. FROM:TO=SAT,PUSHED gives the other side a part.",
+    help: "Opens a channel at startup; the name lnd stands for the cluster. FROM:TO=SAT,PUSHED pushes part of the capacity to the other side.",
     read: readChannel,
   }),
   "mine-every": flag({
     placeholder: "DURATION",
-    help: "Mines a block this often. Default: only with leaderlab mine.",
+    help: "Mines a block at this interval. Default: only with leaderlab mine.",
     read: duration,
   }),
   network: flag({
     placeholder: "FILE",
-    help: "Peers, channels and mineEvery from a YAML file.",
+    help: "Reads peers, channels and mineEvery from a YAML file.",
     read: anyText,
   }),
   "accept-keysend": toggle("Every node and peer accepts keysend payments."),
@@ -188,7 +193,7 @@ const flags = {
   "lnd-version": versionFlag("The version of lnd that every node and peer simulates"),
   "lnd-flag": repeatedFlag({
     placeholder: "FLAG",
-    help: "A flag of lnd for every node and peer, such as --lnd-flag=--requireinterceptor.",
+    help: "An lnd flag for every node and peer, such as --lnd-flag=--requireinterceptor.",
     read: anyText,
   }),
   "lightning-network": flag({
@@ -197,18 +202,20 @@ const flags = {
     initial: "",
     read: readFolder,
   }),
-  "no-web": toggle("No page, only the API, which leaderlab time, fault, mine and others need."),
+  "no-web": toggle(
+    "Serve only the API, without the page. Commands such as leaderlab time, fault and mine still work.",
+  ),
   json: toggle("Print the output as one JSON object per line."),
   timeline: flag({
     placeholder: "FILE",
-    help: "Write the timeline to a file as it grows: JSON lines, a header first. An old file is replaced.",
+    help: "Stream the timeline to a file as JSON lines, starting with a header. An existing file is replaced.",
     read: anyText,
   }),
 };
 
 type Values = FlagValues<typeof flags>;
 
-/** The command line of `leaderlab up`. */
+/** The command-line definition of `leaderlab up`. */
 export const upLine: CommandLine<typeof flags, UpOptions> = {
   name: "up",
   forms: ["[flags]"],
@@ -226,7 +233,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
     if (nodes === 0) checkWithoutNodes(values);
     const user = parseEtcdUser(values["etcd-user"]);
     const insecureSkipVerify = values["etcd-insecure-skip-verify"];
-    const network = networkOptionsOf(values);
+    const network = readNetworkOptions(values);
     const { timeline, network: planFile } = values;
     if (timeline !== undefined && planFile !== undefined) {
       checkOutput("--timeline", timeline, [planFile]);
@@ -244,7 +251,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
     }
     if (values["etcd-members"] > 1 && values.etcd.length > 0) {
       throw new UsageError(
-        "--etcd-members is for the etcd in memory; with --etcd, name each member",
+        "--etcd-members applies only to the in-memory etcd; with --etcd, list each member",
       );
     }
     return {
@@ -255,7 +262,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
         .flatMap((text) => text.split(","))
         .map((url) => ({ ...parseEtcdEndpoint(url), insecureSkipVerify, ...(user && { user }) })),
       namespace: values.namespace,
-      postgres: postgresOf(values),
+      postgres: readPostgresOptions(values),
       webPort: values.port,
       etcdPort: values["etcd-port"],
       etcdMembers: values["etcd-members"],
@@ -264,7 +271,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
       proxy: values["proxy-ports"] ?? (values.proxy ? defaultProxyPorts : undefined),
       network,
       lightningNetworkDir: values["lightning-network"],
-      lndFlags: lndFlagsOf(values),
+      lndFlags: collectLndFlags(values),
       hasWeb: !values["no-web"],
       isJson: values.json,
       timelinePath: timeline,
@@ -272,7 +279,7 @@ export const upLine: CommandLine<typeof flags, UpOptions> = {
   },
 };
 
-/** Refuses what only nodes have. */
+/** Rejects flags that make no sense with `--nodes 0`. */
 function checkWithoutNodes(values: Values): void {
   const given = [
     ["--proxy", values.proxy || values["proxy-ports"] !== undefined],
@@ -281,16 +288,16 @@ function checkWithoutNodes(values: Values): void {
     ["--network", values.network !== undefined],
     ["--peer", values.peer || values.peers.length > 0],
   ] as const;
-  const wrong = given.find(([, isGiven]) => isGiven);
-  if (wrong === undefined) return;
-  throw new UsageError(`${wrong[0]} needs nodes: leave it out, or use --nodes 1 or more`);
+  const invalid = given.find(([, isGiven]) => isGiven);
+  if (invalid === undefined) return;
+  throw new UsageError(`${invalid[0]} needs nodes: leave it out, or use --nodes 1 or more`);
 }
 
-function lndFlagsOf(values: Values): readonly string[] {
+function collectLndFlags(values: Values): readonly string[] {
   const toggled = (["accept-keysend", "accept-amp"] as const).filter((name) => values[name]);
   const version = values["lnd-version"] ? [`sim.version=${values["lnd-version"].text}`] : [];
-  return [...toggled, ...version, ...values["lnd-flag"]].map((one) =>
-    one.startsWith("-") ? one : `--${one}`,
+  return [...toggled, ...version, ...values["lnd-flag"]].map((item) =>
+    item.startsWith("-") ? item : `--${item}`,
   );
 }
 
@@ -298,9 +305,13 @@ const maxPeers = 10;
 
 function readPeers(text: string): readonly string[] {
   const names = text === "" ? [] : text.split(",");
-  const wrong = names.find((name) => !/^[a-z][a-z0-9-]{0,30}$/.test(name) || name === clusterName);
-  if (wrong !== undefined) {
-    throw new UsageError(`--peers takes names of a to z, 0 to 9 and -, and not lnd: "${wrong}"`);
+  const invalid = names.find(
+    (name) => !/^[a-z][a-z0-9-]{0,30}$/.test(name) || name === clusterName,
+  );
+  if (invalid !== undefined) {
+    throw new UsageError(
+      `--peers takes names made of a-z, 0-9 and -, other than lnd: "${invalid}"`,
+    );
   }
   if (names.length > maxPeers) throw new UsageError(`--peers takes ${maxPeers} names at most`);
   return names;
@@ -315,13 +326,13 @@ function readChannel(text: string): ChannelOrder {
   throw new UsageError(`--channel takes FROM:TO=SATOSHIS, such as lnd:bob=1000000, not "${text}"`);
 }
 
-function networkOptionsOf(values: Values): PeersOptions {
+function readNetworkOptions(values: Values): PeersOptions {
   const peers = [...new Set([...(values.peer ? ["alice"] : []), ...values.peers])];
   const { channel: channels, network: file } = values;
   const known = [clusterName, ...peers];
   const unknown = channels
     .flatMap(({ from, to }) => [from, to])
-    .find((one) => !known.includes(one));
+    .find((item) => !known.includes(item));
   if (unknown !== undefined && file === undefined) {
     throw new UsageError(`--channel names ${unknown}; add it to --peers`);
   }
@@ -337,12 +348,12 @@ function networkOptionsOf(values: Values): PeersOptions {
 const defaultProxyPorts: ProxyPorts = { grpcPort: 11_009, restPort: 8090, adminPort: 9110 };
 
 function readProxyPorts(text: string): ProxyPorts {
-  const [grpcPort, restPort, adminPort, ...more] = text.split(",").map((one) => {
-    if (/^\d{1,5}$/.test(one) && Number(one) <= maxPort) return Number(one);
+  const [grpcPort, restPort, adminPort, ...extra] = text.split(",").map((item) => {
+    if (/^\d{1,5}$/.test(item) && Number(item) <= maxPort) return Number(item);
     throw new UsageError(`--proxy-ports takes GRPC,REST,ADMIN, such as 0,0,0, not "${text}"`);
   });
   if (grpcPort !== undefined && restPort !== undefined && adminPort !== undefined) {
-    if (more.length === 0) return { grpcPort, restPort, adminPort };
+    if (extra.length === 0) return { grpcPort, restPort, adminPort };
   }
   throw new UsageError(`--proxy-ports takes three ports: GRPC,REST,ADMIN, not "${text}"`);
 }
@@ -358,7 +369,7 @@ function readSpeed(text: string): number {
   throw new UsageError(`--speed takes a number from 0 to ${maxSpeed}, not "${text}"`);
 }
 
-function postgresOf(values: Values): PostgresOptions | undefined {
+function readPostgresOptions(values: Values): PostgresOptions | undefined {
   const { db = values.postgres === undefined ? "etcd" : "postgres", postgres: dsn } = values;
   const hasElection = !values["no-election"];
   if (db === "postgres") return { hasElection, ...(dsn !== undefined && { dsn }) };

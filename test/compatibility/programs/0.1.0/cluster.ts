@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
+import { mkdtempSync } from "node:fs";
 import { test } from "node:test";
+import { createScaledClock, createSystemRandom } from "@leaderlab/clock";
+import { createRealClock } from "@leaderlab/clock/real";
 import {
   awaitEvent,
   causesOf,
@@ -80,7 +83,12 @@ test("faults are parsed, injected and described", async () => {
   assert.equal(describeActive(await cluster.inject(spec)).id, "fault-1");
   assert.ok(fieldsOfFault("latency").some(({ name }) => name === "latencyMs"));
   assert.throws(() => parseFaultSpec({ kind: "none" }), FaultError);
-  assert.throws(() => cluster.time.setSpeed(-1), TimeError);
+});
+
+test("real time cannot be advanced while it runs", async () => {
+  const deps = { clock: createScaledClock(createRealClock()), random: createSystemRandom() };
+  await using cluster = await startCluster({ ...deps, folder: mkdtempSync("cluster-"), nodes: 1 });
+  await assert.rejects(cluster.time.advance(1), TimeError);
 });
 
 test("a scenario runs, whether it is read from YAML or written as an object", async () => {

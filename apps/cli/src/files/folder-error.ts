@@ -1,4 +1,7 @@
-/** An error that names the folder where a write failed: Node says only that a disk is full, not where. */
+/**
+ * Adds the folder to a write error's message, because Node reports a full disk without saying which
+ * one.
+ */
 export function addFolderToError(error: unknown, folder: string): unknown {
   if (!(error instanceof Error && "syscall" in error && error.syscall === "write")) return error;
   if (error.message.includes(folder)) return error;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { addFolderToError } from "./name-folder.ts";
+import { addFolderToError } from "./folder-error.ts";
 
 test("a write that fails on a full disk names its folder, once", () => {
   const error = Object.assign(new Error("ENOSPC: no space left on device, write"), {

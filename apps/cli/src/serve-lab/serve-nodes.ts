@@ -1,21 +1,21 @@
 import { type HeldLab, startHeldLab } from "@leaderlab/check/lab";
 import { ListenError } from "@leaderlab/lnd-sim";
 import { type Ending, firstSignal, type Terminal } from "../terminal/terminal.ts";
-import { describePlace, type NamedHeldNode, renderPlaces } from "./described-place.ts";
+import { describeNode, type NamedHeldNode, renderNodeTable } from "./describe-node.ts";
 import { startLabControl } from "./lab-control.ts";
 import type { ServeLabOptions } from "./serve-lab-options.ts";
 
-/** Holds nodes in the given states until it is asked to stop. */
-export async function servePlaces(options: ServeLabOptions, terminal: Terminal): Promise<Ending> {
+/** Holds nodes in the requested states until the process receives a signal. */
+export async function serveNodes(options: ServeLabOptions, terminal: Terminal): Promise<Ending> {
   const stopped = firstSignal(terminal);
   try {
     await using lab = await startHeldLab({ clock: terminal.clock, random: terminal.random });
     await serve(lab, options, terminal, stopped);
     return { code: 0 };
   } catch (error) {
-    const taken = takenPort(error);
-    if (taken === undefined) throw error;
-    terminal.err(`leaderlab serve-lab: cannot listen on port ${taken}; choose another one\n`);
+    const port = findUnavailablePort(error);
+    if (port === undefined) throw error;
+    terminal.err(`leaderlab serve-lab: cannot listen on port ${port}; choose another one\n`);
     return { code: 1 };
   }
 }
@@ -29,25 +29,27 @@ async function serve(
   const places: readonly NamedHeldNode[] = await Promise.all(
     wanted.map(async ({ name, state, ports }) => ({
       name,
-      place: await lab.hold(state, { ports, slowMs, isStoppable: true }),
+      slot: await lab.hold(state, { ports, slowMs, isStoppable: true }),
     })),
   );
-  const onChange = (place: NamedHeldNode) => {
-    if (isJson) terminal.out(`${JSON.stringify({ kind: "state", ...describePlace(place) })}\n`);
-    else terminal.out(`${place.name} is ${place.place.state}\n`);
+  const onChange = (node: NamedHeldNode) => {
+    if (isJson) terminal.out(`${JSON.stringify({ kind: "state", ...describeNode(node) })}\n`);
+    else terminal.out(`${node.name} is ${node.slot.state}\n`);
   };
   await using control = await startLabControl({ port: controlPort, places, onChange });
   if (isJson) {
-    const ready = { kind: "ready", control: control.url, places: places.map(describePlace) };
+    const ready = { kind: "ready", control: control.url, places: places.map(describeNode) };
     terminal.out(`${JSON.stringify(ready)}\n`);
   } else {
-    terminal.out(renderPlaces(places));
-    terminal.out(`ready: states are changed at ${control.url}/places/NAME; Ctrl-C ends it\n`);
+    terminal.out(renderNodeTable(places));
+    terminal.out(
+      `ready: POST to ${control.url}/places/NAME to change a state; press Ctrl-C to stop\n`,
+    );
   }
   await stopped;
 }
 
-function takenPort(error: unknown): string | undefined {
+function findUnavailablePort(error: unknown): string | undefined {
   if (error instanceof ListenError) return error.place.address.split(":").at(-1);
   const { code, port } = error as NodeJS.ErrnoException & { readonly port?: number };
   return code === undefined || port === undefined ? undefined : `${port} (${code})`;

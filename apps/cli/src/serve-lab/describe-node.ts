@@ -1,14 +1,14 @@
 import type { HeldNodeSlot } from "@leaderlab/check/lab";
 
-/** A held node and its name. */
+/** A node that is held in a state, with its name. */
 export interface NamedHeldNode {
   readonly name: string;
-  readonly place: HeldNodeSlot;
+  readonly slot: HeldNodeSlot;
 }
 
-/** All that a test needs to know about a held node, as JSON. */
-export function describePlace({ name, place }: NamedHeldNode) {
-  const { state, ports, lndDir, certificatePath, macaroonPath } = place;
+/** Returns a held node's state and connection details, as JSON. */
+export function describeNode({ name, slot }: NamedHeldNode) {
+  const { state, ports, lndDir, certificatePath, macaroonPath } = slot;
   return {
     name,
     state,
@@ -20,10 +20,10 @@ export function describePlace({ name, place }: NamedHeldNode) {
   };
 }
 
-/** The same as lines for people. */
-export function renderPlaces(places: readonly NamedHeldNode[]): string {
+/** Renders the nodes as a table. */
+export function renderNodeTable(places: readonly NamedHeldNode[]): string {
   const rows = places
-    .map(describePlace)
+    .map(describeNode)
     .map((row) => [row.name, row.state, row.rest, row.rpc, row.lndDir]);
   const table = [["name", "state", "REST", "gRPC", "lnd's folder"], ...rows];
   const widths = (table[0] ?? []).map((_cell, column) =>

@@ -1,0 +1,11 @@
+import { UsageError } from "./usage-error.ts";
+
+/**
+ * Parses a flag's value as an unsigned integer from `min` to `max`. Throws a UsageError that states
+ * the range.
+ */
+export function parseInteger(name: string, text: string, min: number, max: number): number {
+  const value = Number(text);
+  if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+  throw new UsageError(`--${name} takes a whole number from ${min} to ${max}, not "${text}"`);
+}
