@@ -12,7 +12,7 @@ export class DeleteWait implements StreamListener<WatchResult> {
   /** Rejects with the signal's reason, or with the EtcdClientError that ended the watch. */
   readonly deleted: Promise<void>;
   readonly #options: ResumeWatchOptions;
-  readonly #backoff: Backoff;
+  readonly #backoff: Required<Backoff>;
   readonly #onAbort = () => this.#fail(this.#options.signal.reason);
   #nextRevision: number;
   #stream: CallbackStream | undefined;

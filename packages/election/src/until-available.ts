@@ -7,7 +7,7 @@ export interface Backoff {
   /** Rejects with the signal's reason when it aborts. */
   wait(): Promise<void>;
   /** The next wait in milliseconds, for a caller that sets its own timer. */
-  next(): number;
+  next?(): number;
   /** Starts again from the shortest wait. */
   reset(): void;
 }
@@ -20,7 +20,7 @@ export function createBackoff(
   clock: Clock,
   signal?: AbortSignal,
   { firstMs = 25, longestMs = 500 } = {},
-): Backoff {
+): Required<Backoff> {
   const delays = new ExponentialBackoff({ initialMs: firstMs, multiplier: 2, maxMs: longestMs });
   return {
     wait: () => clock.sleep(delays.next(), signal),

@@ -12,8 +12,8 @@ import { ProcessGroup } from "@leaderlab/race/run";
 import { isReady, splitReadyFile } from "../lnd/ready-node.ts";
 import { runAt, startAt } from "../testing/fake-terminal.ts";
 import { takenPort, tempFolder } from "../testing/fixtures.ts";
-import { explainTakenPort } from "../up/listen-error.ts";
-import { planOf } from "../up/network-plan.ts";
+import { explainListenError } from "../up/listen-error.ts";
+import { buildNetworkPlan } from "../up/network-plan.ts";
 import type { UpOptions } from "../up/up-options.ts";
 
 const real = createRealClock();
@@ -239,10 +239,10 @@ test("upgrade runs a program on a fresh node of each version, kills it at its ti
 test("a port of the proxy or of a node that cannot be opened is named with its own flag", async (t) => {
   const options = { proxy: { grpcPort: 1, restPort: 2, adminPort: 3 } } as UpOptions;
   assert.equal(
-    explainTakenPort({ code: "EACCES", port: 2 }, options),
+    explainListenError({ code: "EACCES", port: 2 }, options),
     "cannot listen on port 2 (EACCES); choose another one with --proxy-ports",
   );
-  assert.equal(explainTakenPort({ code: "ENOSPC" }, options), undefined);
+  assert.equal(explainListenError({ code: "ENOSPC" }, options), undefined);
   const port = await takenPort(t);
   const { stderr } = await runAt(up(`--nodes=1 --rest-port=${port}`), { clock });
   assert.match(stderr, new RegExp(`port ${port} is in use; choose another one with --rest-port`));
@@ -252,14 +252,17 @@ test("a network file adds to the peers and channels of the command line", (t) =>
   const file = join(tempFolder(t), "network.yaml");
   const channel = { from: "lnd", to: "bob", capacity: 100_000, pushed: 0 };
   const given = { peers: ["alice"], channels: [channel], mineEveryMs: undefined, file };
-  assert.throws(() => planOf(given), { name: "InputError", message: /ENOENT/ });
+  assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /ENOENT/ });
   writeFileSync(file, "peers: 7");
-  assert.throws(() => planOf(given), { name: "InputError", message: /network\.yaml:1/ });
+  assert.throws(() => buildNetworkPlan(given), { name: "InputError", message: /network\.yaml:1/ });
   writeFileSync(file, "peers: [carol]");
-  assert.throws(() => planOf(given), /a channel names bob, which is not among the peers/);
+  assert.throws(() => buildNetworkPlan(given), /a channel names bob, which is not among the peers/);
   writeFileSync(file, "peers: [alice, bob]\nmineEvery: 1s");
   const plan = { peers: ["alice", "bob"], channels: [channel], mineEveryMs: 1000 };
-  assert.deepEqual(planOf(given), plan);
-  assert.deepEqual(planOf({ ...given, mineEveryMs: 10 }), { ...plan, mineEveryMs: 10 });
-  assert.throws(() => planOf({ ...given, mineEveryMs: 9 }), /--mine-every takes 10ms or longer/);
+  assert.deepEqual(buildNetworkPlan(given), plan);
+  assert.deepEqual(buildNetworkPlan({ ...given, mineEveryMs: 10 }), { ...plan, mineEveryMs: 10 });
+  assert.throws(
+    () => buildNetworkPlan({ ...given, mineEveryMs: 9 }),
+    /--mine-every takes 10ms or longer/,
+  );
 });

@@ -67,7 +67,7 @@ test("it prints its addresses and the leader, and exits with 0 on a signal", asy
     "0",
   ];
   const ended = runProxy(argv, terminal);
-  await terminal.shows("Ctrl-C stops it.");
+  await terminal.shows("Press Ctrl-C to stop.");
   await terminal.shows("lnd-1: unreachable");
   const closed = t.mock.method(Server.prototype, "close");
   terminal.signal("SIGINT");
@@ -124,11 +124,11 @@ test("the proxy prints its open ports, then each change of a state or of the lea
     "  ➜  etcd    e:1  the election under /leader//",
     "  a  a:1  a:2",
     "  b  b:1",
-    "  Ctrl-C stops it.",
+    "  Press Ctrl-C to stop.",
     "  TIME  a: LOCKED",
     "  TIME  a leads: it serves",
     "  TIME  a: unreachable",
-    "  TIME  no node leads, no more a: it is gone",
+    "  TIME  no leader (was a): it is gone",
     "  stopping …",
   ]);
 });

@@ -22,7 +22,6 @@ import {
   recordedRun,
   replay,
   runScenario,
-  type Scenario,
   ScenarioError,
   scenarioCluster,
   scenarioJsonSchema,
@@ -96,10 +95,10 @@ test("a scenario runs, whether it is read from YAML or written as an object", as
   assert.equal(namedScenario(name)?.scenario, name);
   assert.ok("properties" in scenarioJsonSchema());
   assert.throws(() => readScenario("nodes: many", "bad.yaml"), ScenarioError);
-  const scenario: Scenario = {
+  const scenario = {
     scenario: "kill",
     title: "The leader is killed",
-    fabrics: ["memory"],
+    fabrics: ["memory" as const],
     nodes: 2,
     ttl: "5s",
     startsNodes: true,

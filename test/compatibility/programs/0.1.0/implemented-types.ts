@@ -1,6 +1,6 @@
 /** Objects that programs construct or implement, such as test doubles. They must keep compiling. */
 import type { Clock, HostClock, Random } from "@leaderlab/clock";
-import type { FileKind, Linted } from "@leaderlab/contract";
+import type { FileKind } from "@leaderlab/contract";
 import type { Backoff } from "@leaderlab/election";
 import type { Standing } from "@leaderlab/leader-proxy";
 import type { LightningService, QueryRoutesRequest } from "@leaderlab/proto/lnd";
@@ -38,14 +38,13 @@ export const standing: Standing = {
   turn: undefined,
 };
 
-const linted: Linted = { containers: [], findings: [], notices: [] };
-
-export const fileKind: FileKind = {
+/** A file kind that wraps another one, without the members that were added later. */
+export const wrapKind = (inner: FileKind): FileKind => ({
   name: "own",
   recognises: () => false,
-  lint: () => linted,
+  lint: inner.lint,
   rewrites: () => [],
-};
+});
 
 export const queryRoutes: QueryRoutesRequest = {
   pub_key: "",
