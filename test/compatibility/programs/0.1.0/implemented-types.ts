@@ -38,8 +38,9 @@ export const standing: Standing = {
   turn: undefined,
 };
 
-/** A file kind that wraps another one, without the members that were added later. */
+/** A file kind that wraps another one. */
 export const wrapKind = (inner: FileKind): FileKind => ({
+  ...inner,
   name: "own",
   recognises: () => false,
   lint: inner.lint,
