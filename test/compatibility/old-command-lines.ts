@@ -12,13 +12,9 @@ const probes = {
 
 /** Shell command lines that worked in an earlier version, with their exit code and a part of their output. */
 const commandLines: readonly (readonly [line: string, code: number, output: RegExp])[] = [
+  // A probe of a hanging node waits for the whole timeout, in real time.
   [
-    'check --no-scenarios --timeout 60s --run-anything --format json --command "$PWD/ready.sh"',
-    0,
-    /"holds"/,
-  ],
-  [
-    'check --no-scenarios --timeout 60s --run-anything --format json --shell dash --command "$PWD/ready-perl.sh"',
+    'check --no-scenarios --timeout 10s --run-anything --format json --command "$PWD/ready.sh" --command "$PWD/ready-perl.sh"',
     0,
     /"holds"/,
   ],

@@ -12,20 +12,23 @@ import {
 } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
 
-/** A reason why lnd refuses a request, found by changing that and asking again. */
-interface Refusal {
+/**
+ * A possible reason why lnd rejects a health check. It is confirmed by correcting the request and
+ * retrying.
+ */
+interface Rejection {
   readonly rule: RuleId;
-  /** The request without the fault; undefined when it does not have it. */
-  without(request: CheckRequest): CheckRequest | undefined;
-  /** What is wrong, before ": every server is down". */
+  /** Returns the corrected request, or undefined if the request does not have this problem. */
+  correct(request: CheckRequest): CheckRequest | undefined;
+  /** Describes the problem. The caller appends ": every server is down". */
   describe(request: CheckRequest, reply: string): string;
 }
 
-/** In the order in which lnd notices them. */
-const refusals: readonly Refusal[] = [
+/** Listed in the order in which lnd runs into them. */
+const rejections: readonly Rejection[] = [
   {
     rule: "PROXY007",
-    without: (request) =>
+    correct: (request) =>
       request.transport === "tls" && !request.isToGrpc
         ? undefined
         : { ...request, transport: "tls", isToGrpc: false },
@@ -38,8 +41,8 @@ const refusals: readonly Refusal[] = [
   },
   {
     rule: "PROXY005",
-    // HAProxy's own request is OPTIONS /: both are fixed at once.
-    without: ({ path, ...request }) =>
+    // HAProxy's default request is `OPTIONS /`, so correct the method and the path together.
+    correct: ({ path, ...request }) =>
       request.method === "GET"
         ? undefined
         : { ...request, method: "GET", path: path === "/" ? "/v1/state" : path },
@@ -48,19 +51,22 @@ const refusals: readonly Refusal[] = [
   },
   {
     rule: "PROBE010",
-    without: (request) => (request.hasMacaroon ? undefined : { ...request, hasMacaroon: true }),
+    correct: (request) => (request.hasMacaroon ? undefined : { ...request, hasMacaroon: true }),
     describe: ({ path }) => `${path} needs a macaroon, which the check does not send`,
   },
   {
     rule: "PROXY006",
-    without: (request) =>
+    correct: (request) =>
       request.path === "/v1/state" ? undefined : { ...request, path: "/v1/state" },
     describe: ({ path }, reply) => `lnd returns ${reply} for ${path}`,
   },
 ];
 
-/** Why lnd refuses a check's request, and the request as it would be accepted. */
-export async function explainRefusals(
+/**
+ * Finds every reason why lnd rejects a health check, and returns them with a request that lnd
+ * accepts.
+ */
+export async function explainRejections(
   check: HttpCheck,
   port: number | undefined,
   nodes: PlayedNodes,
@@ -68,13 +74,16 @@ export async function explainRefusals(
   const serving = await nodes.node("SERVER_ACTIVE");
   const { transport = "tls", method, path, hasMacaroon, requestPosition: position } = check;
   let request: CheckRequest = {
-    ...{ transport, method: method.toUpperCase(), path, hasMacaroon },
+    transport,
+    method: method.toUpperCase(),
+    path,
+    hasMacaroon,
     isToGrpc: isGrpcPort(port),
   };
   let reply = await sendCheck(request, serving);
   const found: BrokenRule[] = [];
-  for (const { rule, without, describe } of refusals) {
-    const other = without(request);
+  for (const { rule, correct, describe } of rejections) {
+    const other = correct(request);
     if (other === undefined || isAnswered(reply)) continue;
     const next = await sendCheck(other, serving);
     if (summarizeReply(next) === summarizeReply(reply)) continue;
@@ -85,7 +94,10 @@ export async function explainRefusals(
   return { found, accepted: request };
 }
 
-/** What is wrong with the states in which a check passes, when its request is accepted. */
+/**
+ * Sends an accepted request in every wallet state, and reports the states in which the check gives
+ * the wrong result.
+ */
 export async function explainStates(
   check: HttpCheck,
   request: CheckRequest,

@@ -11,7 +11,7 @@ import { judgeClusters, judgeRollouts } from "./rollouts/judge-rollouts.ts";
 import { withStarts } from "./starts/judge-starts.ts";
 import { withoutStandbys } from "./without-standbys.ts";
 
-/** Plays a deployment's probes and applies the rules to all of it. */
+/** Runs a deployment's probes against simulated nodes, and applies all rules. */
 export async function judgeDeployment(
   deployment: Deployment,
   settings: LintSettings,
@@ -43,7 +43,7 @@ export async function judgeDeployment(
   };
 }
 
-/** Adds what happens to the deployment's clusters on Kubernetes. */
+/** Adds the results of simulating the deployment's Kubernetes clusters. */
 function withRollouts(
   deployment: Deployment,
   linted: Linted,
@@ -61,8 +61,9 @@ function withRollouts(
 }
 
 /**
- * Plays the clusters of several files together, for the `together` of each: the Service, the budget and the settings of
- * a cluster are often in files of their own.
+ * Simulates the clusters of several files as one deployment, because a cluster's Service,
+ * disruption budget and configuration are often in separate files. The result is passed to each
+ * file as `settings.together`.
  */
 export async function judgeTogether(
   deployments: readonly Deployment[],

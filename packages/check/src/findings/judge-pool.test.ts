@@ -156,7 +156,7 @@ test("a finding about a pool names what lnd answered, or the times that do not f
     ],
     [
       ["option httpchk GET /up", "check port 81"],
-      "backend lnd_grpc asks another program for /up: whether that finds the leader is unknown",
+      "backend lnd_grpc asks another program for /up, so leader detection cannot be verified",
     ],
     [["option httpchk GET /leader", "check port 81"], ""],
     [[leads, `${rest} inter 30s fall 1`], ""],

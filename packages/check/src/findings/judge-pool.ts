@@ -13,12 +13,12 @@ import type { PlayedNodes } from "../play/lab/played-node.ts";
 import { playedNodesFor } from "../play/lab/start-played-nodes.ts";
 import { explainUnsupportedPattern } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
-import { askedBy, judgeCheck, judgeTransport } from "./judge-requests.ts";
-import { findingOf } from "./rules/finding-of.ts";
+import { findCheckTarget, judgeCheck, judgeTransport } from "./judge-requests.ts";
+import { createFinding } from "./rules/finding-of.ts";
 
 /**
- * Applies the rules about proxies to every pool of a configuration that belongs to lnd. The flags are those of the lnds
- * behind it, if they are known.
+ * Applies the proxy rules to every backend pool that points at lnd. `flags` are the nodes' flags,
+ * if known.
  */
 export async function judgePools(
   pools: readonly ProxiedPool[],
@@ -31,54 +31,55 @@ export async function judgePools(
   const played = playedNodesFor(flags);
   const findings: Finding[] = [];
   for (const pool of judged) {
-    const broken = await brokenRulesOf(pool, settings, played);
-    findings.push(...broken.map((one) => poolFinding(pool, one)));
+    const broken = await findViolations(pool, settings, played);
+    findings.push(...broken.map((item) => poolFinding(pool, item)));
   }
-  // Where the proxy has to find the leader itself, a health check with an unknown result leaves the verdict open.
-  const choosing = direct.filter(({ servers }) => servers.length > 1);
+  // If the proxy has to find the leader itself, a health check that cannot be evaluated makes the
+  // result inconclusive.
+  const loadBalanced = direct.filter(({ servers }) => servers.length > 1);
   const others = pools.filter((pool) => !judged.includes(pool));
   return {
     findings,
     notices: [
       ...others.map(({ subject, position }) => ({
-        message: `${subject} is not judged: nothing shows that it leads to lnd's gRPC or REST`,
+        message: `${subject} is not checked: it does not appear to point at lnd's gRPC or REST port`,
         position,
       })),
-      ...judged.filter((pool) => !choosing.includes(pool)).flatMap(unknownAnswer),
-      ...(nodes === 1 ? direct.slice(0, 1).map(onlyNode) : []),
+      ...judged.filter((pool) => !loadBalanced.includes(pool)).flatMap(noticeUnknownCheck),
+      ...(nodes === 1 ? direct.slice(0, 1).map(noticeSingleNode) : []),
     ],
-    unjudged: choosing.flatMap(unknownAnswer),
+    unjudged: loadBalanced.flatMap(noticeUnknownCheck),
     judged: judged.length,
     nodes: direct.length === 0 ? undefined : nodes,
   };
 }
 
-function onlyNode({ subject, position }: ProxiedPool): Notice {
+function noticeSingleNode({ subject, position }: ProxiedPool): Notice {
   return { message: `${subject} names one node: there is nothing to fail over to`, position };
 }
 
 function poolFinding({ subject, fixes }: ProxiedPool, { rule, ...broken }: BrokenRule): Finding {
-  return findingOf(rule, { ...broken, ...fixes[rule], subject });
+  return createFinding(rule, { ...broken, ...fixes[rule], subject });
 }
 
-async function brokenRulesOf(
+async function findViolations(
   pool: ProxiedPool,
   { contract }: LintSettings,
   nodes: PlayedNodes,
 ): Promise<readonly BrokenRule[]> {
   const { check, leak } = pool;
-  // A proxy chooses among several servers. A single one gets all traffic, and `leaderlab proxy` chooses on its own.
-  const chooses = pool.servers.length > 1 && !leadsToLeaderProxy(pool);
+  // Leader detection only matters if there are several servers and they are not `leaderlab proxy`.
+  const isLoadBalanced = pool.servers.length > 1 && !leadsToLeaderProxy(pool);
   const transport = await judgeTransport(pool, nodes);
   const requests =
-    check.kind === "http" && askedBy(check, pool) === "lnd"
-      ? await judgeCheck(check, pool, nodes, chooses ? contract : undefined)
+    check.kind === "http" && findCheckTarget(check, pool) === "lnd"
+      ? await judgeCheck(check, pool, nodes, isLoadBalanced ? contract : undefined)
       : [];
   return [
     ...transport,
-    // Where neither requests nor checks use TLS, it is one mistake.
+    // If neither traffic nor health checks use TLS, report that only once.
     ...requests.filter(({ rule }) => transport.length === 0 || rule !== "PROXY007"),
-    ...(chooses
+    ...(isLoadBalanced
       ? [
           ...(await judgeConnecting(check, nodes)),
           ...(leak === undefined ? [] : [{ rule: "PROXY001" as const, ...leak }]),
@@ -90,7 +91,7 @@ async function brokenRulesOf(
   ];
 }
 
-/** A check that does not send an HTTP request to lnd. */
+/** Evaluates a health check that sends no HTTP request to lnd, such as a TCP or passive check. */
 async function judgeConnecting(
   check: PoolCheck,
   nodes: PlayedNodes,
@@ -101,7 +102,7 @@ async function judgeConnecting(
     if (!standby.connects(check.port)) return [];
   }
   const messages: { readonly [kind: string]: string } = {
-    none: "no health check finds out which server leads",
+    none: "there is no health check to identify the leader",
     passive: "servers are only judged by failed requests, and a standby answers too",
     tcp: "the check only opens a connection, and a standby's ports are open too",
   };
@@ -115,16 +116,16 @@ async function judgeConnecting(
 
 function judgeDetection(pool: ProxiedPool): readonly BrokenRule[] {
   const { detectMs, detectPosition, detectFormula, position } = pool;
-  // The next leader may serve as soon as the lease of a dead one has expired.
+  // A standby can take over as soon as the dead leader's lease expires.
   const { ttlSeconds } = leaderDefaults;
   const ttlMs = ttlSeconds * 1000;
-  // The last keep-alive came a third of the TTL ago at most.
-  const nextLeadsMs = ttlMs - ttlMs / 3;
-  if (detectMs === undefined || detectMs <= nextLeadsMs) return [];
+  // The last keep-alive was at most a third of the TTL ago.
+  const earliestFailoverMs = ttlMs - ttlMs / 3;
+  if (detectMs === undefined || detectMs <= earliestFailoverMs) return [];
   const formula = detectFormula === undefined ? "" : ` (${detectFormula})`;
   const message =
     `a dead server is removed after ${formatRoundedSeconds(detectMs, 1)}${formula}, but the next one may lead after ` +
-    `${formatRoundedSeconds(nextLeadsMs, 1)} (session TTL ${ttlSeconds} s less a keep-alive)`;
+    `${formatRoundedSeconds(earliestFailoverMs, 1)} (session TTL ${ttlSeconds} s less a keep-alive)`;
   return [{ rule: "PROXY002", message, position: detectPosition ?? position }];
 }
 
@@ -146,8 +147,11 @@ function judgeIdleLimits({ idleLimits }: ProxiedPool): readonly BrokenRule[] {
   });
 }
 
-/** A check whose meaning is unknown here, because another program answers it. */
-function unknownAnswer(pool: ProxiedPool): readonly Notice[] {
+/**
+ * Returns a notice if the health check cannot be evaluated, for example because another program
+ * answers it.
+ */
+function noticeUnknownCheck(pool: ProxiedPool): readonly Notice[] {
   const { check, subject } = pool;
   const { position } = check;
   const unsupported = check.kind === "http" ? explainUnsupportedPattern(check) : undefined;
@@ -155,8 +159,8 @@ function unknownAnswer(pool: ProxiedPool): readonly Notice[] {
     const message = `${subject}: its health check cannot be evaluated (${unsupported}); simplify the pattern`;
     return [{ message, position }];
   }
-  const isOther = check.kind === "http" && askedBy(check, pool) === "other";
+  const isOther = check.kind === "http" && findCheckTarget(check, pool) === "other";
   if (check.kind !== "unknown" && !isOther) return [];
   const asked = check.kind === "unknown" ? check.reason : `asks another program for ${check.path}`;
-  return [{ message: `${subject} ${asked}: whether that finds the leader is unknown`, position }];
+  return [{ message: `${subject} ${asked}, so leader detection cannot be verified`, position }];
 }

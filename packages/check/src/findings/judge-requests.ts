@@ -10,13 +10,13 @@ import type { Severity } from "../model/rule.ts";
 import type { PlayedNodes } from "../play/lab/played-node.ts";
 import { isAnswered, sendCheck, summarizeReply } from "../play/proxies/play-check.ts";
 import type { BrokenRule } from "./broken-rule.ts";
-import { explainRefusals, explainStates } from "./explain-check.ts";
+import { explainRejections, explainStates } from "./explain-check.ts";
 
-/** The paths of leader-proxy's own endpoints, where the status alone is enough. */
+/** The health endpoints of `leaderlab proxy`, for which the status code alone is enough. */
 const gatePaths = /^\/(leader|ready)$/;
 
-/** Whether a check's request reaches lnd, `leaderlab proxy`, or another program beside it. */
-export function askedBy(
+/** Determines who answers a health check: lnd, `leaderlab proxy` (`gate`), or another program. */
+export function findCheckTarget(
   { path, port }: HttpCheck,
   { servers }: ProxiedPool,
 ): "lnd" | "gate" | "other" {
@@ -25,7 +25,10 @@ export function askedBy(
   return path.startsWith("/v1/") || isRestPort(asked) || isGrpcPort(asked) ? "lnd" : "other";
 }
 
-/** What is wrong with a check's request, and, if the pool chooses among nodes, with the states in which it passes. */
+/**
+ * Checks a health check's request. If a contract is given, also checks the states in which it
+ * passes.
+ */
 export async function judgeCheck(
   check: HttpCheck,
   pool: ProxiedPool,
@@ -33,20 +36,20 @@ export async function judgeCheck(
   contract: CheckContract | undefined,
 ): Promise<readonly BrokenRule[]> {
   const port = check.port ?? pool.servers[0]?.port;
-  const { found, accepted } = await explainRefusals(check, port, nodes);
+  const { found, accepted } = await explainRejections(check, port, nodes);
   const severity = tlsSeverity(pool, port, check.transport);
-  const refused = found.map((one) => (one.rule === "PROXY007" ? { ...one, severity } : one));
+  const refused = found.map((item) => (item.rule === "PROXY007" ? { ...item, severity } : item));
   if (contract === undefined) return refused;
   return [...refused, ...(await explainStates(check, accepted, { nodes, contract }))];
 }
 
-/** lnd can be told to do without TLS for REST, on its own machine. */
+/** Plain HTTP to a local REST port is only a warning, because lnd can disable TLS there. */
 function tlsSeverity({ servers }: ProxiedPool, port?: number, transport?: Transport): Severity {
   const isLocal = servers.every(({ host }) => /^(127\.|localhost$|::1$)/.test(host));
   return isLocal && transport === "plain" && !isGrpcPort(port) ? "warning" : "error";
 }
 
-/** Whether lnd refuses all requests because of how the proxy connects. */
+/** Reports a TLS mismatch that makes lnd reject all of the proxy's traffic. */
 export async function judgeTransport(
   pool: ProxiedPool,
   nodes: PlayedNodes,

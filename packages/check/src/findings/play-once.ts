@@ -6,8 +6,11 @@ import type { SupervisorPlan } from "../play/services/supervised-node.ts";
 
 const maxRuns = 100;
 
-/** Keeps the results of runs by their plans: many files say the same, and a fix is compared with the file before it. */
-function remembering<Plan extends readonly unknown[], Result>(
+/**
+ * Caches simulation results by their input. Many files describe the same setup, and `fix` checks a
+ * file twice.
+ */
+function memoize<Plan extends readonly unknown[], Result>(
   play: (...plan: Plan) => Promise<Result>,
 ): (...plan: Plan) => Promise<Result> {
   const runs = new Map<string, Promise<Result>>();
@@ -20,20 +23,20 @@ function remembering<Plan extends readonly unknown[], Result>(
   };
 }
 
-/** A cluster on Kubernetes through its scenarios. */
-export const playCluster = remembering(
+/** Runs a cluster through the Kubernetes scenarios. */
+export const playCluster = memoize(
   async (plan: ClusterPlan): Promise<PlayedCluster> =>
     (await import("../play/kubernetes/play-cluster.ts")).playCluster(plan),
 );
 
-/** `docker compose up`, with its nodes started in order or in the opposite one. */
-export const playProject = remembering(
+/** Simulates `docker compose up`, starting the nodes in order or in reverse. */
+export const playProject = memoize(
   async (services: readonly PlannedService[], isReversed: boolean): Promise<PlayedProject> =>
     (await import("../play/services/play-project.ts")).playProject(services, isReversed),
 );
 
-/** Two nodes under a supervisor. */
-export const playSupervisor = remembering(
+/** Simulates two nodes under systemd or Docker's restart policy. */
+export const playSupervisor = memoize(
   async (plan: SupervisorPlan): Promise<PlayedSupervisor> =>
     (await import("../play/services/play-supervisor.ts")).playSupervisor(plan),
 );

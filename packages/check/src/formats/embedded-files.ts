@@ -5,7 +5,7 @@ import type { YamlNode, YamlScalar } from "../model/files/yaml-node.ts";
 import { ScriptText, scriptFromScalar } from "../model/scripts/script-text.ts";
 import { decodeBase64Text, isBase64 } from "../model/secrets/base64.ts";
 import { findSecretValues } from "../model/secrets/secret-values.ts";
-import { kindsByName, refusalOf } from "./kind-by-name.ts";
+import { explainUnsupportedFile, kindsByName } from "./kind-by-name.ts";
 
 /**
  * A file that is embedded as a string in a YAML file: in a ConfigMap, a Secret, Helm values or a
@@ -70,5 +70,5 @@ function mayBeFile({ value, text }: Pick<YamlScalar, "value" | "text">, key: str
   if (typeof value !== "string") return false;
   if (kindsByName(key) !== undefined) return true;
   if (/^(command|test|run|description|args|entrypoint)$/.test(key)) return false;
-  return text.trimEnd().includes("\n") && refusalOf({ file: key, text }) === undefined;
+  return text.trimEnd().includes("\n") && explainUnsupportedFile({ file: key, text }) === undefined;
 }

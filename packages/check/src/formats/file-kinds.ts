@@ -2,7 +2,7 @@ import type { FileKind } from "../model/file-kind.ts";
 import { SourceError } from "../model/files/source-error.ts";
 import { assertSizeLimit } from "../model/files/source-limit.ts";
 import type { SourceText } from "../model/files/source-text.ts";
-import { kindsByName, refusalOf } from "./kind-by-name.ts";
+import { explainUnsupportedFile, kindsByName } from "./kind-by-name.ts";
 import { composeKind } from "./manifests/compose/read-compose.ts";
 import { dockerfileKind } from "./manifests/dockerfile/read-dockerfile.ts";
 import { keepalivedKind } from "./manifests/keepalived/read-keepalived.ts";
@@ -36,7 +36,7 @@ export const fileKinds: readonly FileKind[] = [
 /** Returns whether a format is YAML, which may be UTF-16 and may embed other files. */
 export const readsYaml = ({ name }: FileKind) =>
   /^(kubernetes|compose|kustomization|helm-values)$/.test(name) ||
-  allProxyFormats.some((one) => one.name === name && one.extensions?.includes("yaml") === true);
+  allProxyFormats.some((item) => item.name === name && item.extensions?.includes("yaml") === true);
 const names = fileKinds.map((kind) => kind.name).join(", ");
 const findKind = (name: string | undefined) => fileKinds.find((kind) => kind.name === name);
 
@@ -54,7 +54,7 @@ export function fileKindOf(source: SourceText, name?: string): FileKind {
   }
   if (startsShell(source.text)) return scriptKind;
   const byName = kindsByName(source.file);
-  const refusal = refusalOf(source);
+  const refusal = explainUnsupportedFile(source);
   const isDocument = byName === undefined && refusal !== undefined;
   const candidates = fileKinds.filter(
     (kind) => byName?.among.includes(kind.name) ?? !(isDocument && kind === scriptKind),

@@ -2,7 +2,7 @@ import { hasLine } from "../model/files/has-line.ts";
 import type { SourceText } from "../model/files/source-text.ts";
 import { allProxyFormats } from "./proxies/proxy-formats.ts";
 
-/** The kinds that a file's name allows, and the one to use when the content matches none of them. */
+/** The file kinds that a file name allows, and the fallback if the content matches none of them. */
 export interface NamedKinds {
   readonly among: readonly string[];
   readonly otherwise?: string;
@@ -16,11 +16,12 @@ const byName: readonly (readonly [RegExp, NamedKinds])[] = [
   [/\.(sh|bash|dash|ash)$/, only("script")],
   [/compose[^/]*\.ya?ml$/, { among: yamlKinds(), otherwise: "compose" }],
   [/\.(ya?ml|json)$/i, { among: yamlKinds() }],
-  [/\.toml$/, { among: proxiesIn("toml") }],
+  [/\.toml$/, { among: proxiesUsing("toml") }],
   [/\.service(\.d\/.*\.conf)?$/, only("systemd")],
   [/(^|\/)keepalived[^/]*\.conf$/, only("keepalived")],
   [
-    // `lnd.conf`, `lnd-1.conf`, `sample-lnd.conf`; a site's file for nginx can have such a name.
+    // Matches `lnd.conf`, `lnd-1.conf` and `sample-lnd.conf`. An nginx site file can have such a
+    // name too.
     /(^|\/)([\w.-]*[-_.])?lnd([-_.]?\w+)?\.conf$/,
     { among: allProxyFormats.map(({ name }) => name), otherwise: "lnd.conf" },
   ],
@@ -34,26 +35,29 @@ function yamlKinds(): readonly string[] {
   return [
     "kubernetes",
     "compose",
-    ...proxiesIn("yaml"),
-    ...proxiesIn("json"),
+    ...proxiesUsing("yaml"),
+    ...proxiesUsing("json"),
     "kustomization",
     "workflow",
     "helm-values",
   ];
 }
 
-function proxiesIn(extension: "yaml" | "json" | "toml"): readonly string[] {
+function proxiesUsing(extension: "yaml" | "json" | "toml"): readonly string[] {
   const found = allProxyFormats.filter(({ extensions = [] }) => extensions.includes(extension));
   return found.map(({ name }) => name);
 }
 
-/** The kinds that match a file's name; undefined for a name of no known kind. */
+/** Returns the kinds that a file's name suggests, or undefined if the name is not recognised. */
 export function kindsByName(file: string): NamedKinds | undefined {
   return byName.find(([pattern]) => pattern.test(file))?.[1];
 }
 
-/** Why a file is of no kind that can be checked, and what to do; undefined when the cause is unknown. */
-export function refusalOf({ file, text }: SourceText): string | undefined {
+/**
+ * Explains why a file cannot be checked and what to do instead. Returns undefined if the cause is
+ * unknown.
+ */
+export function explainUnsupportedFile({ file, text }: SourceText): string | undefined {
   const program = /^#!\s*(?:\S*\/env\s+(?:-\S+\s+)*)?(\S+)/.exec(text)?.[1];
   if (program !== undefined) {
     return `a script for ${program.slice(program.lastIndexOf("/") + 1)}; only shell scripts can be checked`;

@@ -4,50 +4,55 @@ import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { visibleText } from "./visible-text.ts";
 
-/** For GitHub's workflows: annotations on the lines of the checked files, then each conclusion as a line of the log. */
+/** Formats reports as GitHub Actions annotations, followed by one log line per conclusion. */
 export const asGithub: ReportFormat = (reports) =>
   reports
     .flatMap((report) => [
-      ...casesOf(report).flatMap((one) => annotation(report, one)),
+      ...casesOf(report).flatMap((item) => annotation(report, item)),
       `leaderlab: ${visibleText(report.target)}: ${conclusionOf(report)}`,
     ])
     .map((line) => `${line}\n`)
     .join("");
 
-function annotation(report: CheckReport, one: ReportCase): readonly string[] {
-  const level = levelOf(one);
+function annotation(report: CheckReport, item: ReportCase): readonly string[] {
+  const level = annotationLevel(item);
   if (level === undefined) return [];
-  const { name, message, detail, position, rule } = one;
-  const place =
+  const { name, message, detail, position, rule } = item;
+  const location =
     position === undefined || position.file === "-"
       ? {}
       : {
           file: position.file,
           line: String(position.line),
           endLine: String(position.endLine),
-          // GitHub refuses columns for a range over several lines.
+          // GitHub rejects columns in a range that spans several lines.
           ...(position.line === position.endLine && {
             col: String(position.column),
             endColumn: String(position.endColumn),
           }),
         };
-  const properties = { ...place, title: rule ?? `${report.target}: ${name}` };
-  const list = Object.entries(properties).map(([key, value]) => `${key}=${property(value)}`);
-  const said = [message, ...(rule === undefined ? [] : detail)].filter((line) => line !== "");
-  return [`::${level} ${list.join(",")}::${said.map(data).join("%0A")}`];
+  const properties = { ...location, title: rule ?? `${report.target}: ${name}` };
+  const list = Object.entries(properties).map(([key, value]) => `${key}=${escapeProperty(value)}`);
+  const messageLines = [message, ...(rule === undefined ? [] : detail)].filter(
+    (line) => line !== "",
+  );
+  return [`::${level} ${list.join(",")}::${messageLines.map(escapeData).join("%0A")}`];
 }
 
-function levelOf({ outcome, message }: ReportCase): "error" | "warning" | "notice" | undefined {
+function annotationLevel({
+  outcome,
+  message,
+}: ReportCase): "error" | "warning" | "notice" | undefined {
   if (outcome === "failed" || outcome === "errored") return "error";
   if (outcome === "skipped") return "notice";
   if (message.startsWith("warning:")) return "warning";
   return message.startsWith("note:") ? "notice" : undefined;
 }
 
-function data(text: string): string {
+function escapeData(text: string): string {
   return visibleText(text).replaceAll("%", "%25");
 }
 
-function property(text: string): string {
-  return data(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
+function escapeProperty(text: string): string {
+  return escapeData(text).replaceAll(":", "%3A").replaceAll(",", "%2C");
 }

@@ -9,15 +9,15 @@ import { actionWord, formatPosition } from "../model/format.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { html, lines, type Markup } from "./markup.ts";
 import { pageStyle } from "./page-style.ts";
-import { isWithinLimit, measureWord } from "./report-case.ts";
+import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { excerptOf } from "./source-excerpt.ts";
 import { stateTable } from "./state-table.ts";
 import { swimlanes } from "./swimlanes.ts";
 
 /**
- * One page in one file: it loads nothing and runs no script, and its own policy forbids both. Lanes are drawn as SVG.
- * It follows the reader's light or dark setting.
+ * Formats reports as a self-contained HTML page with SVG timelines, in light and dark themes. Its
+ * Content Security Policy forbids scripts and network requests.
  */
 export const asHtml: ReportFormat = (reports, context) => {
   const page = html`<!doctype html>
@@ -31,7 +31,7 @@ export const asHtml: ReportFormat = (reports, context) => {
 </head>
 <body>
 <main>
-${reports.map((report) => onePart(report, context))}
+${reports.map((report) => renderReport(report, context))}
 <footer>leaderlab ${context.version}</footer>
 </main>
 </body>
@@ -40,17 +40,17 @@ ${reports.map((report) => onePart(report, context))}
   return page.html;
 };
 
-function onePart(report: CheckReport, context: ReportContext): Markup {
+function renderReport(report: CheckReport, context: ReportContext): Markup {
   const outcome = outcomeOf(report);
   const { target, probes, findings, tables, scenarios, notices, problems } = report;
   return html`<article>
 <h1>${target}</h1>
 <p class="${`verdict ${outcome}`}">${conclusionOf(report)}</p>
 ${findings.length > 0 ? html`<h2>Rules</h2>` : html``}
-${findings.map((finding) => findingPart(finding, context))}
-${tables.map((table) => tablePart(table, report))}
+${findings.map((finding) => renderFinding(finding, context))}
+${tables.map((table) => renderTable(table, report))}
 ${scenarios.length > 0 ? html`<h2>Over time</h2>` : html``}
-${scenarios.map(scenarioPart)}
+${scenarios.map(renderScenario)}
 ${list(
   "Not checked",
   notices.map(({ message }) => message),
@@ -60,9 +60,9 @@ ${probes.length > 0 ? html`<details><summary>What was run</summary><dl>${probes.
 </article>`;
 }
 
-function findingPart(finding: Finding, context: ReportContext): Markup {
+function renderFinding(finding: Finding, context: ReportContext): Markup {
   const { rule, severity, message, subject, advice, position } = finding;
-  const place = position === undefined ? subject : formatPosition(position);
+  const location = position === undefined ? subject : formatPosition(position);
   const excerpt =
     position === undefined ? undefined : excerptOf(context.sourceOf(position.file), position);
   const shown =
@@ -71,25 +71,25 @@ function findingPart(finding: Finding, context: ReportContext): Markup {
       : html`<pre><span class="gutter">${excerpt.line} </span>${excerpt.text.slice(0, excerpt.at)}<mark>${excerpt.text.slice(excerpt.at, excerpt.at + excerpt.length)}</mark>${excerpt.text.slice(excerpt.at + excerpt.length)}</pre>`;
   return html`<section class="${`finding ${severity}`}">
 <p><b>${rule}</b> <span class="badge">${severity}</span> ${message}</p>
-<p class="place">${place}${position === undefined ? "" : `, ${subject}`}</p>
+<p class="place">${location}${position === undefined ? "" : `, ${subject}`}</p>
 ${shown}
 <p><b>Do:</b> ${advice}</p>
 </section>
 `;
 }
 
-function tablePart(table: TruthTable, { contract }: CheckReport): Markup {
+function renderTable(table: TruthTable, { contract }: CheckReport): Markup {
   const { head, rows } = stateTable(table, contract);
   return html`<h2>${table.probe}</h2>
 <div class="wide"><table>
-<thead><tr><th></th>${head.map((title) => html`<th>${title}</th>`)}<th>said</th></tr></thead>
+<thead><tr><th></th>${head.map((title) => html`<th>${title}</th>`)}<th>output</th></tr></thead>
 <tbody>
 ${rows.map(({ isBroken, state, verdict, others, runs }) => {
-  const said = runs
+  const outputs = runs
     .filter(({ output }) => output !== "")
     .map(({ variant, output }) => `${variant === "" ? "" : `${variant}: `}${output}`)
     .join("\n");
-  return html`<tr class="${isBroken ? "broken" : "kept"}"><td>${isBroken ? "✗" : "✓"}</td><td><code>${state}</code></td><td>${verdict}</td>${others.map((cell) => html`<td>${cell}</td>`)}<td><div class="said">${lines(said.trim())}</div></td></tr>
+  return html`<tr class="${isBroken ? "broken" : "kept"}"><td>${isBroken ? "✗" : "✓"}</td><td><code>${state}</code></td><td>${verdict}</td>${others.map((cell) => html`<td>${cell}</td>`)}<td><div class="said">${lines(outputs.trim())}</div></td></tr>
 `;
 })}
 </tbody>
@@ -97,7 +97,7 @@ ${rows.map(({ isBroken, state, verdict, others, runs }) => {
 `;
 }
 
-function scenarioPart(verdict: ScenarioVerdict): Markup {
+function renderScenario(verdict: ScenarioVerdict): Markup {
   const { scenario, subject, holds, demands, measures } = verdict;
   return html`<section class="${`scenario ${holds ? "kept" : "broken"}`}">
 <h3>${holds ? "✓" : "✗"} ${scenario}</h3>
@@ -115,7 +115,7 @@ ${demands.map(
 ${measures.map(
   (
     measure,
-  ) => html`<li class="${isWithinLimit(measure) ? "measure" : "broken"}">${isWithinLimit(measure) ? "" : "✗ "}${measureWord(measure)}</li>
+  ) => html`<li class="${isWithinLimit(measure) ? "measure" : "broken"}">${isWithinLimit(measure) ? "" : "✗ "}${formatMeasure(measure)}</li>
 `,
 )}
 </ul>

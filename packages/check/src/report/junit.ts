@@ -4,38 +4,41 @@ import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { visibleLines, visibleText } from "./visible-text.ts";
 
-/** For CI servers: a suite for each target, a test case for each case; a notice is skipped, a problem is an error. */
+/**
+ * Formats reports as JUnit XML, with one suite per target. Notices become skipped tests, and
+ * problems become errors.
+ */
 export const asJunit: ReportFormat = (reports) => {
-  const suites = reports.map(suiteOf);
+  const suites = reports.map(renderSuite);
   const all = reports.flatMap(casesOf);
   return `${[
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="leaderlab check"${countsOf(all)}>`,
+    `<testsuites name="leaderlab check"${renderCounts(all)}>`,
     ...suites,
     "</testsuites>",
   ].join("\n")}\n`;
 };
 
-function suiteOf(report: CheckReport): string {
+function renderSuite(report: CheckReport): string {
   const cases = casesOf(report);
   return [
-    `  <testsuite name="${attribute(report.target)}"${countsOf(cases)}>`,
-    ...cases.map((one) => caseOf(one)),
+    `  <testsuite name="${attribute(report.target)}"${renderCounts(cases)}>`,
+    ...cases.map((item) => renderCase(item)),
     "  </testsuite>",
   ].join("\n");
 }
 
-function countsOf(cases: readonly ReportCase[]): string {
-  const countOf = (wanted: ReportCase["outcome"]) =>
+function renderCounts(cases: readonly ReportCase[]): string {
+  const getCount = (wanted: ReportCase["outcome"]) =>
     cases.filter(({ outcome }) => outcome === wanted).length;
   const totalMs = cases.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
   return (
-    ` tests="${cases.length}" failures="${countOf("failed")}" errors="${countOf("errored")}"` +
-    ` skipped="${countOf("skipped")}" time="${secondsOf(totalMs)}"`
+    ` tests="${cases.length}" failures="${getCount("failed")}" errors="${getCount("errored")}"` +
+    ` skipped="${getCount("skipped")}" time="${toSeconds(totalMs)}"`
   );
 }
 
-function caseOf({
+function renderCase({
   id,
   group,
   name,
@@ -46,17 +49,17 @@ function caseOf({
   rule,
   position,
 }: ReportCase) {
-  const place =
+  const location =
     position === undefined ? "" : ` file="${attribute(position.file)}" line="${position.line}"`;
-  const head = `    <testcase name="${attribute(name)}" classname="${attribute(group)}" time="${secondsOf(durationMs)}"${place}>`;
+  const head = `    <testcase name="${attribute(name)}" classname="${attribute(group)}" time="${toSeconds(durationMs)}"${location}>`;
   const type = attribute(rule ?? (outcome === "errored" ? "problem" : "contract"));
   const body = text([message, ...detail].filter((line) => line !== "").join("\n"));
-  const said = attribute(message);
+  const summary = attribute(message);
   const results: { readonly [Outcome in ReportCase["outcome"]]: readonly string[] } = {
     passed: [],
-    failed: [`      <failure message="${said}" type="${type}">${body}</failure>`],
-    errored: [`      <error message="${said}" type="${type}">${body}</error>`],
-    skipped: [`      <skipped message="${said}"/>`],
+    failed: [`      <failure message="${summary}" type="${type}">${body}</failure>`],
+    errored: [`      <error message="${summary}" type="${type}">${body}</error>`],
+    skipped: [`      <skipped message="${summary}"/>`],
   };
   const output =
     outcome === "passed" && (message !== "" || detail.length > 0)
@@ -71,7 +74,7 @@ function caseOf({
   ].join("\n");
 }
 
-function secondsOf(ms: number): string {
+function toSeconds(ms: number): string {
   return (ms / 1000).toFixed(3);
 }
 

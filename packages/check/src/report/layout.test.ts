@@ -100,7 +100,7 @@ test("the table aligns states and scenarios in columns, and lists what went wron
     "  LOCKED: bash: success, dash: timeout",
     ...["P, over time", "   scenario  gap", "✓  stop      5 ms ≤ 5 ms", "✗  kill      6 ms > 5 ms"],
     ...[
-      "  ✗ kill: why (asked: D)",
+      "  ✗ kill: why (required: D)",
       "a.yaml:2:1: not checked: N",
       "not checked: N",
       "Could not run: X",
@@ -130,8 +130,8 @@ test("scenarios that need more than 130 columns are listed, and a failure in all
   assert.equal(body(scenarioOf("x".repeat(114), 5))[1]?.length, 130);
   assert.deepEqual(body(scenarioOf("x".repeat(115), 5)).slice(1), ["    gap: 5 ms, at most 5 ms"]);
   const [kill, stop] = [scenarioOf("kill", 1, false), scenarioOf("stop", 1, false)];
-  assert.equal(body(kill, stop).at(-1), "  ✗ everywhere: why (asked: D)");
-  assert.equal(body(kill).at(-1), "  ✗ kill: why (asked: D)");
+  assert.equal(body(kill, stop).at(-1), "  ✗ everywhere: why (required: D)");
+  assert.equal(body(kill).at(-1), "  ✗ kill: why (required: D)");
 });
 
 test("a case has the runs of its state, and a scenario has one for each demand and limit", () => {

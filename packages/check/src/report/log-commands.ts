@@ -1,8 +1,8 @@
 import { visibleLines } from "./visible-text.ts";
 
 /**
- * How a format can write `#` and `:` differently with the same meaning. GitHub's runner executes each line of a job's
- * log that begins with `::`, after blanks, and each `##[` anywhere in a line, whichever program wrote it.
+ * How each format escapes `#` and `:`. GitHub's runner treats any log line that starts with `::`,
+ * and any `##[`, as a workflow command, whichever program printed it.
  */
 const escapes = {
   table: ["\\x23", "\\x3a"],
@@ -15,13 +15,15 @@ const escapes = {
   html: ["&#35;", "&#58;"],
 } as const satisfies { readonly [format: string]: readonly [hash: string, colon: string] };
 
-/** A report without commands for GitHub's log, except those that the format itself writes. */
+/**
+ * Escapes GitHub workflow commands in a report, except for the annotations of the `github` format.
+ */
 export function withoutLogCommands(text: string, format: keyof typeof escapes): string {
   const [hash, colon] = escapes[format];
   return text.replaceAll("##[", `#${hash}[`).replace(/^([^\S\n]*):(?=:)/gm, `$1${colon}`);
 }
 
-/** Untrusted text for a terminal or a log, line by line: nothing in it has an effect on either. */
+/** Splits untrusted text into lines that are safe to print to a terminal or a CI log. */
 export function logLines(text: string): readonly string[] {
   return visibleLines(text).map((line) => withoutLogCommands(line, "table"));
 }

@@ -1,32 +1,36 @@
 import { type CheckReport, isSkipped, outcomeOf, type TruthTable } from "../model/check-report.ts";
 import { formatPosition } from "../model/format.ts";
 import { conclusionOf } from "./conclusion.ts";
-import { isWithinLimit, measureWord } from "./report-case.ts";
+import { formatMeasure, isWithinLimit } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { stateTable } from "./state-table.ts";
 import { visibleText } from "./visible-text.ts";
 
-/** For a comment on a pull request, or a job's summary: GitHub's Markdown without HTML. */
+/** Formats reports as GitHub Markdown, for a pull request comment or a job summary. */
 export const asMarkdown: ReportFormat = (reports) =>
-  `${reports.map((report) => onePart(report).join("\n\n")).join("\n\n")}\n`;
+  `${reports.map((report) => renderReport(report).join("\n\n")).join("\n\n")}\n`;
 
-function onePart(report: CheckReport): readonly string[] {
+function renderReport(report: CheckReport): readonly string[] {
   const { target, findings, tables, scenarios, notices, problems } = report;
   const mark = isSkipped(report) ? "➖" : outcomeOf(report) === "holds" ? "✅" : "❌";
   return [
     `## ${mark} ${code(target)}`,
-    escaped(conclusionOf(report)),
+    escapeMarkdown(conclusionOf(report)),
     ...(findings.length > 0 ? [findingTable(report)] : []),
     ...tables.flatMap((table) => [
-      `### ${escaped(table.probe)} (${table.role})`,
+      `### ${escapeMarkdown(table.probe)} (${table.role})`,
       stateCells(table, report),
     ]),
     ...(scenarios.length > 0 ? ["### Over time", scenarioTable(report)] : []),
     ...(notices.length > 0
-      ? [`Not checked:\n\n${notices.map(({ message }) => `- ${escaped(message)}`).join("\n")}`]
+      ? [
+          `Not checked:\n\n${notices.map(({ message }) => `- ${escapeMarkdown(message)}`).join("\n")}`,
+        ]
       : []),
     ...(problems.length > 0
-      ? [`Could not run:\n\n${problems.map((problem) => `- ${escaped(problem)}`).join("\n")}`]
+      ? [
+          `Could not run:\n\n${problems.map((problem) => `- ${escapeMarkdown(problem)}`).join("\n")}`,
+        ]
       : []),
   ];
 }
@@ -36,9 +40,9 @@ function findingTable({ findings }: CheckReport): string {
     ["rule", "where", "what", "do"],
     findings.map(({ rule, severity, message, subject, advice, position }) => [
       `${severity === "error" ? "❌" : "⚠️"} ${rule}`,
-      position === undefined ? escaped(subject) : codeCell(formatPosition(position)),
-      escaped(message),
-      escaped(advice),
+      position === undefined ? escapeMarkdown(subject) : codeCell(formatPosition(position)),
+      escapeMarkdown(message),
+      escapeMarkdown(advice),
     ]),
   );
 }
@@ -61,14 +65,16 @@ function scenarioTable({ scenarios }: CheckReport): string {
     ["", "scenario", "of", "measured", "broken"],
     scenarios.map(({ scenario, subject, holds, demands, measures }) => [
       holds ? "✅" : "❌",
-      escaped(scenario),
-      escaped(subject),
-      measures.map((measure) => escaped(measureWord(measure))).join("<br>"),
+      escapeMarkdown(scenario),
+      escapeMarkdown(subject),
+      measures.map((measure) => escapeMarkdown(formatMeasure(measure))).join("<br>"),
       [
         ...demands
           .filter((demand) => !demand.holds)
-          .map(({ name, detail }) => escaped(`${name}: ${detail}`)),
-        ...measures.filter((measure) => !isWithinLimit(measure)).map(({ name }) => escaped(name)),
+          .map(({ name, detail }) => escapeMarkdown(`${name}: ${detail}`)),
+        ...measures
+          .filter((measure) => !isWithinLimit(measure))
+          .map(({ name }) => escapeMarkdown(name)),
       ].join("<br>"),
     ]),
   );
@@ -80,13 +86,13 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 }
 
 /** Escapes every character with a meaning in Markdown or HTML, including mentions of users and issues. */
-function escaped(text: string): string {
+function escapeMarkdown(text: string): string {
   return visibleText(text)
     .replace(/[\\`*_{}[\]()<>#+!|~$&:-]/g, "\\$&")
     .replaceAll("@", "@\u2060");
 }
 
-/** In a table, a `|` needs its `\` in code as well. */
+/** Formats a code span for a table cell, where `|` must be escaped even in code. */
 function codeCell(text: string): string {
   return code(text).replaceAll("|", "\\|");
 }

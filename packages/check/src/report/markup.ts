@@ -20,22 +20,22 @@ type Part = string | number | Markup | readonly Markup[];
  * are made visible. Only other Markup is inserted unchanged.
  */
 export function html(fixed: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  const texts = fixed.map((text, index) => text + textOf(parts[index] ?? ""));
+  const texts = fixed.map((text, index) => text + getText(parts[index] ?? ""));
   return { html: texts.join("") };
 }
 
-/** Each line of a text as an element, with white space preserved. */
+/** Escapes multi-line text, keeping its line breaks. */
 export function lines(text: string): Markup {
   return { html: visibleLines(text).map(escaped).join("\n") };
 }
 
-function textOf(part: Part): string {
+function getText(part: Part): string {
   if (typeof part === "string") return escaped(visibleText(part));
   if (typeof part === "number") return String(part);
-  return "html" in part ? part.html : part.map((one) => one.html).join("");
+  return "html" in part ? part.html : part.map((item) => item.html).join("");
 }
 
-/** A text as it is written in an element or a quoted attribute, of HTML or XML. */
+/** Escapes text for an HTML or XML element or quoted attribute. */
 export function escaped(text: string): string {
   return text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
 }

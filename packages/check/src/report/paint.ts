@@ -1,6 +1,6 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 
-/** Colours text for a terminal; without colour support the text stays as it is. */
+/** Functions that colour text. They return it unchanged if colour is disabled. */
 export interface Paint {
   bold(text: string): string;
   dim(text: string): string;
@@ -9,7 +9,6 @@ export interface Paint {
   warn(text: string): string;
 }
 
-/** A paint with colours, or without. */
 export function createPaint(hasColor: boolean): Paint {
   const paint = (format: Parameters<typeof styleText>[0]) => (text: string) =>
     hasColor ? styleText(format, text, { validateStream: false }) : text;
@@ -22,20 +21,21 @@ export function createPaint(hasColor: boolean): Paint {
   };
 }
 
-/** Aligned columns, two spaces apart, as wide as their widest cell; cells may be coloured. */
+/** Aligns rows into columns that are two spaces apart. Cells may contain colour codes. */
 export function columns(rows: readonly (readonly string[])[]): readonly string[] {
   const widths: number[] = [];
   for (const row of rows) {
-    for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at] ?? 0, widthOf(cell));
+    for (const [at, cell] of row.entries())
+      widths[at] = Math.max(widths[at] ?? 0, displayWidth(cell));
   }
   return rows.map((row) =>
     row
-      .map((cell, at) => cell + " ".repeat((widths[at] ?? 0) - widthOf(cell)))
+      .map((cell, at) => cell + " ".repeat((widths[at] ?? 0) - displayWidth(cell)))
       .join("  ")
       .trimEnd(),
   );
 }
 
-function widthOf(cell: string): number {
+function displayWidth(cell: string): number {
   return [...stripVTControlCharacters(cell)].length;
 }

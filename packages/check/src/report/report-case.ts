@@ -16,17 +16,19 @@ import {
   spanWord,
 } from "../model/format.ts";
 
-/** One question of a check, as JUnit, TAP and test runners list them. */
+/** One assertion of a check, as listed by JUnit, TAP and test runners. */
 export interface ReportCase {
   /**
-   * Unique in its report, and stable as long as names stay: made of names, never of lines or order; a second one with
-   * the same names ends in `#2`.
+   * Unique within the report. It is built from names rather than line numbers, so it survives
+   * edits. Duplicates get a suffix such as `#2`.
    */
   readonly id: string;
-  /** Its group: `rules`, a probe's name, a scenario's name. */
+  /** `rules`, or the name of a probe or scenario. */
   readonly group: string;
   readonly name: string;
-  /** `skipped`: not understood, so not checked. `errored`: it could not be checked. */
+  /**
+   * `skipped` means that the input was not understood, and `errored` that the check could not run.
+   */
   readonly outcome: "passed" | "failed" | "skipped" | "errored";
   /** The result as a sentence; empty when there is nothing to add. */
   readonly message: string;
@@ -36,7 +38,7 @@ export interface ReportCase {
   readonly position?: Position;
 }
 
-/** Every question of a report: rules, states, scenarios, then what was not or could not be checked. */
+/** Flattens a report into cases: rules, states and scenarios, followed by notices and problems. */
 export function casesOf(report: CheckReport): readonly ReportCase[] {
   return withUniqueIds([
     ...ruleCases(report),
@@ -101,7 +103,7 @@ function stateCase(
   row: StateVerdict,
 ): ReportCase {
   const { state, verdict, expected, runs } = row;
-  const is = formatVerdict(role, verdict);
+  const actual = formatVerdict(role, verdict);
   const position = report.probes.find(({ name }) => name === probe)?.position;
   const isBroken = breaks(row);
   return {
@@ -110,7 +112,7 @@ function stateCase(
     name: `${probe}: ${expected === "either" ? "anything" : expectedWord(role, expected)} in ${state}`,
     outcome: isBroken ? "failed" : "passed",
     message: isBroken
-      ? `${is} in ${state}, expected ${expectedWord(role, expected)} (contract: ${report.contract}); exit code ${formatExitCodes(runs)}`
+      ? `${actual} in ${state}, expected ${expectedWord(role, expected)} (contract: ${report.contract}); exit code ${formatExitCodes(runs)}`
       : "",
     detail: runs.map(
       ({ variant, outcome, exitCode, durationMs, output }) =>
@@ -126,46 +128,50 @@ function stateCase(
 function scenarioCases(verdict: ScenarioVerdict): readonly ReportCase[] {
   const { scenario, subject, holds, demands, measures } = verdict;
   const group = `${subject}: ${scenario}`;
-  const of = (name: string, isMet: boolean, message: string): ReportCase => ({
+  const createCase = (name: string, isMet: boolean, message: string): ReportCase => ({
     id: `scenarios/${subject}/${scenario}/${name}`,
     group,
     name: `${group}: ${name}`,
     outcome: isMet ? "passed" : "failed",
     message,
-    detail: measures.map(measureWord),
+    detail: measures.map(formatMeasure),
   });
   const cases = [
-    ...demands.map(({ name, holds: isMet, detail }) => of(name, isMet, detail)),
+    ...demands.map(({ name, holds: isMet, detail }) => createCase(name, isMet, detail)),
     ...measures
       .filter(({ limit }) => limit !== undefined)
-      .map((measure) => of(measure.name, isWithinLimit(measure), measureWord(measure))),
+      .map((measure) => createCase(measure.name, isWithinLimit(measure), formatMeasure(measure))),
   ];
-  const isSaid = cases.some(({ outcome }) => outcome === "failed") || (holds && cases.length > 0);
-  return isSaid ? cases : [...cases, of("holds", holds, holds ? "" : "the scenario failed")];
+  const showsOutcome =
+    cases.some(({ outcome }) => outcome === "failed") || (holds && cases.length > 0);
+  return showsOutcome
+    ? cases
+    : [...cases, createCase("holds", holds, holds ? "" : "the scenario failed")];
 }
 
-/** Whether a measure is within its limit; one without a limit is. */
+/** Reports whether a measure is within its limit. A measure without a limit always is. */
 export function isWithinLimit({ value, limit }: Measure): boolean {
   return limit === undefined || value <= limit;
 }
 
-/** `window with none ready: 12.5 s, at most 30 s`. */
-export function measureWord(measure: Measure): string {
+/** Formats a measure, such as `window with none ready: 12.5 s, at most 30 s`. */
+export function formatMeasure(measure: Measure): string {
   const { name, limit } = measure;
-  const most = limit === undefined ? "" : `, at most ${amountWord({ ...measure, value: limit })}`;
-  return `${name}: ${amountWord(measure)}${most}`;
+  const limitText =
+    limit === undefined ? "" : `, at most ${formatAmount({ ...measure, value: limit })}`;
+  return `${name}: ${formatAmount(measure)}${limitText}`;
 }
 
-/** `12.5 s`, `3`. */
-export function amountWord({ value, unit }: Pick<Measure, "value" | "unit">): string {
+/** Formats a measure's value, such as `12.5 s` or `3`. */
+export function formatAmount({ value, unit }: Pick<Measure, "value" | "unit">): string {
   return unit === "ms" ? spanWord(value) : String(value);
 }
 
 function withUniqueIds(cases: readonly ReportCase[]): readonly ReportCase[] {
   const seen = new Map<string, number>();
-  return cases.map((one) => {
-    const count = (seen.get(one.id) ?? 0) + 1;
-    seen.set(one.id, count);
-    return count === 1 ? one : { ...one, id: `${one.id}#${count}` };
+  return cases.map((item) => {
+    const count = (seen.get(item.id) ?? 0) + 1;
+    seen.set(item.id, count);
+    return count === 1 ? item : { ...item, id: `${item.id}#${count}` };
   });
 }

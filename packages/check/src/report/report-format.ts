@@ -6,9 +6,9 @@ export interface ReportContext {
   readonly version: string;
   /** Whether the output is a terminal with colours; only `table` uses it. */
   readonly hasColor: boolean;
-  /** The text of a checked file, by the name used in positions, for excerpts; undefined where it is not known. */
+  /** Returns the text of a checked file for excerpts, or undefined if it is unavailable. */
   sourceOf(file: string): string | undefined;
 }
 
-/** Formats reports, one for each thing that was checked, as text that ends with a line feed. A pure function. */
+/** A pure function that formats reports, one per target, as text that ends with a newline. */
 export type ReportFormat = (reports: readonly CheckReport[], context: ReportContext) => string;

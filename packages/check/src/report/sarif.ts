@@ -8,7 +8,9 @@ import type { ReportContext, ReportFormat } from "./report-format.ts";
 import { excerptOf } from "./source-excerpt.ts";
 import { visibleText } from "./visible-text.ts";
 
-/** Results found by running a probe have no lint rule, but code scanning needs one for each result. */
+/**
+ * Synthetic rules for state and scenario failures, because SARIF requires a rule for every result.
+ */
 const runRules = {
   STATE: {
     title: "a probe's result in a state differs from the contract",
@@ -23,8 +25,8 @@ const runRules = {
 type ResultRule = RuleId | keyof typeof runRules;
 
 /**
- * For code scanning, SARIF 2.1.0: one run; findings with their fixes, failing states and scenarios, notices as
- * notifications.
+ * Formats reports as one SARIF 2.1.0 run, for code scanning. Findings and failed states and
+ * scenarios become results, and notices become notifications.
  */
 export const asSarif: ReportFormat = (reports, context) => {
   const rules = rulesUsed(reports);
@@ -45,7 +47,7 @@ export const asSarif: ReportFormat = (reports, context) => {
             toolExecutionNotifications: reports.flatMap(notifications),
           },
         ],
-        results: reports.flatMap((report) => resultsOf(report, rules, context)),
+        results: reports.flatMap((report) => buildResults(report, rules, context)),
       },
     ],
   };
@@ -77,7 +79,7 @@ function descriptor(id: ResultRule): ReportingDescriptor {
   };
 }
 
-function resultsOf(report: CheckReport, rules: readonly ResultRule[], context: ReportContext) {
+function buildResults(report: CheckReport, rules: readonly ResultRule[], context: ReportContext) {
   const cases = casesOf(report);
   // The cases of findings come first, in the order of the findings.
   const found = report.findings.map((finding, index) =>
@@ -86,7 +88,7 @@ function resultsOf(report: CheckReport, rules: readonly ResultRule[], context: R
   const failed = cases
     .slice(report.findings.length)
     .filter(({ outcome }) => outcome === "failed")
-    .map((one) => runResult(one, rules, context));
+    .map((item) => runResult(item, rules, context));
   return [...found, ...failed];
 }
 
@@ -101,25 +103,25 @@ function findingResult(
     ruleIndex: rules.indexOf(rule),
     level: severity,
     message: { text: `${message} ${advice}` },
-    locations: [locationOf(subject, position, context)],
+    locations: [toLocation(subject, position, context)],
     partialFingerprints: { "leaderlabCase/v1": id },
-    ...(edits !== undefined && edits.length > 0 && { fixes: [fixOf(advice, edits)] }),
+    ...(edits !== undefined && edits.length > 0 && { fixes: [toFix(advice, edits)] }),
   };
 }
 
-function runResult(one: ReportCase, rules: readonly ResultRule[], context: ReportContext): Result {
-  const rule = one.id.startsWith("scenarios/") ? "SCENARIO" : "STATE";
+function runResult(item: ReportCase, rules: readonly ResultRule[], context: ReportContext): Result {
+  const rule = item.id.startsWith("scenarios/") ? "SCENARIO" : "STATE";
   return {
     ruleId: rule,
     ruleIndex: rules.indexOf(rule),
     level: "error",
-    message: { text: `${one.name}: ${one.message}` },
-    locations: [locationOf(one.group, one.position, context)],
-    partialFingerprints: { "leaderlabCase/v1": one.id },
+    message: { text: `${item.name}: ${item.message}` },
+    locations: [toLocation(item.group, item.position, context)],
+    partialFingerprints: { "leaderlabCase/v1": item.id },
   };
 }
 
-function locationOf(
+function toLocation(
   subject: string,
   position: Position | undefined,
   context: ReportContext,
@@ -127,38 +129,38 @@ function locationOf(
   const logicalLocations = [{ fullyQualifiedName: subject }];
   if (position === undefined) return { logicalLocations };
   const excerpt = excerptOf(context.sourceOf(position.file), position);
-  const region = regionOf(position);
+  const region = toRegion(position);
   return {
     logicalLocations,
     physicalLocation: {
-      artifactLocation: { uri: uriOf(position.file) },
+      artifactLocation: { uri: toUri(position.file) },
       region: excerpt === undefined ? region : { ...region, snippet: { text: excerpt.text } },
     },
   };
 }
 
-function fixOf(advice: string, edits: NonNullable<Finding["edits"]>): Fix {
+function toFix(advice: string, edits: NonNullable<Finding["edits"]>): Fix {
   const files = [...new Set(edits.map(({ position }) => position.file))];
   return {
     description: { text: advice },
     artifactChanges: files.map((file) => ({
-      artifactLocation: { uri: uriOf(file) },
+      artifactLocation: { uri: toUri(file) },
       replacements: edits
         .filter(({ position }) => position.file === file)
         .map(({ position, text }) => ({
-          deletedRegion: regionOf(position),
+          deletedRegion: toRegion(position),
           insertedContent: { text },
         })),
     })),
   };
 }
 
-function regionOf({ line, column, endLine, endColumn }: Position): Region {
+function toRegion({ line, column, endLine, endColumn }: Position): Region {
   return { startLine: line, startColumn: column, endLine, endColumn };
 }
 
-/** A path as a relative reference; for standard input its name. */
-function uriOf(file: string): string {
+/** Converts a path to a URI. Standard input becomes `stdin`. */
+function toUri(file: string): string {
   if (file === "-") return "stdin";
   const parts = file
     .replace(/\p{Surrogate}/gu, "\ufffd")
@@ -177,8 +179,8 @@ function notifications({ target, notices, problems, ...report }: CheckReport): N
         locations: [
           {
             physicalLocation: {
-              artifactLocation: { uri: uriOf(position.file) },
-              region: regionOf(position),
+              artifactLocation: { uri: toUri(position.file) },
+              region: toRegion(position),
             },
           },
         ],

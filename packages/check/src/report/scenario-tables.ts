@@ -1,39 +1,43 @@
 import type { Measure, ScenarioVerdict } from "../model/check-report.ts";
 import { columns, type Paint } from "./paint.ts";
-import { amountWord, isWithinLimit, measureWord } from "./report-case.ts";
+import { formatAmount, formatMeasure, isWithinLimit } from "./report-case.ts";
 import { visibleText } from "./visible-text.ts";
 
-/** A table that would be wider is written as a list. */
-const widest = 130;
+/** A wider table is rendered as a list instead. */
+const maxTableWidth = 130;
 
-/** For each subject its scenarios with the measures that have a limit, and below that the failures. */
+/**
+ * Renders one table per subject, with each scenario's limited measures, followed by the failures.
+ */
 export function scenarioTables(
   scenarios: readonly ScenarioVerdict[],
   paint: Paint,
 ): readonly string[] {
   const subjects = [...new Set(scenarios.map(({ subject }) => subject))];
   return subjects.map((subject) => {
-    const own = scenarios.filter((one) => one.subject === subject);
+    const own = scenarios.filter((item) => item.subject === subject);
     const table = asTable(own, paint);
     const width = Math.max(...table.map((line) => [...line].length));
-    const body = width <= widest ? table : own.flatMap((one) => asList(one, paint));
-    return [`${visibleText(subject)}, over time`, ...body, ...wrong(own, paint)].join("\n");
+    const body = width <= maxTableWidth ? table : own.flatMap((item) => asList(item, paint));
+    return [`${visibleText(subject)}, over time`, ...body, ...renderFailures(own, paint)].join(
+      "\n",
+    );
   });
 }
 
-const limited = ({ limit }: Measure) => limit !== undefined;
-const markOf = (isMet: boolean, paint: Paint) => (isMet ? paint.good("✓") : paint.bad("✗"));
+const hasLimit = ({ limit }: Measure) => limit !== undefined;
+const renderMark = (isMet: boolean, paint: Paint) => (isMet ? paint.good("✓") : paint.bad("✗"));
 
 function asTable(scenarios: readonly ScenarioVerdict[], paint: Paint): readonly string[] {
-  const measures = scenarios.flatMap((one) => one.measures.filter(limited));
+  const measures = scenarios.flatMap((item) => item.measures.filter(hasLimit));
   const names = [...new Set(measures.map(({ name }) => name))];
   const head = ["", "scenario", ...names.map(visibleText)];
-  const rows = scenarios.map((one) => [
-    markOf(one.holds, paint),
-    visibleText(one.scenario),
+  const rows = scenarios.map((item) => [
+    renderMark(item.holds, paint),
+    visibleText(item.scenario),
     ...names.map((name) =>
-      cellOf(
-        one.measures.find((measure) => measure.name === name),
+      renderCell(
+        item.measures.find((measure) => measure.name === name),
         paint,
       ),
     ),
@@ -42,33 +46,35 @@ function asTable(scenarios: readonly ScenarioVerdict[], paint: Paint): readonly 
   return [paint.dim(first), ...rest];
 }
 
-function cellOf(measure: Measure | undefined, paint: Paint): string {
+function renderCell(measure: Measure | undefined, paint: Paint): string {
   if (measure?.limit === undefined) return "";
-  const most = amountWord({ ...measure, value: measure.limit });
-  if (!isWithinLimit(measure)) return paint.bad(`${amountWord(measure)} > ${most}`);
-  return `${amountWord(measure)} ${paint.dim(`≤ ${most}`)}`;
+  const limitText = formatAmount({ ...measure, value: measure.limit });
+  if (!isWithinLimit(measure)) return paint.bad(`${formatAmount(measure)} > ${limitText}`);
+  return `${formatAmount(measure)} ${paint.dim(`≤ ${limitText}`)}`;
 }
 
 function asList({ scenario, holds, measures }: ScenarioVerdict, paint: Paint): readonly string[] {
   return [
-    `${markOf(holds, paint)} ${visibleText(scenario)}`,
-    ...measures.filter(limited).map((measure) => {
-      const words = visibleText(measureWord(measure));
-      return `    ${isWithinLimit(measure) ? paint.dim(words) : paint.bad(words)}`;
+    `${renderMark(holds, paint)} ${visibleText(scenario)}`,
+    ...measures.filter(hasLimit).map((measure) => {
+      const text = visibleText(formatMeasure(measure));
+      return `    ${isWithinLimit(measure) ? paint.dim(text) : paint.bad(text)}`;
     }),
   ];
 }
 
-/** The failed requirements, each once, with the scenarios in which they failed. */
-function wrong(scenarios: readonly ScenarioVerdict[], paint: Paint): readonly string[] {
+/** Lists each failed requirement once, with the scenarios in which it failed. */
+function renderFailures(scenarios: readonly ScenarioVerdict[], paint: Paint): readonly string[] {
   const seenIn = new Map<string, string[]>();
   for (const { scenario, demands } of scenarios) {
     for (const { name, detail } of demands.filter(({ holds }) => !holds)) {
-      const words = `${visibleText(detail)} ${paint.dim(`(asked: ${visibleText(name)})`)}`;
-      seenIn.set(words, [...(seenIn.get(words) ?? []), visibleText(scenario)]);
+      const text = `${visibleText(detail)} ${paint.dim(`(required: ${visibleText(name)})`)}`;
+      seenIn.set(text, [...(seenIn.get(text) ?? []), visibleText(scenario)]);
     }
   }
-  const placesOf = (names: readonly string[]) =>
+  const describeScenarios = (names: readonly string[]) =>
     names.length > 1 && names.length === scenarios.length ? "everywhere" : names.join(", ");
-  return [...seenIn].map(([words, names]) => `  ${paint.bad("✗")} ${placesOf(names)}: ${words}`);
+  return [...seenIn].map(
+    ([text, names]) => `  ${paint.bad("✗")} ${describeScenarios(names)}: ${text}`,
+  );
 }

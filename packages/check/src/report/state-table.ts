@@ -8,7 +8,7 @@ import {
   verdictHeading,
 } from "../model/format.ts";
 
-/** The columns and cells of a truth table in formats for people. */
+/** Builds the header and rows of a truth table, for the human-readable formats. */
 export function stateTable({ role, rows }: TruthTable, contract: CheckContract) {
   return {
     head: ["state", verdictHeading(role), `contract "${contract}"`, "exit code", "time"],

@@ -8,10 +8,15 @@ const laneHeight = 26;
 const gap = 6;
 const axisHeight = 22;
 const plotWidth = width - nameWidth;
-/** A segment that is narrower than its label has no label; its title appears on hover. */
+/**
+ * The approximate width of a character, used to omit labels that do not fit. They still appear on
+ * hover.
+ */
 const letterWidth = 6.6;
 
-/** The states over time, one row for each lane, with a common time axis; undefined when there is nothing to draw. */
+/**
+ * Draws a scenario's lanes on a shared time axis. Returns undefined if there is nothing to draw.
+ */
 export function swimlanes({ scenario, lanes }: ScenarioVerdict): Markup | undefined {
   const times = lanes.flatMap(({ segments }) =>
     segments.flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
@@ -20,51 +25,51 @@ export function swimlanes({ scenario, lanes }: ScenarioVerdict): Markup | undefi
   if (finite.length === 0) return undefined;
   const beginMs = Math.min(...finite);
   const endMs = Math.max(...finite, beginMs + 1);
-  const xOf = (ms: number) =>
+  const toX = (ms: number) =>
     nameWidth +
     (plotWidth * (Math.min(Math.max(ms, beginMs), endMs) - beginMs)) / (endMs - beginMs);
   const height = lanes.length * (laneHeight + gap) + axisHeight;
   return html`<svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${`Lanes of ${scenario}`}">
-${lanes.map((lane, index) => row(lane, index, xOf))}
-${axis(beginMs, endMs, height, xOf)}
+${lanes.map((lane, index) => row(lane, index, toX))}
+${axis(beginMs, endMs, height, toX)}
 </svg>`;
 }
 
-function row({ name, segments }: Lane, index: number, xOf: (ms: number) => number): Markup {
+function row({ name, segments }: Lane, index: number, toX: (ms: number) => number): Markup {
   const y = index * (laneHeight + gap);
   return html`<g><text class="lane" x="0" y="${y + 17}">${name}<title>${name}</title></text>
-${segments.map((segment) => bar(segment, y, xOf))}</g>`;
+${segments.map((segment) => bar(segment, y, toX))}</g>`;
 }
 
 function bar(
   { fromMs, toMs, label, tone }: LaneSegment,
   y: number,
-  xOf: (ms: number) => number,
+  toX: (ms: number) => number,
 ): Markup {
-  const x = xOf(fromMs);
-  const wide = Math.max(1, xOf(toMs) - x);
-  const words = `${label}, ${spanWord(toMs - fromMs)} from ${spanWord(fromMs)} on`;
-  const fits = [...label].length * letterWidth + 8 <= wide;
+  const x = toX(fromMs);
+  const barWidth = Math.max(1, toX(toMs) - x);
+  const tooltip = `${label}, ${spanWord(toMs - fromMs)} from ${spanWord(fromMs)} on`;
+  const fits = [...label].length * letterWidth + 8 <= barWidth;
   const text = fits ? html`<text x="${round(x + 5)}" y="${y + 17}">${label}</text>` : html``;
-  return html`<g class="${`bar ${tone}`}"><title>${words}</title><rect x="${round(x)}" y="${y}" width="${round(wide)}" height="${laneHeight}" rx="3"/>${text}</g>
+  return html`<g class="${`bar ${tone}`}"><title>${tooltip}</title><rect x="${round(x)}" y="${y}" width="${round(barWidth)}" height="${laneHeight}" rx="3"/>${text}</g>
 `;
 }
 
-/** About five marks at round times. */
-function axis(beginMs: number, endMs: number, height: number, xOf: (ms: number) => number): Markup {
+/** Draws the time axis with about five ticks at round values. */
+function axis(beginMs: number, endMs: number, height: number, toX: (ms: number) => number): Markup {
   const stepMs = niceStep((endMs - beginMs) / 5);
-  const marks: Markup[] = [];
+  const ticks: Markup[] = [];
   for (
     let ms = Math.ceil(beginMs / stepMs) * stepMs;
-    ms <= endMs && marks.length < 20;
+    ms <= endMs && ticks.length < 20;
     ms += stepMs
   ) {
-    const x = round(xOf(ms));
-    marks.push(
+    const x = round(toX(ms));
+    ticks.push(
       html`<line class="grid" x1="${x}" x2="${x}" y1="0" y2="${height - axisHeight}"/><text class="tick" x="${x}" y="${height - 6}">${ms === 0 ? "0" : spanWord(ms)}</text>`,
     );
   }
-  return html`<g>${marks}</g>`;
+  return html`<g>${ticks}</g>`;
 }
 
 const steps = [

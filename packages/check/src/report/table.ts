@@ -16,15 +16,15 @@ import { stateTable } from "./state-table.ts";
 import { shortText, visibleText } from "./visible-text.ts";
 
 /**
- * For people, at a terminal: findings with their positions, states with verdicts, scenarios, and a conclusion in one
- * line.
+ * Formats reports for a terminal: findings with source excerpts, truth tables, scenarios and a
+ * one-line conclusion.
  */
 export const asTable: ReportFormat = (reports, context) => {
   const paint = createPaint(context.hasColor);
   const related = reports.filter((report) => report.isUnrelated !== true);
-  const parts = related.map((report) => onePart(report, context, paint));
+  const parts = related.map((report) => renderReport(report, context, paint));
   const counted = related.filter((report) => !isSkipped(report));
-  if (related.length > 1 && counted.length > 0) parts.push(closing(counted, paint));
+  if (related.length > 1 && counted.length > 0) parts.push(renderSummary(counted, paint));
   const others = reports.length - related.length;
   if (others > 0) {
     parts.push(
@@ -34,7 +34,7 @@ export const asTable: ReportFormat = (reports, context) => {
   return `${parts.join("\n\n")}\n`;
 };
 
-function onePart(report: CheckReport, context: ReportContext, paint: Paint): string {
+function renderReport(report: CheckReport, context: ReportContext, paint: Paint): string {
   const { findings, tables, scenarios, problems, survivals = [] } = report;
   const sections = [
     paint.bold(shortText(report.target, 200)),
@@ -43,10 +43,10 @@ function onePart(report: CheckReport, context: ReportContext, paint: Paint): str
     ...tables.map((table) => tableLines(table, report, paint).join("\n")),
     ...scenarioTables(scenarios, paint),
     ...noticeLines(report, paint),
-    // The conclusion has the first one, unless it is about something that is broken.
+    // The conclusion already shows the first problem, unless the outcome is `broken`.
     ...problems
       .slice(outcomeOf(report) === "broken" ? 0 : 1)
-      .map((problem) => paint.bad(`${notDone(report)}: ${visibleText(problem)}`)),
+      .map((problem) => paint.bad(`${problemLabel(report)}: ${visibleText(problem)}`)),
     conclusionLine(report, paint),
   ];
   return sections.join("\n\n");
@@ -60,22 +60,22 @@ function conclusionLine(report: CheckReport, paint: Paint): string {
     : paint.bad(`✗ ${conclusion}`);
 }
 
-/** What was not checked, as one paragraph. */
+/** Renders all notices as one paragraph. */
 function noticeLines({ notices }: CheckReport, paint: Paint): readonly string[] {
   const lines = notices.map(({ message, position }) => {
-    const place = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
-    return paint.dim(`${place}not checked: ${visibleText(message)}`);
+    const location = position === undefined ? "" : `${visibleText(formatPosition(position))}: `;
+    return paint.dim(`${location}not checked: ${visibleText(message)}`);
   });
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
-function closing(reports: readonly CheckReport[], paint: Paint): string {
+function renderSummary(reports: readonly CheckReport[], paint: Paint): string {
   const bad = reports.filter((report) => outcomeOf(report) !== "holds").length;
   if (overallOutcome(reports) === "holds") return paint.good(`✓ All ${reports.length} hold.`);
   return paint.bad(`✗ ${bad} of ${count(reports.length, "target")} failed.`);
 }
 
-/** The questions of a cluster's owner, and what a run of the cluster answers. */
+/** Renders whether a cluster survives a failover, a rollout and a drain. */
 function survivalLines({ subject, answers }: Survival, paint: Paint): readonly string[] {
   const rows = answers.map(({ question, holds, detail }) => [
     holds ? paint.good("✓") : paint.bad("✗"),
@@ -85,17 +85,17 @@ function survivalLines({ subject, answers }: Survival, paint: Paint): readonly s
   return [`Does ${visibleText(subject)} survive …`, ...columns(rows).map((row) => `  ${row}`)];
 }
 
-function notDone({ isUnjudged }: CheckReport): string {
+function problemLabel({ isUnjudged }: CheckReport): string {
   return isUnjudged === true ? "Not judged" : "Could not run";
 }
 
 function findingLines(finding: Finding, context: ReportContext, paint: Paint): readonly string[] {
   const { rule, severity, message, subject, advice, position } = finding;
   const tone = { error: paint.bad, warning: paint.warn, note: paint.dim }[severity];
-  const place = visibleText(position === undefined ? subject : formatPosition(position));
+  const location = visibleText(position === undefined ? subject : formatPosition(position));
   const excerpt =
     position === undefined ? undefined : excerptOf(context.sourceOf(position.file), position);
-  const lines = [`${place}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`];
+  const lines = [`${location}: ${tone(`${severity} ${rule}`)}: ${visibleText(message)}`];
   if (excerpt !== undefined) {
     const gutter = String(excerpt.line);
     const plain = excerpt.text.replaceAll("\t", " ");
@@ -111,9 +111,9 @@ function findingLines(finding: Finding, context: ReportContext, paint: Paint): r
 
 /** Carets under part of a printed line, where an escape can be wider than the character it replaces. */
 function caretUnder(text: string, at: number, length: number, tone: Paint["bad"]): string {
-  const widthOf = (part: string) => [...visibleText(part)].length;
-  const carets = Math.max(1, widthOf(text.slice(at, at + length)));
-  return " ".repeat(widthOf(text.slice(0, at))) + tone("^".repeat(carets));
+  const displayWidth = (part: string) => [...visibleText(part)].length;
+  const carets = Math.max(1, displayWidth(text.slice(at, at + length)));
+  return " ".repeat(displayWidth(text.slice(0, at))) + tone("^".repeat(carets));
 }
 
 function tableLines(table: TruthTable, { contract }: CheckReport, paint: Paint): readonly string[] {

@@ -5,33 +5,38 @@ import { casesOf, type ReportCase } from "./report-case.ts";
 import type { ReportFormat } from "./report-format.ts";
 import { visibleText } from "./visible-text.ts";
 
-/** For test harnesses, TAP 14: a subtest for each target, a test point for each case, details as YAML below it. */
+/**
+ * Formats reports as TAP 14, with one subtest per target, one test point per case, and YAML
+ * diagnostics.
+ */
 export const asTap: ReportFormat = (reports) => {
   const lines = ["TAP version 14"];
   for (const [index, report] of reports.entries()) {
     const cases = casesOf(report);
-    const isGood = cases.every(({ outcome }) => outcome === "passed" || outcome === "skipped");
-    lines.push(`# Subtest: ${described(report.target)}`, ...subtest(report, cases));
-    lines.push(`${isGood ? "ok" : "not ok"} ${index + 1} - ${described(report.target)}`);
+    const isOk = cases.every(({ outcome }) => outcome === "passed" || outcome === "skipped");
+    lines.push(`# Subtest: ${escapeDescription(report.target)}`, ...subtest(report, cases));
+    lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${escapeDescription(report.target)}`);
   }
   lines.push(`1..${reports.length}`);
   return `${lines.join("\n")}\n`;
 };
 
 function subtest(report: CheckReport, cases: readonly ReportCase[]): readonly string[] {
-  const points = cases.flatMap((one, index) => point(one, index + 1));
+  const points = cases.flatMap((item, index) => point(item, index + 1));
   const end = cases.length === 0 ? "1..0 # SKIP there was nothing to check" : `1..${cases.length}`;
-  return [...points, `# ${described(conclusionOf(report))}`, end].map((line) => `    ${line}`);
+  return [...points, `# ${escapeDescription(conclusionOf(report))}`, end].map(
+    (line) => `    ${line}`,
+  );
 }
 
-function point(one: ReportCase, number: number): readonly string[] {
-  const { id, name, outcome, message, detail, durationMs, rule, position } = one;
-  const isGood = outcome === "passed" || outcome === "skipped";
+function point(item: ReportCase, number: number): readonly string[] {
+  const { id, name, outcome, message, detail, durationMs, rule, position } = item;
+  const isOk = outcome === "passed" || outcome === "skipped";
   const directive = outcome === "skipped" ? " # SKIP not understood" : "";
   const fields: readonly (readonly [string, unknown])[] = [
     ["id", id],
     ["message", message],
-    ["severity", isGood ? "comment" : "fail"],
+    ["severity", isOk ? "comment" : "fail"],
     ["rule", rule],
     ["at", position && formatPosition(position)],
     ["duration_ms", durationMs],
@@ -41,12 +46,15 @@ function point(one: ReportCase, number: number): readonly string[] {
     value === undefined || value === "" ? [] : [`  ${key}: ${yaml(value)}`],
   );
   return [
-    `${isGood ? "ok" : "not ok"} ${number} - ${described(name)}${directive}`,
-    ...(isGood && message === "" ? [] : ["  ---", ...diagnosis, "  ..."]),
+    `${isOk ? "ok" : "not ok"} ${number} - ${escapeDescription(name)}${directive}`,
+    ...(isOk && message === "" ? [] : ["  ---", ...diagnosis, "  ..."]),
   ];
 }
 
-/** JSON's strings, numbers and lists are valid YAML; invisible characters are escaped before. */
+/**
+ * Formats a value as YAML. JSON scalars and arrays are valid YAML once invisible characters are
+ * escaped.
+ */
 function yaml(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(visibleText(value));
   if (Array.isArray(value)) return `[${value.map(yaml).join(", ")}]`;
@@ -54,6 +62,6 @@ function yaml(value: unknown): string {
 }
 
 /** Escapes `\` and `#` in a description, so that nothing in it is read as a directive. */
-function described(text: string): string {
+function escapeDescription(text: string): string {
   return visibleText(text).replace(/[\\#]/g, "\\$&");
 }

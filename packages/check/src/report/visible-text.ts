@@ -1,37 +1,44 @@
 /**
- * Characters that affect a terminal, are invalid in XML or invisible: controls, and those that change the direction of
- * text.
+ * Matches characters that are invisible, invalid in XML or able to control a terminal: control
+ * characters, bidirectional overrides and lone surrogates.
  */
-const unseen =
+const invisible =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
   /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028\u2029\u202a-\u202e\u2066-\u2069\ufeff\ufffe\uffff]|\p{Surrogate}/gu;
 
-const known: { readonly [character: string]: string } = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
+const namedEscapes: { readonly [character: string]: string } = {
+  "\n": "\\n",
+  "\r": "\\r",
+  "\t": "\\t",
+};
 
 /**
- * Text on one line that is safe to print anywhere: invisible characters and lone surrogates become escapes (`\n`,
- * `\x1b`, `\u202e`). Everything else stays, including emoji and backslashes.
+ * Makes text safe to print on one line, by replacing invisible characters and lone surrogates with
+ * escapes such as `\x1b`. Everything else is unchanged, including emoji and backslashes.
  */
 export function visibleText(text: string): string {
-  return text.replace(unseen, (character) => known[character] ?? escapeOf(character));
+  return text.replace(
+    invisible,
+    (character) => namedEscapes[character] ?? escapeCharacter(character),
+  );
 }
 
-/** Like `visibleText`, line by line: line ends stay. */
+/** Splits text into lines and applies `visibleText` to each. */
 export function visibleLines(text: string): readonly string[] {
   return text.split(/\r\n|\n|\r/).map(visibleText);
 }
 
-function escapeOf(character: string): string {
+function escapeCharacter(character: string): string {
   const code = character.charCodeAt(0);
   return code < 0x100
     ? `\\x${code.toString(16).padStart(2, "0")}`
     : `\\u${code.toString(16).padStart(4, "0")}`;
 }
 
-/** One line with at most this many characters; an ellipsis marks missing text. */
-export function shortText(text: string, most: number): string {
+/** Escapes text and truncates it to `maxLength` characters, ending in an ellipsis. */
+export function shortText(text: string, maxLength: number): string {
   const characters = [...visibleText(text)];
-  return characters.length <= most
+  return characters.length <= maxLength
     ? characters.join("")
-    : `${characters.slice(0, most - 1).join("")}…`;
+    : `${characters.slice(0, maxLength - 1).join("")}…`;
 }

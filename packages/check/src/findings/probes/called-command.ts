@@ -17,51 +17,51 @@ import { childCommands } from "../../play/scripts/syntax/commands-in.ts";
 
 /** A program call anywhere in a script: in a pipeline, a condition, `$(…)`, `sh -c` or `docker exec`. */
 export interface CalledCommand {
-  /** The program without its folder. */
+  /** The program's base name. */
   readonly name: string;
   /** An argument is undefined where it contains variables or commands. */
   readonly args: readonly (string | undefined)[];
   readonly words: readonly Word[];
-  /** The script that contains the call; undefined when no shell reads it. */
+  /** The script that contains the call. Undefined if the command runs without a shell. */
   readonly text: ScriptText | undefined;
   readonly shell: ShellProgram;
-  /** From its first word, or that of its wrapper, to its end. */
+  /** The range of the call, including wrappers such as `timeout` or `sudo`. */
   readonly range: Range;
-  /** From its own name to its end, without a wrapper. */
+  /** The range of the call without its wrappers. */
   readonly innerRange: Range;
-  /** Its context in the script: the outermost pipeline that contains it. */
+  /** The range of the outermost pipeline that contains the call. */
   readonly pipeline: Range;
 }
 
 const maxCommands = 2000;
 
-/** Every program that a command called in any state. */
-export function calledBy(
+/** Lists every program that a probe called in any state. */
+export function listCalledCommands(
   { probe, script }: ReadProbe,
   played: PlayedScript,
 ): readonly CalledCommand[] {
   const { action } = probe;
   if (script === undefined) return action.kind === "exec" ? calledDirectly(action.command) : [];
   const ran = new Set(played.runs.flatMap(({ commands }) => [...commands]));
-  const walk = new Walk(script.text, script.shell, played.inner, ran);
-  walk.block(played.block);
-  const found = walk.found.map((called) => withArguments(called, played));
+  const collector = new CommandCollector(script.text, script.shell, played.inner, ran);
+  collector.block(played.block);
+  const found = collector.found.map((called) => withArguments(called, played));
   return [...found, ...calledThroughVariables(played, found, script)];
 }
 
-/** Arguments that the script takes from variables are known from its runs. */
+/** Fills in arguments that come from variables, using the values seen when the script ran. */
 function withArguments(called: CalledCommand, { runs }: PlayedScript): CalledCommand {
   const { name, args, range } = called;
-  // Rules about patterns are about what an author wrote.
+  // Rules about grep patterns apply to the pattern as it was written.
   if (!args.includes(undefined) || /grep$/.test(name)) return called;
   const run = runs
     .flatMap(({ programs }) => programs)
-    .find((one) => one.name === name && one.command?.range[0] === range[0]);
+    .find((entry) => entry.name === name && entry.command?.range[0] === range[0]);
   if (run?.args.length !== args.length) return called;
   return { ...called, args: args.map((arg, index) => arg ?? run.args[index]) };
 }
 
-/** Programs whose names the script takes from a variable or an argument: `$LNCLI state`, `retry lncli state`. */
+/** Finds programs that are called indirectly, as in `$LNCLI state` or `retry lncli state`. */
 function calledThroughVariables(
   { runs }: PlayedScript,
   found: readonly CalledCommand[],
@@ -70,50 +70,55 @@ function calledThroughVariables(
   const others = new Map<string, CalledCommand>();
   for (const { name, args, command } of runs.flatMap(({ programs }) => programs)) {
     const isWrapper = innerCommand(name, args) !== undefined;
-    if (command === undefined || isWrapper || found.some((one) => one.name === name)) continue;
+    if (command === undefined || isWrapper || found.some((entry) => entry.name === name)) continue;
     const { range } = command;
-    const place = { range, innerRange: range, pipeline: range };
-    others.set(`${name} ${range[0]}`, { name, args, words: [], text, shell, ...place });
+    const ranges = { range, innerRange: range, pipeline: range };
+    others.set(`${name} ${range[0]}`, { name, args, words: [], text, shell, ...ranges });
   }
   return [...others.values()];
 }
 
-/** A command that is run without a shell. */
+/** Describes a command that runs without a shell. */
 function calledDirectly(argv: readonly string[]): readonly CalledCommand[] {
   const range: Range = [0, 0];
   const [program = "", ...rest] = argv;
   const name = program.slice(program.lastIndexOf("/") + 1);
   const inner = innerCommand(name, rest);
   if (inner !== undefined && inner.length > 0) return calledDirectly(inner.map((arg) => arg ?? ""));
-  const place = { range, innerRange: range, pipeline: range };
-  return [{ name, args: rest, words: [], text: undefined, shell: "sh", ...place }];
+  const ranges = { range, innerRange: range, pipeline: range };
+  return [{ name, args: rest, words: [], text: undefined, shell: "sh", ...ranges }];
 }
 
-/** Whether a command asks lnd for its state, or for something that needs an open wallet. */
-export function asksFor({ name, args }: CalledCommand, what: "state" | "info"): boolean {
+/**
+ * Reports whether a command queries lnd's state (`state`), or something that needs an unlocked
+ * wallet (`info`).
+ */
+export function queries({ name, args }: CalledCommand, what: "state" | "info"): boolean {
   if (name === "lncli") {
     const { verb } = parseLncli(args);
     if (what === "state") return verb === "state";
     return verb !== undefined && !/^(?:state|unlock|create|help|version|stop)$/.test(verb);
   }
   if (!lndClients.get(name)?.isHttp) return false;
-  const path = findUrl(args)?.pathname ?? pathIn(args) ?? "";
+  const path = findUrl(args)?.pathname ?? findPath(args) ?? "";
   if (what === "state") return /^\/v1\/state\/?$/.test(path);
   return /^\/v1\/(?!state|unlockwallet|initwallet|genseed)\w/.test(path);
 }
 
-/** A URL whose host is a variable still has a path. */
-function pathIn(args: readonly (string | undefined)[]): string | undefined {
+/** Finds the URL path in arguments that are not valid URLs, as when the host is a variable. */
+function findPath(args: readonly (string | undefined)[]): string | undefined {
   return args.map((arg) => /\/v1\/[\w/]+$/.exec(arg ?? "")?.[0]).find((path) => path !== undefined);
 }
 
-class Walk {
+class CommandCollector {
   readonly found: CalledCommand[] = [];
   readonly #text: ScriptText;
   readonly #shell: ShellProgram;
-  /** Scripts of `sh -c`, by their texts. */
+  /** The parsed scripts of `sh -c` calls, by source text. */
   readonly #inner: ReadonlyMap<string, Block>;
-  /** The commands that ran; undefined within another script, of which all is taken. */
+  /**
+   * The commands that actually ran. Undefined in a nested script, where every command is collected.
+   */
   readonly #ran: ReadonlySet<SimpleCommand> | undefined;
 
   constructor(
@@ -201,15 +206,15 @@ class Walk {
     const text = this.#text.within(inline.script, start, isSingle ? encode : () => undefined);
     const block = this.#inner.get(inline.script);
     if (block === undefined) return;
-    const walk = new Walk(text, shell, this.#inner);
-    walk.block(block);
-    this.found.push(...walk.found);
+    const collector = new CommandCollector(text, shell, this.#inner);
+    collector.block(block);
+    this.found.push(...collector.found);
   }
 }
 
 /**
- * The position in the script of part of a word's text; undefined when the script writes it differently, for example
- * escaped.
+ * Maps part of a word's value to its range in the script. Returns undefined if escapes or
+ * expansions get in the way.
  */
 export function rangeInWord(word: Word, start: number, length: number): Range | undefined {
   let before = 0;

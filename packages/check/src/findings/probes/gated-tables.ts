@@ -2,8 +2,8 @@ import type { TruthTable } from "../../model/check-report.ts";
 import type { ReadContainer } from "../../model/deployment/read-probe.ts";
 
 /**
- * Kubernetes asks a liveness probe only once the startup probe has passed: what it would say of a node on which the
- * startup probe fails is no matter of the contract.
+ * Relaxes a liveness probe's expectations in states where the startup probe fails, because
+ * Kubernetes does not run it until the startup probe has passed.
  */
 export function gatedTables(
   containers: readonly ReadContainer[],

@@ -6,11 +6,11 @@ import type { ReadContainer, ReadProbe } from "../../model/deployment/read-probe
 import type { Linted, LintSettings, Unjudged } from "../../model/file-kind.ts";
 import type { Finding } from "../../model/finding.ts";
 import { literalText, type SimpleCommand } from "../../model/scripts/syntax.ts";
-import { findingOf } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/finding-of.ts";
 import { judgeSettings, sameIdFindings } from "../settings/judge-settings.ts";
 import { gatedTables } from "./gated-tables.ts";
 import { PlayedProbe } from "./played-probe.ts";
-import { tableOf } from "./played-table.ts";
+import { buildTruthTable } from "./played-table.ts";
 import { probeRules } from "./probe-rules/all-probe-rules.ts";
 
 /** Runs a file's probes and applies the rules to them. Stores each probe's results in `played`. */
@@ -28,9 +28,9 @@ export async function lintProbes(
   }
   const gated = new Set(containers.flatMap((container) => gatedLiveness(container, played)));
   const linted = [...played].map(([read, probe]) => {
-    const one = lintProbe(probe);
-    if (!gated.has(read)) return one;
-    return { ...one, findings: one.findings.filter(({ rule }) => rule !== "PROBE006") };
+    const item = lintProbe(probe);
+    if (!gated.has(read)) return item;
+    return { ...item, findings: item.findings.filter(({ rule }) => rule !== "PROBE006") };
   });
   const select = (predicate: (probe: PlayedProbe) => boolean): readonly ProbedContainer[] =>
     containers.flatMap(({ name, image, env, probes: all }) => {
@@ -51,11 +51,13 @@ export async function lintProbes(
       ...sameIdFindings(nodes),
     ],
     judged: judgedProbes.length + judgedNodes.length,
-    notices: [...notices, ...linted.flatMap((one) => one.notices)],
-    unjudged: [...unjudged, ...linted.flatMap((one) => one.unjudged)],
+    notices: [...notices, ...linted.flatMap((item) => item.notices)],
+    unjudged: [...unjudged, ...linted.flatMap((item) => item.unjudged)],
     tables: gatedTables(
       containers,
-      [...played.values()].flatMap((probe) => (needsTable(probe) ? (tableOf(probe) ?? []) : [])),
+      [...played.values()].flatMap((probe) =>
+        needsTable(probe) ? (buildTruthTable(probe) ?? []) : [],
+      ),
     ),
   };
 }
@@ -104,7 +106,7 @@ export function lintProbe(
   const found = probeRules
     .filter(({ id }) => (id === "PROBE016") === isHook)
     .flatMap(({ id, check }) =>
-      [...check(played)].map((match) => findingOf(id, { ...match, subject: read.probe.name })),
+      [...check(played)].map((match) => createFinding(id, { ...match, subject: read.probe.name })),
     );
   // PROBE020 only says that a probe never passes. Drop it when another rule says why.
   const reasons = found.filter(({ rule }) => rule !== "PROBE020");

@@ -7,13 +7,13 @@ import type { ReadProbe } from "../../model/deployment/read-probe.ts";
 import type { PlayedScript } from "../../play/scripts/played-script.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { edited, textIn } from "../../testing/source-ranges.ts";
-import { findingOf } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/finding-of.ts";
 import { withoutStandbys } from "../without-standbys.ts";
-import { calledBy } from "./called-command.ts";
+import { listCalledCommands } from "./called-command.ts";
 import { gatedTables } from "./gated-tables.ts";
 import { lintProbe } from "./lint-probes.ts";
 import { PlayedProbe } from "./played-probe.ts";
-import { tableOf } from "./played-table.ts";
+import { buildTruthTable } from "./played-table.ts";
 
 const serves = "lncli state | grep -q SERVER_ACTIVE";
 
@@ -29,7 +29,7 @@ test("a script that acts on lnd is no check, and gets no table", async () => {
     const traits = (["isAboutLnd", "isTask", "opensWallet", "stopsLnd"] as const).filter(
       (name) => probe[name],
     );
-    return [...traits, ...(tableOf(probe) === undefined ? [] : ["table"])].join(" ");
+    return [...traits, ...(buildTruthTable(probe) === undefined ? [] : ["table"])].join(" ");
   };
   await assertRows(traitsOf, [
     ["true", "isTask"],
@@ -49,7 +49,7 @@ test("a script that acts on lnd is no check, and gets no table", async () => {
 
 test("a table has the exit code, time and output of each run, and a timeout at the probe's limit", async () => {
   const text = "lncli state >/dev/null 2>&1 || exit 3; printf %01001d 0";
-  const { rows } = tableOf(await play(text, "readiness")) ?? assert.fail();
+  const { rows } = buildTruthTable(await play(text, "readiness")) ?? assert.fail();
   const runs = ["LOCKED", "nothing-listening", "slow"].flatMap(
     (state) => rows.find((row) => row.state === state)?.runs ?? [],
   );
@@ -82,7 +82,7 @@ test("calls are found in substitutions, behind wrappers, in inner shells and thr
   ]);
   const { script: _script, probe, ...others } = read("");
   const direct = (...command: string[]) =>
-    calledBy(
+    listCalledCommands(
       { ...others, probe: { ...probe, action: { kind: "exec", command } } },
       {} as PlayedScript,
     ).map(({ name }) => name);
@@ -147,7 +147,7 @@ test("less is expected of a probe behind a startup probe, and where standbys are
     ["either", "either", "yes"],
   );
   const findings = (["PROBE002", "PROBE006", "PROBE010", "PROBE001"] as const).map((rule) =>
-    findingOf(rule, { message: "", subject: "p" }),
+    createFinding(rule, { message: "", subject: "p" }),
   );
   const linted = {
     containers: [],

@@ -12,7 +12,7 @@ import { PlayedScript } from "../../play/scripts/played-script.ts";
 import { parseLncli } from "../../play/scripts/programs/lncli.ts";
 import { isReadOnlyCommand } from "../../play/scripts/recording-node.ts";
 import type { Judgement } from "../../play/scripts/script-verdict.ts";
-import { asksFor, type CalledCommand, calledBy } from "./called-command.ts";
+import { type CalledCommand, listCalledCommands, queries } from "./called-command.ts";
 
 /** The states that the rules look at: lnd's six, and no lnd at all. */
 export const playedStates = [...lndStates, "nothing-listening"] as const;
@@ -43,7 +43,7 @@ export class PlayedProbe {
     }
     this.#outcomes = new Map();
     this.script = played;
-    this.commands = calledBy(read, played);
+    this.commands = listCalledCommands(read, played);
     const { syntaxError } = played;
     if (syntaxError === undefined) return;
     const { message, offset } = syntaxError;
@@ -194,7 +194,7 @@ export class PlayedProbe {
 
   /** Returns the command that queries the state, if any. */
   stateCommand(): CalledCommand | undefined {
-    const found = this.commands.filter((command) => asksFor(command, "state"));
+    const found = this.commands.filter((command) => queries(command, "state"));
     // The last of several waits decides when a script continues.
     return this.role === "waiter" ? found.at(-1) : found[0];
   }

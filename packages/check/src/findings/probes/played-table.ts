@@ -6,27 +6,29 @@ import type { PlayedProbe } from "./played-probe.ts";
 
 const maxOutput = 1000;
 
-/** What a probe answers in every state; undefined when a result is not known, or it never ends. */
-export function tableOf(probe: PlayedProbe): TruthTable | undefined {
+/**
+ * Builds a probe's truth table. Returns undefined if a result is unknown or the script never exits.
+ */
+export function buildTruthTable(probe: PlayedProbe): TruthTable | undefined {
   const { name, role } = probe.read.probe;
   if (probe.script?.isWatcher || probe.isTask || probe.stopsLnd) return undefined;
   const expectations = expectationsOf(role, probe.settings.contract);
-  // A script that asks for getinfo may continue some 50 ms early, which PROBE010 says.
-  const isSoon = probe.limitMs === undefined && probe.stateCommand() === undefined;
+  // A script that waits for getinfo may continue about 50 ms early. PROBE010 already reports that.
+  const mayPassEarly = probe.limitMs === undefined && probe.stateCommand() === undefined;
   const rows = expectations.map(({ state, expected: wanted }) => {
-    // A script that opens the wallet may wait for any state of a leader.
-    const isOpen = probe.opensWallet
+    // A script that unlocks the wallet may accept any of a leader's states.
+    const acceptsEither = probe.opensWallet
       ? getsTraffic(state, "leader")
-      : isSoon && state === "RPC_ACTIVE";
-    const expected = isOpen ? "either" : wanted;
-    const runs = ([2, 1] as const).flatMap((spaces) => runOf(probe, state, spaces) ?? []);
+      : mayPassEarly && state === "RPC_ACTIVE";
+    const expected = acceptsEither ? "either" : wanted;
+    const runs = ([2, 1] as const).flatMap((spaces) => toProbeRun(probe, state, spaces) ?? []);
     return { state, expected, runs, verdict: combineRuns(runs) };
   });
   const isKnown = rows.every(({ state }) => probe.verdict(state) !== "unknown");
   return isKnown ? { probe: name, role, rows } : undefined;
 }
 
-function runOf(probe: PlayedProbe, state: HeldState, spaces: 1 | 2): ProbeRun | undefined {
+function toProbeRun(probe: PlayedProbe, state: HeldState, spaces: 1 | 2): ProbeRun | undefined {
   const isPass = probe.verdict(state, spaces) === "yes";
   const variant = spaces === 1 ? "lncli with one space" : "";
   const seen = probe.seen(state);

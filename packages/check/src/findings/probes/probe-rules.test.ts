@@ -282,7 +282,7 @@ test("a finding says what the probe does in its role, and marks the command that
     [["waiter", `until ${untrusted}; do sleep 1; done`], `it waits forever @ ${untrusted}`],
     [
       ["waiter", `for i in 1 2; do ${serves} && break; sleep 1; done`],
-      `it stops waiting after some tries @ ${serves}`,
+      `it gives up after a few attempts @ ${serves}`,
     ],
   ]);
 });

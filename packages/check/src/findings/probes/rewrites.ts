@@ -5,25 +5,25 @@ import type { Block, Range, ShellCommand } from "../../model/scripts/syntax.ts";
 import { lndClients } from "../../play/scripts/programs/lnd-clients.ts";
 import type { CalledCommand } from "./called-command.ts";
 import { PlayedProbe } from "./played-probe.ts";
-import { rightCheck } from "./right-check.ts";
+import { buildCorrectCheck } from "./right-check.ts";
 
-/** Other ways to write the probes of a file, for those that single edits do not fix. */
+/** Proposes full rewrites of a file's probes, for problems that a small edit cannot fix. */
 export async function rewritesOf(
   { containers }: Deployment,
   settings: LintSettings,
 ): Promise<readonly Rewrite[]> {
   const rewrites: Rewrite[] = [];
   for (const read of containers.flatMap(({ probes }) => probes)) {
-    rewrites.push(rewriteOf(await PlayedProbe.play(read, settings)));
+    rewrites.push(proposeRewrite(await PlayedProbe.play(read, settings)));
   }
   return rewrites;
 }
 
-function rewriteOf(probe: PlayedProbe): Rewrite {
+function proposeRewrite(probe: PlayedProbe): Rewrite {
   const subject = probe.read.probe.name;
-  const check = rightCheck(probe);
+  const check = buildCorrectCheck(probe);
   if (check === undefined) return { subject, candidates: [], isPreferred: false };
-  const obstacle = obstacleOf(probe);
+  const obstacle = findObstacle(probe);
   const edits: readonly (Edit | undefined)[] = [
     ...conditionEdits(probe, check),
     ...(obstacle === undefined ? [wholeEdit(probe, check), handlerEdit(probe, check)] : []),
@@ -33,25 +33,28 @@ function rewriteOf(probe: PlayedProbe): Rewrite {
     subject,
     candidates,
     ...(obstacle !== undefined && { obstacle }),
-    // A container that runs lnd has lncli; whether it has curl and jq is unknown.
+    // Prefer lncli: an lnd container always has it, but may lack curl and jq.
     isPreferred:
       probe.read.image !== undefined &&
       probe.commands.some(({ name }) => name === "jq" || lndClients.get(name)?.isHttp),
   };
 }
 
-/** A script with only these and lnd's clients has no side effect that a rewrite could lose. */
-const checking = new Set(
+/**
+ * A script that calls only these programs and lnd's clients has no side effects that a rewrite
+ * could lose.
+ */
+const harmlessPrograms = new Set(
   `jq grep egrep fgrep set exit test [ [[ true false : cat tr head tail cut seq
    sleep break continue echo printf sh bash dash ash return export sed awk`.split(/\s+/),
 );
 
-/** Why a script cannot be replaced as a whole: it does something else too. */
-function obstacleOf(probe: PlayedProbe): string | undefined {
+/** Explains why a script cannot be replaced as a whole, or returns undefined if it can. */
+function findObstacle(probe: PlayedProbe): string | undefined {
   if (probe.syntaxError !== undefined) return "its script is not understood";
   for (const command of probe.commands) {
     const { name, args } = command;
-    if (!checking.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
+    if (!harmlessPrograms.has(name) && !lndClients.has(name)) return `it also calls ${name}`;
     if (
       name === "lncli" &&
       /^(unlock|create|init|stop)/.test(String(args.find((arg) => !arg?.startsWith("-"))))
@@ -61,7 +64,7 @@ function obstacleOf(probe: PlayedProbe): string | undefined {
     if (/^(echo|printf)$/.test(name) && isAlone(command)) return "it also prints something";
     if (name === "exit" && !/^[01]$/.test(args[0] ?? "0")) return `it also exits with ${args[0]}`;
   }
-  return probe.block?.items.some(isOther) === true
+  return probe.block?.items.some(isBackgroundOrFunction) === true
     ? "it also does something in the background"
     : undefined;
 }
@@ -70,24 +73,24 @@ function isAlone({ pipeline, range }: CalledCommand): boolean {
   return pipeline[0] === range[0] && pipeline[1] === range[1];
 }
 
-function isOther(command: ShellCommand): boolean {
+function isBackgroundOrFunction(command: ShellCommand): boolean {
   return command.kind === "background" || command.kind === "function";
 }
 
-/** For a loop that waits for the state, its condition. */
+/** Replaces the condition of each loop that waits for lnd's state. */
 function conditionEdits(probe: PlayedProbe, check: string): readonly (Edit | undefined)[] {
   const { script } = probe.read;
   if (probe.role !== "waiter" || script === undefined) return [];
   return (probe.block?.items ?? []).flatMap((item) => {
-    if (item.kind !== "loop" || !asksIn(probe, item.condition)) return [];
-    const range = rangeOf(item.condition);
+    if (item.kind !== "loop" || !queriesLnd(probe, item.condition)) return [];
+    const range = getRange(item.condition);
     return range === undefined
       ? []
       : [script.text.edit(range, item.isUntil ? check : `! ${check}`)];
   });
 }
 
-function asksIn({ commands }: PlayedProbe, { range: [start, end] }: Block): boolean {
+function queriesLnd({ commands }: PlayedProbe, { range: [start, end] }: Block): boolean {
   return commands.some(
     ({ name, range }) => lndClients.has(name) && range[0] >= start && range[1] <= end,
   );
@@ -95,7 +98,7 @@ function asksIn({ commands }: PlayedProbe, { range: [start, end] }: Block): bool
 
 function wholeEdit(probe: PlayedProbe, check: string): Edit | undefined {
   const { script } = probe.read;
-  const range = probe.block === undefined ? undefined : rangeOf(probe.block);
+  const range = probe.block === undefined ? undefined : getRange(probe.block);
   if (script === undefined || range === undefined) return undefined;
   return script.text.edit(range, scriptWith(probe, check));
 }
@@ -110,7 +113,7 @@ function scriptWith({ role }: PlayedProbe, check: string): string {
   return role === "waiter" ? `until ${check}; do sleep 1; done` : check;
 }
 
-function rangeOf({ items }: Block): Range | undefined {
+function getRange({ items }: Block): Range | undefined {
   const [first, last] = [items[0], items.at(-1)];
   return first === undefined || last === undefined ? undefined : [first.range[0], last.range[1]];
 }

@@ -1,7 +1,7 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import { parseLncli } from "../../play/scripts/programs/lncli.ts";
 import { findUrl } from "../../play/scripts/programs/web-request.ts";
-import { asksFor, type CalledCommand } from "./called-command.ts";
+import { type CalledCommand, queries } from "./called-command.ts";
 import type { PlayedProbe } from "./played-probe.ts";
 
 const leaderStates = statesWithTraffic("leader")
@@ -9,37 +9,40 @@ const leaderStates = statesWithTraffic("leader")
   .join(" ");
 
 /**
- * The correct check for a probe, as one pipeline that works in any shell and has no quotes. It queries lnd in the same
- * way as the probe did, and accepts what the contract wants. Undefined when it is unclear which node the probe queries.
+ * Builds the correct command for a probe, as a portable pipeline without quotes. It queries lnd the
+ * same way as the original and accepts the states that the contract requires. Returns undefined if
+ * the probe's target is unclear.
  */
-export function rightCheck(probe: PlayedProbe): string | undefined {
-  const asking = askingOf(probe);
-  if (asking === undefined) return undefined;
-  if (!probe.isRelied) return `${asking} >/dev/null`;
+export function buildCorrectCheck(probe: PlayedProbe): string | undefined {
+  const query = buildQuery(probe);
+  if (query === undefined) return undefined;
+  if (!probe.isRelied) return `${query} >/dev/null`;
   const { contract } = probe.settings;
-  if (contract === "leader") return `${asking} | grep -qw ${leaderStates}`;
-  if (contract === "serving") return `${asking} | grep -q SERVER_ACTIVE`;
-  // GetInfo has no quotes around true, and its name is in no other field.
-  return /\blncli\b/.test(asking)
-    ? `${asking.replace(/state$/, "getinfo")} | grep -q synced_to_chain.*true`
+  if (contract === "leader") return `${query} | grep -qw ${leaderStates}`;
+  if (contract === "serving") return `${query} | grep -q SERVER_ACTIVE`;
+  // The pattern needs no quotes: the value is a bare `true`, and no other field contains this name.
+  return /\blncli\b/.test(query)
+    ? `${query.replace(/state$/, "getinfo")} | grep -q synced_to_chain.*true`
     : undefined;
 }
 
-function askingOf(probe: PlayedProbe): string | undefined {
+function buildQuery(probe: PlayedProbe): string | undefined {
   const lncli = probe.commands.find(
     (command) =>
-      command.name === "lncli" && (asksFor(command, "state") || asksFor(command, "info")),
+      command.name === "lncli" && (queries(command, "state") || queries(command, "info")),
   );
   if (lncli?.text !== undefined) return asWritten(lncli);
   const isInContainer = probe.read.fields.size > 0 || probe.read.image !== undefined;
   const web = probe.commands.find(
-    (command) => asksFor(command, "state") && command.name !== "lncli",
+    (command) => queries(command, "state") && command.name !== "lncli",
   );
   if (!isInContainer && web !== undefined) return webRequest(web);
   return ["lncli", ...(probe.read.lncliFlags ?? []), "state"].join(" ");
 }
 
-/** lncli with its wrapper and its global flags, up to the verb. */
+/**
+ * Rebuilds an lncli call with its wrappers and global flags, replacing the subcommand with `state`.
+ */
 function asWritten({ text, range, args, words }: CalledCommand): string | undefined {
   const verb = words[parseLncli(args).globals.length];
   if (text === undefined || verb === undefined) return undefined;

@@ -23,14 +23,20 @@ import type {
 import type { LintSettings } from "../../model/file-kind.ts";
 import { type PlayedProbe, playedStates } from "../probes/played-probe.ts";
 
-/** Whether it is the headless Service of a StatefulSet. */
-const namesPods = ({ name, isHeadless }: Service, { serviceName }: Workload) =>
+/**
+ * Reports whether a Service is the headless Service that gives a StatefulSet's pods their DNS
+ * names.
+ */
+const isGoverningService = ({ name, isHeadless }: Service, { serviceName }: Workload) =>
   isHeadless && name === `Service ${serviceName}`;
 
-/** A cluster with more nodes than this is not played. */
+/** Larger clusters are not simulated. */
 const maxNodes = 12;
 
-/** The clusters in the files that elect a leader: workloads belong together when they share the election's prefix. */
+/**
+ * Groups workloads into clusters. Workloads belong to one cluster if they use the same etcd and
+ * election prefix.
+ */
 export function clusterPlans(
   objects: KubernetesObjects,
   played: ReadonlyMap<ReadProbe, PlayedProbe>,
@@ -45,23 +51,23 @@ export function clusterPlans(
     while (groups.get(key)?.some((one) => isSame(one, workload))) key += "'";
     groups.set(key, [...(groups.get(key) ?? []), workload]);
   }
-  const nodesOf = (workloads: readonly Workload[]) =>
+  const countNodes = (workloads: readonly Workload[]) =>
     workloads.reduce((sum, { replicas }) => sum + replicas, 0);
-  // So many are rather several clusters whose settings look alike.
+  // A group this large is probably several clusters with similar settings.
   const clusters = [...groups.values()].flatMap((workloads) =>
-    nodesOf(workloads) > maxNodes ? workloads.map((one) => [one]) : [workloads],
+    countNodes(workloads) > maxNodes ? workloads.map((one) => [one]) : [workloads],
   );
   return clusters.flatMap((workloads) => {
-    const nodes = nodesOf(workloads);
+    const nodes = countNodes(workloads);
     if (nodes === 0 || nodes > maxNodes) return [];
-    return planOf(workloads, objects, played, settings) ?? [];
+    return planCluster(workloads, objects, played, settings) ?? [];
   });
 }
 
 const isSame = (one: KubernetesObject, other: KubernetesObject) =>
   one.name === other.name && one.namespace === other.namespace;
 
-/** Where the nodes elect their leader. */
+/** Returns a key that identifies the election that a workload takes part in. */
 function electionKey(
   { lnds, mounts, namespace = "" }: Workload,
   { settings }: KubernetesObjects,
@@ -72,7 +78,7 @@ function electionKey(
   return [namespace, ...names.map((name) => findLastEntry(entries, name)?.value ?? "")].join(" ");
 }
 
-function planOf(
+function planCluster(
   workloads: readonly Workload[],
   objects: KubernetesObjects,
   played: ReadonlyMap<ReadProbe, PlayedProbe>,
@@ -81,11 +87,11 @@ function planOf(
   const version = kubernetesVersion(kubernetes) ?? "one by one";
   const serving = new Set(workloads.flatMap((one) => clientServices(one, objects)));
   const services = objects.services.filter(
-    (service) => serving.has(service) || workloads.some((one) => namesPods(service, one)),
+    (service) => serving.has(service) || workloads.some((one) => isGoverningService(service, one)),
   );
   const selected = (selecting: Service | DisruptionBudget) =>
     workloads.flatMap((workload, index) => (selects(selecting, workload) ? [index] : []));
-  // Two files may have the same object, for two places where it is applied.
+  // Two files may define the same object for different environments.
   const budgets = objects.budgets.filter(
     (budget, index, all) =>
       selected(budget).length > 0 && all.findIndex((one) => isSame(one, budget)) === index,
@@ -98,12 +104,16 @@ function planOf(
   });
   if (planned.length < workloads.length) return undefined;
   return {
-    ...{ workloads, services, budgets },
+    workloads,
+    services,
+    budgets,
     election: workloads.every((one) => detectWorkloadElection(one, objects) === "yes")
       ? "yes"
       : "unknown",
     plan: {
-      ...{ version, contract, workloads: planned },
+      version,
+      contract,
+      workloads: planned,
       budgets: budgets.map((budget) => ({
         workloads: selected(budget),
         ...(budget.minAvailable !== undefined && { minAvailable: budget.minAvailable }),
@@ -119,8 +129,8 @@ function planOf(
 }
 
 /**
- * A container's probes with the states in which they pass; undefined when it is not known whether it is ready. Of a
- * liveness probe that cannot be judged nothing is expected.
+ * Returns a container's probes with the states in which they pass, or undefined if its readiness is
+ * unknown. Other probes that cannot be evaluated are left out.
  */
 function plannedProbes(
   { probes, proxied }: PodContainer,
@@ -128,19 +138,20 @@ function plannedProbes(
 ): readonly PlannedProbe[] | undefined {
   const planned = proxied.map(
     ({ role, timings, knowsAll }): PlannedProbe => ({
-      ...{ role, timings },
+      role,
+      timings,
       passes: knowsAll ? "any leader" : ["SERVER_ACTIVE"],
     }),
   );
   for (const read of probes) {
     const { role, timings } = read.probe;
-    const verdictOf = (state: HeldState) => played.get(read)?.verdict(state) ?? "unknown";
-    const isKnown = [verdictOf("WAITING_TO_START"), verdictOf("SERVER_ACTIVE")].every(
+    const getVerdict = (state: HeldState) => played.get(read)?.verdict(state) ?? "unknown";
+    const isKnown = [getVerdict("WAITING_TO_START"), getVerdict("SERVER_ACTIVE")].every(
       (verdict) => verdict !== "unknown",
     );
     if (!isKnown && role === "readiness") return undefined;
     if (!isKnown || role === "waiter") continue;
-    const passes = playedStates.filter((state) => verdictOf(state) === "yes");
+    const passes = playedStates.filter((state) => getVerdict(state) === "yes");
     planned.push({ role, timings, passes });
   }
   return planned;

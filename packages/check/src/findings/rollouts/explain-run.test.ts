@@ -5,7 +5,7 @@ import type { PlayedCluster } from "../../model/cluster/played-cluster.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { clusterPlans } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";
-import { survivalOf, verdictsOf } from "./verdicts.ts";
+import { buildVerdicts, summarizeSurvival } from "./verdicts.ts";
 
 const object = (kind: string, spec: string, name = "a") =>
   `{apiVersion: v1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}`;
@@ -53,8 +53,8 @@ function explained(documents: readonly string[], changes: Changes) {
   const findings = faults.map(({ finding }) => finding);
   return {
     findings,
-    verdicts: verdictsOf(cluster, run, faults),
-    survival: survivalOf(cluster, run, faults),
+    verdicts: buildVerdicts(cluster, run, faults),
+    survival: summarizeSurvival(cluster, run, faults),
   };
 }
 
@@ -110,7 +110,7 @@ test("an update that stalls or stops the cluster is explained, with the fields t
     update: { workloads: [{ left: count, standbysLeft }] },
   });
   const outage = (outageMs: number, isAtOnce = false) => ({ update: { outageMs, isAtOnce } });
-  const never = "ROLLOUT002 error: a rolling update never ends →";
+  const never = "ROLLOUT002 error: a rolling update never finishes →";
   const atOnce = "an update replaces all pods at once →";
   await assertRows(summary, [
     [
@@ -156,7 +156,7 @@ test("a drain that hangs is blamed on the budget, and traffic to standbys on the
   const budget = (field: string) => [set, selecting("PodDisruptionBudget", `${field}: 1`)];
   const service = (spec: string) => [set, selecting("Service", spec)];
   const reached = (count: number) => ({ start: { services: [{ standbys: 2, reached: count }] } });
-  const drain = "ROLLOUT005 error: kubectl drain never ends on";
+  const drain = "ROLLOUT005 error: kubectl drain never finishes on";
   await assertRows(summary, [
     [
       [budget("minAvailable"), { leaderDrain: hangs }],

@@ -13,13 +13,18 @@ import type {
 } from "../../model/deployment/workload.ts";
 import type { Finding } from "../../model/finding.ts";
 import { spanWord } from "../../model/format.ts";
-import { findingOf } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/finding-of.ts";
 import type { rolloutRules } from "./rollout-rules.ts";
 
-/** A failover by a graceful stop takes seconds; this is the time of a session that has to expire. */
+/**
+ * A graceful failover takes seconds. An outage longer than this means that a lease had to expire.
+ */
 const outageMs = 45_000;
 
-/** Explains each fault that a run has shown. Without a ready pod there is nothing to explain: a probe is wrong then. */
+/**
+ * Converts the problems seen in a simulation into findings. If no pod became ready, the probe rules
+ * report the cause.
+ */
 export function explainRun(
   cluster: PlannedCluster,
   played: PlayedCluster,
@@ -28,7 +33,8 @@ export function explainRun(
   if (played.start.ready === 0) return [];
   const traffic = trafficFaults(cluster, played, objects);
   const hasNoProbe = traffic.some(({ finding }) => finding.rule === "PROBE015");
-  // With the readiness probe that is missing, pods are replaced in another way.
+  // Adding the missing readiness probe changes how pods are replaced, so rollout findings would be
+  // premature.
   if (cluster.election !== "yes" || hasNoProbe) return traffic;
   return [
     ...cluster.workloads.flatMap((workload, index) => [
@@ -45,7 +51,9 @@ function startFaults(workload: Workload, created: number): readonly ExplainedFau
   if (created >= replicas) return [];
   const message = `only ${created} of ${replicas} pods are ever created: each waits until the one before it is ready, and a standby never is`;
   return [
-    fault("start", "ROLLOUT001", workload, message, { edits: workload.write(freeOrder(workload)) }),
+    fault("start", "ROLLOUT001", workload, message, {
+      edits: workload.write(parallelFields(workload)),
+    }),
   ];
 }
 
@@ -60,13 +68,13 @@ function updateFaults(
   if (control.kind === "plain") return [];
   if (standbysLeft > 0 || (left > 0 && left === replicas)) {
     const pods = replicas === 1 ? "its pod keeps" : `${left} of ${replicas} pods keep`;
-    const message = `a rolling update never ends: ${pods} the old version, because a new pod is not ready before it leads`;
-    // Each of several workloads can have the leader, so all of them get the same fields.
-    const edits = workloads.flatMap((one) => one.write(endingUpdate(one)));
-    const advice = control.kind === "Deployment" ? deploymentAdvice(replicas) : setAdvice;
+    const message = `a rolling update never finishes: ${pods} the old version, because a new pod is not ready before it leads`;
+    // The leader can be in any of the workloads, so the fix applies to all of them.
+    const edits = workloads.flatMap((item) => item.write(unblockRolloutFields(item)));
+    const advice = control.kind === "Deployment" ? deploymentAdvice(replicas) : statefulSetAdvice;
     return [fault("update", "ROLLOUT002", workload, message, { edits, advice })];
   }
-  const nodes = plan.workloads.reduce((sum, one) => sum + one.replicas, 0);
+  const nodes = plan.workloads.reduce((sum, item) => sum + item.replicas, 0);
   const waiting = control.update === "OnDelete" ? 0 : nodes - update.ready;
   const note = `${waiting} of ${nodes} pods are not ready after an update, so tools that wait for all of them time out`;
   const notes = waiting === 0 ? [] : [fault("update", "ROLLOUT008", workload, note)];
@@ -75,7 +83,7 @@ function updateFaults(
       "a rolling update replaces every standby, but the leader's pod keeps the old version until it is deleted";
     return [fault("update", "ROLLOUT003", workload, message), ...notes];
   }
-  // Pods that are deleted by hand leave enough time; a probe that restarts standbys has rules of its own.
+  // Deleting pods by hand is slow enough. Probes that restart standbys are covered by other rules.
   const isPaced = control.update === "OnDelete" && !update.isAtOnce;
   if (update.outageMs <= outageMs || replicas === 1 || isPaced) return notes;
   return [outageFault(workload, update), ...notes];
@@ -83,17 +91,17 @@ function updateFaults(
 
 function outageFault(workload: Workload, update: PlayedCluster["update"]): ExplainedFault {
   const { control } = workload;
-  const span = spanWord(update.outageMs);
+  const outage = spanWord(update.outageMs);
   if (!update.isAtOnce) {
-    const message = `during an update no node serves for ${span}: the pods are replaced faster than the sessions of stopped standbys expire`;
+    const message = `during an update no node serves for ${outage}: the pods are replaced faster than the sessions of stopped standbys expire`;
     const edits = workload.write({ minReadySeconds: 100 });
     return fault("update", "ROLLOUT004", workload, message, { severity: "note", edits });
   }
-  const message = `an update replaces all pods at once, and no node serves for ${span}`;
-  // Recreate says what it does; a rolling update should not do that.
+  const message = `an update replaces all pods at once, and no node serves for ${outage}`;
+  // Recreate is expected to cause an outage, but a rolling update is not.
   const isRolling = control.kind === "StatefulSet" && control.update === "RollingUpdate";
   if (!isRolling) return fault("update", "ROLLOUT004", workload, message);
-  const edits = workload.write(freeOrder(workload));
+  const edits = workload.write(parallelFields(workload));
   return fault("update", "ROLLOUT004", workload, message, { severity: "error", edits });
 }
 
@@ -113,7 +121,7 @@ function drainFaults(
       : first === "leaderDrain"
         ? "the leader's machine"
         : "a standby's machine";
-  const message = `kubectl drain never ends on ${machine}: the budget counts ready pods, and only the leader is ready`;
+  const message = `kubectl drain never finishes on ${machine}: the budget counts ready pods, and only the leader is ready`;
   const field =
     budget.maxUnavailable === undefined ? { minAvailable: 0 } : { maxUnavailable: "100%" };
   return [fault(hangs, "ROLLOUT005", budget, message, { edits: budget.write(field) })];
@@ -134,15 +142,15 @@ function trafficFaults(
     }
     if (reached === 0) return [];
     if (service.publishesNotReady) {
-      const message = "it sends clients to standbys too, whatever their readiness probes say";
+      const message = "it sends clients to standbys too, regardless of their readiness probes";
       const edits = service.write({ publishNotReadyAddresses: false });
       return [fault("traffic", "ROLLOUT006", service, message, { edits })];
     }
     return workloads
-      .filter((one) => clientServices(one, objects).includes(service) && !hasReadiness(one))
+      .filter((item) => clientServices(item, objects).includes(service) && !hasReadiness(item))
       .map(({ container: { name: subject, position, probe } }) => {
-        const message = `${service.name} sends traffic to every node, standbys too: no readiness probe asks which one leads`;
-        const finding = findingOf("PROBE015", { message, subject, position, edits: [probe] });
+        const message = `${service.name} sends traffic to every node, standbys too: there is no readiness probe to identify the leader`;
+        const finding = createFinding("PROBE015", { message, subject, position, edits: [probe] });
         return { scenarios: ["traffic" as const], finding };
       });
   });
@@ -153,7 +161,7 @@ const hasReadiness = ({ containers }: Workload) =>
     [...probes.map(({ probe }) => probe), ...proxied].some(({ role }) => role === "readiness"),
   );
 
-const setAdvice =
+const statefulSetAdvice =
   "Set podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Then delete the standbys' pods, and the leader's 90 s later.";
 
 const deploymentAdvice = (replicas: number) =>
@@ -161,8 +169,8 @@ const deploymentAdvice = (replicas: number) =>
     ? "Set strategy: {type: Recreate}."
     : `Use a StatefulSet with podManagementPolicy: Parallel and updateStrategy: {type: OnDelete}. Or set maxUnavailable: ${replicas - 1}, and delete the leader's pod when all others are new.`;
 
-/** With these fields no pod waits for another one. */
-function freeOrder({ control }: Workload): FieldValues {
+/** Returns the fields that stop a StatefulSet's pods from waiting for each other. */
+function parallelFields({ control }: Workload): FieldValues {
   if (control.kind !== "StatefulSet") return {};
   return {
     ...(!control.isParallel && { podManagementPolicy: "Parallel" }),
@@ -170,10 +178,12 @@ function freeOrder({ control }: Workload): FieldValues {
   };
 }
 
-/** With these fields an update ends, or leaves only the leader's pod. */
-function endingUpdate(workload: Workload): FieldValues {
+/**
+ * Returns the fields that let a rollout finish, or at least replace every pod except the leader's.
+ */
+function unblockRolloutFields(workload: Workload): FieldValues {
   const { control, replicas } = workload;
-  if (control.kind !== "Deployment") return freeOrder(workload);
+  if (control.kind !== "Deployment") return parallelFields(workload);
   const strategy =
     replicas === 1 ? { type: "Recreate" } : { rollingUpdate: { maxUnavailable: replicas - 1 } };
   return { strategy };
@@ -186,6 +196,6 @@ function fault(
   message: string,
   more: Pick<Partial<Finding>, "severity" | "edits" | "advice"> = {},
 ): ExplainedFault {
-  const finding = findingOf(rule, { message, subject, position, ...more });
+  const finding = createFinding(rule, { message, subject, position, ...more });
   return { scenarios: [scenarios].flat(), finding };
 }

@@ -7,9 +7,9 @@ import { playCluster } from "../play-once.ts";
 import type { PlayedProbe } from "../probes/played-probe.ts";
 import { clusterPlans } from "./cluster-plans.ts";
 import { explainRun } from "./explain-run.ts";
-import { survivalOf, verdictsOf } from "./verdicts.ts";
+import { buildVerdicts, summarizeSurvival } from "./verdicts.ts";
 
-/** Plays each cluster on Kubernetes, and explains what went wrong. */
+/** Simulates each Kubernetes cluster and converts its problems into findings. */
 export async function judgeClusters(
   objects: KubernetesObjects,
   played: ReadonlyMap<ReadProbe, PlayedProbe>,
@@ -23,15 +23,16 @@ export async function judgeClusters(
   return { objects, clusters };
 }
 
-/** What a file's report has of the clusters: those whose first workload is in it. */
+/** Selects the results for one file: those of the clusters whose first workload it defines. */
 export function judgeRollouts(
   { kubernetes }: Deployment,
   { objects, clusters }: JudgedObjects,
 ): Required<Pick<Linted, "findings" | "judged" | "scenarios" | "survivals">> {
   const isOwn = ({ position }: Workload) =>
-    kubernetes?.workloads.some((one) => one.position.file === position.file) === true;
+    kubernetes?.workloads.some((item) => item.position.file === position.file) === true;
   const results = clusters.filter(({ cluster }) => cluster.workloads.slice(0, 1).some(isOwn));
-  // A Service or a budget in a file of its own belongs to the pods in another one.
+  // A Service or disruption budget in its own file counts as checked along with the pods it
+  // selects.
   const isPart = objects !== kubernetes && objects.workloads.length > 0;
   const parts = isPart ? [...(kubernetes?.services ?? []), ...(kubernetes?.budgets ?? [])] : [];
   const elected = results.filter(({ cluster }) => cluster.election === "yes");
@@ -41,7 +42,7 @@ export function judgeRollouts(
   return {
     judged: results.length + parts.length + (proxied?.length ?? 0),
     findings: results.flatMap(({ faults }) => faults.map(({ finding }) => finding)),
-    scenarios: elected.flatMap(({ cluster, run, faults }) => verdictsOf(cluster, run, faults)),
-    survivals: elected.map(({ cluster, run, faults }) => survivalOf(cluster, run, faults)),
+    scenarios: elected.flatMap(({ cluster, run, faults }) => buildVerdicts(cluster, run, faults)),
+    survivals: elected.map(({ cluster, run, faults }) => summarizeSurvival(cluster, run, faults)),
   };
 }

@@ -1,6 +1,6 @@
 import type { Rule } from "../../model/rule.ts";
 
-/** Rules that explain what happened to a cluster that was played on Kubernetes. */
+/** Rules for problems found by simulating a cluster on Kubernetes. */
 export const rolloutRules = {
   ROLLOUT001: {
     family: "rollout",
@@ -19,7 +19,7 @@ export const rolloutRules = {
   ROLLOUT002: {
     family: "rollout",
     severity: "error",
-    title: "a rolling update that never ends",
+    title: "a rolling update that never finishes",
     reason:
       "A rolling update waits for each new pod to be ready. If only the leader is ready, a new pod is a standby: it waits for the old leader's lease, and the old leader's pod stays until the new one is ready.",
     advice:
@@ -47,7 +47,7 @@ export const rolloutRules = {
     severity: "warning",
     title: "an update that stops the whole cluster",
     reason:
-      "When all pods are replaced within a session's lifetime, the new ones wait in the election's queue behind the places of the old ones, which only disappear when their sessions expire: after up to 90 s.",
+      "If all pods are replaced within one session TTL, the new pods wait in the election queue behind the old pods' keys, which remain until their leases expire. That takes up to 90 s.",
     advice:
       "Replace the standbys first, and the leader's pod at least 90 s later: updateStrategy: {type: OnDelete}, or minReadySeconds: 100 where standbys are ready.",
     example: {
@@ -58,9 +58,9 @@ export const rolloutRules = {
   ROLLOUT005: {
     family: "rollout",
     severity: "error",
-    title: "a drain that never ends",
+    title: "a drain that never finishes",
     reason:
-      "A disruption budget counts pods that are ready. If only the leader is ready, a budget that asks for one ready pod never lets the leader's be evicted, and one that asks for more blocks the standbys too: kubectl drain tries forever.",
+      "A disruption budget counts pods that are ready. If only the leader is ready, a budget that asks for one ready pod never lets the leader's be evicted, and one that asks for more blocks the standbys too: kubectl drain retries forever.",
     advice:
       "Remove the PodDisruptionBudget, or set maxUnavailable: 100%: a standby takes over when the leader is evicted.",
     example: {

@@ -4,7 +4,7 @@ import type { PlayedCluster, PlayedScenario } from "../../model/cluster/played-c
 import { spanWord } from "../../model/format.ts";
 import type { Severity } from "../../model/rule.ts";
 
-/** The scenarios as reports name them, and what each demands. */
+/** Each scenario's display name and requirement. */
 const scenarios = {
   start: { name: "first start on Kubernetes", demand: "every pod is created, and one is ready" },
   update: { name: "new version on Kubernetes", demand: "every pod gets it" },
@@ -13,8 +13,8 @@ const scenarios = {
   failover: { name: "kill of the leader's pod", demand: "another pod serves and is ready" },
 } as const;
 
-/** What happened in each scenario, with the pods' lanes. */
-export function verdictsOf(
+/** Builds a verdict for each scenario, with a timeline lane for each pod. */
+export function buildVerdicts(
   cluster: PlannedCluster,
   played: PlayedCluster,
   faults: readonly ExplainedFault[],
@@ -28,23 +28,23 @@ export function verdictsOf(
   ];
   return parts.flatMap(([key, part]) => {
     if (part === undefined || (key === "update" && !hasUpdates(cluster))) return [];
-    const problem = problemOf(key, played, faults);
+    const problem = findProblem(key, played, faults);
     const { name, demand } = scenarios[key];
     return [
       {
         scenario: name,
-        subject: subjectOf(cluster),
+        subject: describeCluster(cluster),
         holds: problem === undefined,
         demands: [{ name: demand, holds: problem === undefined, detail: problem ?? "" }],
         measures: [{ name: "no node for clients", value: part.outageMs, unit: "ms" as const }],
-        lanes: part.lanes.map((lane) => named(lane, cluster)),
+        lanes: part.lanes.map((lane) => withPodName(lane, cluster)),
       },
     ];
   });
 }
 
-/** The answers for the owner of a cluster: does it survive a failover, a new version, a drain? */
-export function survivalOf(
+/** Summarizes whether a cluster survives a failover, a rollout and a drain. */
+export function summarizeSurvival(
   cluster: PlannedCluster,
   played: PlayedCluster,
   faults: readonly ExplainedFault[],
@@ -54,15 +54,15 @@ export function survivalOf(
     part: PlayedScenario | undefined,
     ...keys: readonly (keyof typeof scenarios)[]
   ): SurvivalAnswer => {
-    const problem = keys.flatMap((key) => problemOf(key, played, faults) ?? [])[0];
+    const problem = keys.flatMap((key) => findProblem(key, played, faults) ?? [])[0];
     if (problem !== undefined) return { question, holds: false, detail: problem };
     if (part === undefined) return { question, holds: false, detail: "there is only one node" };
-    const warning = keys.flatMap((key) => messageOf(key, "warning", faults) ?? [])[0];
+    const warning = keys.flatMap((key) => findMessage(key, "warning", faults) ?? [])[0];
     const detail = warning ?? `clients have no node for ${spanWord(part.outageMs)}`;
     return { question, holds: true, detail };
   };
   return {
-    subject: subjectOf(cluster),
+    subject: describeCluster(cluster),
     answers: [
       answer("failover", played.failover, "failover"),
       ...(hasUpdates(cluster) ? [answer("rollout", played.update, "start", "update")] : []),
@@ -71,14 +71,15 @@ export function survivalOf(
   };
 }
 
-/** Nothing updates the pods of a ReplicaSet, or a pod without one. */
+/** Pods of a bare ReplicaSet and standalone pods are never updated. */
 const hasUpdates = ({ workloads }: PlannedCluster) =>
   workloads.some(({ control }) => control.kind !== "plain");
 
-const subjectOf = ({ workloads }: PlannedCluster) => workloads.map(({ name }) => name).join(", ");
+const describeCluster = ({ workloads }: PlannedCluster) =>
+  workloads.map(({ name }) => name).join(", ");
 
-/** Why a scenario failed; undefined when it went well, or no worse than a warning. */
-function problemOf(
+/** Returns why a scenario failed, or undefined if it passed or only had warnings. */
+function findProblem(
   key: keyof typeof scenarios,
   { start, failover }: PlayedCluster,
   faults: readonly ExplainedFault[],
@@ -87,10 +88,10 @@ function problemOf(
   if (key === "failover") {
     return failover?.isOver === false ? "no other pod became ready" : undefined;
   }
-  return messageOf(key, "error", faults);
+  return findMessage(key, "error", faults);
 }
 
-function messageOf(
+function findMessage(
   key: keyof typeof scenarios,
   severity: Severity,
   faults: readonly ExplainedFault[],
@@ -101,8 +102,11 @@ function messageOf(
   )?.finding.message;
 }
 
-/** `0/2 gets traffic` → `lnd-2 gets traffic`. */
-function named(lane: Lane, { workloads }: PlannedCluster): Lane {
+/**
+ * Replaces the indexes in a lane's name with the pod's name: `0/2 gets traffic` becomes `lnd-2 gets
+ * traffic`.
+ */
+function withPodName(lane: Lane, { workloads }: PlannedCluster): Lane {
   const name = lane.name.replace(/^(\d+)\/(\d+)/, (_whole, owner, ordinal) => {
     const workload = workloads[Number(owner)]?.name ?? "";
     return `${workload.slice(workload.indexOf(" ") + 1)}-${ordinal}`;

@@ -3,22 +3,25 @@ import type { Severity } from "../../model/rule.ts";
 import type { RuleId } from "../../model/rule-id.ts";
 import { ruleTable } from "./rule-table.ts";
 
-/** What is known of a finding; severity and advice are those of its rule, if it has none of its own. */
-interface FindingParts extends Pick<Finding, "message" | "subject"> {
+/** The fields of a finding. The severity and advice default to the rule's own. */
+interface FindingFields extends Pick<Finding, "message" | "subject"> {
   readonly severity?: Severity | undefined;
   readonly position?: Position | undefined;
   readonly advice?: string | undefined;
-  /** Those that the file cannot contain are undefined. */
+  /** An edit is undefined if it cannot be expressed in the file's syntax. */
   readonly edits?: readonly (Edit | undefined)[] | undefined;
 }
 
-/** A finding of a rule. */
-export function findingOf(rule: RuleId, parts: FindingParts): Finding {
-  const { message, subject, position, edits = [] } = parts;
-  const { severity = ruleTable[rule].severity, advice = ruleTable[rule].advice } = parts;
+/** Creates a finding, filling in the rule's defaults. */
+export function createFinding(rule: RuleId, fields: FindingFields): Finding {
+  const { message, subject, position, edits = [] } = fields;
+  const { severity = ruleTable[rule].severity, advice = ruleTable[rule].advice } = fields;
   const possible = edits.filter((edit) => edit !== undefined);
   return {
-    ...{ rule, severity, message, subject },
+    rule,
+    severity,
+    message,
+    subject,
     ...(position !== undefined && { position }),
     advice,
     ...(possible.length > 0 && { edits: possible }),

@@ -1,17 +1,17 @@
 import { nearest } from "../../model/files/near-names.ts";
 import { type RuleId, ruleIds } from "../../model/rule-id.ts";
 
-/** The rule with this id, in any letter case; undefined when it does not exist. */
+/** Looks up a rule id, ignoring case. Returns undefined if there is no such rule. */
 export function ruleIdOf(text: string): RuleId | undefined {
   const wanted = text.toUpperCase();
   return ruleIds.find((id) => id === wanted);
 }
 
-/** Rules with a similar id: those of the same family, or the closest one. */
+/** Suggests rules for a mistyped id: all rules of the same family, or else the closest id. */
 export function nearRules(text: string): readonly RuleId[] {
   const family = /^[A-Z]{2,}/.exec(text.toUpperCase())?.[0];
-  const ofFamily = ruleIds.filter((id) => family !== undefined && id.startsWith(family));
-  if (ofFamily.length > 0) return ofFamily;
+  const sameFamily = ruleIds.filter((id) => family !== undefined && id.startsWith(family));
+  if (sameFamily.length > 0) return sameFamily;
   const near = nearest(text, ruleIds);
   return ruleIds.filter((id) => id === near);
 }

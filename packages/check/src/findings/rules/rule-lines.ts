@@ -1,11 +1,14 @@
 import type { RuleId } from "../../model/rule-id.ts";
 import { ruleTable } from "./rule-table.ts";
 
-/** A rule in full, for a terminal; lines have at most `width` characters, except in examples. */
+/**
+ * Formats a rule's full documentation for a terminal. Everything except the examples is wrapped at
+ * `width`.
+ */
 export function ruleLines(id: RuleId, width = 100): readonly string[] {
   const { title, severity, reason, advice, example } = ruleTable[id];
   const part = (head: string, text: string) =>
-    text === "" ? [] : ["", head, ...wrapped(text, width)];
+    text === "" ? [] : ["", head, ...wrapText(text, width)];
   const lines = (text: string) => text.split("\n").map((line) => `    ${line}`);
   return [
     `${id} (${severity}): ${title}`,
@@ -16,7 +19,7 @@ export function ruleLines(id: RuleId, width = 100): readonly string[] {
   ];
 }
 
-function wrapped(text: string, width: number): readonly string[] {
+function wrapText(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line = "   ";
   for (const word of text.split(" ")) {

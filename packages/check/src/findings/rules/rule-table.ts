@@ -34,9 +34,9 @@ const otherRules = {
   PROXY002: {
     family: "proxy",
     severity: "warning",
-    title: "a failed backend is removed only after the next one may lead",
+    title: "a failed backend is removed more slowly than a standby takes over",
     reason:
-      "A dead node gets traffic until as many checks have failed as the proxy requires. The next node may lead as soon as the dead one's lease has expired: after 60 to 90 s with lnd's default TTL.",
+      "A dead node keeps getting traffic until it reaches the proxy's failure threshold. The next node may lead as soon as the dead one's lease has expired: after 60 to 90 s with lnd's default TTL.",
     advice: "Check every second or two, and mark a node down after two or three failures.",
     example: {
       wrong: "default-server check inter 30s fall 3",
@@ -97,7 +97,7 @@ const otherRules = {
     severity: "error",
     title: "a proxy that does not speak TLS with lnd, or rejects its certificate",
     reason:
-      'lnd\'s ports speak TLS, with a self-signed certificate. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public authorities never connects.',
+      'lnd\'s ports speak TLS, with a self-signed certificate. Its REST port answers plain HTTP with 400 ("Client sent an HTTP request to an HTTPS server."), its gRPC port closes the connection, and a proxy that trusts only public CAs never connects.',
     advice:
       "Use TLS for requests and for health checks, and either skip verification or trust lnd's tls.cert.",
     example: {
@@ -108,11 +108,11 @@ const otherRules = {
   TIME001: {
     family: "time",
     severity: "error",
-    title: "the session's TTL is not longer than the health check may take",
+    title: "the session TTL can expire before the leader health check fails",
     reason:
-      "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node leads while the old one still serves.",
+      "A leader regularly checks whether it still leads, and stops when all attempts have failed. If its lease expires before that, the next node becomes leader while the old one is still serving (split brain).",
     advice:
-      "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); `leaderlab timing` suggests times that fit.",
+      "Set cluster.leader-session-ttl above healthcheck.leader.interval + timeout × attempts + backoff × (attempts − 1); `leaderlab timing` suggests compatible values.",
     example: {
       wrong: "cluster.leader-session-ttl=30",
       right: "cluster.leader-session-ttl=90",
@@ -138,5 +138,5 @@ const probeRulesById = Object.fromEntries<Rule>(
   probeRules.map((rule) => [rule.id, rule]),
 ) as Record<(typeof probeRules)[number]["id"], Rule>;
 
-/** Every rule by its id. */
+/** All rules, by id. */
 export const ruleTable: { readonly [Id in RuleId]: Rule } = { ...probeRulesById, ...otherRules };

@@ -17,7 +17,7 @@ import {
   type LndSettings,
 } from "../../model/deployment/lnd-settings.ts";
 import type { Edit, Finding } from "../../model/finding.ts";
-import { findingOf } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/finding-of.ts";
 
 /** Checks that the election timings are consistent, and that each node has its own ID. */
 export function judgeSettings(settings: LndSettings): readonly Finding[] {
@@ -32,7 +32,7 @@ export const settingFinding = (
   message: string,
   { position }: ConfEntry,
   more: Pick<Finding, "edits"> & { readonly severity?: Finding["severity"] } = {},
-): Finding => findingOf(rule, { subject, message, position, ...more });
+): Finding => createFinding(rule, { subject, message, position, ...more });
 
 function timeFindings(settings: LndSettings): readonly Finding[] {
   const { subject, entries } = settings;

@@ -5,12 +5,12 @@ import type { Finding } from "../../model/finding.ts";
 import { spanWord } from "../../model/format.ts";
 import type { MissedStart } from "../../play/services/play-project.ts";
 import { playProject, playSupervisor } from "../play-once.ts";
-import { findingOf } from "../rules/finding-of.ts";
-import { clusterIn, planProject } from "./plan-project.ts";
+import { createFinding } from "../rules/finding-of.ts";
+import { findClusterServices, planProject } from "./plan-project.ts";
 
 type Judged = Required<Pick<Linted, "findings" | "scenarios">>;
 
-/** Starts the services as compose does, and explains which of them never run. */
+/** Simulates `docker compose up`, and reports the services that never start. */
 export async function judgeProject(
   { services }: ComposeProject,
   tables: readonly TruthTable[],
@@ -20,14 +20,14 @@ export async function judgeProject(
     services.some(({ dependsOn }) =>
       dependsOn.some(({ service, until }) => service === name && until === "healthy"),
     );
-  if (!services.some((one) => one.election !== undefined && isAwaited(one))) {
+  if (!services.some((item) => item.election !== undefined && isAwaited(item))) {
     return { findings: restarts, scenarios: [] };
   }
   const plan = planProject(services, tables);
   const runs = [await playProject(plan, false), await playProject(plan, true)];
   const missed = new Map<string, readonly MissedStart[]>();
-  for (const one of runs.flatMap((run) => run.missed)) {
-    missed.set(one.service, [...(missed.get(one.service) ?? []), one]);
+  for (const item of runs.flatMap((run) => run.missed)) {
+    missed.set(item.service, [...(missed.get(item.service) ?? []), item]);
   }
   const findings = [...missed.values()].flatMap((starts) =>
     missedFindings(starts, runs.length, services),
@@ -45,7 +45,7 @@ export async function judgeProject(
   return { findings: [...findings, ...restarts], scenarios: [scenario] };
 }
 
-/** Why a service was not started, in some of the runs or in all. */
+/** Explains why a service failed to start in some or all of the runs. */
 function missedFindings(
   starts: readonly MissedStart[],
   runs: number,
@@ -53,49 +53,49 @@ function missedFindings(
 ): readonly Finding[] {
   const [first] = starts;
   const service = services.find(({ name }) => name === first?.service);
-  // It waits for another service that has a finding of its own.
+  // The service it waits for has its own finding.
   if (first === undefined || service === undefined || first.reason === "not started") return [];
   const { awaited, reason, atMs } = first;
   const position =
-    service.dependsOn.find((one) => awaited.includes(one.service))?.position ?? service.position;
-  const place = { subject: `service ${service.name}`, position };
+    service.dependsOn.find((item) => awaited.includes(item.service))?.position ?? service.position;
+  const location = { subject: `service ${service.name}`, position };
   const names = awaited.join(" and ");
   if (reason === "no healthcheck") {
     const message = `compose refuses to start it: it waits for ${names} to be healthy, without a healthcheck there`;
-    return [findingOf("START002", { ...place, message })];
+    return [createFinding("START002", { ...location, message })];
   }
   if (starts.length < runs) {
     const message = `it only starts if ${names} leads at that moment: a standby is unhealthy, and compose gives up`;
-    return [findingOf("START003", { ...place, message, severity: "warning" })];
+    return [createFinding("START003", { ...location, message, severity: "warning" })];
   }
-  const cluster = clusterIn(services).map(({ name }) => name);
+  const cluster = findClusterServices(services).map(({ name }) => name);
   const nodes = service.dependsOn.filter(
     ({ service: name, until }) => until === "healthy" && cluster.includes(name),
   );
   const why =
     nodes.length > 1
-      ? `only one of ${nodes.map((one) => one.service).join(" and ")} leads`
+      ? `only one of ${nodes.map((item) => item.service).join(" and ")} leads`
       : nodes.length === 1 && cluster.length > 1
         ? `${names} is a standby as long as another node leads`
         : `${names} is never healthy`;
   const message = `it never starts: ${why}, and compose gives up after ${spanWord(atMs)}`;
-  return [findingOf("START003", { ...place, message })];
+  return [createFinding("START003", { ...location, message })];
 }
 
-/** Whether Docker starts a leader again that has stopped because it no longer leads. */
+/** Reports a node that Docker would not restart after it exits on losing leadership. */
 async function judgeRestarts(services: readonly ComposeService[]): Promise<readonly Finding[]> {
   const found: Finding[] = [];
   for (const { name, election, restart, position } of services) {
     if (election !== "yes") continue;
-    const { givenUp } = await playSupervisor({ ...dockerPlan, restart: restartOf(restart) });
+    const { givenUp } = await playSupervisor({ ...dockerPlan, restart: toSystemdRestart(restart) });
     if (givenUp === 0) continue;
     const message = `Docker does not restart it after it loses leadership (restart: ${restart})`;
-    found.push(findingOf("START005", { subject: `service ${name}`, position, message }));
+    found.push(createFinding("START005", { subject: `service ${name}`, position, message }));
   }
   return found.slice(0, 1);
 }
 
-/** Docker has no limits for a start, and restarts a container almost at once. */
+/** Docker has no startup timeout, and restarts a container almost immediately. */
 const dockerPlan = {
   startsWhen: "running",
   afterStart: "pass",
@@ -105,8 +105,8 @@ const dockerPlan = {
   burst: { starts: Number.POSITIVE_INFINITY, withinMs: 0 },
 } as const;
 
-/** Docker's policy by systemd's name. */
-const restartOf = (policy: string) =>
+/** Maps a Docker restart policy to systemd's `Restart=` value. */
+const toSystemdRestart = (policy: string) =>
   /^(always|unless-stopped|any)$/.test(policy)
     ? "always"
     : policy.startsWith("on-failure")

@@ -4,7 +4,9 @@ import { unknownOptions } from "../settings/unknown-options.ts";
 import { judgeProject } from "./judge-project.ts";
 import { judgeUnit } from "./judge-unit.ts";
 
-/** Plays how compose or systemd starts the nodes of a deployment, and adds what happened to what is known of its probes. */
+/**
+ * Simulates how compose or systemd starts the nodes, and adds the results to the probe findings.
+ */
 export async function withStarts(deployment: Deployment, linted: Linted): Promise<Linted> {
   const { project, unit, nodes = [] } = deployment;
   const { tables = [] } = linted;

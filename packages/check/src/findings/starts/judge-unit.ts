@@ -6,16 +6,19 @@ import { spanWord } from "../../model/format.ts";
 import type { PlayedSupervisor } from "../../play/services/play-supervisor.ts";
 import type { EndReason, SupervisorPlan } from "../../play/services/supervised-node.ts";
 import { playSupervisor } from "../play-once.ts";
-import { findingOf } from "../rules/finding-of.ts";
+import { createFinding } from "../rules/finding-of.ts";
 
-/** Runs two nodes under systemd with this unit, and explains which of them it ends or leaves stopped. */
+/**
+ * Simulates two nodes under this systemd unit, and reports those that systemd kills or fails to
+ * restart.
+ */
 export async function judgeUnit(
   unit: ServiceUnit,
   tables: readonly TruthTable[],
 ): Promise<Required<Pick<Linted, "findings" | "scenarios">>> {
   const afterStart = afterStartOn(unit, tables);
   const played = await playSupervisor({ ...unit.supervision, afterStart });
-  const findings = findingsOf(unit, played);
+  const findings = collectFindings(unit, played);
   const problem = findings.find(({ severity }) => severity === "error");
   const scenario = {
     scenario: "systemctl start lnd",
@@ -34,7 +37,7 @@ export async function judgeUnit(
   return { findings, scenarios: unit.election === "yes" ? [scenario] : [] };
 }
 
-/** What the commands after the start do on a standby. */
+/** Determines whether the ExecStartPost commands pass, fail or hang on a standby. */
 function afterStartOn(
   { afterStart }: ServiceUnit,
   tables: readonly TruthTable[],
@@ -48,35 +51,41 @@ function afterStartOn(
   return isWaiting ? "wait" : "fail";
 }
 
-function findingsOf(unit: ServiceUnit, { ends, givenUp }: PlayedSupervisor): readonly Finding[] {
+function collectFindings(
+  unit: ServiceUnit,
+  { ends, givenUp }: PlayedSupervisor,
+): readonly Finding[] {
   const { election, positions, supervision } = unit;
   const at = (...names: readonly string[]) => {
-    const position = names.map((name) => positions.get(name)).find((one) => one !== undefined);
+    const position = names.map((name) => positions.get(name)).find((item) => item !== undefined);
     return position && { position };
   };
   const subject = "ExecStart";
   const found: Finding[] = [];
-  const isForAll = ends.some(({ isStandby, reason }) => !isStandby || reason === "watchdog");
+  const affectsAll = ends.some(({ isStandby, reason }) => !isStandby || reason === "watchdog");
   const [end] = ends;
-  if (end !== undefined && (isForAll || election !== "no")) {
+  if (end !== undefined && (affectsAll || election !== "no")) {
     const after = spanWord(Math.round(end.afterMs / 1000) * 1000);
-    const who = isForAll ? "every node" : "each standby";
+    const who = affectsAll ? "every node" : "each standby";
     const condition =
-      !isForAll && election === "unknown" ? "if lnd.conf turns on the election, " : "";
-    const message = `${condition}systemd ends ${who} ${after} after its start: ${reasons[end.reason](unit)}`;
-    const place = at(placeOf(end.reason, unit), "ExecStart");
+      !affectsAll && election === "unknown" ? "if lnd.conf turns on the election, " : "";
+    const message = `${condition}systemd kills ${who} ${after} after its start: ${reasons[end.reason](unit)}`;
+    const location = at(findResponsibleSetting(end.reason, unit), "ExecStart");
     const severity = condition === "" ? "error" : "warning";
-    found.push(findingOf("START004", { subject, message, severity, ...place }));
+    found.push(createFinding("START004", { subject, message, severity, ...location }));
   }
   if (givenUp > 0 && election === "yes") {
     const message = `systemd does not restart a node that has lost leadership (Restart=${supervision.restart})`;
-    found.push(findingOf("START005", { subject, message, ...at("Restart", "ExecStart") }));
+    found.push(createFinding("START005", { subject, message, ...at("Restart", "ExecStart") }));
   }
   return found;
 }
 
-/** The setting that makes systemd end a node. */
-function placeOf(reason: EndReason, { supervision: { startsWhen } }: ServiceUnit): string {
+/** Returns the name of the setting that makes systemd kill the node. */
+function findResponsibleSetting(
+  reason: EndReason,
+  { supervision: { startsWhen } }: ServiceUnit,
+): string {
   if (reason === "watchdog") return "WatchdogSec";
   return reason === "start timeout" && startsWhen !== "running" ? "Type" : "ExecStartPost";
 }

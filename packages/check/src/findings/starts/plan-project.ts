@@ -2,48 +2,54 @@ import type { TruthTable } from "../../model/check-report.ts";
 import type { ComposeService } from "../../model/deployment/compose-project.ts";
 import type { PlannedService } from "../../play/services/play-project.ts";
 
-/** Stands for the nodes on other machines. */
+/** A placeholder for cluster nodes that run on other machines. */
 const otherNode = "a node elsewhere";
 
-/** More nodes show nothing new. */
+/** Simulating more nodes would reveal nothing new. */
 const maxNodes = 9;
 
-/** The services whose lnds elect one leader. Settings that are not known count if the services are copies of one. */
-export function clusterIn(services: readonly ComposeService[]): readonly ComposeService[] {
+/**
+ * Returns the services that take part in the election. If none is known to, look-alike lnd services
+ * are assumed to.
+ */
+export function findClusterServices(
+  services: readonly ComposeService[],
+): readonly ComposeService[] {
   const elected = services.filter(({ election }) => election === "yes");
   if (elected.length > 0) return elected.slice(0, maxNodes);
-  const open = services.filter(
+  const undecided = services.filter(
     ({ election, hasOtherSettings }) => election === "unknown" && !hasOtherSettings,
   );
-  const stemOf = ({ name, image }: ComposeService) => `${name.replace(/\d+/g, "")} ${image}`;
-  const isCopy = (one: ComposeService) =>
-    open.filter((other) => stemOf(other) === stemOf(one)).length > 1;
-  return open.filter(isCopy).slice(0, maxNodes);
+  const nameWithoutDigits = ({ name, image }: ComposeService) =>
+    `${name.replace(/\d+/g, "")} ${image}`;
+  const isCopy = (item: ComposeService) =>
+    undecided.filter((other) => nameWithoutDigits(other) === nameWithoutDigits(item)).length > 1;
+  return undecided.filter(isCopy).slice(0, maxNodes);
 }
 
-/** What compose starts, with what the healthchecks said in the lab. */
+/** Builds the simulation plan from the services and their healthchecks' truth tables. */
 export function planProject(
   services: readonly ComposeService[],
   tables: readonly TruthTable[],
 ): readonly PlannedService[] {
-  const cluster = clusterIn(services);
+  const cluster = findClusterServices(services);
   const planned = services.map(({ name, healthcheck, dependsOn, election }): PlannedService => {
     const probe = typeof healthcheck === "string" ? undefined : healthcheck;
     const rows = tables.find((table) => table.probe === probe?.name)?.rows;
-    const isNode = cluster.some((one) => one.name === name);
-    // What is not known of a healthcheck is no reason to complain.
+    const isNode = cluster.some((item) => item.name === name);
+    // Treat an unknown healthcheck result as healthy, to avoid false positives.
     const passesIn = rows?.filter(({ verdict }) => verdict !== "no").map(({ state }) => state);
-    const isOpen =
+    const isUnknown =
       healthcheck === "image" || (probe !== undefined && (election === undefined || !rows));
     return {
       name,
       isNode,
       ...(probe !== undefined &&
-        !isOpen &&
+        !isUnknown &&
         passesIn && { health: { timings: probe.timings, passesIn } }),
-      ...(isOpen && { isHealthy: true }),
+      ...(isUnknown && { isHealthy: true }),
       dependsOn: dependsOn
-        .filter(({ service }) => services.some((one) => one.name === service))
+        .filter(({ service }) => services.some((item) => item.name === service))
         .map(({ service, until }) => ({ service, until })),
     };
   });

@@ -1,6 +1,6 @@
 import type { Rule } from "../../model/rule.ts";
 
-/** Rules about how compose and systemd start nodes, and about what lnd refuses. */
+/** Rules about how compose and systemd start nodes, and about invalid lnd options. */
 export const startRules = {
   START002: {
     family: "start",
@@ -35,7 +35,7 @@ export const startRules = {
     severity: "error",
     title: "systemd kills healthy nodes",
     reason:
-      "With Type=notify a service has started when it says so, and lnd does that after its election. A standby says nothing for as long as another node leads, and systemd ends it after TimeoutStartSec. The same happens to an ExecStartPost that waits for a leader. With Type=forking systemd waits for lnd to fork, which it never does; and lnd never reports to the watchdog of WatchdogSec.",
+      "With Type=notify a service counts as started once it reports readiness, which lnd does only after winning the election. A standby never reports it, so systemd kills it after TimeoutStartSec. The same happens to an ExecStartPost that waits for a leader. With Type=forking systemd waits for lnd to fork, which it never does; and lnd never sends the pings that WatchdogSec expects.",
     advice: "Use Type=simple, or TimeoutStartSec=infinity with Type=notify.",
     example: {
       wrong: "Type=notify\nTimeoutStartSec=1200",
@@ -47,7 +47,7 @@ export const startRules = {
     severity: "warning",
     title: "a node that loses leadership is not restarted",
     reason:
-      "A leader that cannot confirm that it still leads stops, with exit code 0. Neither Restart=on-failure nor Docker's on-failure starts it again. After an outage of etcd no node may be left.",
+      "A leader that cannot confirm that it still leads stops, with exit code 0. Neither Restart=on-failure nor Docker's on-failure starts it again. An etcd outage can therefore take down every node.",
     advice: "Use Restart=always for systemd, and restart: unless-stopped for compose.",
     example: { wrong: "Restart=on-failure", right: "Restart=always" },
   },

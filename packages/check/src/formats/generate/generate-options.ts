@@ -1,7 +1,7 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { TrafficContract } from "../../model/check-report.ts";
 
-/** A node in a configuration. */
+/** An lnd node that a generated configuration routes to. */
 export interface NamedNode {
   readonly name: string;
   readonly host: string;
@@ -17,11 +17,11 @@ export interface LeaderProxyAddress {
   readonly adminPort: number;
 }
 
-/** The options of a reference configuration. */
+/** Options for generating a reference configuration. */
 export interface GenerateOptions {
-  /** Two or more. */
+  /** At least two nodes. */
   readonly nodes: readonly NamedNode[];
-  /** Where clients connect; an empty host means every address. */
+  /** The address that clients connect to. An empty host means all interfaces. */
   readonly listen: { readonly host: string; readonly grpcPort: number; readonly restPort: number };
   readonly contract: TrafficContract;
   readonly leaderProxy: LeaderProxyAddress;
@@ -40,17 +40,14 @@ export const generateDefaults: GenerateOptions = {
   leaderProxy: { host: "127.0.0.1", grpcPort: 11_009, restPort: 8090, adminPort: 9110 },
 };
 
-/**
- * A pattern for the response body of a node that should get traffic: a text or, for several states, a regular
- * expression.
- */
+/** Returns the pattern that matches the State response of a node that should get traffic. */
 export function bodyPattern(contract: TrafficContract): { text: string; isRegex: boolean } {
   return contract === "serving"
     ? { text: '"state":"SERVER_ACTIVE"', isRegex: false }
     : { text: `"state":"(${statesWithTraffic(contract).join("|")})"`, isRegex: true };
 }
 
-/** The command that starts the proxy to which a configuration forwards. */
+/** Returns the `leaderlab proxy` command line that a generated configuration relies on. */
 export function leaderProxyCommand({
   nodes,
   leaderProxy,

@@ -5,13 +5,16 @@ import type { GenerateOptions } from "./generate-options.ts";
 /** The name of a generator. */
 export type GeneratorName = keyof typeof proxyFormats | "kubernetes";
 
-const ofProxies = Object.entries(proxyFormats).map(([name, { generate }]) => [name, generate]);
+const proxyGenerators = Object.entries(proxyFormats).map(([name, { generate }]) => [
+  name,
+  generate,
+]);
 
 /** The reference configurations that can be generated; each function returns the file's text. */
 export const generators = {
-  ...Object.fromEntries(ofProxies),
+  ...Object.fromEntries(proxyGenerators),
   kubernetes: generateKubernetes,
 } as { readonly [Name in GeneratorName]: (options: GenerateOptions) => string };
 
-/** All of them. */
+/** The names of all generators. */
 export const generatorNames = Object.keys(generators) as readonly GeneratorName[];

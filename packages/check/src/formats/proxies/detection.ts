@@ -7,12 +7,15 @@ import type { Position } from "../../model/finding.ts";
 export interface CheckSchedule extends SerialChecks {
   /** Whether the next check starts even if the last one has not ended. */
   readonly overlaps?: boolean;
-  /** Where it is set; undefined: the proxy's defaults. */
+  /** Where the schedule is configured. Undefined if the proxy's defaults apply. */
   readonly position?: Position | undefined;
 }
 
-/** How long a server that hangs may still get traffic, and why. */
-export function detectionOf(
+/**
+ * Calculates how long an unresponsive server can keep getting traffic, with the formula for the
+ * report.
+ */
+export function computeDetection(
   schedule: CheckSchedule,
 ): Pick<ProxiedPool, "detectMs" | "detectFormula" | "detectPosition"> {
   const { intervalMs, timeoutMs, failures, overlaps = false, position } = schedule;

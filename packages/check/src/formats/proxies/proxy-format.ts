@@ -5,32 +5,32 @@ import type { Notice, Position } from "../../model/finding.ts";
 import type { ProxyEngine } from "../../play/proxies/proxy-engine.ts";
 import type { GenerateOptions } from "../generate/generate-options.ts";
 
-/** What a configuration says. */
+/** A parsed proxy configuration. */
 export interface ProxyConfig {
   readonly pools: readonly ProxiedPool[];
-  /** Where it includes other files, which are not read. */
+  /** The positions of include directives. Included files are not read. */
   readonly included?: readonly Position[];
   readonly notices?: readonly Notice[];
 }
 
 /**
- * Everything about one proxy: how its configuration is recognised, read, started and generated. Another proxy is
- * another folder with such an object, and a row in `proxy-formats.ts`.
+ * Defines how one proxy's configuration is recognised, parsed, run and generated. To support
+ * another proxy, implement this in a new folder and list it in `proxy-formats.ts`.
  */
 export interface ProxyFormat extends Omit<FileKind, "read"> {
-  /** Files with such a name are its configurations, whatever they contain. */
+  /** Matches file names that always belong to this proxy, whatever their content. */
   readonly fileNames?: RegExp;
-  /** The common formats that it is written in; none for a language of its own. */
+  /** The general-purpose formats that it uses. Omitted if it has its own syntax. */
   readonly extensions?: readonly ("yaml" | "json" | "toml")[];
   /** Reads a configuration. Throws a SourceError. */
   read(source: SourceText): ProxyConfig;
   /** Writes a reference configuration. */
   generate(options: GenerateOptions): string;
-  /** How it is started here; without it, its configurations are only read. */
+  /** How to run the proxy. Without an engine, its configurations are only linted. */
   readonly engine?: ProxyEngine;
 }
 
-/** A proxy's configuration as a kind of file. */
+/** Adapts a proxy format to a FileKind. */
 export function proxyKind({ name, recognises, read }: ProxyFormat): FileKind {
   return {
     name,

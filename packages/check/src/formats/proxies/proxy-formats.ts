@@ -13,24 +13,27 @@ export const proxyFormats = { haproxy, nginx, caddy, envoy, traefik } as const s
 
 type Formats = typeof proxyFormats;
 
-/** The kind of a configuration with which a proxy can be started. */
+/** The name of a proxy that leaderlab can run. */
 export type ProxyEngineName = {
   [Name in keyof Formats]: Formats[Name] extends { engine: ProxyEngine } ? Name : never;
 }[keyof Formats];
 
-/** The formats as a list, without their names in the types. */
+/** All proxy formats as a list. */
 export const allProxyFormats: readonly ProxyFormat[] = Object.values(proxyFormats);
 
-/** The proxies that can be started here, by the kind of their configuration. */
+/** The proxies that leaderlab can run, by name. */
 export const proxyEngines = Object.fromEntries(
   allProxyFormats.flatMap(({ name, engine }) => (engine === undefined ? [] : [[name, engine]])),
 ) as { readonly [Name in ProxyEngineName]: ProxyEngine };
 
-/** Their configurations as kinds of files; those that others could be taken for come last. */
+/**
+ * The proxies' file kinds. Those with their own syntax come last, because their detection is less
+ * precise.
+ */
 export const proxyKinds = allProxyFormats
-  .toSorted((one, other) => Number(isOwnLanguage(one)) - Number(isOwnLanguage(other)))
+  .toSorted((one, other) => Number(hasCustomSyntax(one)) - Number(hasCustomSyntax(other)))
   .map(proxyKind);
 
-function isOwnLanguage({ extensions = [] }: ProxyFormat): boolean {
+function hasCustomSyntax({ extensions = [] }: ProxyFormat): boolean {
   return !extensions.includes("yaml");
 }

@@ -13,10 +13,10 @@ const units: { readonly [unit: string]: number } = {
 };
 
 /**
- * A duration such as `500ms`, `1h30m`, `1m 30s` or, in the proxy's own unit, `2000`, in milliseconds. Undefined for
- * anything else, such as a variable.
+ * Parses a duration such as `500ms`, `1h30m` or `1m 30s` into milliseconds. A bare number is in
+ * `bareUnit`. Returns undefined for anything else, such as a variable.
  */
-export function spanMs(text: string, bareUnit: "ms" | "s"): number | undefined {
+export function parseProxyDuration(text: string, bareUnit: "ms" | "s"): number | undefined {
   const bare = /^\d+(\.\d+)?$/.exec(text);
   if (bare !== null) return Number(text) * (bareUnit === "s" ? 1000 : 1);
   if (!/^(\d+(\.\d+)?(us|µs|ns|ms|s|m|h|d|w)\s*)+$/.test(text)) return undefined;
@@ -27,9 +27,9 @@ export function spanMs(text: string, bareUnit: "ms" | "s"): number | undefined {
   return totalMs;
 }
 
-/** A time that a file sets, or the proxy's own, which the name then explains. */
-export function spanOr(name: string, set: string | undefined, defaultMs: number) {
+/** Returns a timeout's value and display name. If it is not set, the name mentions the default. */
+export function timeoutOrDefault(name: string, set: string | undefined, defaultMs: number) {
   return set === undefined
     ? { name: `${name}, which is ${formatSeconds(defaultMs)} when it is not set,`, ms: defaultMs }
-    : { name, ms: spanMs(set, "s") ?? 0 };
+    : { name, ms: parseProxyDuration(set, "s") ?? 0 };
 }

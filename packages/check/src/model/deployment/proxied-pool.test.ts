@@ -3,10 +3,10 @@ import { test } from "node:test";
 import { haproxy } from "../../formats/proxies/haproxy/haproxy.ts";
 import { readHaproxy } from "../../formats/proxies/haproxy/read-haproxy.ts";
 import { nginx } from "../../formats/proxies/nginx/nginx.ts";
-import { addressIn } from "../../formats/proxies/text/address.ts";
+import { parseHostAddress } from "../../formats/proxies/text/address.ts";
 import { configText, withComment } from "../../formats/proxies/text/config-text.ts";
 import { type Directive, readBlocks } from "../../formats/proxies/text/read-blocks.ts";
-import { spanMs } from "../../formats/proxies/time-span.ts";
+import { parseProxyDuration } from "../../formats/proxies/time-span.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { poolFacts } from "../../testing/pool-facts.ts";
 import { edited, errorIn, textIn } from "../../testing/source-ranges.ts";
@@ -260,7 +260,7 @@ test("directives end at a semicolon or at the end of a line, and errors have a p
     ["lua { if { } } a;", "lua{};a"],
     ["lua { {}", "this block has no } @ l"],
     ["a { b;", "this block has no } @ a"],
-    ["a; }", "this } closes nothing @ }"],
+    ["a; }", "unexpected } @ }"],
     ["a b", "this directive has no ; @ a"],
     ["a { b }", "a ; is missing before this } @ }"],
     ["a;;", "a name is missing before this ; @ ;"],
@@ -283,7 +283,7 @@ test("directives end at a semicolon or at the end of a line, and errors have a p
 
 test("addresses, durations and lnd's ports are read as proxies write them", async () => {
   await assertRows(
-    (text: string) => Object.values(addressIn(text)).join("|"),
+    (text: string) => Object.values(parseHostAddress(text)).join("|"),
     [
       ["h2c://[::1]:80/a", "h2c://|::1|80"],
       ["ipv4@lnd:+81-85", "|lnd|81"],
@@ -291,7 +291,7 @@ test("addresses, durations and lnd's ports are read as proxies write them", asyn
     ],
   );
   const spans = ["1w1d", "1h 1m", "1.5s", "2ms", "2000us", "3", "$A"].map((text) =>
-    spanMs(text, "s"),
+    parseProxyDuration(text, "s"),
   );
   assert.deepEqual(spans, [8 * 86_400_000, 3_660_000, 1500, 2, 2, 3000, undefined]);
   assert.deepEqual([9999, 10_000, 10_099, 10_100].filter(isGrpcPort), [10_000, 10_099]);

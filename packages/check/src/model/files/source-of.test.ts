@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { nearRules, ruleIdOf, ruleLines, ruleTable } from "../../findings/rules/index.ts";
 import { embeddedFiles } from "../../formats/embedded-files.ts";
-import { refusalOf } from "../../formats/kind-by-name.ts";
+import { explainUnsupportedFile } from "../../formats/kind-by-name.ts";
 import { assertRows } from "../../testing/assert-rows.ts";
 import { edited, errorIn, onLine, textIn } from "../../testing/source-ranges.ts";
 import { scriptFromScalar } from "../scripts/script-text.ts";
@@ -136,7 +136,7 @@ test("a text in YAML may be a file if it has a file's name or several lines, and
   ]);
   assert.equal(embeddedFiles({ file: "f", text: "- a.sh: x\n".repeat(101) }).length, 100);
   await assertRows(
-    ([file = "", text = ""]: string[]) => refusalOf({ file, text })?.split(";")[0],
+    ([file = "", text = ""]: string[]) => explainUnsupportedFile({ file, text })?.split(";")[0],
     [
       [["f", "#!/usr/bin/env -S /bin/perl"], "a script for perl"],
       [["a.md"], "a text document"],

@@ -130,7 +130,7 @@ test("a unit's finding names the node that systemd stops, and points at the sett
     ].join("|");
   };
   const notified = { startsWhen: "notified" } as const;
-  const standby = "systemd ends each standby 1 min 30 s after its start";
+  const standby = "systemd kills each standby 1 min 30 s after its start";
   await assertRows(said, [
     [
       ["yes", notified],
@@ -138,6 +138,6 @@ test("a unit's finding names the node that systemd stops, and points at the sett
     ],
     [["unknown", notified], `warning 2 if lnd.conf turns on the election, ${standby}`],
     [["no", notified], ""],
-    [["no", { watchdogMs: 30_000 }], "error 3 systemd ends every node 30 s after its start"],
+    [["no", { watchdogMs: 30_000 }], "error 3 systemd kills every node 30 s after its start"],
   ]);
 });

@@ -21,7 +21,7 @@ import { stopsAtRpcActive } from "./stops-at-rpc-active.ts";
 import { tooEarly } from "./too-early.ts";
 import { unanchoredLocked } from "./unanchored-locked.ts";
 
-/** The rules about probes, in the order of their ids. */
+/** All probe rules, ordered by id. */
 export const probeRules = [
   keyCase,
   statusOnly,

@@ -1,15 +1,15 @@
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE016: Kubernetes runs no probe of a container whose postStart hook has not ended. */
+/** PROBE016: Kubernetes does not probe a container until its postStart hook has finished. */
 export const blocksStart: ProbeRule<"PROBE016"> = {
   id: "PROBE016",
   family: "probe",
   severity: "error",
   title: "a postStart hook that waits for the election",
   reason:
-    "A container counts as started only when its postStart hook has ended. A hook that waits for lnd to leave WAITING_TO_START never ends on a standby: its probes do not run, and its pod never becomes ready when it leads later.",
+    "A container counts as started only after its postStart hook has finished. On a standby, a hook that waits for lnd to leave WAITING_TO_START blocks indefinitely, so the probes do not run and the pod does not become ready.",
   advice:
-    "Let lnd open its wallet itself (--wallet-unlock-password-file), or do it in a sidecar; a hook must end at once.",
+    "Let lnd open its wallet itself (--wallet-unlock-password-file), or do it in a sidecar; a hook must return immediately.",
   example: {
     wrong:
       "postStart: until lncli state | grep -q LOCKED; do sleep 1; done; lncli unlock --stdin < /secrets/password",
@@ -18,8 +18,7 @@ export const blocksStart: ProbeRule<"PROBE016"> = {
   *check(probe) {
     if (probe.read.isHook !== true || probe.verdict("WAITING_TO_START") !== "no") return;
     yield {
-      message:
-        "this hook does not end while lnd waits for its election, so the pod is never started",
+      message: "this hook blocks while lnd waits to be elected, so the pod is never started",
       position: probe.position,
     };
   },

@@ -1,6 +1,6 @@
 import { parseLncli } from "../../../play/scripts/programs/lncli.ts";
-import { asksFor } from "../called-command.ts";
-import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
+import { queries } from "../called-command.ts";
+import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
 /** PROBE010: getinfo needs a macaroon and an open wallet, and it also answers before SERVER_ACTIVE. */
 export const getinfo: ProbeRule<"PROBE010"> = {
@@ -18,7 +18,7 @@ export const getinfo: ProbeRule<"PROBE010"> = {
   *check(probe) {
     const { action } = probe.read.probe;
     const isHttp = action.kind === "http" && /^\/v1\/(?!state)\w/.test(action.path);
-    const command = probe.commands.find((called) => asksFor(called, "info"));
+    const command = probe.commands.find((called) => queries(called, "info"));
     if ((!isHttp && command === undefined) || probe.isTask) return;
     const serving = ([1, 2] as const).map((spaces) => probe.verdict("SERVER_ACTIVE", spaces));
     if (probe.verdict("RPC_ACTIVE") === "no" && serving.includes("yes")) return;
@@ -33,7 +33,7 @@ export const getinfo: ProbeRule<"PROBE010"> = {
         ? `${what} is sent without a macaroon, so lnd refuses it in every state`
         : `${what} needs a macaroon and an open wallet, and may succeed before SERVER_ACTIVE`,
       ...(isNever && { severity: "error" as const }),
-      ...(!probe.isRelied && { advice: onlyAnswers }),
+      ...(!probe.isRelied && { advice: livenessAdvice }),
       position: isHttp
         ? (probe.read.fields.get("httpGet.path") ?? probe.position)
         : probe.positionOf(command),

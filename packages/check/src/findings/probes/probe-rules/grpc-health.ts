@@ -1,4 +1,4 @@
-import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
+import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
 /** PROBE011: lnd does not serve grpc.health.v1. */
 export const grpcHealth: ProbeRule<"PROBE011"> = {
@@ -20,7 +20,7 @@ export const grpcHealth: ProbeRule<"PROBE011"> = {
         message:
           "a grpc probe calls grpc.health.v1.Health, which lnd does not serve: it fails in every state",
         position: probe.read.fields.get("grpc.port") ?? probe.position,
-        ...(!probe.isRelied && { advice: onlyAnswers }),
+        ...(!probe.isRelied && { advice: livenessAdvice }),
       };
       return;
     }

@@ -42,7 +42,7 @@ interface WrongKey {
   readonly key: string;
 }
 
-/** A field in a filter of jq: `.State`, `.["State"]`. */
+/** Finds a wrongly capitalised key in a jq filter, such as `.State` or `.["State"]`. */
 function inFilter(args: readonly (string | undefined)[]): WrongKey | undefined {
   for (const text of args) {
     const found = /(\.\s*(?:\[\s*)?["']?)(state)\b/i.exec(text ?? "");

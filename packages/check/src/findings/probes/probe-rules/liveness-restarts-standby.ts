@@ -7,7 +7,7 @@ export const livenessRestartsStandby: ProbeRule<"PROBE006"> = {
   severity: "error",
   title: "a liveness probe that restarts a standby",
   reason:
-    "A standby waits in WAITING_TO_START for as long as the leader runs, and is healthy. A liveness probe that fails there restarts it again and again. Each time it loses its place in the election's queue, and its old key blocks the nodes behind it until the session's TTL has passed.",
+    "A standby waits in WAITING_TO_START for as long as the leader runs, and is healthy. A liveness probe that fails there puts it in a restart loop. Each restart sends it to the back of the election queue, and its old key blocks the nodes behind it until the lease expires.",
   advice: "Let the liveness probe check only whether lnd responds: lncli state >/dev/null.",
   example: {
     wrong: "livenessProbe: lncli state | grep -q SERVER_ACTIVE",
@@ -15,12 +15,12 @@ export const livenessRestartsStandby: ProbeRule<"PROBE006"> = {
   },
   *check(probe) {
     if (probe.role !== "liveness" || probe.verdict("WAITING_TO_START") !== "no") return;
-    // One that no node passes says nothing about standbys: PROBE020 does.
+    // A probe that fails in every state is reported by PROBE020 instead.
     if (probe.read.probe.action.kind !== "exec" && probe.verdict("SERVER_ACTIVE") === "no") return;
     const { failureThreshold, periodMs, initialDelayMs } = probe.read.probe.timings;
     const seconds = Math.round((initialDelayMs + failureThreshold * periodMs) / 1000);
     yield {
-      message: `it fails while a node waits for its election: every standby is restarted again and again, about ${seconds} s after each start`,
+      message: `it fails while a node waits for its election: every standby is restarted in a loop, about ${seconds} s after each start`,
       position: probe.positionOf(
         probe.commands.find(({ name }) => /grep$|^lncli$|^curl$/.test(name)),
       ),

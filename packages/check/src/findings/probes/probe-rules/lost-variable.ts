@@ -7,8 +7,8 @@ export const lostVariable: ProbeRule<"START001"> = {
   severity: "error",
   title: "a variable that compose replaces with an empty string",
   reason:
-    "Compose replaces $NAME by the value that it has in compose's own environment. A variable that only exists inside the container is empty there.",
-  advice: "Write $$NAME: compose makes $NAME of it.",
+    "Compose substitutes $NAME from its own environment. A variable that only exists inside the container is empty there.",
+  advice: "Write $$NAME, which compose passes on as $NAME.",
   example: {
     wrong: 'test: "STATE=$(lncli state); echo $STATE | grep -q SERVER_ACTIVE"',
     right: 'test: "STATE=$(lncli state); echo $$STATE | grep -q SERVER_ACTIVE"',

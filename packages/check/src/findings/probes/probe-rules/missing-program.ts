@@ -1,11 +1,11 @@
 import { type ProbeRule, stateUrl } from "./probe-rule.ts";
 
 /** Programs that no version of lnd's own image contains. */
-const neverThere = new Set(
+const neverInstalled = new Set(
   "grpc_health_probe grpcurl python python3 perl node ncat http httpie yq websocat".split(" "),
 );
 
-/** PROBE004: lnd's own image has lncli, and since 0.21 little else. */
+/** PROBE004: the official lnd image has lncli, but few other tools since 0.21. */
 export const missingProgram: ProbeRule<"PROBE004"> = {
   id: "PROBE004",
   family: "probe",
@@ -29,7 +29,7 @@ export const missingProgram: ProbeRule<"PROBE004"> = {
       seen.add(name);
       // 0.21 removed curl and added jq.
       const isMissing = name === "curl" ? version >= 21 : name === "jq" && version < 21;
-      if (!isMissing && !neverThere.has(name)) continue;
+      if (!isMissing && !neverInstalled.has(name)) continue;
       const since = name === "curl" ? " since 0.21" : name === "jq" ? " before 0.21" : "";
       yield {
         message: `${image} has no ${name}${since}: the probe fails in every state`,
@@ -39,7 +39,10 @@ export const missingProgram: ProbeRule<"PROBE004"> = {
   },
 };
 
-/** The minor version of an official lnd image; the newest for a tag without a version; undefined for other images. */
+/**
+ * Returns the minor version of an official lnd image, Infinity for a tag without one, or undefined
+ * for other images.
+ */
 export function officialVersion(image: string): number | undefined {
   const tag = /(?:^|\/)lightninglabs\/lnd(?:-debug)?(?:[:@](.*))?$/.exec(image);
   if (tag === null) return undefined;

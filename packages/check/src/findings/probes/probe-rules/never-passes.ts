@@ -1,21 +1,21 @@
 import { lndClients } from "../../../play/scripts/programs/lnd-clients.ts";
 import type { PlayedProbe } from "../played-probe.ts";
-import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
+import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
-/** Why a request of a script gets no answer although lnd serves. */
-function webProblem({ script }: PlayedProbe): string | undefined {
+/** Explains why a script's request fails even though lnd is serving. */
+function explainRequestFailure({ script }: PlayedProbe): string | undefined {
   const runs = script?.runIn("SERVER_ACTIVE")?.programs ?? [];
   return runs.map(({ name, exitCode }) => lndClients.get(name)?.failures?.[exitCode]).find(Boolean);
 }
 
-/** PROBE020: a check that fails for every node keeps a healthy cluster from working. */
+/** PROBE020: a probe that fails on every node takes a healthy cluster out of service. */
 export const neverPasses: ProbeRule<"PROBE020"> = {
   id: "PROBE020",
   family: "probe",
   severity: "error",
   title: "a check that fails even when lnd serves",
   reason:
-    "A readiness probe that fails in SERVER_ACTIVE gives no node traffic, and a liveness probe restarts the leader again and again. Often a word is misspelt, or the check looks for text that lnd does not print.",
+    "A readiness probe that fails in SERVER_ACTIVE gives no node traffic, and a liveness probe puts the leader in a restart loop. Often a word is misspelt, or the check looks for text that lnd does not print.",
   advice: "Check the state: lncli state | grep -q SERVER_ACTIVE.",
   example: {
     wrong: "lncli state | grep -q SERVER_READY",
@@ -24,8 +24,8 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
   *check(probe) {
     if (probe.isTask) return;
     if (probe.role === "waiter") {
-      // A script may wait for one state after the other, which no single state satisfies.
-      const problem = probe.accepted().length === 0 ? webProblem(probe) : undefined;
+      // A script may wait for several states in sequence, so that no single state satisfies it.
+      const problem = probe.accepted().length === 0 ? explainRequestFailure(probe) : undefined;
       if (problem === undefined) return;
       const message = `it waits forever, even when lnd serves: ${problem}`;
       yield { message, position: probe.positionOf(probe.stateCommand()) };
@@ -36,14 +36,14 @@ export const neverPasses: ProbeRule<"PROBE020"> = {
       probe.verdict("RPC_ACTIVE", spaces) === "no";
     if (!fails(1) || !fails(2)) return;
     const command = probe.stateCommand();
-    const seen = probe.seen("SERVER_ACTIVE") ?? webProblem(probe);
+    const seen = probe.seen("SERVER_ACTIVE") ?? explainRequestFailure(probe);
     const reason = seen === undefined ? "" : ` (${seen})`;
     yield {
       message:
         probe.role === "liveness"
-          ? `it fails in SERVER_ACTIVE${reason}: the leader is restarted again and again`
+          ? `it fails in SERVER_ACTIVE${reason}: the leader is restarted in a loop`
           : `it fails in SERVER_ACTIVE${reason}: no node ever gets traffic`,
-      ...(!probe.isRelied && { advice: onlyAnswers }),
+      ...(!probe.isRelied && { advice: livenessAdvice }),
       position: probe.positionOf(command, command?.pipeline),
     };
   },

@@ -1,14 +1,14 @@
 import { lndClients } from "../../../play/scripts/programs/lnd-clients.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE017: when a probe takes too long, only its first process is killed. */
+/** PROBE017: when a probe times out, its child processes are not killed. */
 export const noOwnLimit: ProbeRule<"PROBE017"> = {
   id: "PROBE017",
   family: "probe",
   severity: "note",
-  title: "a command that has no time limit of its own",
+  title: "a command without its own timeout",
   reason:
-    "When a probe times out, the container runtime kills the shell that it started, not what that shell calls. An lnd that hangs, for example because its disk does, then gets one more lncli every few seconds, until the pod's memory is full.",
+    "When a probe times out, the container runtime kills the shell but not its child processes. If lnd hangs, for example on a stalled disk, every probe leaves another lncli behind until the pod runs out of memory.",
   advice: "Give the command a timeout: timeout 4 lncli state.",
   example: {
     wrong: "lncli state | grep -q SERVER_ACTIVE",

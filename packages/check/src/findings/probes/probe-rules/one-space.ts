@@ -1,5 +1,5 @@
 import { parseGrep } from "../../../play/scripts/programs/grep.ts";
-import { asksFor, type CalledCommand, rangeInWord } from "../called-command.ts";
+import { type CalledCommand, queries, rangeInWord } from "../called-command.ts";
 import { type PlayedProbe, playedStates } from "../played-probe.ts";
 import type { ProbeRule, RuleMatch } from "./probe-rule.ts";
 
@@ -21,35 +21,39 @@ export const oneSpace: ProbeRule<"PROBE008"> = {
     const differs = playedStates.filter(
       (state) => probe.verdict(state, 1) !== probe.verdict(state, 2),
     );
-    const place = placeOf(probe, differs.length > 0 ? /: +(?![*+?{ ])/ : /":(?=")/);
+    const location = locate(probe, differs.length > 0 ? /: +(?![*+?{ ])/ : /":(?=")/);
     if (differs.length > 0) {
       yield {
         message: `whether ${differs.join(" and ")} is found depends on the build of lncli: after the colon it prints one space, or two`,
-        ...place,
+        ...location,
       };
     } else if (
-      place.edits !== undefined &&
+      location.edits !== undefined &&
       asksByLncliOnly(probe) &&
       probe.accepted().length === 0
     ) {
       yield {
         message: "nothing is ever found: after the colon lncli prints one space, or two",
-        ...place,
+        ...location,
       };
     }
   },
 };
 
 function asksByLncliOnly({ commands }: PlayedProbe): boolean {
-  const asking = commands.filter((command) => asksFor(command, "state"));
+  const asking = commands.filter((command) => queries(command, "state"));
   return asking.length > 0 && asking.every(({ name }) => name === "lncli");
 }
 
-/** The place and the edit of the matching part of a pattern; otherwise the place of the pattern. */
-function placeOf(probe: PlayedProbe, about: RegExp): Pick<RuleMatch, "position" | "edits"> {
+/**
+ * Locates the part of a grep pattern that matches `about`, with an edit to fix it. Falls back to
+ * the whole pattern.
+ */
+function locate(probe: PlayedProbe, about: RegExp): Pick<RuleMatch, "position" | "edits"> {
   const matching = probe.commands.filter(({ name }) => /grep$/.test(name));
-  const command = matching.find((one) => about.test(patternOf(one)?.pattern ?? "")) ?? matching[0];
-  const call = command === undefined ? undefined : patternOf(command);
+  const command =
+    matching.find((item) => about.test(parsePattern(item)?.pattern ?? "")) ?? matching[0];
+  const call = command === undefined ? undefined : parsePattern(command);
   if (command === undefined || call === undefined) return { position: probe.position };
   const word = command.words[command.args.indexOf(call.pattern)];
   const found = call.kind === "fixed" ? null : about.exec(call.pattern);
@@ -62,6 +66,6 @@ function placeOf(probe: PlayedProbe, about: RegExp): Pick<RuleMatch, "position" 
   return { position: probe.positionOf(command, range), edits: [edit] };
 }
 
-function patternOf({ name, args }: CalledCommand) {
+function parsePattern({ name, args }: CalledCommand) {
   return parseGrep(name, args);
 }

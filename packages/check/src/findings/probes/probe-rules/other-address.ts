@@ -1,7 +1,9 @@
 import { explainUnreachable } from "../../../model/deployment/read-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE018: the kubelet asks the pod's address, and lnd listens on localhost unless it is told otherwise. */
+/**
+ * PROBE018: the kubelet connects to the pod's IP address, but lnd listens on localhost by default.
+ */
 export const otherAddress: ProbeRule<"PROBE018"> = {
   id: "PROBE018",
   family: "probe",

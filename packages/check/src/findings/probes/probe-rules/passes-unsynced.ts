@@ -1,11 +1,14 @@
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE019: with the contract `synced`, a node that is behind its chain gets no traffic. */
+/**
+ * PROBE019: under the `synced` contract, a node that is not synced to the chain must get no
+ * traffic.
+ */
 export const passesUnsynced: ProbeRule<"PROBE019"> = {
   id: "PROBE019",
   family: "probe",
   severity: "error",
-  title: "a node that is behind its chain passes",
+  title: "a node that is not synced to the chain passes",
   reason:
     "lnd is in SERVER_ACTIVE before it has caught up with its chain: it then misses channels that were closed, and payments fail. Only GetInfo says whether it is synced. This rule applies to the contract synced.",
   advice: "Ask for both: lncli getinfo | grep -q '\"synced_to_chain\": *true'.",
@@ -16,10 +19,10 @@ export const passesUnsynced: ProbeRule<"PROBE019"> = {
   *check(probe) {
     if (probe.settings.contract !== "synced" || !probe.isRelied) return;
     if (probe.verdict("syncing") !== "yes") return;
-    // What passes on a standby has worse faults.
+    // A probe that passes on a standby is reported by a more important rule.
     if (probe.verdict("WAITING_TO_START") === "yes") return;
     yield {
-      message: "it passes in SERVER_ACTIVE although the node is behind its chain",
+      message: "it passes in SERVER_ACTIVE although the node is not synced to the chain",
       position: probe.positionOf(probe.stateCommand(), probe.stateCommand()?.pipeline),
     };
   },

@@ -1,5 +1,5 @@
 import { internalPrograms } from "../../../play/scripts/adapt-script.ts";
-import { asksFor } from "../called-command.ts";
+import { queries } from "../called-command.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 import { passesAlways } from "./status-only.ts";
@@ -7,7 +7,7 @@ import { passesAlways } from "./status-only.ts";
 const asksPort = new RegExp(`^(nc|ncat|netcat|telnet|${internalPrograms.connect})$`);
 const asksProcess = /^(pidof|pgrep|ps|systemctl|service)$/;
 
-/** PROBE013: lnd's process runs and its ports are open long before it leads. */
+/** PROBE013: lnd's process runs and its ports are open long before it becomes the leader. */
 export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
   id: "PROBE013",
   family: "probe",
@@ -22,13 +22,13 @@ export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
   },
   *check(probe) {
     if (!probe.isRelied || probe.verdict("WAITING_TO_START") !== "yes") return;
-    // What tries to open the wallet again and again may do so on a standby, too.
+    // A loop that keeps trying to unlock the wallet is harmless on a standby.
     if (probe.opensWallet && probe.script?.isWatcher === true) return;
-    const state = probe.commands.find((command) => asksFor(command, "state"));
+    const state = probe.commands.find((command) => queries(command, "state"));
     const { action } = probe.read.probe;
     if (probe.givesUp) {
-      const message = "it stops waiting after some tries, and then continues without a leader";
-      const asked = state ?? probe.commands.find((command) => asksFor(command, "info"));
+      const message = "it gives up after a few attempts, and then continues without a leader";
+      const asked = state ?? probe.commands.find((command) => queries(command, "info"));
       yield { message, position: probe.positionOf(asked, asked?.pipeline) };
       return;
     }
@@ -38,7 +38,7 @@ export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
     const command =
       state ?? probe.commands.find(({ name }) => asksPort.test(name) || asksProcess.test(name));
     yield {
-      message: `${what(probe)} while lnd waits for its election: this passes on every standby`,
+      message: `${describeCondition(probe)} while lnd waits for its election: this passes on every standby`,
       position:
         action.kind === "tcp"
           ? (probe.read.fields.get("tcpSocket.port") ?? probe.position)
@@ -47,7 +47,7 @@ export const passesWhileWaiting: ProbeRule<"PROBE013"> = {
   },
 };
 
-function what({ read, commands }: PlayedProbe): string {
+function describeCondition({ read, commands }: PlayedProbe): string {
   const { action } = read.probe;
   if (action.kind === "tcp" || commands.some(({ name }) => asksPort.test(name))) {
     return "the port is open";

@@ -1,6 +1,6 @@
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE021: no answer is not the answer that was excluded. */
+/** PROBE021: a probe that only excludes one state also passes when lnd does not respond. */
 export const passesWithoutLnd: ProbeRule<"PROBE021"> = {
   id: "PROBE021",
   family: "probe",
@@ -15,7 +15,7 @@ export const passesWithoutLnd: ProbeRule<"PROBE021"> = {
   },
   *check(probe) {
     if (!probe.isRelied || probe.stopsLnd || probe.verdict("nothing-listening") !== "yes") return;
-    // What passes on a standby has worse faults.
+    // A probe that passes on a standby is reported by a more important rule.
     if (probe.verdict("WAITING_TO_START") === "yes" || probe.stateCommand() === undefined) return;
     const command = probe.stateCommand();
     yield {

@@ -4,7 +4,7 @@ import type { PlayedProbe } from "../played-probe.ts";
 import { officialVersion } from "./missing-program.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE003: dash ends a script with 2 at an unknown option of set. */
+/** PROBE003: dash exits with 2 when `set` gets an unknown option. */
 export const pipefail: ProbeRule<"PROBE003"> = {
   id: "PROBE003",
   family: "probe",
@@ -36,7 +36,9 @@ export const pipefail: ProbeRule<"PROBE003"> = {
   },
 };
 
-/** Whether an image is Alpine's, whose sh is busybox's, as lnd's own images are. */
+/**
+ * Reports whether an image is based on Alpine, where sh is BusyBox. The official lnd images are.
+ */
 function isAlpine(image = ""): boolean {
   return /[:/-]alpine/.test(image) || officialVersion(image) !== undefined;
 }
@@ -47,7 +49,7 @@ function mayLackPipefail({ shell }: CalledCommand, { settings, read }: PlayedPro
   return shell === "sh" && (settings.shell === undefined || settings.shell === "dash");
 }
 
-/** Removes `set -o pipefail;`, and only that option from `set -euo pipefail`. */
+/** Removes `set -o pipefail;`, or just that option from `set -euo pipefail`. */
 function withoutPipefail({ text, range, args }: CalledCommand): Edit | undefined {
   if (text === undefined) return undefined;
   const [start, end] = range;
@@ -55,6 +57,6 @@ function withoutPipefail({ text, range, args }: CalledCommand): Edit | undefined
   const kept = /^(set\s+-[a-z]*)o\s+pipefail$/.exec(written)?.[1];
   if (kept !== undefined && !/-$/.test(kept)) return text.edit(range, kept);
   if (args.length !== 2) return undefined;
-  const behind = /^[ \t]*(?:;[ \t]*|&&[ \t]*)?\n?/.exec(text.text.slice(end))?.[0] ?? "";
-  return text.edit([start, end + behind.length], "");
+  const separator = /^[ \t]*(?:;[ \t]*|&&[ \t]*)?\n?/.exec(text.text.slice(end))?.[0] ?? "";
+  return text.edit([start, end + separator.length], "");
 }

@@ -3,7 +3,7 @@ import type { Rule, Severity } from "../../../model/rule.ts";
 import type { RuleId } from "../../../model/rule-id.ts";
 import type { PlayedProbe } from "../played-probe.ts";
 
-/** A rule's finding; missing parts come from its row in the table of rules. */
+/** A violation that a rule found. The severity and advice default to the rule's own. */
 export interface RuleMatch {
   readonly message: string;
   readonly severity?: Severity;
@@ -12,16 +12,19 @@ export interface RuleMatch {
   readonly edits?: readonly (Edit | undefined)[];
 }
 
-/** What a liveness or startup probe must ask instead. */
-export const onlyAnswers = "Check only whether lnd responds: lncli state >/dev/null.";
+/** The advice for liveness and startup probes. */
+export const livenessAdvice = "Check only whether lnd responds: lncli state >/dev/null.";
 
-/** The URL of lnd's state in examples. */
+/** The State URL used in examples. */
 export const stateUrl = "https://localhost:8080/v1/state";
 
-/** A rule about probes: its texts and its check. To add one, write its file and add it to `probeRules`. */
+/**
+ * A probe rule with its documentation and its check. To add one, create a file and list it in
+ * `probeRules`.
+ */
 export interface ProbeRule<Id extends RuleId = RuleId> extends Rule {
   /** Never reused for another rule. */
   readonly id: Id;
-  /** At most one finding per position. */
+  /** Yields at most one violation per position. */
   check(probe: PlayedProbe): Iterable<RuleMatch>;
 }

@@ -1,9 +1,11 @@
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** A budget of at least this was meant to be long, but it still runs out. */
+/**
+ * A startup budget of at least this many minutes is clearly deliberate, so it only gets a warning.
+ */
 const longMinutes = 30;
 
-/** PROBE007: a standby waits as long as the leader lives, and every budget is shorter. */
+/** PROBE007: a standby can wait indefinitely, so it outlasts any startup budget. */
 export const shortStartup: ProbeRule<"PROBE007"> = {
   id: "PROBE007",
   family: "probe",
@@ -25,13 +27,13 @@ export const shortStartup: ProbeRule<"PROBE007"> = {
     const minutes = (initialDelayMs + failureThreshold * periodMs) / 60_000;
     if (minutes > 525_600) return;
     yield {
-      message: `it fails on a standby, which is therefore killed after ${said(minutes)}, although it is healthy`,
+      message: `it fails on a standby, which is therefore killed after ${formatMinutes(minutes)}, although it is healthy`,
       severity: minutes >= longMinutes ? "warning" : "error",
       position: probe.read.fields.get("failureThreshold") ?? probe.position,
     };
   },
 };
 
-function said(minutes: number): string {
+function formatMinutes(minutes: number): string {
   return minutes < 2 ? `${Math.round(minutes * 60)} s` : `${Math.round(minutes)} minutes`;
 }

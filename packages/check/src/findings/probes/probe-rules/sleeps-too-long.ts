@@ -2,7 +2,10 @@ import { formatSeconds } from "@leaderlab/clock";
 import { parseDurationMs } from "../../../play/scripts/programs/parse-flags.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE009, as far as the text shows it: a probe that sleeps longer than its timeout. Runs measure the rest. */
+/**
+ * PROBE009, static part: a probe that sleeps for longer than its timeout. `timeoutFinding` covers
+ * measured durations.
+ */
 export const sleepsTooLong: ProbeRule<"PROBE009"> = {
   id: "PROBE009",
   family: "probe",

@@ -1,8 +1,8 @@
-import { asksFor } from "../called-command.ts";
+import { queries } from "../called-command.ts";
 import { type PlayedProbe, playedStates } from "../played-probe.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
-/** PROBE002: /v1/state answers 200 in every state, and `lncli state` ends with 0. */
+/** PROBE002: /v1/state returns 200 in every state, and `lncli state` exits with 0. */
 export const statusOnly: ProbeRule<"PROBE002"> = {
   id: "PROBE002",
   family: "probe",
@@ -27,7 +27,7 @@ export const statusOnly: ProbeRule<"PROBE002"> = {
       };
       return;
     }
-    const asking = probe.commands.find((command) => asksFor(command, "state"));
+    const asking = probe.commands.find((command) => queries(command, "state"));
     if (asking === undefined) return;
     yield {
       message: `${asking.name} succeeds in every state, also on a standby, and its output is not checked`,

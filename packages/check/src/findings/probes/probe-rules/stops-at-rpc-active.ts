@@ -1,4 +1,4 @@
-import { onlyAnswers, type ProbeRule } from "./probe-rule.ts";
+import { livenessAdvice, type ProbeRule } from "./probe-rule.ts";
 
 /** PROBE014: RPC_ACTIVE lasts only a moment, so a check for that state alone misses it. */
 export const stopsAtRpcActive: ProbeRule<"PROBE014"> = {
@@ -22,7 +22,7 @@ export const stopsAtRpcActive: ProbeRule<"PROBE014"> = {
         probe.role === "waiter"
           ? "it waits for RPC_ACTIVE, which only lasts a moment: in SERVER_ACTIVE it waits forever"
           : "it passes in RPC_ACTIVE, which only lasts a moment, and fails in SERVER_ACTIVE",
-      ...(!probe.isRelied && { advice: onlyAnswers }),
+      ...(!probe.isRelied && { advice: livenessAdvice }),
       position: probe.positionOf(command, command?.pipeline),
     };
   },

@@ -1,5 +1,5 @@
 import { getsTraffic, statesWithTraffic } from "@leaderlab/lnd-timing";
-import { asksFor } from "../called-command.ts";
+import { queries } from "../called-command.ts";
 import type { ProbeRule } from "./probe-rule.ts";
 
 const early = statesWithTraffic("leader").filter((state) => !getsTraffic(state, "serving"));
@@ -23,7 +23,7 @@ export const tooEarly: ProbeRule<"PROBE012"> = {
     if (probe.verdict("WAITING_TO_START") === "yes" || probe.verdict("SERVER_ACTIVE") !== "yes")
       return;
     const states = early.filter((state) => probe.verdict(state) === "yes");
-    const onlyInfo = !probe.commands.some((command) => asksFor(command, "state"));
+    const onlyInfo = !probe.commands.some((command) => queries(command, "state"));
     if (states.length === 0 || onlyInfo) return;
     yield {
       message: `${probe.role === "waiter" ? "it continues" : "it passes"} in ${states.join(", ")}, before lnd serves`,

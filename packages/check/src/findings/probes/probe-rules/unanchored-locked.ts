@@ -25,7 +25,7 @@ export const unanchoredLocked: ProbeRule<"PROBE005"> = {
       if (!found.some((run) => run.args.some((arg) => arg.endsWith(call.pattern)))) continue;
       yield {
         message: `the pattern ${JSON.stringify(call.pattern)} also matches UNLOCKED, in which the wallet is open already`,
-        // To unlock an open wallet fails, and does no harm.
+        // Unlocking a wallet that is already unlocked fails harmlessly.
         ...(probe.opensWallet && { severity: "warning" as const }),
         position: probe.positionOf(command),
       };

@@ -2,21 +2,26 @@ import { SourcePositions } from "../../../model/files/source-positions.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { textAt, type YamlNode, type YamlScalar } from "../../../model/files/yaml-node.ts";
 import { type ScriptText, scriptFromScalar } from "../../../model/scripts/script-text.ts";
-import { expanded, lostVariables, substitutionOf, variablesSetIn } from "./compose-variables.ts";
+import {
+  createSubstitution,
+  expanded,
+  lostVariables,
+  variablesSetIn,
+} from "./compose-variables.ts";
 
-/** A text of a service as its container gets it. */
+/** A command from a compose file after variable interpolation. */
 export interface ComposeScript {
   readonly text: ScriptText;
-  /** The variables that compose took away. */
+  /** The shell variables that compose's interpolation replaced with an empty string. */
   readonly lost: ReturnType<typeof lostVariables>;
 }
 
-/** The texts of the files of one project, with their variables replaced. */
+/** Reads strings from a compose project's files, with variables interpolated. */
 export class ComposeTexts {
   readonly #known: ReadonlyMap<string, string>;
   readonly #files = new Map<string, { source: SourceText; positions: SourcePositions }>();
 
-  /** `known` has the variables of `.env`. */
+  /** `known` holds the variables from `.env`. */
   constructor(known: ReadonlyMap<string, string>) {
     this.#known = known;
   }
@@ -25,7 +30,7 @@ export class ComposeTexts {
     this.#files.set(source.file, { source, positions: new SourcePositions(source) });
   }
 
-  /** A plain text, such as the name of an image. */
+  /** Returns the interpolated string at a path, such as an image name. */
   at(node: YamlNode | undefined, ...path: readonly string[]): string | undefined {
     const text = textAt(node, ...path);
     return text === undefined ? undefined : this.expand(text);
@@ -35,7 +40,10 @@ export class ComposeTexts {
     return expanded(text, { known: this.#known, inside: new Set() });
   }
 
-  /** A command or a word of one. `given` are variables that only the container has. */
+  /**
+   * Interpolates a command or one of its arguments. `given` names the variables that exist only in
+   * the container.
+   */
   script(scalar: YamlScalar, given: Iterable<string> = []): ComposeScript {
     const file = this.#files.get(scalar.position.file);
     if (file === undefined) throw new Error(`${scalar.position.file} is not part of the project`);
@@ -44,7 +52,7 @@ export class ComposeTexts {
       inside: new Set([...given, ...variablesSetIn(scalar.text)]),
     };
     const { source, positions } = file;
-    const substitution = substitutionOf(variables, scalar.position);
+    const substitution = createSubstitution(variables, scalar.position);
     return {
       text: scriptFromScalar(source, positions, scalar, substitution),
       lost: lostVariables(scriptFromScalar(source, positions, scalar), variables),

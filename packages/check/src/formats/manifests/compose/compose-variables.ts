@@ -2,28 +2,31 @@ import { SourceError } from "../../../model/files/source-error.ts";
 import type { Position } from "../../../model/finding.ts";
 import type { ScriptText, Substitution } from "../../../model/scripts/script-text.ts";
 
-/** `$$`, `$NAME`, `${NAME}`, `${NAME:-default}`; the default may have variables of its own. Also what compose refuses. */
-const written =
+/**
+ * Matches `$$`, `$NAME`, `${NAME}`, `${NAME:-default}` with nested variables, and the invalid forms
+ * of `${`.
+ */
+const variablePattern =
   /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?:(:?[-+?])((?:[^{}]|\$\{[^{}]*\})*))?\}|(\{))/g;
 
-/** Where the variables of a compose file get their values. */
+/** The variables that affect interpolation. */
 export interface ComposeVariables {
-  /** What `.env` says. The environment in which compose runs is not known. */
+  /** The variables from `.env`. The environment that compose runs in is unknown. */
   readonly known: ReadonlyMap<string, string>;
-  /** Variables that only exist inside the container: compose replaces them by nothing. */
+  /** Variables that exist only inside the container. Compose replaces them with an empty string. */
   readonly inside: ReadonlySet<string>;
 }
 
 /**
- * How compose replaces variables, before any shell sees the text. One whose value is not known stays as it is. Throws
- * a SourceError, at the given position, for a `${…}` that compose refuses.
+ * Implements compose's interpolation, which happens before any shell sees the text. Variables with
+ * unknown values are left as they are. An invalid `${…}` throws a SourceError at `position`.
  */
-export function substitutionOf(variables: ComposeVariables, position?: Position): Substitution {
+export function createSubstitution(variables: ComposeVariables, position?: Position): Substitution {
   const replace = (found: readonly (string | undefined)[]): string | undefined => {
     const [, dollar, plain, braced, operator = "", word = "", wrong] = found;
     if (dollar !== undefined) return "$";
     if (wrong !== undefined) {
-      const message = "compose refuses this variable: write $$ where the shell needs a $";
+      const message = "compose rejects this variable: write $$ where the shell needs a $";
       throw new SourceError(message, position);
     }
     const name = plain ?? braced ?? "";
@@ -36,35 +39,38 @@ export function substitutionOf(variables: ComposeVariables, position?: Position)
   };
   const expand = (text: string) =>
     text.replace(
-      new RegExp(written.source, "g"),
+      new RegExp(variablePattern.source, "g"),
       (...found: (string | undefined)[]) => replace(found) ?? found[0] ?? "",
     );
   return {
-    pattern: new RegExp(written.source, "g"),
+    pattern: new RegExp(variablePattern.source, "g"),
     replace,
     escape: (text) => text.replaceAll("$", "$$$$"),
   };
 }
 
-/** A text of a compose file in which every known variable is replaced. */
+/** Interpolates every known variable in a string. */
 export function expanded(text: string, variables: ComposeVariables): string {
-  const { pattern, replace } = substitutionOf(variables);
+  const { pattern, replace } = createSubstitution(variables);
   return text.replace(
     pattern,
     (...found) => replace(found as unknown as RegExpExecArray) ?? found[0],
   );
 }
 
-/** The variables that a script sets itself. */
+/** Lists the variables that a script assigns. */
 export function variablesSetIn(script: string): readonly string[] {
   const sets =
     /(?:^|[\s;&|(`])(?:([A-Za-z_]\w*)\+?=|for\s+([A-Za-z_]\w*)\b|read\s+(?:-\w+\s+)*([A-Za-z_]\w*))/g;
   return [...script.matchAll(sets)].map(([, set, loop, read]) => set ?? loop ?? read ?? "");
 }
 
-/** Where a script uses such a variable with one `$`: compose takes it away. */
+/**
+ * Finds container-only variables that are written with a single `$`, which compose replaces with an
+ * empty string.
+ */
 export function lostVariables(raw: ScriptText, { known, inside }: ComposeVariables) {
-  return [...raw.text.matchAll(written)].flatMap((found) => {
+  return [...raw.text.matchAll(variablePattern)].flatMap((found) => {
     const [whole, , plain, braced, operator] = found;
     const name = plain ?? braced ?? "";
     if (!inside.has(name) || known.has(name) || operator !== undefined) return [];
@@ -73,7 +79,7 @@ export function lostVariables(raw: ScriptText, { known, inside }: ComposeVariabl
   });
 }
 
-/** The lines `NAME=value` of a `.env` file. */
+/** Parses the `NAME=value` lines of a `.env` file. */
 export function readEnvFile(text: string): ReadonlyMap<string, string> {
   const lines = text.matchAll(
     /^\s*(?:export\s+)?([A-Za-z_]\w*)\s*=[ \t]*("[^"]*"|'[^']*'|[^\r\n#]*)/gm,

@@ -1,6 +1,6 @@
 import { findEntry, nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 
-/** Lists that a later file replaces; it adds to others. */
+/** Lists that an override file replaces. All other lists are appended to. */
 const replaced = /^(command|entrypoint|test)$/;
 
 /** Merges part of a compose file with the same part of a later one, as compose does. */
@@ -21,7 +21,7 @@ export function mergeParts(base: YamlNode, later: YamlNode, key = ""): YamlNode 
 
 const maxDepth = 10;
 
-/** A service together with those that it extends. `read` gives the root of another file. */
+/** Resolves a service's `extends`. `read` returns the root node of another file. */
 export function extendedService(
   service: YamlNode,
   root: YamlNode,

@@ -4,11 +4,11 @@ import { itemsAt, textAt, type YamlNode } from "../../../model/files/yaml-node.t
 import type { ComposeTexts } from "./compose-texts.ts";
 import { mergeParts } from "./merge-services.ts";
 
-/** Compose reads these together with the override next to them. */
+/** Compose merges these files with the override file in the same folder. */
 const mainFile = /^((?:docker-)?compose)(\.ya?ml)$/;
 const overrideFile = /^((?:docker-)?compose)\.override(\.ya?ml)$/;
 
-/** The files of one compose project, as far as they can be read. */
+/** Loads the files of one compose project, skipping those that cannot be read. */
 export class ProjectFiles {
   readonly #source: SourceText;
   readonly #texts: ComposeTexts;
@@ -24,9 +24,11 @@ export class ProjectFiles {
     this.#readFile = readFile;
   }
 
-  /** Everything that compose reads when it is given the checked file, as one document. Throws a SourceError. */
+  /**
+   * Merges the checked file with its override and includes into one document. Throws a SourceError.
+   */
   whole(): YamlNode | undefined {
-    const own = this.#rootOf(this.#source);
+    const own = this.#parseRoot(this.#source);
     const name = this.#source.file.replace(/^.*\//, "");
     const before = overrideFile.test(name)
       ? this.read(name.replace(overrideFile, "$1$2"))
@@ -40,14 +42,14 @@ export class ProjectFiles {
     return merged([before, own, after, ...included]);
   }
 
-  /** Another file of the project; undefined when it cannot be read. */
+  /** Parses another file of the project. Returns undefined if it cannot be read. */
   read(path: string): YamlNode | undefined {
     const text = path === "" ? undefined : this.#readFile(path);
     const file = this.#source.file.replace(/[^/]*$/, path.replace(/^\.\//, ""));
-    return text === undefined ? undefined : this.#rootOf({ file, text });
+    return text === undefined ? undefined : this.#parseRoot({ file, text });
   }
 
-  #rootOf(source: SourceText): YamlNode | undefined {
+  #parseRoot(source: SourceText): YamlNode | undefined {
     this.#texts.add(source);
     return merged(readYaml(source).map(({ root }) => root));
   }

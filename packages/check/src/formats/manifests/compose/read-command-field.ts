@@ -7,15 +7,15 @@ import type { ComposeScript, ComposeTexts } from "./compose-texts.ts";
 /** What a container runs. */
 export interface ContainerCommand extends ReadCommand {
   readonly lost: ComposeScript["lost"];
-  /** The part that has the script, or else the first one. */
+  /** The position of the script argument, or of the first argument if there is no script. */
   readonly position: Position;
 }
 
 /**
- * The command of a container: its entrypoint, followed by the words of its command. A text is split into words as a
- * shell does; a list has whole scripts.
+ * Builds a container's command from its `entrypoint` and `command`. A string is split into words as
+ * a shell would. A list is used as it is.
  */
-export function commandOf(
+export function readContainerCommand(
   texts: ComposeTexts,
   fields: readonly (YamlNode | undefined)[],
   inside: Iterable<string> = [],

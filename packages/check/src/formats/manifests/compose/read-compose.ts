@@ -12,7 +12,7 @@ import { extendedService } from "./merge-services.ts";
 import { ProjectFiles } from "./project-files.ts";
 import { readService } from "./read-service.ts";
 
-/** Compose files: their services' healthchecks. */
+/** The file kind for Docker Compose files. */
 export const composeKind: FileKind = {
   name: "compose",
   recognises: (source) => {
@@ -26,7 +26,10 @@ export const composeKind: FileKind = {
   }),
 };
 
-/** The services of a compose file, with the files that compose reads together with it. Throws a SourceError. */
+/**
+ * Reads the services of a compose file and of the files that compose merges with it. Throws a
+ * SourceError.
+ */
 export function readCompose(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
@@ -38,16 +41,16 @@ export function readCompose(
   const entries = root !== undefined && given?.kind === "map" ? given.entries : [];
   const images = entries.map(({ value }) => texts.at(value, "image") ?? "");
   const hasAutoheal = images.some((image) => /autoheal/.test(image));
-  const settle = electionIn(images, source.text);
+  const resolveElection = guessElection(images, source.text);
   const read = entries.map(({ key, keyPosition, value }) => {
     const whole =
       root === undefined ? value : extendedService(value, root, (file) => files.read(file));
-    const one = readService(key, whole, { texts, readFile, hasAutoheal });
-    return { ...one, service: { ...settle(one.service), position: keyPosition } };
+    const item = readService(key, whole, { texts, readFile, hasAutoheal });
+    return { ...item, service: { ...resolveElection(item.service), position: keyPosition } };
   });
   const services = read.map(({ service }) => service);
   const elections = services.flatMap(({ election }) => election ?? []);
-  const isWithoutElection = elections.length > 0 && elections.every((one) => one === "no");
+  const isWithoutElection = elections.length > 0 && elections.every((item) => item === "no");
   return {
     containers: read.flatMap(({ containers, service }) =>
       isWithoutElection || service.election === "no"
@@ -60,11 +63,14 @@ export function readCompose(
   };
 }
 
-/** Services that wait for the health of an lnd whose image may have a healthcheck. */
+/**
+ * Returns a notice for each service that waits on an lnd whose healthcheck can only come from its
+ * image.
+ */
 function uncertainHealth(services: readonly ComposeService[]): readonly Notice[] {
   return services.flatMap(({ name, dependsOn }) =>
     dependsOn.flatMap(({ service, until, position }) => {
-      const other = services.find((one) => one.name === service);
+      const other = services.find((item) => item.name === service);
       if (until !== "healthy" || other?.election === undefined || other.healthcheck !== "image")
         return [];
       const message = `service ${name} waits for ${service} to be healthy, but ${service} has no healthcheck here: compose refuses to start it unless the image has one`;
@@ -74,10 +80,10 @@ function uncertainHealth(services: readonly ComposeService[]): readonly Notice[]
 }
 
 /**
- * Decides about lnds whose settings are elsewhere: an etcd beside them is there for an election, and a whole network
- * with a chain of its own that never mentions etcd has none.
+ * Guesses whether nodes with unknown settings hold an election. An etcd service implies that they
+ * do. A project with its own chain backend that never mentions etcd implies that they do not.
  */
-function electionIn(images: readonly string[], text: string) {
+function guessElection(images: readonly string[], text: string) {
   const hasEtcd = images.some((image) => /\betcd\b/.test(image));
   const hasChain = images.some((image) => /bitcoin|btcd/.test(image)) && !text.includes("etcd");
   const found = hasEtcd ? "yes" : hasChain ? "no" : "unknown";

@@ -8,11 +8,13 @@ import { type FindScript, withScriptFile } from "../../../play/scripts/script-fi
 import { dockerTimings, graceOf } from "../dockerfile/docker-timings.ts";
 import { unknownField } from "../kubernetes/check-fields.ts";
 import type { ComposeTexts } from "./compose-texts.ts";
-import { type ContainerCommand, commandOf } from "./read-command-field.ts";
+import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 
 const fields = "test interval timeout retries start_period start_interval disable".split(" ");
 
-/** A service's healthcheck as a probe; undefined when it has none or turns off that of its image. */
+/**
+ * Converts a service's healthcheck to a probe. Returns undefined if it has no test or is disabled.
+ */
 export function readHealthcheck(
   healthcheck: YamlMap,
   name: string,
@@ -27,7 +29,7 @@ export function readHealthcheck(
   },
 ): ReadProbe | undefined {
   const test = nodeAt(healthcheck, "test");
-  const written = test && !isOff(healthcheck) ? testOf(texts, test, given) : undefined;
+  const written = test && !isOff(healthcheck) ? readTest(texts, test, given) : undefined;
   if (test === undefined || written === undefined) return undefined;
   const command = withScriptFile(written, find);
   return {
@@ -35,12 +37,12 @@ export function readHealthcheck(
       name: `${name}, healthcheck`,
       role: "readiness",
       action: { kind: "exec", command: command.argv },
-      timings: timingsOf(healthcheck, texts),
+      timings: readTimings(healthcheck, texts),
       position: healthcheck.position,
     },
     ...(command.script !== undefined && { script: command.script }),
     lostVariables: command.lost,
-    fields: positionsOf(healthcheck),
+    fields: mapPositions(healthcheck),
     handler: {
       position: test.position,
       write: (script) => `["CMD-SHELL", ${JSON.stringify(script.replaceAll("$", "$$$$"))}]`,
@@ -48,7 +50,7 @@ export function readHealthcheck(
   };
 }
 
-/** Fields of a healthcheck that compose does not know. */
+/** Returns a notice for each healthcheck field that compose does not know. */
 export function unknownFields(healthcheck: YamlMap, name: string): readonly Notice[] {
   return healthcheck.entries
     .filter(({ key }) => !fields.includes(key) && !key.startsWith("x-"))
@@ -64,7 +66,7 @@ export function isOff(healthcheck: YamlNode): boolean {
   return textAt(healthcheck, "disable") === "true" || (textAt(test, 0) ?? textAt(test)) === "NONE";
 }
 
-function testOf(
+function readTest(
   texts: ComposeTexts,
   test: YamlNode,
   given: Iterable<string>,
@@ -86,18 +88,18 @@ function testOf(
     const message = "test must be a string, or a list that begins with CMD, CMD-SHELL or NONE";
     throw new SourceError(message, test.position);
   }
-  return commandOf(texts, [{ ...test, items: words }], given);
+  return readContainerCommand(texts, [{ ...test, items: words }], given);
 }
 
-function timingsOf(healthcheck: YamlNode, texts: ComposeTexts): ProbeTimings {
-  const span = (name: string, otherwise: number) => {
+function readTimings(healthcheck: YamlNode, texts: ComposeTexts): ProbeTimings {
+  const readDuration = (name: string, fallback: number) => {
     const text = texts.at(healthcheck, name);
-    if (text === undefined || text.includes("$")) return otherwise;
+    if (text === undefined || text.includes("$")) return fallback;
     try {
       const ms = toMs(parseGoDuration(text));
-      if (ms >= 0) return ms === 0 ? otherwise : ms;
+      if (ms >= 0) return ms === 0 ? fallback : ms;
     } catch {
-      // Reported below.
+      // Fall through to the SourceError below.
     }
     throw new SourceError(
       `${name} takes a duration such as 30s or 1m30s, not "${text}"`,
@@ -111,16 +113,16 @@ function timingsOf(healthcheck: YamlNode, texts: ComposeTexts): ProbeTimings {
   }
   return {
     initialDelayMs: 0,
-    ...graceOf(span("start_period", 0)),
-    periodMs: span("interval", dockerTimings.periodMs),
-    timeoutMs: span("timeout", dockerTimings.timeoutMs),
+    ...graceOf(readDuration("start_period", 0)),
+    periodMs: readDuration("interval", dockerTimings.periodMs),
+    timeoutMs: readDuration("timeout", dockerTimings.timeoutMs),
     successThreshold: 1,
     failureThreshold: count === 0 ? dockerTimings.failureThreshold : count,
   };
 }
 
-/** The positions of its fields, under the names that Kubernetes has for them. */
-function positionsOf({ entries }: YamlMap): ReadonlyMap<string, Position> {
+/** Maps the Kubernetes name of each field to its position. */
+function mapPositions({ entries }: YamlMap): ReadonlyMap<string, Position> {
   const names = new Map([
     ["timeout", "timeoutSeconds"],
     ["retries", "failureThreshold"],

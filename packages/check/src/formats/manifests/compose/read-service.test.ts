@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterIn, planProject } from "../../../findings/starts/plan-project.ts";
+import { findClusterServices, planProject } from "../../../findings/starts/plan-project.ts";
 import type { Deployment } from "../../../model/deployment/deployment.ts";
 import { assertRows } from "../../../testing/assert-rows.ts";
 import { errorIn, textIn } from "../../../testing/source-ranges.ts";
@@ -181,7 +181,7 @@ test("a later file adds to lists, but replaces commands", () => {
 
 test("the plan of a project has its cluster's nodes, and assumes the best of unknown healthchecks", () => {
   const clusterOf = (services: string) =>
-    clusterIn(servicesIn(services))
+    findClusterServices(servicesIn(services))
       .map(({ name }) => name)
       .join();
   assert.equal(

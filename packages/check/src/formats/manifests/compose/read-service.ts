@@ -15,17 +15,17 @@ import type { Notice } from "../../../model/finding.ts";
 import { withScriptFile } from "../../../play/scripts/script-file.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import type { ComposeTexts } from "./compose-texts.ts";
-import { type ContainerCommand, commandOf } from "./read-command-field.ts";
+import { type ContainerCommand, readContainerCommand } from "./read-command-field.ts";
 import { isOff, readHealthcheck, unknownFields } from "./read-healthcheck.ts";
 import {
   mountedScripts,
   mountedSettings,
   mountsSettings,
+  readVariables,
   runsLnd,
-  variablesOf,
 } from "./service-facts.ts";
 
-/** What a service of a compose file says. */
+/** The result of reading one compose service. */
 export interface ReadService {
   readonly containers: readonly ReadContainer[];
   readonly settings: LndSettings;
@@ -33,26 +33,35 @@ export interface ReadService {
   readonly notices: readonly Notice[];
 }
 
-/** What is known outside of the service. */
+/** Project-wide information that reading a service needs. */
 export interface ServiceContext {
   readonly texts: ComposeTexts;
   /** Reads a file of the project. */
   readFile(path: string): string | undefined;
-  /** Whether a container restarts those that are unhealthy, which Docker itself does not do. */
+  /**
+   * Whether the project runs autoheal, which restarts unhealthy containers. Docker itself does not.
+   */
   readonly hasAutoheal: boolean;
 }
 
-/** Reads a service of a compose file: its healthcheck, the script that it waits with, and what decides its start. */
+/**
+ * Reads a compose service: its healthcheck, any script that waits for lnd, and its startup
+ * dependencies.
+ */
 export function readService(name: string, node: YamlNode, context: ServiceContext): ReadService {
   const { texts } = context;
   const subject = `service ${name}`;
   const image = texts.at(node, "image");
-  const env = variablesOf(node, texts);
+  const env = readVariables(node, texts);
   const given = [...env].filter(([, { isGiven }]) => isGiven).map(([variable]) => variable);
   const find = mountedScripts(node, context);
-  const started = commandOf(texts, [nodeAt(node, "entrypoint"), nodeAt(node, "command")], given);
+  const started = readContainerCommand(
+    texts,
+    [nodeAt(node, "entrypoint"), nodeAt(node, "command")],
+    given,
+  );
   const command = started && withScriptFile(started, find);
-  const settings = settingsOf(subject, node, texts);
+  const settings = readSettings(subject, node, texts);
   const isLnd = runsLnd(node, command?.argv ?? [], texts);
   const files = isLnd ? mountedSettings(node, context) : [];
   const election = isLnd ? detectElection([...files, ...settings.entries]) : undefined;
@@ -64,18 +73,18 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
     healthcheck?.kind === "map"
       ? readHealthcheck(healthcheck, subject, { texts, given, find })
       : undefined;
-  const asked = read?.probe.action.kind === "exec" ? read.probe.action.command.join(" ") : "";
-  const isAsked = read !== undefined && (isLnd || isAboutLnd(asked));
-  if (read !== undefined && !isAsked) {
+  const testCommand = read?.probe.action.kind === "exec" ? read.probe.action.command.join(" ") : "";
+  const probesLnd = read !== undefined && (isLnd || isAboutLnd(testCommand));
+  if (read !== undefined && !probesLnd) {
     const message = `${subject} does not look like lnd; its healthcheck is not checked`;
     notices.push({ message, position: read.probe.position ?? node.position });
   }
   const role = context.hasAutoheal ? "liveness" : "readiness";
   const probes = [
-    ...(isAsked
+    ...(probesLnd
       ? [{ ...read, ...(isLnd ? parts : { env: values }), probe: { ...read.probe, role } as const }]
       : []),
-    ...(command !== undefined && !isLnd ? waitersIn(subject, node, command) : []),
+    ...(command !== undefined && !isLnd ? findWaitScripts(subject, node, command) : []),
   ];
   return {
     containers: probes.length === 0 ? [] : [{ name: subject, ...parts, probes }],
@@ -87,8 +96,9 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
       hasOtherSettings: isLnd && files.length === 0 && mountsSettings(node, texts),
       ...(election !== undefined && { election }),
       healthcheck:
-        read?.probe ?? (healthcheck !== undefined && isOff(healthcheck) ? "none" : ofImage(image)),
-      dependsOn: dependenciesOf(node),
+        read?.probe ??
+        (healthcheck !== undefined && isOff(healthcheck) ? "none" : imageHealthcheck(image)),
+      dependsOn: readDependencies(node),
       restart:
         texts.at(node, "restart") ??
         texts.at(node, "deploy", "restart_policy", "condition") ??
@@ -98,37 +108,38 @@ export function readService(name: string, node: YamlNode, context: ServiceContex
   };
 }
 
-/** lnd's own image has no healthcheck. */
-const ofImage = (image = "") =>
+/** The official lnd image has no healthcheck. Any other image might. */
+const imageHealthcheck = (image = "") =>
   /^(?:docker\.io\/)?lightninglabs\/lnd\b/.test(image) ? "none" : "image";
 
 /**
- * A service with the flags in its command. A container's id is its hostname, unless it uses its machine's. What differs
- * between containers has to be written with `$$`, as a command, or as a template of Docker Swarm.
+ * Reads lnd's flags from a service's command. Each container has its own hostname unless it uses
+ * the host network. A flag can only differ between replicas through `$$`, command substitution or a
+ * Swarm template.
  */
-function settingsOf(subject: string, node: YamlNode, texts: ComposeTexts): LndSettings {
+function readSettings(subject: string, node: YamlNode, texts: ComposeTexts): LndSettings {
   const words = ["entrypoint", "command"].flatMap((field) => {
     const given = nodeAt(node, field);
     const parts = given?.kind === "list" ? given.items : [given];
     return parts.flatMap((word) => (word?.kind === "scalar" ? [word] : []));
   });
-  const hasOwn = words.some(({ text }) => /\$\$|\$\(|\{\{/.test(text));
+  const variesByReplica = words.some(({ text }) => /\$\$|\$\(|\{\{/.test(text));
   return {
     subject,
     entries: flagEntries(
       words.map((word) => texts.script(word).text),
-      (value) => hasOwn && /\$|\{\{/.test(value),
+      (value) => variesByReplica && /\$|\{\{/.test(value),
     ),
     nodes: Number(texts.at(node, "deploy", "replicas") ?? texts.at(node, "scale") ?? 1) || 1,
     hasOwnHostname: textAt(node, "network_mode") !== "host",
   };
 }
 
-/** Loops, and programs that wait for a port. */
+/** Matches loops, and tools that wait for a port. */
 const waits = /\b(?:while|until|for)\b|\b(?:wait-for|wait-on|dockerize)\b/;
 
-/** The command of a service that waits for an lnd, as an init container does. */
-function waitersIn(
+/** Returns a service's command as a probe if it waits for lnd, like an init container. */
+function findWaitScripts(
   subject: string,
   node: YamlNode,
   command: ContainerCommand,
@@ -140,7 +151,7 @@ function waitersIn(
   return [createWaiter(`${subject}, ${field}`, command, position, { lostVariables: lost })];
 }
 
-function dependenciesOf(node: YamlNode): readonly ServiceDependency[] {
+function readDependencies(node: YamlNode): readonly ServiceDependency[] {
   const given = nodeAt(node, "depends_on");
   if (given?.kind !== "map") {
     return itemsAt(node, "depends_on").flatMap((item) =>

@@ -4,12 +4,15 @@ import { type FindScript, scriptBeside } from "../../../play/scripts/script-file
 import { settingsIn } from "../lnd-conf/read-conf.ts";
 import type { ComposeTexts } from "./compose-texts.ts";
 
-/** Programs around lnd, whose images are named after it. */
+/** Suffixes of images that are named after lnd but are only companion tools. */
 const helpers =
   /(mon|monitor|exporter|proxy|ui|gui|web|init|unlock|unlocker|manage|manager|backup|cli|hub|wait)$/;
 const lndImage = /(?:^|[-_])lnd(?:$|[-_])/;
 
-/** Whether a service runs an lnd: by its command, or else by its image, its build or its name. */
+/**
+ * Reports whether a service runs lnd, judging by its command, or else by its image or build
+ * context.
+ */
 export function runsLnd(node: YamlNode, argv: readonly string[], texts: ComposeTexts): boolean {
   const [program = ""] = argv;
   if (/(?:^|\/)lnd$/.test(program)) return true;
@@ -26,15 +29,17 @@ export function runsLnd(node: YamlNode, argv: readonly string[], texts: ComposeT
   return lndImage.test(name) && !helpers.test(name);
 }
 
-/** A variable of a container. */
+/** An environment variable of a container. */
 export interface GivenVariable {
   readonly value: string;
-  /** Whether it has a value of its own, and not that of the environment in which compose runs. */
+  /**
+   * Whether the value is a literal, rather than taken from the environment that compose runs in.
+   */
   readonly isGiven: boolean;
 }
 
-/** A service's `environment`, a map or a list of `NAME=value`. */
-export function variablesOf(
+/** Reads a service's `environment`, which is a map or a list of `NAME=value`. */
+export function readVariables(
   service: YamlNode,
   texts: ComposeTexts,
 ): ReadonlyMap<string, GivenVariable> {
@@ -54,8 +59,8 @@ export function variablesOf(
   );
 }
 
-/** What a service mounts from the machine: a path there, and one in the container. */
-function mountsOf(service: YamlNode, texts: ComposeTexts) {
+/** Lists a service's bind mounts, as host and container paths. */
+function readMounts(service: YamlNode, texts: ComposeTexts) {
   return itemsAt(service, "volumes").flatMap((volume) => {
     const [short = "", inside = ""] = (texts.at(volume) ?? "").split(":");
     const from = texts.at(volume, "source") ?? short;
@@ -63,18 +68,21 @@ function mountsOf(service: YamlNode, texts: ComposeTexts) {
   });
 }
 
-/** The files that a service mounts as lnd's settings, as paths on the machine. */
+/** Returns the host paths at which a service may have a mounted lnd.conf. */
 const settingsPaths = (service: YamlNode, texts: ComposeTexts) =>
-  mountsOf(service, texts)
+  readMounts(service, texts)
     .filter(({ to }) => /lnd/.test(to))
     .map(({ from, to }) => (/\.conf$/.test(to) ? from : `${from}/lnd.conf`));
 
-/** Finds the scripts of a project that a service mounts. */
+/**
+ * Returns a function that finds a script by its path in the container, through the service's bind
+ * mounts.
+ */
 export function mountedScripts(
   service: YamlNode,
   { texts, readFile }: { readonly texts: ComposeTexts; readFile(path: string): string | undefined },
 ): FindScript {
-  const mounts = mountsOf(service, texts).filter(({ from }) => from.startsWith("."));
+  const mounts = readMounts(service, texts).filter(({ from }) => from.startsWith("."));
   return (path) => {
     const mount = mounts.find(({ to }) => path === to || path.startsWith(`${to}/`));
     const file = mount && `${mount.from}${path.slice(mount.to.length)}`;
@@ -82,11 +90,11 @@ export function mountedScripts(
   };
 }
 
-/** Whether a service may get settings from files of the machine. */
+/** Reports whether a service may get lnd settings from a mounted file. */
 export const mountsSettings = (service: YamlNode, texts: ComposeTexts) =>
   settingsPaths(service, texts).length > 0;
 
-/** The settings of an lnd besides its flags, as far as they can be read: in variables, and in mounted files. */
+/** Reads the lnd settings that come from environment variables and readable mounted files. */
 export function mountedSettings(
   service: YamlNode,
   { texts, readFile }: { readonly texts: ComposeTexts; readFile(path: string): string | undefined },
@@ -94,7 +102,7 @@ export function mountedSettings(
   const files = settingsPaths(service, texts)
     .filter((path) => path.startsWith("."))
     .map((file) => ({ file, text: readFile(file) ?? "" }));
-  const variables = [...variablesOf(service, texts)].map(([file, { value }]) => ({
+  const variables = [...readVariables(service, texts)].map(([file, { value }]) => ({
     file,
     text: value,
   }));

@@ -19,19 +19,21 @@ import {
 } from "../../../play/scripts/script-file.ts";
 import { virtualServers } from "../../proxies/keepalived/virtual-servers.ts";
 
-/** Configurations of keepalived: which machine takes a floating address. */
+/**
+ * The file kind for keepalived configurations, which decide which host holds a floating IP address.
+ */
 export const keepalivedKind: FileKind = {
   name: "keepalived",
   recognises: ({ text }) => hasLine(text, /^\s*(vrrp_(script|instance)|virtual_server)\s+[^{]*\{/),
   read: readKeepalived,
 };
 
-/** A `vrrp_script` block with its name; it has no blocks of its own. */
+/** Matches a `vrrp_script` block and its name. These blocks are never nested. */
 const blocks = /^[ \t]*vrrp_script[ \t]+(\S+)[ \t]*\{((?:"[^"]*"|'[^']*'|[^}"'])*)\}/gm;
 
 /**
- * The scripts of a keepalived configuration: the machine on which one passes takes the floating address. A script in a
- * file of its own is only known if it is next to the configuration.
+ * Reads the `vrrp_script` checks. A host whose check passes takes the floating IP address. An
+ * external script is only found if it is in the same folder as the configuration.
  */
 function readKeepalived(
   source: SourceText,
@@ -45,7 +47,7 @@ function readKeepalived(
   for (const found of source.text.matchAll(blocks)) {
     const [whole, name = "", body = ""] = found;
     const from = found.index + whole.length - 1 - body.length;
-    const probe = checkOf(text, name, { body, from, find });
+    const probe = readCheck(text, name, { body, from, find });
     if (probe?.probe.action.kind !== "exec") continue;
     const { command } = probe.probe.action;
     const container = { name: probe.probe.name, probes: [probe] };
@@ -59,7 +61,7 @@ function readKeepalived(
   return { containers, pools: virtualServers(source), notices, unjudged };
 }
 
-function checkOf(
+function readCheck(
   text: ScriptText,
   name: string,
   { body, from, find }: { readonly body: string; readonly from: number; readonly find: FindScript },
@@ -77,7 +79,7 @@ function checkOf(
     name: subject,
     role: "readiness" as const,
     action: { kind: "exec" as const, command: command.argv },
-    timings: timingsOf(body),
+    timings: readTimings(body),
     position: text.position([start, end]),
   };
   return {
@@ -87,10 +89,13 @@ function checkOf(
   };
 }
 
-/** keepalived's defaults: every second, one result is enough, and a script may take as long as its interval. */
-function timingsOf(body: string): ProbeTimings {
-  const number = (name: string, otherwise: number) =>
-    Number(new RegExp(`^[ \\t]*${name}[ \\t]+([\\d.]+)`, "m").exec(body)?.[1] ?? otherwise);
+/**
+ * Reads the timings. By default the script runs every second, one result changes the state, and the
+ * timeout equals the interval.
+ */
+function readTimings(body: string): ProbeTimings {
+  const number = (name: string, fallback: number) =>
+    Number(new RegExp(`^[ \\t]*${name}[ \\t]+([\\d.]+)`, "m").exec(body)?.[1] ?? fallback);
   const interval = number("interval", 1);
   return {
     initialDelayMs: 0,

@@ -7,8 +7,8 @@ import { type FieldKind, knownFields } from "./known-fields.ts";
 const maxInteger = 2 ** 31 - 1;
 
 /**
- * Checks the fields of an object that contains probes: an unknown field becomes a notice, a value of the wrong type
- * throws a SourceError, both with their positions.
+ * Validates an object that contains probes. An unknown field adds a notice, and a value of the
+ * wrong type throws a SourceError.
  */
 export function checkFields(
   node: YamlNode,
@@ -65,10 +65,10 @@ function checkObject(
   }
 }
 
-/** A notice about an unknown field, with the likely field. */
+/** Formats the message for an unknown field, with a suggestion if it looks like a typo. */
 export function unknownField(key: string, path: string, names: Iterable<string>): string {
-  const meant = nearest(key, names);
-  const hint = meant === undefined ? "" : ` (did you mean ${meant}?)`;
+  const suggestion = nearest(key, names);
+  const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;
   return `${path} has no field ${JSON.stringify(key)}${hint}; it is ignored`;
 }
 

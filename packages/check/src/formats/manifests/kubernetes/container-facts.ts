@@ -9,18 +9,20 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import type { Substitution } from "../../../model/scripts/script-text.ts";
 
-/** The scalars of its command and arguments. */
-export const commandOf = (container: YamlNode): readonly YamlScalar[] =>
+/** Returns the scalars of a container's `command` and `args`. */
+export const readContainerCommand = (container: YamlNode): readonly YamlScalar[] =>
   [...itemsAt(container, "command"), ...itemsAt(container, "args")].filter(
     (word) => word.kind === "scalar",
   );
 
-/** The words of its command and arguments, also those inside a script. */
-export const wordsOf = (container: YamlNode) =>
-  commandOf(container).flatMap(({ text }) => text.split(/\s+/));
+/**
+ * Splits a container's `command` and `args` into words, including those inside an inline script.
+ */
+export const commandWords = (container: YamlNode) =>
+  readContainerCommand(container).flatMap(({ text }) => text.split(/\s+/));
 
-/** Its image; the values of a chart have it in parts. */
-export function imageOf(container: YamlNode): { readonly image?: string } {
+/** Returns a container's image. Helm values split it into `repository` and `tag`. */
+export function readImage(container: YamlNode): { readonly image?: string } {
   const parts = ["repository", "tag"].flatMap((part) => textAt(container, "image", part) ?? []);
   const image = textAt(container, "image") ?? parts.join(":");
   return image === "" ? {} : { image };
@@ -28,7 +30,7 @@ export function imageOf(container: YamlNode): { readonly image?: string } {
 
 /** Whether a container runs lnd, by its image or its name. */
 export function isLnd(container: YamlNode): boolean {
-  const image = imageOf(container).image?.split("/").at(-1) ?? "";
+  const image = readImage(container).image?.split("/").at(-1) ?? "";
   const isOther = /lnd[-_](backup|exporter|metrics|monitor|operator|controller|manager|ui|web)/;
   return (
     (/(?:^|[^a-z])lnd(?:[^a-z]|$)/.test(image) && !isOther.test(image)) ||
@@ -36,14 +38,17 @@ export function isLnd(container: YamlNode): boolean {
   );
 }
 
-/** Whether an lnd's image only runs a script in a container, which makes the wallet or copies files. */
+/**
+ * Reports whether a container uses lnd's image only to run a script, for example to create the
+ * wallet.
+ */
 export function onlyRunsScript(container: YamlNode): boolean {
-  const words = commandOf(container).map(({ text }) => text);
+  const words = readContainerCommand(container).map(({ text }) => text);
   return shellOf(words) !== undefined && !/(^|[\s/;&])lnd(\s|$)/m.test(words.join(" "));
 }
 
-/** A container's variables that the file has the values of. */
-export function variablesIn(container: YamlNode): ReadonlyMap<string, string> {
+/** Returns the environment variables that have a literal value in the manifest. */
+export function readEnv(container: YamlNode): ReadonlyMap<string, string> {
   return new Map(
     itemsAt(container, "env").flatMap((entry) => {
       const [name, value] = [textAt(entry, "name"), textAt(entry, "value")];
@@ -53,11 +58,11 @@ export function variablesIn(container: YamlNode): ReadonlyMap<string, string> {
 }
 
 /**
- * The ports on which lnd listens for its own machine only: by its flags, or by default when flags are all the settings
- * that it has.
+ * Returns the ports on which lnd listens on localhost only. That is the default, which applies if
+ * the container has flags but no configuration file.
  */
-export function localPortsOf(container: YamlNode): readonly number[] {
-  const words = wordsOf(container).filter((word) => word.startsWith("--"));
+export function findLocalPorts(container: YamlNode): readonly number[] {
+  const words = commandWords(container).filter((word) => word.startsWith("--"));
   const mounts = itemsAt(container, "volumeMounts").map((mount) =>
     JSON.stringify(toPlainValue(mount)),
   );
@@ -71,9 +76,12 @@ export function localPortsOf(container: YamlNode): readonly number[] {
   });
 }
 
-/** Before a command runs, the kubelet replaces `$(NAME)` by the variable, if there is one, and `$$` by `$`. */
-export function variablesOf(container: YamlNode): Substitution {
-  const values = variablesIn(container);
+/**
+ * Implements the kubelet's expansion in commands: `$(NAME)` becomes the variable's value if it is
+ * defined, and `$$` becomes `$`.
+ */
+export function readVariables(container: YamlNode): Substitution {
+  const values = readEnv(container);
   return {
     pattern: /\$(?:(\$)|\(([-._A-Za-z][-._A-Za-z0-9]*)\))/g,
     replace: ([, dollar, name = ""]) => dollar ?? values.get(name),
@@ -85,33 +93,35 @@ export function variablesOf(container: YamlNode): Substitution {
 }
 
 /**
- * Whether a value in a command differs from pod to pod, because of a variable that Kubernetes sets from the pod, or one
- * that may come from elsewhere. Without a shell, only `$(NAME)` is replaced, and only if the container has that variable:
- * `$(HOSTNAME)` stays as it is.
+ * Returns a predicate for whether an argument can differ between pods, because it uses a variable
+ * from `valueFrom` or `envFrom`, or the hostname. Without a shell, only `$(NAME)` of a declared
+ * variable is expanded, so `$(HOSTNAME)` stays literal.
  */
-export function ownValues(
+export function detectPerPodValues(
   container: YamlNode,
   { isInShell, hasOwnHostname }: { readonly isInShell: boolean; readonly hasOwnHostname: boolean },
 ): (value: string) => boolean {
   const env = itemsAt(container, "env");
-  const isOpen = nodeAt(container, "envFrom") !== undefined;
-  const isOwn = (name: string) => {
+  const hasEnvFrom = nodeAt(container, "envFrom") !== undefined;
+  const variesByPod = (name: string) => {
     const found = env.find((entry) => textAt(entry, "name") === name);
     if (found !== undefined) return nodeAt(found, "valueFrom") !== undefined;
-    return isOpen || (isInShell && name === "HOSTNAME" && hasOwnHostname);
+    return hasEnvFrom || (isInShell && name === "HOSTNAME" && hasOwnHostname);
   };
   return (value) =>
     [...value.matchAll(/\$(\()?\{?(\w+)/g)].some(([, isCall, name = ""]) => {
-      if (!isInShell) return isCall !== undefined && isOwn(name);
-      // `$(hostname)` calls a program.
-      if (isCall !== undefined) return isOwn(name) || name !== "hostname" || hasOwnHostname;
-      return isOwn(name);
+      if (!isInShell) return isCall !== undefined && variesByPod(name);
+      // `$(hostname)` is a command substitution here.
+      if (isCall !== undefined) return variesByPod(name) || name !== "hostname" || hasOwnHostname;
+      return variesByPod(name);
     });
 }
 
-/** When lnd's folder or certificate is not in the default place, lncli needs the flags for it. */
-export function lncliFlagsOf(container: YamlNode): readonly string[] {
-  return wordsOf(container).flatMap((word) => {
+/**
+ * Returns the lncli flags that are needed if lnd uses a non-default folder, certificate or port.
+ */
+export function deriveLncliFlags(container: YamlNode): readonly string[] {
+  return commandWords(container).flatMap((word) => {
     const found = /^--?(lnddir|tlscertpath)=([\w./-]+)$/.exec(word);
     if (found !== null) return [`--${found[1]}=${found[2]}`];
     const port = /^--?rpclisten=\S*?:?(\d+)$/.exec(word)?.[1];

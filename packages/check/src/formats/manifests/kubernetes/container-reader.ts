@@ -22,17 +22,23 @@ import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import type { ReadCommand } from "../../../play/scripts/read-command.ts";
 import { withScriptFile } from "../../../play/scripts/script-file.ts";
 import {
-  imageOf,
+  deriveLncliFlags,
+  findLocalPorts,
   isLnd,
-  lncliFlagsOf,
-  localPortsOf,
-  variablesIn,
-  variablesOf,
+  readEnv,
+  readImage,
+  readVariables,
 } from "./container-facts.ts";
 import { mountedScripts } from "./mounted-scripts.ts";
 import { type ProxyContainer, proxyContainer } from "./proxy-container.ts";
 import type { PodSource } from "./read-pods.ts";
-import { actionOf, fieldPositions, handlers, namedPorts, timingsOf } from "./read-probe-field.ts";
+import {
+  fieldPositions,
+  handlers,
+  namedPorts,
+  readProbeAction,
+  readProbeTimings,
+} from "./read-probe-field.ts";
 
 /** The fields with probes, and their roles. */
 export const probeFields: readonly (readonly [field: string, role: ProbeRole])[] = [
@@ -41,31 +47,34 @@ export const probeFields: readonly (readonly [field: string, role: ProbeRole])[]
   ["readinessProbe", "readiness"],
 ];
 
-/** What a pod's containers have in common. */
+/** Information that a pod's containers share. */
 interface PodContext {
   readonly proxies: readonly ProxyContainer[];
   readonly usesHostNetwork: boolean;
-  /** Whether the file around it is about lnd: then lnd's port is enough. */
+  /**
+   * Whether the enclosing file is about lnd. If so, lnd's port number is enough to identify a
+   * probe.
+   */
   readonly isInLndsFile?: boolean;
-  /** Takes the probes that a proxy answers. */
+  /** Collects the probes that target a `leaderlab proxy` sidecar. */
   readonly proxied: ProxiedProbe[];
   /** Undefined when the pod is not in the file. */
   readonly podSpec?: YamlNode;
 }
 
-/** The surroundings of a container whose pod is not in the file. */
+/** The context for a container whose pod is not in the file. */
 export const noPod: PodContext = { proxies: [], usesHostNetwork: false, proxied: [] };
 
 /** The containers of a pod. */
 export interface ReadPod {
-  /** Those with probes of lnd. */
+  /** The containers that probe lnd. */
   readonly containers: readonly ReadContainer[];
-  /** All that run for as long as the pod, lnd's first. */
+  /** All long-running containers, with lnd's first. */
   readonly parts: readonly PodContainer[];
   readonly proxies: readonly ProxyContainer[];
 }
 
-/** Reads the probes and waiters in the containers of a file. */
+/** Reads the probes and wait scripts of a file's containers. */
 export class ContainerReader {
   readonly #source: SourceText;
   readonly #positions: SourcePositions;
@@ -78,8 +87,8 @@ export class ContainerReader {
     this.notices = notices;
   }
 
-  /** The containers of a pod: those with probes of lnd, and what decides whether the pod is ready. */
-  podOf({ name: owner, podSpec }: PodSource): ReadPod {
+  /** Reads a pod's containers: those that probe lnd, and those that affect the pod's readiness. */
+  readPod({ name: owner, podSpec }: PodSource): ReadPod {
     const [init, main] = [itemsAt(podSpec, "initContainers"), itemsAt(podSpec, "containers")];
     const proxies = [...init, ...main].flatMap((node) => proxyContainer(node) ?? []);
     const usesHostNetwork = textAt(podSpec, "hostNetwork") === "true";
@@ -88,10 +97,10 @@ export class ContainerReader {
     const parts: (PodContainer & { readonly isLnd: boolean })[] = [];
     const read = (node: YamlNode, kind: string) => {
       const proxied: ProxiedProbe[] = [];
-      const name = this.#nameOf(node, `${owner}, ${kind}`);
+      const name = this.#uniqueName(node, `${owner}, ${kind}`);
       const container = this.container(node, name, { ...context, proxied });
       if (container !== undefined) containers.push(container);
-      // An app that waits before it starts.
+      // An app container may wait for lnd before it starts.
       containers.push(...this.#waiter(node, name, podSpec, /\b(?:while|until|for)\b/));
       const probes = container?.probes.filter(({ isHook }) => isHook !== true) ?? [];
       parts.push({ probes, proxied, isLnd: isLnd(node) });
@@ -99,13 +108,13 @@ export class ContainerReader {
     for (const node of init) {
       if (textAt(node, "restartPolicy") === "Always") read(node, "sidecar");
       else {
-        this.#refuseProbes(node);
-        const name = this.#nameOf(node, `${owner}, init container`);
+        this.#rejectProbes(node);
+        const name = this.#uniqueName(node, `${owner}, init container`);
         containers.push(...this.#waiter(node, name, podSpec));
       }
     }
     for (const node of main) read(node, "container");
-    for (const node of itemsAt(podSpec, "ephemeralContainers")) this.#refuseProbes(node);
+    for (const node of itemsAt(podSpec, "ephemeralContainers")) this.#rejectProbes(node);
     return {
       containers,
       parts: parts.toSorted((one, other) => Number(other.isLnd) - Number(one.isLnd)),
@@ -113,20 +122,23 @@ export class ContainerReader {
     };
   }
 
-  /** A container with its probes; undefined, with a notice, when it has none of lnd. */
+  /** Reads a container and its probes. Returns undefined if none of them is about lnd. */
   container(node: YamlNode, name: string, pod = noPod): ReadContainer | undefined {
     const written = probeFields.flatMap(([field, role]) => {
       const at = nodeAt(node, field);
-      return at?.kind === "map" && !this.#asksProxy(node, role, at, pod)
+      return at?.kind === "map" && !this.#targetsProxy(node, role, at, pod)
         ? [{ field, role, at }]
         : [];
     });
     if (written.length === 0 && nodeAt(node, "lifecycle", "postStart") === undefined) {
       return undefined;
     }
-    const signs =
+    const lndPattern =
       pod.isInLndsFile === true ? /\b(lncli|lnd|10009)\b|\/v1\/state\b/ : /\b(lncli|lnd)\b/;
-    if (!isLnd(node) && !written.some(({ at }) => signs.test(JSON.stringify(toPlainValue(at))))) {
+    if (
+      !isLnd(node) &&
+      !written.some(({ at }) => lndPattern.test(JSON.stringify(toPlainValue(at))))
+    ) {
       this.notices.push({
         message: `${name} does not look like lnd; its probes are not checked`,
         position: node.position,
@@ -137,12 +149,12 @@ export class ContainerReader {
       this.#probe(node, name, field, role, at, pod),
     );
     const all = [...probes, ...this.#hook(node, name, pod)];
-    const env = variablesIn(node);
-    return all.length === 0 ? undefined : { name, ...imageOf(node), env, probes: all };
+    const env = readEnv(node);
+    return all.length === 0 ? undefined : { name, ...readImage(node), env, probes: all };
   }
 
-  /** Whether a probe's port belongs to a `leaderlab proxy` in the same pod, which then answers it. */
-  #asksProxy(
+  /** Reports whether a probe targets a `leaderlab proxy` in the same pod, and records it if so. */
+  #targetsProxy(
     node: YamlNode,
     role: ProbeRole,
     at: YamlNode,
@@ -154,17 +166,17 @@ export class ContainerReader {
     const port = namedPorts(node).get(written) ?? Number(written);
     const proxy = proxies.find(({ adminPort }) => adminPort === port);
     if (proxy === undefined) return false;
-    proxied.push({ role, timings: timingsOf(at, role), knowsAll: proxy.knowsAll });
+    proxied.push({ role, timings: readProbeTimings(at, role), knowsAll: proxy.knowsAll });
     return true;
   }
 
-  /** A postStart hook that calls lnd. */
+  /** Reads a postStart hook that calls lnd. */
   #hook(container: YamlNode, name: string, { podSpec }: PodContext): readonly ReadProbe[] {
     const at = nodeAt(container, "lifecycle", "postStart", "exec");
     const run = this.#command(container, itemsAt(at, "command"), podSpec);
     if (at === undefined || run.script === undefined || !isAboutLnd(run.script.text.text))
       return [];
-    const more = { ...imageOf(container), env: variablesIn(container), isHook: true };
+    const more = { ...readImage(container), env: readEnv(container), isHook: true };
     return [createWaiter(`${name}, postStart`, run, at.position, more)];
   }
 
@@ -176,8 +188,8 @@ export class ContainerReader {
     at: YamlNode,
     pod: PodContext,
   ): readonly ReadProbe[] {
-    const timings = timingsOf(at, role);
-    const action = actionOf(at, namedPorts(container), this.notices);
+    const timings = readProbeTimings(at, role);
+    const action = readProbeAction(at, namedPorts(container), this.notices);
     if (action === undefined) return [];
     const words = itemsAt(at, "exec", "command");
     const run = action.kind === "exec" ? this.#command(container, words, pod.podSpec) : undefined;
@@ -192,20 +204,22 @@ export class ContainerReader {
     return [
       {
         probe,
-        ...imageOf(container),
+        ...readImage(container),
         ...(run?.script !== undefined && { script: run.script }),
-        lncliFlags: lncliFlagsOf(container),
+        lncliFlags: deriveLncliFlags(container),
         isContainer: true,
-        env: variablesIn(container),
-        localPorts: asksMachine(at) && pod.usesHostNetwork ? [] : localPortsOf(container),
+        env: readEnv(container),
+        localPorts: asksMachine(at) && pod.usesHostNetwork ? [] : findLocalPorts(container),
         asksMachine: asksMachine(at) && !pod.usesHostNetwork,
         fields: fieldPositions(at),
-        ...handlerOf(at, this.#source, this.#positions),
+        ...locateHandler(at, this.#source, this.#positions),
       },
     ];
   }
 
-  /** A container whose script waits for lnd, with a loop or, before the pod starts, with anything. */
+  /**
+   * Reads a container's command if it waits for lnd. Only init containers can do so without a loop.
+   */
   #waiter(
     node: YamlNode,
     name: string,
@@ -216,7 +230,7 @@ export class ContainerReader {
     const command = this.#command(node, words, podSpec);
     const text = command.script?.text.text ?? command.argv.join(" ");
     if (!loop.test(text) || !/\blncli\b|\/v1\/state\b|\b10009\b/.test(text)) return [];
-    const parts = { ...imageOf(node), env: variablesIn(node) };
+    const parts = { ...readImage(node), env: readEnv(node) };
     const position = command.script?.text.position([0, text.length]) ?? words[0]?.position;
     return [
       { name, ...parts, probes: [createWaiter(`${name}, command`, command, position, parts)] },
@@ -228,7 +242,7 @@ export class ContainerReader {
     words: readonly YamlNode[],
     podSpec: YamlNode | undefined,
   ): ReadCommand {
-    const substitution = variablesOf(container);
+    const substitution = readVariables(container);
     const scripts = words.map((word) =>
       word.kind === "scalar"
         ? scriptFromScalar(this.#source, this.#positions, word, substitution)
@@ -244,7 +258,7 @@ export class ContainerReader {
     return withScriptFile(command, mountedScripts(this.#source, podSpec, container));
   }
 
-  #refuseProbes(node: YamlNode): void {
+  #rejectProbes(node: YamlNode): void {
     for (const [field] of probeFields) {
       const at = nodeAt(node, field);
       if (at === undefined) continue;
@@ -255,7 +269,7 @@ export class ContainerReader {
     }
   }
 
-  #nameOf(node: YamlNode, prefix: string): string {
+  #uniqueName(node: YamlNode, prefix: string): string {
     const name = `${prefix} ${textAt(node, "name") ?? "without a name"}`;
     const count = (this.#names.get(name) ?? 0) + 1;
     this.#names.set(name, count);
@@ -263,8 +277,10 @@ export class ContainerReader {
   }
 }
 
-/** From the handler's name to its end; the replacement fits into maps of either style. */
-function handlerOf(
+/**
+ * Locates a probe's handler for replacement. The new text is valid in both block and flow style.
+ */
+function locateHandler(
   field: YamlNode,
   { text }: SourceText,
   positions: SourcePositions,
@@ -282,7 +298,10 @@ function handlerOf(
   };
 }
 
-/** Whether the kubelet connects to its own machine: that is where it runs a probe with this host. */
+/**
+ * Reports whether a probe's host is localhost, which for the kubelet means the Kubernetes node and
+ * not the pod.
+ */
 function asksMachine(field: YamlNode): boolean {
   const host = textAt(field, "tcpSocket", "host") ?? textAt(field, "httpGet", "host") ?? "";
   return /^(localhost|127\.|::1)/.test(host);

@@ -1,7 +1,7 @@
 import { statesWithTraffic } from "@leaderlab/lnd-timing";
 import type { GenerateOptions } from "../../generate/generate-options.ts";
 
-/** A StatefulSet of lnd nodes with the probes that a standby needs, and the Services in front of it. */
+/** Generates a StatefulSet of lnd nodes with standby-safe probes, and its Services. */
 export function generateKubernetes({ nodes, contract }: GenerateOptions): string {
   const [first] = nodes;
   const { grpcPort = 10_009, restPort = 8080 } = first ?? {};
@@ -20,8 +20,8 @@ ${extra}  selector: { app: lnd }
 #     --from-literal=bitcoind-password=…
 # At the first start there is no wallet. Create it once, in the pod that says NON_EXISTING, with the same password:
 #   kubectl exec -it lnd-0 -- lncli --rpcserver=localhost:${grpcPort} create
-# After a change, delete the standbys' pods, and 90 s later the leader's: until then the places of the old standbys in
-# the election's queue would delay the next leader.
+# After a change, delete the standbys' pods, and 90 s later the leader's: until then the old standbys' keys in
+# the election queue would delay the next leader.
 #
 # The Service \`lnd\` points to the pod that is ready, which is the leader.
 # A Service does not close connections to a pod that is no longer ready, and two pods may be ready after a partition.
@@ -54,14 +54,14 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
         labelSelector: { matchLabels: { app: lnd } }
-${containerOf(grpcPort, restPort)}${probesOf(grpcPort, contract)}      volumes:
+${buildContainer(grpcPort, restPort)}${buildProbes(grpcPort, contract)}      volumes:
       - name: wallet-password
         secret: { secretName: lnd, items: [{ key: wallet-password, path: wallet-password }] }
 `;
 }
 
-/** lnd with its flags; the probes follow. */
-function containerOf(grpcPort: number, restPort: number): string {
+/** Generates the lnd container, without its probes. */
+function buildContainer(grpcPort: number, restPort: number): string {
   return `      containers:
       - name: lnd
         image: lightninglabs/lnd:v0.21.0-beta
@@ -102,8 +102,11 @@ function containerOf(grpcPort: number, restPort: number): string {
 `;
 }
 
-/** Readiness by the state, liveness by whether there is one. */
-function probesOf(grpcPort: number, contract: GenerateOptions["contract"]): string {
+/**
+ * Generates the probes: readiness checks the wallet state, and liveness only checks that lnd
+ * responds.
+ */
+function buildProbes(grpcPort: number, contract: GenerateOptions["contract"]): string {
   const pattern =
     contract === "serving" ? "SERVER_ACTIVE" : `(${statesWithTraffic(contract).join("|")})`;
   return `        # The image has lncli but no curl; \`state\` needs neither macaroon nor wallet. Its JSON has one or two spaces

@@ -1,4 +1,6 @@
-/** A field of a Kubernetes object: the object it contains, or the type of its value; "any" is not checked. */
+/**
+ * The type of a Kubernetes field: a scalar type or the name of an object. `any` is not validated.
+ */
 export type FieldKind = "any" | "integer" | "text" | "texts" | keyof typeof knownFields;
 
 const list = (names: string): { readonly [name: string]: "any" } =>
@@ -48,8 +50,8 @@ const probe = {
 } as const;
 
 /**
- * The fields of the objects that contain probes, from Kubernetes 1.34. Fields next to them are listed, but not
- * followed.
+ * The fields of the objects that contain probes, as of Kubernetes 1.34. Unrelated fields are listed
+ * but not validated.
  */
 export const knownFields = {
   template: { metadata: "any", spec: "podSpec", ...list("apiVersion kind") },
@@ -63,7 +65,7 @@ export const knownFields = {
   grpc: { port: "integer", service: "text" },
 } as const satisfies { readonly [object: string]: { readonly [field: string]: string } };
 
-/** The fields of a workload's spec besides its template. */
+/** The valid `spec` fields of each workload kind. */
 export const workloadFields: { readonly [kind: string]: ReadonlySet<string> } = {
   Deployment: words(
     "minReadySeconds paused progressDeadlineSeconds replicas revisionHistoryLimit selector strategy template",

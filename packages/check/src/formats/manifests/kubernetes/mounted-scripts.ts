@@ -12,17 +12,19 @@ export function mountedScripts(
   container: YamlNode,
 ): FindScript {
   return (path) => {
-    const mount = itemsAt(container, "volumeMounts").find((one) => {
-      const mountPath = textAt(one, "mountPath") ?? "";
+    const mount = itemsAt(container, "volumeMounts").find((entry) => {
+      const mountPath = textAt(entry, "mountPath") ?? "";
       return path === mountPath || path.startsWith(mountPath.replace(/\/*$/, "/"));
     });
     const volume = itemsAt(podSpec, "volumes").find(
-      (one) => textAt(one, "name") === textAt(mount, "name"),
+      (entry) => textAt(entry, "name") === textAt(mount, "name"),
     );
     const file =
       textAt(mount, "subPath") ??
       path.slice(textAt(mount, "mountPath")?.length ?? 0).replace(/^\//, "");
-    const item = itemsAt(volume, "configMap", "items").find((one) => textAt(one, "path") === file);
+    const item = itemsAt(volume, "configMap", "items").find(
+      (entry) => textAt(entry, "path") === file,
+    );
     const map = yamlRoots(source).find(
       (root) =>
         textAt(root, "kind") === "ConfigMap" &&

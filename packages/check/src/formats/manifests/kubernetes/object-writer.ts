@@ -14,7 +14,7 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import type { Edit } from "../../../model/finding.ts";
 
-/** Writes fields into the objects of a file. */
+/** Creates the edits that set fields in a manifest's objects. */
 export class ObjectWriter {
   readonly #source: SourceText;
   readonly #positions: SourcePositions;
@@ -24,8 +24,8 @@ export class ObjectWriter {
     this.#positions = new SourcePositions(source);
   }
 
-  /** An object with its name; new fields of its spec come before the field `next`. */
-  objectOf(root: YamlNode, next: string): KubernetesObject {
+  /** Describes an object. New fields of its `spec` are inserted before the field `next`. */
+  describeObject(root: YamlNode, next: string): KubernetesObject {
     const kind = findEntry(root, "kind")?.value ?? root;
     const name = textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName");
     const namespace = textAt(root, "metadata", "namespace");
@@ -38,8 +38,8 @@ export class ObjectWriter {
   }
 
   /**
-   * Sets fields of a map: one that is there is replaced in its place, and new ones come before the entry `next`, or at
-   * the end. Each gets one line.
+   * Sets fields of a map, one line each. Existing fields are replaced in place. New ones are
+   * inserted before the entry `next`, or at the end.
    */
   fields(map: YamlNode | undefined, fields: FieldValues, next?: string): readonly Edit[] {
     if (map?.kind !== "map") return [];
@@ -50,7 +50,7 @@ export class ObjectWriter {
     const added: string[] = [];
     for (const [name, value] of Object.entries(fields)) {
       const entry = findEntry(map, name);
-      const line = isJson ? `"${name}": ${JSON.stringify(value)}` : `${name}: ${yamlOf(value)}`;
+      const line = isJson ? `"${name}": ${JSON.stringify(value)}` : `${name}: ${toYaml(value)}`;
       if (entry === undefined) {
         added.push(line);
         continue;
@@ -62,9 +62,10 @@ export class ObjectWriter {
       edits.push({ position, text: line });
     }
     if (added.length === 0) return edits;
-    const separator = separatorIn(map);
+    const separator = detectSeparator(map);
     const before = next === undefined ? undefined : findEntry(map, next);
-    const at = before === undefined ? this.#endOf(map) : positions.offsetsOf(before.keyPosition)[0];
+    const at =
+      before === undefined ? this.#findEnd(map) : positions.offsetsOf(before.keyPosition)[0];
     const text = added.map((line) =>
       before === undefined ? `${separator}${line}` : `${line}${separator}`,
     );
@@ -72,26 +73,29 @@ export class ObjectWriter {
   }
 
   /** The end of a map's last value. */
-  #endOf(map: YamlMap): number {
+  #findEnd(map: YamlMap): number {
     const last = map.entries.at(-1)?.value ?? map;
     const [start, end] = this.#positions.offsetsOf(last.position);
     return start + this.#source.text.slice(start, end).trimEnd().length;
   }
 }
 
-/** A value on one line of YAML. */
-function yamlOf(value: FieldValue): string {
+/** Formats a value as single-line YAML. */
+function toYaml(value: FieldValue): string {
   if (typeof value === "string") return /^[\w./%-]+$/.test(value) ? value : JSON.stringify(value);
   if (typeof value !== "object") return String(value);
-  if (isList(value)) return `[${value.map(yamlOf).join(", ")}]`;
-  const entries = Object.entries(value).map(([name, inner]) => `${name}: ${yamlOf(inner)}`);
+  if (isList(value)) return `[${value.map(toYaml).join(", ")}]`;
+  const entries = Object.entries(value).map(([name, inner]) => `${name}: ${toYaml(inner)}`);
   return `{${entries.join(", ")}}`;
 }
 
 const isList = (value: object): value is readonly FieldValue[] => Array.isArray(value);
 
-/** What separates two entries of a map: a comma in one with braces, and a new line where each entry has its own. */
-function separatorIn({ position, entries }: YamlMap): string {
+/**
+ * Returns the separator between a map's entries: a comma in flow style, and a newline if each entry
+ * has its own line.
+ */
+function detectSeparator({ position, entries }: YamlMap): string {
   const first = entries[0]?.keyPosition ?? position;
   const hasLines = position.line < first.line || position.column === first.column;
   const hasBraces = position.line < first.line || position.column < first.column;

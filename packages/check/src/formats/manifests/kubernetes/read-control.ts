@@ -1,8 +1,8 @@
 import type { PodCount, Workload } from "../../../model/deployment/workload.ts";
 import { nodeAt, textAt, type YamlNode } from "../../../model/files/yaml-node.ts";
 
-/** How a workload creates and replaces its pods, with Kubernetes' defaults. */
-export function controlOf(kind: string, spec: YamlNode | undefined): Workload["control"] {
+/** Reads how a workload creates and replaces its pods, applying Kubernetes' defaults. */
+export function readControl(kind: string, spec: YamlNode | undefined): Workload["control"] {
   if (kind === "StatefulSet") {
     const rolling = nodeAt(spec, "updateStrategy", "rollingUpdate");
     return {
@@ -45,10 +45,10 @@ export function countAt(node: YamlNode | undefined, field: string): PodCount | u
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }
 
-/** An integer from 0; the default if the field holds anything else. */
-export function numberAt(node: YamlNode | undefined, field: string, otherwise: number): number {
-  const value = Number(textAt(node, field) ?? otherwise);
-  return Number.isInteger(value) && value >= 0 ? value : otherwise;
+/** Reads a non-negative integer, or returns `fallback`. */
+export function numberAt(node: YamlNode | undefined, field: string, fallback: number): number {
+  const value = Number(textAt(node, field) ?? fallback);
+  return Number.isInteger(value) && value >= 0 ? value : fallback;
 }
 
 function oneOf<Name extends string>(

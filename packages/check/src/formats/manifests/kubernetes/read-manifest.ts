@@ -12,7 +12,7 @@ import { ingressRoutePools } from "../../proxies/traefik/ingress-routes.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { ContainerReader } from "./container-reader.ts";
 import { ObjectWriter } from "./object-writer.ts";
-import { podsIn, textsAt } from "./read-pods.ts";
+import { findPods, textsAt } from "./read-pods.ts";
 import { readBudget, readService } from "./read-services.ts";
 import { readValues } from "./read-values.ts";
 import { readWorkload } from "./read-workload.ts";
@@ -62,8 +62,8 @@ export function readManifest(source: SourceText): Deployment {
   const writer = new ObjectWriter(source);
   const roots = readYaml(source).map(({ root }) => root);
   const pods = roots
-    .flatMap((root) => podsIn(root, notices, unjudged))
-    .map((pod) => ({ pod, read: reader.podOf(pod) }));
+    .flatMap((root) => findPods(root, notices, unjudged))
+    .map((pod) => ({ pod, read: reader.readPod(pod) }));
   if (/\{\{[^}]*(\.Values|\.Release|\.Chart|include|template)\b/.test(source.text)) {
     const message =
       "this is a template of a Helm chart: render it (helm template) and check the output";

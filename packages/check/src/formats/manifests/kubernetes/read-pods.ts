@@ -12,24 +12,26 @@ import type { Notice } from "../../../model/finding.ts";
 import { checkFields, unknownField } from "./check-fields.ts";
 import { workloadFields } from "./known-fields.ts";
 
-/** A pod in a manifest, or the template of several. */
+/** A Pod, or a workload's pod template. */
 export interface PodSource {
-  /** `StatefulSet lnd`. */
+  /** For example `StatefulSet lnd`. */
   readonly name: string;
   readonly kind: string;
   /** The object that creates it. */
   readonly owner: YamlNode;
   readonly podSpec: YamlNode;
-  /** How many pods it starts; 2 stands for one on each machine. */
+  /** The number of pods. A DaemonSet counts as 2. */
   readonly replicas: number;
-  /** The labels of its pods, by which Services find them. */
+  /** The pod labels that Services select on. */
   readonly labels: ReadonlyMap<string, string>;
 }
 
 const maxListDepth = 5;
 
-/** The pods of a document, including those in lists. Fields that Kubernetes does not know become notices. */
-export function podsIn(
+/**
+ * Finds the pods in a document, including those in a List. Unknown fields are added to `notices`.
+ */
+export function findPods(
   root: YamlNode,
   notices: Notice[],
   unjudged: Notice[],
@@ -45,11 +47,11 @@ export function podsIn(
   }
   const kind = textAt(root, "kind") ?? "";
   if (kind.endsWith("List") && findEntry(root, "items") !== undefined) {
-    if (depth >= maxListDepth) throw new SourceError("lists in lists", root.position);
-    return itemsAt(root, "items").flatMap((item) => podsIn(item, notices, unjudged, depth + 1));
+    if (depth >= maxListDepth) throw new SourceError("Lists are nested too deeply", root.position);
+    return itemsAt(root, "items").flatMap((item) => findPods(item, notices, unjudged, depth + 1));
   }
   const name = `${kind} ${textAt(root, "metadata", "name") ?? textAt(root, "metadata", "generateName") ?? "without a name"}`;
-  if (kind === "Pod") return podOf(root, root, name, 1, name, notices);
+  if (kind === "Pod") return readPod(root, root, name, 1, name, notices);
   const fields = Object.hasOwn(workloadFields, kind) ? workloadFields[kind] : undefined;
   if (fields === undefined) return otherWorkload(root, kind, name, notices, unjudged);
   const spec = nodeAt(root, "spec");
@@ -62,12 +64,12 @@ export function podsIn(
   if (template === undefined) return [];
   checkFields(template, "template", `${kind}.spec.template`, notices);
   const replicas = kind === "DaemonSet" ? 2 : Number(textAt(spec, "replicas") ?? 1);
-  return podOf(root, template, name, Number.isNaN(replicas) ? 1 : replicas, undefined, notices);
+  return readPod(root, template, name, Number.isNaN(replicas) ? 1 : replicas, undefined, notices);
 }
 
 /**
- * A kind of another program, such as Argo's Rollout or OpenShift's DeploymentConfig, has pods where a Deployment has
- * them. A name like that of a kind of Kubernetes' own is a mistake, which Kubernetes refuses.
+ * Reads a custom workload, such as an Argo Rollout or an OpenShift DeploymentConfig, as a
+ * Deployment. A kind in a core API group that resembles a built-in one is reported as a typo.
  */
 function otherWorkload(
   root: YamlNode,
@@ -77,24 +79,24 @@ function otherWorkload(
   unjudged: Notice[],
 ): readonly PodSource[] {
   const kinds = [...Object.keys(workloadFields), "Pod"];
-  const isOwn = /^(v1|apps\/v1|batch\/v1)$/.test(textAt(root, "apiVersion") ?? "");
-  const meant = isOwn ? nearest(kind, kinds) : undefined;
+  const isCoreApi = /^(v1|apps\/v1|batch\/v1)$/.test(textAt(root, "apiVersion") ?? "");
+  const suggestion = isCoreApi ? nearest(kind, kinds) : undefined;
   const template = nodeAt(root, "spec", "template");
   const position = nodeAt(root, "kind")?.position;
-  const place = position === undefined ? {} : { position };
-  if (meant !== undefined) {
-    const message = `kind ${JSON.stringify(kind)} is not known here (did you mean ${meant}?)`;
-    unjudged.push({ message, ...place });
+  const location = position === undefined ? {} : { position };
+  if (suggestion !== undefined) {
+    const message = `kind ${JSON.stringify(kind)} is not known here (did you mean ${suggestion}?)`;
+    unjudged.push({ message, ...location });
     return [];
   }
   if (template === undefined || nodeAt(template, "spec", "containers") === undefined) return [];
-  notices.push({ message: `${kind} is read as a Deployment`, ...place });
+  notices.push({ message: `${kind} is read as a Deployment`, ...location });
   const replicas = Number(textAt(root, "spec", "replicas") ?? 1) || 1;
-  return podOf(root, template, name, replicas, undefined, notices);
+  return readPod(root, template, name, replicas, undefined, notices);
 }
 
-/** The pod of a Pod, or of a workload's template. */
-function podOf(
+/** Reads the pod spec of a Pod or of a workload's template. */
+function readPod(
   owner: YamlNode,
   pod: YamlNode,
   name: string,
@@ -109,7 +111,7 @@ function podOf(
   return [{ name, kind: name.split(" ")[0] ?? "", owner, podSpec: spec, replicas, labels }];
 }
 
-/** A map of texts, such as labels. */
+/** Reads a map of strings, such as labels. */
 export function textsAt(
   node: YamlNode | undefined,
   ...path: readonly string[]

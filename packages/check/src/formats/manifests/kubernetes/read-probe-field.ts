@@ -17,16 +17,19 @@ import type { Notice, Position } from "../../../model/finding.ts";
 /** The possible handlers of a probe. */
 export const handlers = ["exec", "httpGet", "tcpSocket", "grpc"] as const;
 
-/** The schedule of a probe, with Kubernetes' defaults. Throws a SourceError for what Kubernetes refuses. */
-export function timingsOf(field: YamlNode, role: ProbeRole): ProbeTimings {
-  const number = (name: string, otherwise: number, least: number): number => {
+/**
+ * Reads a probe's timings, applying Kubernetes' defaults. Throws a SourceError for values that
+ * Kubernetes rejects.
+ */
+export function readProbeTimings(field: YamlNode, role: ProbeRole): ProbeTimings {
+  const number = (name: string, fallback: number, min: number): number => {
     const found = nodeAt(field, name);
-    if (found?.kind !== "scalar" || found.value === null) return otherwise;
+    if (found?.kind !== "scalar" || found.value === null) return fallback;
     const value = Number(found.value);
     // Kubernetes treats 0 as a missing value.
-    if (value === 0 && least > 0) return otherwise;
-    if (value >= least) return value;
-    throw new SourceError(`${name} must be ${least} or more, not ${value}`, found.position);
+    if (value === 0 && min > 0) return fallback;
+    if (value >= min) return value;
+    throw new SourceError(`${name} must be ${min} or more, not ${value}`, found.position);
   };
   const { periodMs, timeoutMs, successThreshold, failureThreshold } = kubernetesTimings;
   const timings = {
@@ -51,8 +54,11 @@ export function timingsOf(field: YamlNode, role: ProbeRole): ProbeTimings {
   return timings;
 }
 
-/** The handler of a probe. Undefined, with a notice, when it has none. Throws a SourceError for an invalid one. */
-export function actionOf(
+/**
+ * Reads a probe's handler. Adds a notice and returns undefined if it has none. Throws a SourceError
+ * if it is invalid.
+ */
+export function readProbeAction(
   field: YamlNode,
   ports: ReadonlyMap<string, number>,
   notices: Notice[],
@@ -78,13 +84,13 @@ export function actionOf(
     if (command.length > 0) return { kind: "exec", command };
     throw new SourceError("exec has no command", at.position);
   }
-  const port = portOf(at, ports);
+  const port = getPort(at, ports);
   if (handler === "tcpSocket") return { kind: "tcp", port };
   if (handler === "grpc") return { kind: "grpc", port, service: textAt(at, "service") ?? "" };
-  return httpOf(at, port);
+  return readHttpGet(at, port);
 }
 
-function httpOf(at: YamlNode, port: number): ProbeAction {
+function readHttpGet(at: YamlNode, port: number): ProbeAction {
   const scheme = (textAt(at, "scheme") ?? "HTTP").toLowerCase();
   if (scheme !== "http" && scheme !== "https") {
     throw new SourceError(`scheme must be HTTP or HTTPS`, nodeAt(at, "scheme")?.position);
@@ -103,7 +109,7 @@ function httpOf(at: YamlNode, port: number): ProbeAction {
   };
 }
 
-function portOf(at: YamlNode, ports: ReadonlyMap<string, number>): number {
+function getPort(at: YamlNode, ports: ReadonlyMap<string, number>): number {
   const found = nodeAt(at, "port");
   if (found?.kind !== "scalar" || found.value === null) {
     throw new SourceError("port is missing", found?.position ?? at.position);
@@ -131,7 +137,7 @@ export function namedPorts(container: YamlNode): ReadonlyMap<string, number> {
   );
 }
 
-/** The positions of the fields of a probe and of its handler; those of the handler as `exec.command`. */
+/** Maps each field of a probe to its position. Nested fields have keys such as `exec.command`. */
 export function fieldPositions(field: YamlNode): ReadonlyMap<string, Position> {
   const positions = new Map<string, Position>();
   for (const { key, value } of field.kind === "map" ? field.entries : []) {

@@ -4,11 +4,11 @@ import type { ObjectWriter } from "./object-writer.ts";
 import { countAt } from "./read-control.ts";
 import { textsAt } from "./read-pods.ts";
 
-/** A Service; it leads to the pods that its selector matches. */
+/** Reads a Service's selector and ports. */
 export function readService(root: YamlNode, writer: ObjectWriter): Service {
   const ports = itemsAt(root, "spec", "ports");
   return {
-    ...writer.objectOf(root, "ports"),
+    ...writer.describeObject(root, "ports"),
     selector: textsAt(root, "spec", "selector"),
     isHeadless: textAt(root, "spec", "clusterIP") === "None",
     publishesNotReady: textAt(root, "spec", "publishNotReadyAddresses") === "true",
@@ -16,7 +16,7 @@ export function readService(root: YamlNode, writer: ObjectWriter): Service {
   };
 }
 
-/** A PodDisruptionBudget. */
+/** Reads a PodDisruptionBudget. */
 export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudget {
   const spec = nodeAt(root, "spec");
   const [minAvailable, maxUnavailable] = [
@@ -24,7 +24,7 @@ export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudg
     countAt(spec, "maxUnavailable"),
   ];
   return {
-    ...writer.objectOf(root, "selector"),
+    ...writer.describeObject(root, "selector"),
     selector: new Map([
       ...textsAt(spec, "selector", "matchLabels"),
       ...itemsAt(spec, "selector", "matchExpressions").flatMap(onlyValue),
@@ -35,10 +35,12 @@ export function readBudget(root: YamlNode, writer: ObjectWriter): DisruptionBudg
   };
 }
 
-/** The label that `{key: app, operator: In, values: [lnd]}` asks for. */
+/**
+ * Converts a single-valued expression such as `{key: app, operator: In, values: [lnd]}` to a label.
+ */
 function onlyValue(expression: YamlNode): readonly (readonly [string, string])[] {
   const key = textAt(expression, "key");
-  const [value, ...others] = itemsAt(expression, "values").map((one) => textAt(one));
+  const [value, ...others] = itemsAt(expression, "values").map((item) => textAt(item));
   const isOne = textAt(expression, "operator") === "In" && others.length === 0;
   return isOne && key !== undefined && value !== undefined ? [[key, value]] : [];
 }

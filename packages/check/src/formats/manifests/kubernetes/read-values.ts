@@ -14,7 +14,7 @@ import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import { settingsIn } from "../lnd-conf/read-conf.ts";
 import { ContainerReader, noPod, probeFields } from "./container-reader.ts";
 
-/** The values of a Helm chart: probes that the chart puts into its pods, and files that it mounts. */
+/** The file kind for Helm values, which can contain probes and embedded files. */
 export const valuesKind: FileKind = {
   name: "helm-values",
   recognises: (source) =>
@@ -29,8 +29,8 @@ const hasNode = ({ containers, nodes = [] }: Deployment) =>
 const maxDepth = 8;
 
 /**
- * The probes in a chart's values, which are the whole file unless said otherwise: each map with one stands for a
- * container. Throws a SourceError.
+ * Reads the probes in Helm values. Every map that contains a probe is treated as a container.
+ * Throws a SourceError.
  */
 export function readValues(
   source: SourceText,
@@ -44,10 +44,10 @@ export function readValues(
   const visit = (node: YamlNode, path: string, depth: number) => {
     if (node.kind !== "map" || depth > maxDepth) return;
     if (probeFields.some(([field]) => nodeAt(node, field)?.kind === "map")) {
-      const container = containerOf(reader, node, path, pod);
+      const container = buildContainer(reader, node, path, pod);
       if (container !== undefined) containers.push(container);
     }
-    nodes.push(settingsOf(source, positions, node, path));
+    nodes.push(readSettings(source, positions, node, path));
     for (const { key, value } of node.entries)
       visit(value, path === "" ? key : `${path}.${key}`, depth + 1);
   };
@@ -55,17 +55,19 @@ export function readValues(
   const files = settingsIn(
     embeddedFiles(source).map(({ name, text }) => ({ file: name, text: text.text })),
   );
-  const isAlone =
+  const isStandalone =
     files.length > 0 && ![files, ...nodes.map(({ entries }) => entries)].some(enablesElection);
   return {
-    containers: isAlone ? containers.map((one) => ({ ...one, standbys: "none" })) : containers,
+    containers: isStandalone
+      ? containers.map((item) => ({ ...item, standbys: "none" }))
+      : containers,
     notices: reader.notices,
     nodes,
   };
 }
 
-/** The flags in lists such as `extraArgs`; a pod's hostname is its own. */
-function settingsOf(
+/** Reads lnd's flags from lists such as `extraArgs`. */
+function readSettings(
   source: SourceText,
   positions: SourcePositions,
   node: YamlMap,
@@ -83,8 +85,11 @@ function settingsOf(
   return { subject, entries, nodes: Number(replicas[0] ?? 1) || 1, hasOwnHostname: true };
 }
 
-/** A chart's own probes may lack what its templates add: those are left out. */
-function containerOf(
+/**
+ * Reads a container, skipping it if its probes are incomplete, because the chart's templates may
+ * add the rest.
+ */
+function buildContainer(
   reader: ContainerReader,
   node: YamlNode,
   path: string,

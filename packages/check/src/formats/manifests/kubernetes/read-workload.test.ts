@@ -66,7 +66,7 @@ test("a workload has Kubernetes' defaults for what its spec leaves out or gets w
   const listed = (depth: number): string =>
     depth === 0 ? workload() : object("List", `items: [${listed(depth - 1)}]`);
   assert.equal(objectsIn(listed(5)).workloads.length, 1);
-  assert.throws(() => read(listed(6)), /lists in lists/);
+  assert.throws(() => read(listed(6)), /Lists are nested too deeply/);
 });
 
 test("a probe's fields are accepted up to the limits that Kubernetes sets", async () => {

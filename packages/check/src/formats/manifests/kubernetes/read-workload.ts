@@ -16,20 +16,26 @@ import {
 } from "../../../model/files/yaml-node.ts";
 import { scriptFromScalar } from "../../../model/scripts/script-text.ts";
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
-import { commandOf, isLnd, onlyRunsScript, ownValues, variablesOf } from "./container-facts.ts";
+import {
+  detectPerPodValues,
+  isLnd,
+  onlyRunsScript,
+  readContainerCommand,
+  readVariables,
+} from "./container-facts.ts";
 import type { ReadPod } from "./container-reader.ts";
 import type { ObjectWriter } from "./object-writer.ts";
-import { controlOf, numberAt } from "./read-control.ts";
+import { numberAt, readControl } from "./read-control.ts";
 import type { PodSource } from "./read-pods.ts";
 
-/** The readiness probe that a pod of an elected lnd needs. */
+/** The readiness probe that `fix` adds to a pod without one. */
 const readinessProbe = {
   exec: { command: ["sh", "-c", "timeout 4 lncli state | grep -q SERVER_ACTIVE"] },
   periodSeconds: 5,
   timeoutSeconds: 5,
 };
 
-/** A workload whose pods run lnd; undefined for any other. */
+/** Reads a workload. Returns undefined if its pods do not run lnd. */
 export function readWorkload(
   pod: PodSource,
   { parts, proxies }: ReadPod,
@@ -44,54 +50,63 @@ export function readWorkload(
   if (container === undefined) return undefined;
   const spec = nodeAt(owner, "spec");
   const serviceName = textAt(spec, "serviceName");
-  const nameOf = (node: YamlNode) =>
+  const formatName = (node: YamlNode) =>
     `${name}, container ${textAt(node, "name") ?? "without a name"}`;
   const [probe] = writer.fields(container, { readinessProbe });
   return {
-    ...writer.objectOf(owner, "template"),
+    ...writer.describeObject(owner, "template"),
     name,
     replicas,
-    control: controlOf(kind, spec),
+    control: readControl(kind, spec),
     minReadyMs: numberAt(spec, "minReadySeconds", 0) * 1000,
     graceMs: numberAt(podSpec, "terminationGracePeriodSeconds", 30) * 1000,
     labels,
     ...(serviceName !== undefined && { serviceName }),
     containers: parts,
-    lnds: lnds.map((node) => settingsOf(pod, node, nameOf(node), source)),
+    lnds: lnds.map((node) => readSettings(pod, node, formatName(node), source)),
     container: {
-      name: nameOf(container),
+      name: formatName(container),
       position: container.position,
       ...(probe !== undefined && { probe }),
     },
     isConfigured: ["command", "args", "volumeMounts"].some(
       (field) => itemsAt(container, field).length > 0,
     ),
-    mounts: mountsOf(podSpec),
+    mounts: readMounts(podSpec),
     proxyPorts: proxies.filter(({ knowsAll }) => knowsAll).flatMap(({ ports }) => ports),
   };
 }
 
-/** The flags in lnd's command. A pod's name is its hostname, unless its template sets one for all pods. */
-function settingsOf(
+/**
+ * Reads lnd's flags from a container. The hostname is the pod's name, unless the template sets one
+ * for all pods.
+ */
+function readSettings(
   pod: PodSource,
   container: YamlNode,
   subject: string,
   source: SourceText,
 ): LndSettings {
   const positions = new SourcePositions(source);
-  const words = commandOf(container).map((word) =>
-    scriptFromScalar(source, positions, word, variablesOf(container)),
+  const words = readContainerCommand(container).map((word) =>
+    scriptFromScalar(source, positions, word, readVariables(container)),
   );
   const hostname = sharedHostname(pod);
   const isInShell = shellOf(words.map(({ text }) => text)) !== undefined;
-  const isOwn = ownValues(container, { isInShell, hasOwnHostname: hostname === undefined });
-  const flags = flagEntries(words, isOwn);
+  const variesByPod = detectPerPodValues(container, {
+    isInShell,
+    hasOwnHostname: hostname === undefined,
+  });
+  const flags = flagEntries(words, variesByPod);
   const hasId = findLastEntry(flags, "cluster.id") !== undefined;
   const entries = hostname === undefined || hasId ? flags : [...flags, hostname];
   return { subject, entries, nodes: pod.replicas, hasOwnHostname: true };
 }
 
-/** A hostname that all pods share, which is lnd's cluster.id then. A StatefulSet replaces it by the pod's name. */
+/**
+ * Returns the hostname that all pods share, which becomes the default cluster.id. A StatefulSet
+ * ignores that field.
+ */
 function sharedHostname({ kind, podSpec }: PodSource): ConfEntry | undefined {
   const entry = findEntry(podSpec, "hostname");
   const value = textAt(podSpec, "hostname");
@@ -108,14 +123,14 @@ function sharedHostname({ kind, podSpec }: PodSource): ConfEntry | undefined {
 }
 
 /** The ConfigMaps and Secrets among a pod's volumes. */
-function mountsOf(podSpec: YamlNode): readonly string[] {
+function readMounts(podSpec: YamlNode): readonly string[] {
   return itemsAt(podSpec, "volumes").flatMap((volume) => {
     const sources = [volume, ...itemsAt(volume, "projected", "sources")];
     return sources.flatMap(
-      (one) =>
-        textAt(one, "configMap", "name") ??
-        textAt(one, "secret", "secretName") ??
-        textAt(one, "secret", "name") ??
+      (item) =>
+        textAt(item, "configMap", "name") ??
+        textAt(item, "secret", "secretName") ??
+        textAt(item, "secret", "name") ??
         [],
     );
   });

@@ -9,7 +9,7 @@ import { readValues } from "../kubernetes/read-values.ts";
 const fields =
   /^(resources|patches|patchesStrategicMerge|patchesJson6902|configMapGenerator|bases|components|helmCharts)$/;
 
-/** Whether a document is a list of changes by paths, as in RFC 6902. */
+/** Reports whether a document is a JSON Patch (RFC 6902). */
 const isJsonPatch = (root: YamlNode) =>
   root.kind === "list" &&
   root.items.length > 0 &&
@@ -17,7 +17,7 @@ const isJsonPatch = (root: YamlNode) =>
     (item) => findEntry(item, "op") !== undefined && findEntry(item, "path") !== undefined,
   );
 
-/** Kustomizations, whose patches are files inside the file, and patches that consist of changes by paths. */
+/** The file kind for kustomizations with inline patches, and for JSON Patch files. */
 export const kustomizeKind: FileKind = {
   name: "kustomization",
   recognises: (source) =>
@@ -36,7 +36,7 @@ function readPatch(source: SourceText): Deployment {
   return readValues(source, changes.flatMap(changedPart));
 }
 
-/** What a change puts into a container, under the names of the fields that its path has. */
+/** Converts a patch operation on a container into the nested maps that its path describes. */
 function changedPart(change: YamlNode): readonly YamlNode[] {
   const path = textAt(change, "path") ?? "";
   const value = nodeAt(change, "value");

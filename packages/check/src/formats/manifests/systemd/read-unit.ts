@@ -20,24 +20,24 @@ import {
 import { flagEntries } from "../lnd-conf/flag-entries.ts";
 import { readUnitSettings, type UnitSetting, unitTimeMs } from "./unit-settings.ts";
 
-/** systemd services: the flags of an lnd, and commands that wait for one. */
+/** The file kind for systemd service units. */
 export const systemdKind: FileKind = {
   name: "systemd",
   recognises: ({ text }) => hasLine(text, /^\[Service\]\s*$/),
   read: readUnit,
 };
 
-/** `lnd` as the program, or as the image of a container. */
+/** Matches a command that runs lnd, as a program or as a container image. */
 const lndCommand = /^[-@:+!]*(?:.*[\s/'"])?lnd(?::\S+)?(?:\s|$|['"])/s;
 
-/** A systemd service: the lnd that it starts, with its flags, and commands that wait for one. */
+/** Reads a service unit: the lnd that it starts, its flags, and any commands that wait for lnd. */
 export function readUnit(
   source: SourceText,
   { readFile = () => undefined }: Pick<LintSettings, "readFile"> = {},
 ): Deployment {
-  const parts = partsOf(source, readFile);
+  const parts = splitParts(source, readFile);
   const settings = readUnitSettings(parts);
-  // A drop-in alone does not say how its unit starts.
+  // A drop-in alone is not enough to tell how the unit starts.
   const isWhole = parts.length > 1 || !source.file.endsWith(".conf");
   const notices: Notice[] = [];
   const start = settings.findLast(({ name }) => name === "ExecStart");
@@ -49,18 +49,20 @@ export function readUnit(
         (name === "ExecStart" && !isLnd && /\b(?:while|until)\b/.test(value))),
   );
   const find = scriptsNamed(source, readFile);
-  const containers = waiting.flatMap((one) => waiterIn(one, nameIn(settings, one), notices, find));
-  const node = start === undefined ? undefined : nodeOf(start);
+  const containers = waiting.flatMap((item) =>
+    readWaitCommand(item, describeSetting(settings, item), notices, find),
+  );
+  const node = start === undefined ? undefined : readNode(start);
   return {
     containers,
     notices,
     nodes: node === undefined ? [] : [node],
-    ...(isLnd && isWhole && { unit: unitOf(settings, node?.entries ?? []) }),
+    ...(isLnd && isWhole && { unit: buildUnit(settings, node?.entries ?? []) }),
   };
 }
 
-/** A unit with its drop-in `override.conf`, or a drop-in with its unit. */
-function partsOf(source: SourceText, readFile: (path: string) => string | undefined) {
+/** Returns a unit together with its `override.conf` drop-in, whichever of the two was given. */
+function splitParts(source: SourceText, readFile: (path: string) => string | undefined) {
   const { file } = source;
   const [, folder = "", unit = ""] = /^(.*?)([^/]+\.service)(?:\.d\/[^/]+)?$/.exec(file) ?? [];
   const isDropIn = /\.service\.d\//.test(file);
@@ -71,18 +73,18 @@ function partsOf(source: SourceText, readFile: (path: string) => string | undefi
   return isDropIn ? [{ file: path, text }, source] : [source, { file: path, text }];
 }
 
-/** `%H` and other specifiers differ from machine to machine. */
-function nodeOf({ text, range }: UnitSetting): LndSettings {
+/** Reads lnd's flags from ExecStart. Specifiers such as `%H` differ between machines. */
+function readNode({ text, range }: UnitSetting): LndSettings {
   const command = text.within(text.text.slice(...range), range[0], () => undefined);
   const entries = flagEntries([command], (value) => /%[HliImn]|\$\{?HOSTNAME/.test(value));
   return { subject: "ExecStart", entries };
 }
 
-function unitOf(settings: readonly UnitSetting[], entries: LndSettings["entries"]): ServiceUnit {
+function buildUnit(settings: readonly UnitSetting[], entries: LndSettings["entries"]): ServiceUnit {
   const last = (...names: readonly string[]) =>
     settings.findLast(({ name }) => names.includes(name))?.value;
-  const time = (text: string | undefined, otherwise: number) =>
-    (text === undefined ? undefined : unitTimeMs(text)) ?? otherwise;
+  const time = (text: string | undefined, fallback: number) =>
+    (text === undefined ? undefined : unitTimeMs(text)) ?? fallback;
   const type = last("Type") ?? "simple";
   const afterStart = settings.filter(
     ({ name, value }) => name === "ExecStartPost" && !value.startsWith("-"),
@@ -100,18 +102,21 @@ function unitOf(settings: readonly UnitSetting[], entries: LndSettings["entries"
         withinMs: time(last("StartLimitIntervalSec", "StartLimitInterval"), 10_000),
       },
     },
-    afterStart: afterStart.map((one) => nameIn(settings, one)),
+    afterStart: afterStart.map((item) => describeSetting(settings, item)),
     positions: new Map(settings.map(({ name, position }) => [name, position])),
   };
 }
 
-/** The setting's name, with its line where there are several. */
-function nameIn(settings: readonly UnitSetting[], { name, position }: UnitSetting): string {
-  const isOnly = settings.filter((one) => one.name === name).length === 1;
+/** Returns a setting's name, with its line number if the name occurs more than once. */
+function describeSetting(
+  settings: readonly UnitSetting[],
+  { name, position }: UnitSetting,
+): string {
+  const isOnly = settings.filter((item) => item.name === name).length === 1;
   return isOnly ? name : `${name}, line ${position.line}`;
 }
 
-function waiterIn(
+function readWaitCommand(
   { name: kind, value, text, range, position }: UnitSetting,
   name: string,
   notices: Notice[],

@@ -11,10 +11,10 @@ import { readYaml, yamlRoots } from "../../../model/files/yaml-document.ts";
 import { itemsAt, nodeAt, type YamlNode, type YamlScalar } from "../../../model/files/yaml-node.ts";
 import { type Substitution, scriptFromScalar } from "../../../model/scripts/script-text.ts";
 
-/** Workflows of GitHub, GitLab and CircleCI: steps that wait for an lnd. */
+/** The file kind for GitHub, GitLab and CircleCI workflows. */
 export const workflowKind: FileKind = {
   name: "workflow",
-  recognises: (source) => yamlRoots(source).some((root) => stepsIn(root).length > 0),
+  recognises: (source) => yamlRoots(source).some((root) => listSteps(root).length > 0),
   read: readWorkflow,
 };
 
@@ -24,8 +24,8 @@ interface Step {
   readonly script: YamlScalar;
 }
 
-/** The scripts of a workflow in their order: `run` of GitHub and CircleCI, `script` of GitLab. */
-function stepsIn(root: YamlNode): readonly Step[] {
+/** Lists a workflow's scripts in order: `run` for GitHub and CircleCI, `script` for GitLab. */
+function listSteps(root: YamlNode): readonly Step[] {
   const jobs = nodeAt(root, "jobs");
   const parts = [
     ...(jobs?.kind === "map" ? jobs.entries : []),
@@ -52,11 +52,14 @@ const expressions: Substitution = {
   escape: (text) => text,
 };
 
-/** The steps of a workflow that wait for an lnd. Its nodes are for tests, and alone unless it says otherwise. */
+/**
+ * Reads the steps that wait for lnd. Nodes in CI are assumed to be standalone unless the file
+ * enables leader election.
+ */
 export function readWorkflow(source: SourceText): Deployment {
   const positions = new SourcePositions(source);
   const isCluster = source.text.includes("enable-leader-election");
-  const steps = readYaml(source).flatMap(({ root }) => stepsIn(root));
+  const steps = readYaml(source).flatMap(({ root }) => listSteps(root));
   const containers = steps.flatMap(({ name, script }): readonly ReadContainer[] => {
     const text = scriptFromScalar(source, positions, script, expressions);
     if (!/\b(?:while|until|for)\b/.test(text.text) || !isAboutLnd(text.text)) return [];

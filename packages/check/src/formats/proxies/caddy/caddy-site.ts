@@ -1,7 +1,7 @@
 import type { Word } from "../text/config-text.ts";
 import type { Directive } from "../text/read-blocks.ts";
 
-/** A line of words, and the block that it may open. */
+/** A Caddyfile directive with its optional block. */
 export type CaddySegment = Directive;
 
 /** A site: its addresses and directives. */
@@ -9,6 +9,6 @@ export interface CaddySite {
   readonly addresses: readonly Word[];
   readonly segments: readonly CaddySegment[];
   readonly from: number;
-  /** Where another directive can be inserted. */
+  /** The offset at which a new directive can be inserted. */
   readonly bodyFrom: number;
 }

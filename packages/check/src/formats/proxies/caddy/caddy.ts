@@ -7,7 +7,7 @@ import { isCaddyJson } from "./read-caddy-json.ts";
 import { readCaddyfile } from "./read-caddyfile.ts";
 import { caddyEngine } from "./run-caddy.ts";
 
-/** Caddy, by its Caddyfile or its JSON, for which there are no edits. */
+/** Caddy support, for Caddyfiles and JSON. JSON configurations get no automatic fixes. */
 export const caddy = {
   name: "caddy",
   fileNames: /(^|\/)[^/]*caddyfile[^/]*$/i,

@@ -4,42 +4,50 @@ import { itemsAt, nodeAt, textAt, type YamlNode } from "../../../model/files/yam
 import type { Word } from "../text/config-text.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
 
-/** Whether this is Caddy's JSON, into which it converts Caddyfiles. */
+/** Reports whether a configuration is in Caddy's JSON format rather than a Caddyfile. */
 export function isCaddyJson(text: string): boolean {
   return /^\s*\{\s*"/.test(text);
 }
 
-/** The sites of Caddy's JSON, with the `reverse_proxy` of each as a Caddyfile has it. Throws a SourceError. */
-export function sitesInJson(source: SourceText): readonly CaddySite[] {
-  return readYaml(source).flatMap(({ root }) => sitesIn(root, []));
+/**
+ * Converts a JSON configuration into Caddyfile sites, one per `reverse_proxy` handler. Throws a
+ * SourceError.
+ */
+export function readJsonSites(source: SourceText): readonly CaddySite[] {
+  return readYaml(source).flatMap(({ root }) => findSites(root, []));
 }
 
-/** Handlers can be in routes of other handlers, which have the same host. */
-function sitesIn(node: YamlNode, addresses: readonly Word[]): readonly CaddySite[] {
+/**
+ * Searches recursively, because a handler can be nested in subroutes, where it inherits their
+ * hosts.
+ */
+function findSites(node: YamlNode, addresses: readonly Word[]): readonly CaddySite[] {
   if (node.kind === "scalar") return [];
-  if (node.kind === "list") return node.items.flatMap((item) => sitesIn(item, addresses));
+  if (node.kind === "list") return node.items.flatMap((item) => findSites(item, addresses));
   const hosts = itemsAt(node, "match").flatMap((match) => itemsAt(match, "host"));
-  const known = hosts.length === 0 ? addresses : hosts.flatMap((host) => wordOf(host) ?? []);
+  const known = hosts.length === 0 ? addresses : hosts.flatMap((host) => toWord(host) ?? []);
   if (textAt(node, "handler") !== "reverse_proxy") {
-    return node.entries.flatMap(({ value }) => sitesIn(value, known));
+    return node.entries.flatMap(({ value }) => findSites(value, known));
   }
-  const [from = 0] = rangeOf(node);
-  return [{ addresses: known, segments: [proxyIn(node)], from, bodyFrom: from }];
+  const [from = 0] = getRange(node);
+  return [{ addresses: known, segments: [toProxyDirective(node)], from, bodyFrom: from }];
 }
 
-/** Most directives have the names of their fields. */
-function proxyIn(handler: YamlNode): CaddySegment {
-  const dials = itemsAt(handler, "upstreams").flatMap((one) => wordOf(nodeAt(one, "dial")) ?? []);
+/** Converts a handler to a directive. Most JSON fields have the same names as the directives. */
+function toProxyDirective(handler: YamlNode): CaddySegment {
+  const dials = itemsAt(handler, "upstreams").flatMap(
+    (entry) => toWord(nodeAt(entry, "dial")) ?? [],
+  );
   const transport = nodeAt(handler, "transport");
   const tls = nodeAt(transport, "tls");
   const connection = [
-    ...segmentsIn(transport, (field) => field),
-    ...segmentsIn(tls, (field) => `tls_${field.replace(/^(root_ca\w*|ca)$/, "trust_pool")}`),
+    ...toDirectives(transport, (field) => field),
+    ...toDirectives(tls, (field) => `tls_${field.replace(/^(root_ca\w*|ca)$/, "trust_pool")}`),
   ];
   const block = [
-    ...segmentsIn(handler, (field) => field).filter(({ name }) => name.text !== "transport"),
-    ...segmentsIn(nodeAt(handler, "health_checks", "passive"), (field) => field),
-    ...segmentsIn(
+    ...toDirectives(handler, (field) => field).filter(({ name }) => name.text !== "transport"),
+    ...toDirectives(nodeAt(handler, "health_checks", "passive"), (field) => field),
+    ...toDirectives(
       nodeAt(handler, "health_checks", "active"),
       (field) => `health_${field.replace("expect_", "")}`,
     ),
@@ -48,8 +56,8 @@ function proxyIn(handler: YamlNode): CaddySegment {
   return segment("reverse_proxy", nodeAt(handler, "handler") ?? handler, dials, block);
 }
 
-/** What is false is as good as not there. */
-function segmentsIn(
+/** Converts a map's fields to directives, skipping those that are false. */
+function toDirectives(
   node: YamlNode | undefined,
   nameOf: (field: string) => string,
 ): readonly CaddySegment[] {
@@ -57,8 +65,8 @@ function segmentsIn(
   return entries
     .filter(({ value }) => textAt(value) !== "false")
     .map(({ key, value }) => {
-      const block = value.kind === "map" ? segmentsIn(value, (field) => field) : undefined;
-      return segment(nameOf(key), value, [wordOf(value) ?? []].flat(), block);
+      const block = value.kind === "map" ? toDirectives(value, (field) => field) : undefined;
+      return segment(nameOf(key), value, [toWord(value) ?? []].flat(), block);
     });
 }
 
@@ -68,23 +76,23 @@ function segment(
   args: readonly Word[],
   block: readonly CaddySegment[] | undefined,
 ): CaddySegment {
-  const [from = 0, to = from] = rangeOf(node);
+  const [from = 0, to = from] = getRange(node);
   const name = { text, from, to };
   return { name, args, words: [name, ...args], block, from, to, parent: undefined, indent: "" };
 }
 
-/** A time can be a number of nanoseconds. */
-function wordOf(node: YamlNode | undefined): Word | undefined {
+/** Converts a scalar to a word. Large numbers are durations in nanoseconds. */
+function toWord(node: YamlNode | undefined): Word | undefined {
   if (node?.kind !== "scalar") return undefined;
   const isNanoseconds = typeof node.value === "number" && node.value >= 1_000_000;
   const [from, to] = node.range;
   return { text: isNanoseconds ? `${node.text}ns` : node.text, from, to };
 }
 
-/** From the first value in it to the last. */
-function rangeOf(node: YamlNode): readonly number[] {
+/** Returns the range from a node's first scalar to its last. */
+function getRange(node: YamlNode): readonly number[] {
   if (node.kind === "scalar") return node.range;
   const values = node.kind === "list" ? node.items : node.entries.map(({ value }) => value);
-  const all = values.flatMap(rangeOf);
+  const all = values.flatMap(getRange);
   return all.length === 0 ? [] : [Math.min(...all), Math.max(...all)];
 }

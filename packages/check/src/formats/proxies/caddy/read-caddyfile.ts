@@ -1,8 +1,8 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { type ConfigText, configText, type Word } from "../text/config-text.ts";
-import { directiveIn, readBlocks } from "../text/read-blocks.ts";
+import { findDirective, readBlocks } from "../text/read-blocks.ts";
 import type { CaddySegment, CaddySite } from "./caddy-site.ts";
-import { isCaddyJson, sitesInJson } from "./read-caddy-json.ts";
+import { isCaddyJson, readJsonSites } from "./read-caddy-json.ts";
 
 /** A parsed Caddyfile; snippets are inserted where they are imported. */
 export interface Caddyfile extends ConfigText {
@@ -12,14 +12,14 @@ export interface Caddyfile extends ConfigText {
   readonly foreignImports: readonly CaddySegment[];
 }
 
-/** How often snippets may import others. */
+/** The maximum nesting depth of snippet imports. */
 const maxDepth = 30;
 
-/** Reads sites, blocks and snippets, also as JSON. Throws a SourceError for a quote or a block without an end. */
+/** Parses a Caddyfile or Caddy's JSON. Throws a SourceError for an unterminated quote or block. */
 export function readCaddyfile(source: SourceText): Caddyfile {
   const file = configText(source);
   if (isCaddyJson(file.text)) {
-    return { ...file, options: undefined, sites: sitesInJson(source), foreignImports: [] };
+    return { ...file, options: undefined, sites: readJsonSites(source), foreignImports: [] };
   }
   const segments = readBlocks(file, { end: "\n", quotes: '"`' });
   const [first] = segments;
@@ -41,8 +41,8 @@ export function readCaddyfile(source: SourceText): Caddyfile {
       foreignImports.add(segment);
       return [];
     });
-  const sites = sitesOf(rest, (block) => expand(block, 0));
-  // What is imported beside the sites are more sites.
+  const sites = readSites(rest, (block) => expand(block, 0));
+  // Top-level imports add more sites, so record them too.
   expand(
     rest.filter(({ name }) => name.text === "import"),
     0,
@@ -57,7 +57,7 @@ export function readCaddyfile(source: SourceText): Caddyfile {
 
 const isSnippet = ({ text }: Word) => /^\(.+\)$/.test(text);
 
-function sitesOf(
+function readSites(
   segments: readonly CaddySegment[],
   expand: (block: readonly CaddySegment[]) => readonly CaddySegment[],
 ): readonly CaddySite[] {
@@ -76,5 +76,5 @@ function sitesOf(
   return sites;
 }
 
-/** The segment of a block that begins with this word. */
-export const segmentOf = directiveIn;
+/** Finds the directive with the given name in a block. */
+export const segmentOf = findDirective;

@@ -6,13 +6,16 @@ import { type CaddyPool, type CaddyUpstream, caddyPools } from "./caddy-pools.ts
 import type { CaddySite } from "./caddy-site.ts";
 import { type Caddyfile, readCaddyfile, segmentOf } from "./read-caddyfile.ts";
 
-/** Global options that need privileges, other files or other machines. */
+/**
+ * Global options that are removed for the test run, because they need privileges, other files or
+ * other hosts.
+ */
 const droppedOptions =
   /^(admin|http_port|https_port|auto_https|email|acme_\w+|cert_issuer|storage\w*|log|debug|default_bind|skip_install_trust|ocsp_\w+|on_demand_tls|local_certs|key_type|pki|preferred_chains|persist_config)$/;
-/** The same for directives of a site. */
+/** Site directives that are removed for the same reason. */
 const droppedDirectives = /^(tls|log|bind|basic_auth|basicauth)$/;
 
-/** Caddy, in the foreground, with its data in the folder. */
+/** Runs Caddy in the foreground, with its data in the temporary folder. */
 export const caddyEngine: ProxyEngine = {
   program: { name: "caddy", debianPackage: "caddy" },
   fileName: "Caddyfile",
@@ -24,10 +27,10 @@ export const caddyEngine: ProxyEngine = {
     const file = readCaddyfile(source);
     const pools = caddyPools(file).map((pool) => ({
       ...pool,
-      traffic: trafficOfPool(pool),
+      traffic: detectProtocol(pool),
       addresses: pool.upstreams.map((upstream, index) => ({
         host: upstream.host,
-        replace: (place: string) => [placeFor(upstream, place, index)],
+        replace: (address: string) => [redirectUpstream(upstream, address, index)],
       })),
     }));
     return {
@@ -45,14 +48,21 @@ export const caddyEngine: ProxyEngine = {
   env: (folder) => ({ XDG_DATA_HOME: `${folder}/data`, XDG_CONFIG_HOME: `${folder}/config` }),
 };
 
-/** The upstreams of a `dynamic` are written in its line instead. */
-function placeFor({ word, scheme, dynamic }: CaddyUpstream, place: string, index: number) {
-  if (dynamic === undefined) return { ...word, text: `${scheme}${place}` };
+/**
+ * Returns the edit that points an upstream at `address`. A `dynamic` line is replaced with a static
+ * `to` line.
+ */
+function redirectUpstream(
+  { word, scheme, dynamic }: CaddyUpstream,
+  address: string,
+  index: number,
+) {
+  if (dynamic === undefined) return { ...word, text: `${scheme}${address}` };
   const { from, to } = dynamic;
-  return index === 0 ? { from, to, text: `to ${place}` } : { from: to, to, text: ` ${place}` };
+  return index === 0 ? { from, to, text: `to ${address}` } : { from: to, to, text: ` ${address}` };
 }
 
-function trafficOfPool({ upstreams, segment, site }: CaddyPool) {
+function detectProtocol({ upstreams, segment, site }: CaddyPool) {
   const versions = segmentOf(segmentOf(segment.block, "transport")?.block, "versions");
   const isHttp2 =
     upstreams.some(({ scheme }) => scheme === "h2c://") ||
@@ -76,9 +86,11 @@ function optionChanges({ options }: Caddyfile): readonly Replacement[] {
 }
 
 function proxyChanges({ segment, check }: CaddyPool, targets: RewriteTargets): Replacement[] {
-  const asksGate = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
+  const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
   const values: { readonly [name: string]: string } = {
-    health_port: String(asksGate ? targets.leaderProxy.adminPort : targets.nodes[0]?.restPort),
+    health_port: String(
+      checksLeaderProxy ? targets.leaderProxy.adminPort : targets.nodes[0]?.restPort,
+    ),
     tls_trusted_ca_certs: targets.nodeCertificates,
     tls_server_name: "localhost",
   };

@@ -16,25 +16,25 @@ import {
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Edit } from "../../../model/finding.ts";
-import { type CheckSchedule, detectionOf } from "../detection.ts";
-import { spanMs, spanOr } from "../time-span.ts";
-import { opensTls, routesTo, tcpProxiesTo } from "./envoy-traffic.ts";
+import { type CheckSchedule, computeDetection } from "../detection.ts";
+import { parseProxyDuration, timeoutOrDefault } from "../time-span.ts";
+import { routesTo, tcpProxiesTo, terminatesTls } from "./envoy-traffic.ts";
 
-/** The clusters of a static configuration. */
+/** Returns a pool for each cluster of a static configuration. */
 export function envoyPools(root: YamlNode): readonly ProxiedPool[] {
-  return itemsAt(root, "static_resources", "clusters").map((cluster) => poolOf(cluster, root));
+  return itemsAt(root, "static_resources", "clusters").map((cluster) => readPool(cluster, root));
 }
 
-function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
+function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
   const name = textAt(cluster, "name") ?? "";
   const position = findEntry(cluster, "name")?.keyPosition ?? cluster.position;
-  const servers = serversOf(cluster);
-  // All of them must pass, so the one that looks at the response decides.
+  const servers = readServers(cluster);
+  // All health checks must pass, so the one that inspects the body is decisive.
   const checks = itemsAt(cluster, "health_checks");
-  const check = checks.find((one) => nodeAt(one, "http_health_check", "receive")) ?? checks[0];
+  const check = checks.find((item) => nodeAt(item, "http_health_check", "receive")) ?? checks[0];
   const panic = textAt(cluster, "common_lb_config", "healthy_panic_threshold", "value");
-  const transport = transportOf(name, cluster, root);
-  const schedule = scheduleOf(check);
+  const transport = detectTransport(name, cluster, root);
+  const schedule = readSchedule(check);
   const cutsSessions = textAt(cluster, "close_connections_on_host_health_failure") === "true";
   const path = nodeAt(check, "http_health_check", "path");
   const method = nodeAt(check, "http_health_check", "method");
@@ -43,11 +43,11 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
     subject: `cluster ${name}`,
     position,
     servers,
-    check: checkOf(cluster, check),
+    check: readCheck(cluster, check),
     ...(transport !== undefined && { transport }),
-    ...(schedule !== undefined && detectionOf(schedule)),
+    ...(schedule !== undefined && computeDetection(schedule)),
     cutsSessions,
-    idleLimits: idleLimitsOf(name, isGrpc, root),
+    idleLimits: readIdleLimits(name, isGrpc, root),
     ownText: JSON.stringify([
       toPlainValue(cluster),
       ...routesTo(name, root).map(({ match }) => match),
@@ -71,7 +71,10 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
           check !== undefined &&
           panic === undefined &&
           findEntry(cluster, "common_lb_config") === undefined
-            ? underName(cluster, "common_lb_config: { healthy_panic_threshold: { value: 0 } }")
+            ? insertAfterName(
+                cluster,
+                "common_lb_config: { healthy_panic_threshold: { value: 0 } }",
+              )
             : [],
       },
       PROXY003: {
@@ -98,15 +101,20 @@ function poolOf(cluster: YamlNode, root: YamlNode): ProxiedPool {
 const isTls = (cluster: YamlNode) =>
   (findEntry(cluster, "transport_socket") ?? findEntry(cluster, "tls_context")) !== undefined;
 
-/** Envoy verifies no certificate unless an authority is named. Undefined where clients' own TLS goes through. */
-function transportOf(name: string, cluster: YamlNode, root: YamlNode): Transport | undefined {
+/**
+ * Determines the upstream transport, or undefined for TLS passthrough. Envoy verifies certificates
+ * only if a CA is set.
+ */
+function detectTransport(name: string, cluster: YamlNode, root: YamlNode): Transport | undefined {
   if (isTls(cluster)) return "tls";
-  const isPassed = routesTo(name, root).length === 0 && !opensTls(name, root);
-  return isPassed ? undefined : "plain";
+  const isPassthrough = routesTo(name, root).length === 0 && !terminatesTls(name, root);
+  return isPassthrough ? undefined : "plain";
 }
 
-/** Adds a line under the cluster's name; has no effect where the cluster is written on one line. */
-function underName(cluster: YamlNode, line: string): readonly Edit[] {
+/**
+ * Inserts a line below the cluster's name. Returns no edit if the cluster is written on one line.
+ */
+function insertAfterName(cluster: YamlNode, line: string): readonly Edit[] {
   const name = findEntry(cluster, "name");
   const next =
     cluster.kind === "map" ? cluster.entries.find(({ key }) => key !== "name") : undefined;
@@ -114,27 +122,27 @@ function underName(cluster: YamlNode, line: string): readonly Edit[] {
   if (next.keyPosition.line === name.keyPosition.line) return [];
   const { file, endLine, endColumn } = name.value.position;
   const indent = " ".repeat(name.keyPosition.column - 1);
-  const place = { file, line: endLine, column: endColumn, endLine, endColumn };
-  return [{ position: place, text: `\n${indent}${line}` }];
+  const location = { file, line: endLine, column: endColumn, endLine, endColumn };
+  return [{ position: location, text: `\n${indent}${line}` }];
 }
 
 function closingEdits(cluster: YamlNode): readonly Edit[] {
   const key = "close_connections_on_host_health_failure";
   const set = findEntry(cluster, key);
   if (set !== undefined) return [{ position: set.value.position, text: "true" }];
-  return underName(cluster, `${key}: true`);
+  return insertAfterName(cluster, `${key}: true`);
 }
 
-function endpointsOf(cluster: YamlNode): readonly YamlNode[] {
+function readEndpoints(cluster: YamlNode): readonly YamlNode[] {
   return itemsAt(cluster, "load_assignment", "endpoints")
     .flatMap((group) => itemsAt(group, "lb_endpoints"))
-    .flatMap((one) => nodeAt(one, "endpoint") ?? []);
+    .flatMap((item) => nodeAt(item, "endpoint") ?? []);
 }
 
-function serversOf(cluster: YamlNode): readonly PooledServer[] {
-  const addresses = endpointsOf(cluster).map((one) => nodeAt(one, "address", "socket_address"));
-  // Envoy's second API had them in the cluster itself.
-  const hosts = itemsAt(cluster, "hosts").map((one) => nodeAt(one, "socket_address"));
+function readServers(cluster: YamlNode): readonly PooledServer[] {
+  const addresses = readEndpoints(cluster).map((item) => nodeAt(item, "address", "socket_address"));
+  // In Envoy's v2 API, the cluster lists its hosts directly.
+  const hosts = itemsAt(cluster, "hosts").map((item) => nodeAt(item, "socket_address"));
   return [...addresses, ...hosts].flatMap((address) => {
     const host = textAt(address, "address");
     if (address === undefined || host === undefined) return [];
@@ -144,42 +152,42 @@ function serversOf(cluster: YamlNode): readonly PooledServer[] {
   });
 }
 
-function checkOf(cluster: YamlNode, check: YamlNode | undefined): PoolCheck {
-  const place = findEntry(cluster, "name")?.keyPosition ?? cluster.position;
+function readCheck(cluster: YamlNode, check: YamlNode | undefined): PoolCheck {
+  const location = findEntry(cluster, "name")?.keyPosition ?? cluster.position;
   if (check === undefined) {
     const isPassive = findEntry(cluster, "outlier_detection") !== undefined;
-    return { kind: isPassive ? "passive" : "none", position: place };
+    return { kind: isPassive ? "passive" : "none", position: location };
   }
   const grpc = findEntry(check, "grpc_health_check");
   if (grpc !== undefined) return { kind: "grpc", position: grpc.keyPosition };
   const http = findEntry(check, "http_health_check");
   if (http === undefined) return { kind: "tcp", position: check.position };
   const path = textAt(http.value, "path") ?? "/";
-  const asked = findEntry(http.value, "method") ?? findEntry(http.value, "path");
+  const requestField = findEntry(http.value, "method") ?? findEntry(http.value, "path");
   const receive = findEntry(http.value, "receive");
   const hasOwnTls =
     findEntry(cluster, "transport_socket_matches") !== undefined &&
     findEntry(check, "transport_socket_match_criteria") !== undefined;
   const speaksTls = hasOwnTls || isTls(cluster);
-  const [first] = endpointsOf(cluster);
+  const [first] = readEndpoints(cluster);
   const port = Number(textAt(first, "health_check_config", "port_value"));
   return {
     kind: "http",
     position: (receive ?? http).keyPosition,
-    requestPosition: (asked ?? http).keyPosition,
+    requestPosition: (requestField ?? http).keyPosition,
     method: textAt(http.value, "method") ?? "GET",
     path: path.replace(/\?.*$/, ""),
     ...(port > 0 && { port }),
     transport: speaksTls ? "tls" : "plain",
-    bodies: itemsAt(http.value, "receive").map(bodyOf),
+    bodies: itemsAt(http.value, "receive").map(readBodyMatch),
     hasMacaroon: itemsAt(http.value, "request_headers_to_add").some((header) =>
       /macaroon/i.test(textAt(header, "header", "key") ?? ""),
     ),
   };
 }
 
-/** A payload is hexadecimal as `text`, base64 as `binary`. */
-function bodyOf(payload: YamlNode): BodyMatch {
+/** Decodes an expected payload, which is hexadecimal in `text` and base64 in `binary`. */
+function readBodyMatch(payload: YamlNode): BodyMatch {
   const hex = textAt(payload, "text");
   const pattern =
     hex === undefined
@@ -188,9 +196,9 @@ function bodyOf(payload: YamlNode): BodyMatch {
   return { pattern, isRegex: false, isNegated: false };
 }
 
-function scheduleOf(check: YamlNode | undefined): CheckSchedule | undefined {
-  const intervalMs = spanMs(textAt(check, "interval") ?? "", "s");
-  const timeoutMs = spanMs(textAt(check, "timeout") ?? "", "s");
+function readSchedule(check: YamlNode | undefined): CheckSchedule | undefined {
+  const intervalMs = parseProxyDuration(textAt(check, "interval") ?? "", "s");
+  const timeoutMs = parseProxyDuration(textAt(check, "timeout") ?? "", "s");
   if (intervalMs === undefined || timeoutMs === undefined) return undefined;
   const failures = Number(textAt(check, "unhealthy_threshold") ?? 2) || 2;
   return { intervalMs, timeoutMs, failures, position: findEntry(check, "interval")?.keyPosition };
@@ -199,18 +207,22 @@ function scheduleOf(check: YamlNode | undefined): CheckSchedule | undefined {
 /** Envoy's defaults, in milliseconds. */
 const defaults = { route: 15_000, stream: 300_000, tcp: 3_600_000 };
 
-function idleLimitsOf(cluster: string, isGrpc: boolean, root: YamlNode): readonly IdleLimit[] {
+function readIdleLimits(cluster: string, isGrpc: boolean, root: YamlNode): readonly IdleLimit[] {
   const tcp = tcpProxiesTo(cluster, root).map((config): IdleLimit => {
     const set = findEntry(config, "idle_timeout");
-    const ms = spanMs(textAt(config, "idle_timeout") ?? "", "s") ?? defaults.tcp;
+    const ms = parseProxyDuration(textAt(config, "idle_timeout") ?? "", "s") ?? defaults.tcp;
     const position = set?.keyPosition ?? config.position;
     return { name: "idle_timeout", ms, position, passesPings: isGrpc };
   });
   const http = routesTo(cluster, root).flatMap(({ route, manager }): readonly IdleLimit[] => {
-    const limit = (name: string, nodes: readonly YamlNode[], otherwiseMs: number): IdleLimit => {
+    const limit = (name: string, nodes: readonly YamlNode[], defaultMs: number): IdleLimit => {
       const at = nodes.find((node) => findEntry(node, name) !== undefined);
       const position = findEntry(at, name)?.keyPosition ?? route.position;
-      return { ...spanOr(name, textAt(at, name), otherwiseMs), position, passesPings: false };
+      return {
+        ...timeoutOrDefault(name, textAt(at, name), defaultMs),
+        position,
+        passesPings: false,
+      };
     };
     const idle = findEntry(route, "idle_timeout");
     return [

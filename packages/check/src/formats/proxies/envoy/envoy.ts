@@ -10,30 +10,38 @@ import type { ProxyFormat } from "../proxy-format.ts";
 import { envoyPools } from "./envoy-pools.ts";
 import { generateEnvoy } from "./generate-envoy.ts";
 
-/** Envoy, by a bootstrap file with static resources or a file of resources, as YAML or JSON. */
+/**
+ * Envoy support, for bootstrap files with static resources and for xDS resource files, in YAML or
+ * JSON.
+ */
 export const envoy = {
   name: "envoy",
   extensions: ["yaml", "json"],
   recognises: (source) =>
     /(static|dynamic)(_r|R)esources|envoy\.config\./.test(source.text) &&
     yamlRoots(source).some((node) => {
-      const root = bootstrapOf(node);
+      const root = toBootstrap(node);
       return findEntry(root, "static_resources") ?? findEntry(root, "dynamic_resources");
     }),
   read: (source) => ({
-    pools: readYaml(source).flatMap(({ root }) => envoyPools(bootstrapOf(root))),
+    pools: readYaml(source).flatMap(({ root }) => envoyPools(toBootstrap(root))),
   }),
   generate: generateEnvoy,
 } as const satisfies ProxyFormat;
 
-/** Fields may have their names in JSON (`loadAssignment`), and clusters a file of their own. */
-function bootstrapOf(node: YamlNode): YamlNode {
+/**
+ * Normalizes a document to a bootstrap file: converts camelCase keys, and wraps a list of
+ * resources.
+ */
+function toBootstrap(node: YamlNode): YamlNode {
   const root = withKeys(node, (key) =>
     key.replace(/(?<=[a-z0-9])[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
   );
   const { position } = root;
   const ofType = (key: string, type: string) => {
-    const items = itemsAt(root, "resources").filter((one) => textAt(one, "@type")?.endsWith(type));
+    const items = itemsAt(root, "resources").filter((item) =>
+      textAt(item, "@type")?.endsWith(type),
+    );
     const value = { kind: "list", items, position } as const;
     return items.length === 0 ? [] : [{ key, keyPosition: position, value }];
   };

@@ -1,12 +1,12 @@
 import type { GenerateOptions, NamedNode } from "../../generate/generate-options.ts";
 
 /**
- * A reference configuration for Envoy, which checks the nodes itself. Its health check reads at most as many bytes as
- * `receive` lists, in hexadecimal.
+ * Generates an Envoy configuration that health-checks the nodes directly. `receive` takes the
+ * expected body in hexadecimal.
  */
 export function generateEnvoy({ nodes, listen, contract }: GenerateOptions): string {
   const host = listen.host === "" ? "0.0.0.0" : listen.host;
-  // Envoy matches one text and has no "not", so a leader is recognised by its last state.
+  // Envoy can only match one literal string, so the check uses the leader's final state.
   const state = "SERVER_ACTIVE";
   const note =
     contract === "serving"
@@ -35,7 +35,7 @@ function listenerText(name: string, host: string, port: number): string {
 `;
 }
 
-/** A cluster whose nodes are checked over REST, whatever its traffic is. */
+/** Generates a cluster. Its health checks always use the REST port, even for gRPC traffic. */
 function clusterText(
   name: string,
   nodes: readonly NamedNode[],

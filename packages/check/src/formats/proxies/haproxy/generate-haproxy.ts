@@ -1,6 +1,6 @@
 import { bodyPattern, type GenerateOptions } from "../../generate/generate-options.ts";
 
-/** A reference configuration for HAProxy, which checks the nodes itself. */
+/** Generates an HAProxy configuration that health-checks the nodes directly. */
 export function generateHaproxy({ nodes, listen, contract }: GenerateOptions): string {
   const { text, isRegex } = bodyPattern(contract);
   const restPorts = new Set(nodes.map(({ restPort }) => restPort));

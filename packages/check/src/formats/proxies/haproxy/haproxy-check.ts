@@ -5,7 +5,7 @@ import type {
   Transport,
 } from "../../../model/deployment/proxied-pool.ts";
 import type { Position } from "../../../model/finding.ts";
-import { requestIn } from "../text/http-request.ts";
+import { parseRequestLine } from "../text/http-request.ts";
 import type { HaproxyServer } from "./haproxy-server.ts";
 import {
   type HaproxyFile,
@@ -27,8 +27,11 @@ export interface CheckLines {
   readonly expects: readonly HaproxyLine[];
 }
 
-/** A section's own `http-check` or `tcp-check` lines replace those of its defaults. */
-export function checkLinesOf(section: HaproxySection): CheckLines {
+/**
+ * Collects a section's health-check lines. Its own `http-check` or `tcp-check` rules replace those
+ * in `defaults`.
+ */
+export function readCheckLines(section: HaproxySection): CheckLines {
   let option: HaproxyLine | undefined;
   for (const line of linesWithDefaults(section)) {
     const [first, second, third] = line.words.map(({ text }) => text);
@@ -42,19 +45,19 @@ export function checkLinesOf(section: HaproxySection): CheckLines {
     startsWith(line, kind === "tcp-check" ? "tcp-check" : "http-check");
   const own = section.lines.filter(isRule);
   const rules = own.length > 0 ? own : (section.defaults?.lines.filter(isRule) ?? []);
-  const ofAction = (action: RegExp) =>
+  const filterRules = (action: RegExp) =>
     rules.filter(({ words }) => action.test(words[1]?.text ?? ""));
   return {
     option,
     kind,
-    sends: ofAction(/^send(-lf)?$/),
-    connects: ofAction(/^connect$/),
-    expects: ofAction(/^expect$/),
+    sends: filterRules(/^send(-lf)?$/),
+    connects: filterRules(/^connect$/),
+    expects: filterRules(/^expect$/),
   };
 }
 
-/** The request of an HTTP check: from `option httpchk [method] path`, and from `http-check send`. */
-export function requestOf({ option, sends }: CheckLines): {
+/** Reads an HTTP check's request from `option httpchk [method] path` or `http-check send`. */
+export function readCheckRequest({ option, sends }: CheckLines): {
   readonly method: HaproxyWord | undefined;
   readonly path: HaproxyWord | undefined;
 } {
@@ -68,8 +71,8 @@ export function requestOf({ option, sends }: CheckLines): {
   };
 }
 
-/** What responses must have: `expect [! ] string …`, `status 200-299`. */
-function expectationsOf(
+/** Parses `expect` rules, such as `[!] string …` and `status 200-299`. */
+function readExpectations(
   expects: readonly HaproxyLine[],
 ): Pick<HttpCheck, "bodies" | "acceptsStatus"> {
   const bodies: BodyMatch[] = [];
@@ -93,7 +96,7 @@ function expectationsOf(
   return { bodies, ...(acceptsStatus !== undefined && { acceptsStatus }) };
 }
 
-/** `200,300-399` */
+/** Tests a status code against a list such as `200,300-399`. */
 function isInRanges(status: number, ranges: string): boolean {
   return ranges.split(",").some((range) => {
     const [first, last = first] = range.split("-").map(Number);
@@ -101,50 +104,50 @@ function isInRanges(status: number, ranges: string): boolean {
   });
 }
 
-/** How the servers of a backend are checked, if they are. */
-export function checkOf(
+/** Determines how a backend's servers are health-checked. */
+export function readHealthCheck(
   lines: CheckLines,
   servers: readonly HaproxyServer[],
   { head, trustsAll }: { readonly head: HaproxyLine; readonly trustsAll: boolean },
   { at }: HaproxyFile,
 ): PoolCheck {
-  const placeOf = ({ from, to }: HaproxyLine): Position => at(from, to);
+  const locate = ({ from, to }: HaproxyLine): Position => at(from, to);
   const { option, kind, sends, connects, expects } = lines;
   const agent = servers.flatMap(({ options }) => options.get("agent-check") ?? [])[0];
   if (agent !== undefined) {
     const position = at(agent.option.from, agent.option.to);
-    return { kind: "unknown", position, reason: "does what an agent says (agent-check)" };
+    return { kind: "unknown", position, reason: "relies on an agent (agent-check)" };
   }
   if (!servers.every(({ options }) => options.has("check") || options.has("track"))) {
-    return { kind: "none", position: placeOf(head) };
+    return { kind: "none", position: locate(head) };
   }
-  const position = placeOf(expects.at(-1) ?? option ?? head);
+  const position = locate(expects.at(-1) ?? option ?? head);
   if (kind === "external-check") {
     return { kind: "unknown", position, reason: "asks a program (external-check)" };
   }
-  const { method, path } = requestOf(lines);
+  const { method, path } = readCheckRequest(lines);
   const sent = kind === "tcp-check" ? sends.at(-1) : undefined;
   const text = sends.map(({ words }) => words[2]?.text).join("");
   const request =
     kind === "httpchk"
       ? { method: method?.text ?? "OPTIONS", path: path?.text.replace(/\?.*$/, "") ?? "/" }
-      : requestIn(text);
+      : parseRequestLine(text);
   if (sent !== undefined && expects.length > 0 && request === undefined) {
     const reason = "sends custom data (tcp-check send)";
-    return { kind: "unknown", position: placeOf(sent), reason };
+    return { kind: "unknown", position: locate(sent), reason };
   }
-  const port = portOf(connects, servers[0]);
+  const port = getPort(connects, servers[0]);
   if (request === undefined || (kind === "tcp-check" && expects.length === 0)) {
     return { kind: "tcp", position, ...(port !== undefined && { port }) };
   }
-  const expected = expectationsOf(expects);
+  const expected = readExpectations(expects);
   return {
     kind: "http",
-    position: expected.bodies.length === 0 ? placeOf(option ?? head) : position,
-    requestPosition: placeOf(sends.at(-1) ?? option ?? head),
+    position: expected.bodies.length === 0 ? locate(option ?? head) : position,
+    requestPosition: locate(sends.at(-1) ?? option ?? head),
     ...request,
     ...(port !== undefined && { port }),
-    transport: transportOf(connects, servers[0], trustsAll),
+    transport: detectTransport(connects, servers[0], trustsAll),
     ...expected,
     hasMacaroon: [...(option?.words ?? []), ...sends.flatMap(({ words }) => words)].some(
       ({ text }) => /macaroon/i.test(text),
@@ -152,7 +155,7 @@ export function checkOf(
   };
 }
 
-function portOf(connects: readonly HaproxyLine[], server: HaproxyServer | undefined) {
+function getPort(connects: readonly HaproxyLine[], server: HaproxyServer | undefined) {
   const words = connects.flatMap((line) => line.words.map(({ text }) => text));
   const text = words.includes("port")
     ? words[words.lastIndexOf("port") + 1]
@@ -161,23 +164,26 @@ function portOf(connects: readonly HaproxyLine[], server: HaproxyServer | undefi
   return text === undefined || Number.isNaN(port) ? undefined : port;
 }
 
-/** A check uses the TLS of the traffic, unless it has its own port or address. */
-function transportOf(
+/**
+ * Determines a check's transport. It inherits the server's `ssl` option unless it has its own port
+ * or address.
+ */
+function detectTransport(
   connects: readonly HaproxyLine[],
   server: HaproxyServer | undefined,
   trustsAll: boolean,
 ): Transport {
   const has = (name: string) => server?.options.has(name) === true;
   const words = connects.flatMap((line) => line.words.slice(2).map(({ text }) => text));
-  const isOwn =
+  const serverUsesTls =
     has("check-ssl") || (has("ssl") && !has("port") && !has("addr") && !has("no-check-ssl"));
   const isTls =
-    words.includes("ssl") || ((words.length === 0 || words.includes("default")) && isOwn);
+    words.includes("ssl") || ((words.length === 0 || words.includes("default")) && serverUsesTls);
   if (!isTls) return "plain";
   return trustsAll || acceptsLnd(server) ? "tls" : "public-tls";
 }
 
-/** Whether a server's certificate is accepted when lnd has signed it itself. */
+/** Reports whether a server's TLS options accept lnd's self-signed certificate. */
 export function acceptsLnd(server: HaproxyServer | undefined): boolean {
   const { options } = server ?? {};
   return options?.get("verify")?.value === "none" || options?.has("ca-file") === true;

@@ -4,13 +4,13 @@ import {
   type Transport,
 } from "../../../model/deployment/proxied-pool.ts";
 import type { Notice } from "../../../model/finding.ts";
-import { type CheckSchedule, detectionOf } from "../detection.ts";
+import { type CheckSchedule, computeDetection } from "../detection.ts";
 import { withComment } from "../text/config-text.ts";
-import { spanMs } from "../time-span.ts";
-import { acceptsLnd, checkLinesOf, checkOf } from "./haproxy-check.ts";
-import { fixesOf } from "./haproxy-fixes.ts";
+import { parseProxyDuration } from "../time-span.ts";
+import { acceptsLnd, readCheckLines, readHealthCheck } from "./haproxy-check.ts";
+import { buildFixes } from "./haproxy-fixes.ts";
 import type { HaproxyPool } from "./haproxy-pool.ts";
-import { type HaproxyServer, serversOf } from "./haproxy-server.ts";
+import { type HaproxyServer, readServers } from "./haproxy-server.ts";
 import { type HaproxyFile, type HaproxySection, lastLine, startsWith } from "./read-haproxy.ts";
 
 /** The pools of a configuration; a `server-template` counts as at least two servers. */
@@ -22,27 +22,27 @@ export function haproxyPools(file: HaproxyFile, notices: Notice[]): readonly Hap
   }
   return file.sections
     .filter(({ kind }) => kind === "backend" || kind === "listen")
-    .map((section) => poolOf(section, file))
+    .map((section) => readPool(section, file))
     .filter(({ servers }) => servers.length > 0);
 }
 
-function poolOf(section: HaproxySection, file: HaproxyFile): HaproxyPool {
+function readPool(section: HaproxySection, file: HaproxyFile): HaproxyPool {
   const { head } = section;
-  const servers = serversOf(section);
+  const servers = readServers(section);
   const watched = trackedSection(servers, file) ?? section;
-  const watchedServers = watched === section ? servers : serversOf(watched);
-  const checkLines = checkLinesOf(watched);
+  const watchedServers = watched === section ? servers : readServers(watched);
+  const checkLines = readCheckLines(watched);
   const fronts = section.kind === "listen" ? [section] : frontendsOf(section, file);
   // HAProxy's own default is TCP.
   const mode = lastLine(section, "mode")?.words[1]?.text === "http" ? "http" : "tcp";
-  const trustsAll = file.sections.some((one) =>
-    one.lines.some((line) => startsWith(line, "ssl-server-verify", "none")),
+  const trustsAll = file.sections.some((item) =>
+    item.lines.some((line) => startsWith(line, "ssl-server-verify", "none")),
   );
-  const own = checkOf(checkLines, watchedServers, { head: watched.head, trustsAll }, file);
+  const own = readHealthCheck(checkLines, watchedServers, { head: watched.head, trustsAll }, file);
   const port = watched === section ? undefined : watchedServers[0]?.port;
   const check = port === undefined || own.kind === "none" ? own : { port, ...own };
-  const schedule = scheduleOf(watchedServers, watched, file);
-  const transport = transportOf(servers, { mode, fronts, trustsAll });
+  const schedule = readSchedule(watchedServers, watched, file);
+  const transport = detectTransport(servers, { mode, fronts, trustsAll });
   const pool = {
     subject: `${section.kind} ${section.name ?? ""}`.trim(),
     position: file.at(head.from, head.to),
@@ -59,20 +59,20 @@ function poolOf(section: HaproxySection, file: HaproxyFile): HaproxyPool {
     ),
     check,
     ...(transport !== undefined && { transport }),
-    ...(schedule !== undefined && detectionOf(schedule)),
+    ...(schedule !== undefined && computeDetection(schedule)),
     cutsSessions: servers.every(
       ({ options }) => options.get("on-marked-down")?.value === "shutdown-sessions",
     ),
-    idleLimits: idleLimitsOf({ section, servers, mode, fronts }, file),
+    idleLimits: readIdleLimits({ section, servers, mode, fronts }, file),
     ownText: [section, ...fronts]
-      .map((one) => withComment(file, one.head.from, one.lines.at(-1)?.nextFrom ?? head.to))
+      .map((item) => withComment(file, item.head.from, item.lines.at(-1)?.nextFrom ?? head.to))
       .join("\n"),
     fileText: file.text,
   } as const;
-  return { ...pool, fixes: fixesOf({ ...pool, checkLines, file }) };
+  return { ...pool, fixes: buildFixes({ ...pool, checkLines, file }) };
 }
 
-/** The section whose checks decide about servers with `track section/server`. */
+/** Returns the section whose health checks these servers follow through `track section/server`. */
 function trackedSection(
   servers: readonly HaproxyServer[],
   file: HaproxyFile,
@@ -86,32 +86,35 @@ interface Route {
   readonly fronts: readonly HaproxySection[];
 }
 
-/** Undefined where clients' own TLS goes through. */
-function transportOf(
+/** Determines the upstream transport. Returns undefined for TLS passthrough. */
+function detectTransport(
   [server]: readonly HaproxyServer[],
   { mode, fronts, trustsAll }: Route & { readonly trustsAll: boolean },
 ): Transport | undefined {
   if (server?.options.has("ssl")) return trustsAll || acceptsLnd(server) ? "tls" : "public-tls";
-  const isOpened = fronts
+  const terminatesTls = fronts
     .flatMap(({ lines }) => lines.filter((line) => startsWith(line, "bind")))
     .some(({ words }) => words.some(({ text }) => text === "ssl"));
-  return mode === "http" || isOpened ? "plain" : undefined;
+  return mode === "http" || terminatesTls ? "plain" : undefined;
 }
 
-function scheduleOf(
+function readSchedule(
   servers: readonly HaproxyServer[],
   section: HaproxySection,
   file: HaproxyFile,
 ): CheckSchedule | undefined {
-  const options = servers.find((one) => one.options.has("check"))?.options;
+  const options = servers.find((item) => item.options.has("check"))?.options;
   if (options === undefined) return undefined;
-  const spanOf = (name: string) => spanMs(options.get(name)?.value ?? "", "ms");
-  const intervalMs = spanOf("inter") ?? 2000;
-  const limit = spanMs(lastLine(section, "timeout", "check")?.words[2]?.text ?? "", "ms");
+  const readDuration = (name: string) => parseProxyDuration(options.get(name)?.value ?? "", "ms");
+  const intervalMs = readDuration("inter") ?? 2000;
+  const limit = parseProxyDuration(
+    lastLine(section, "timeout", "check")?.words[2]?.text ?? "",
+    "ms",
+  );
   const set = options.get("inter") ?? options.get("fall");
   return {
     intervalMs,
-    fastIntervalMs: spanOf("fastinter") ?? intervalMs,
+    fastIntervalMs: readDuration("fastinter") ?? intervalMs,
     // Without `timeout check` a check may take as long as the interval.
     timeoutMs: limit ?? intervalMs,
     failures: Number(options.get("fall")?.value) || 3,
@@ -119,8 +122,11 @@ function scheduleOf(
   };
 }
 
-/** In TCP mode `timeout tunnel` replaces the other two; in HTTP mode it applies only to WebSockets. */
-function idleLimitsOf(
+/**
+ * Returns the idle timeouts. `timeout tunnel` overrides the client and server timeouts in TCP mode,
+ * but applies only to WebSockets in HTTP mode.
+ */
+function readIdleLimits(
   {
     section,
     servers,
@@ -131,21 +137,21 @@ function idleLimitsOf(
 ): readonly IdleLimit[] {
   const isTcp = mode === "tcp";
   const passesPings = isTcp && servers.some(({ port }) => isGrpcPort(port));
-  const limitOf = (place: HaproxySection, kind: string): IdleLimit[] => {
-    const line = lastLine(place, "timeout", kind);
+  const readLimit = (scope: HaproxySection, kind: string): IdleLimit[] => {
+    const line = lastLine(scope, "timeout", kind);
     const value = line?.words[2];
-    const ms = spanMs(value?.text ?? "", "ms");
+    const ms = parseProxyDuration(value?.text ?? "", "ms");
     if (line === undefined || value === undefined || ms === undefined) return [];
     const edit = (toMs: number) => ({ position: file.at(value.from, value.to), text: `${toMs}ms` });
     const position = file.at(line.from, value.to);
     return [{ name: `timeout ${kind}`, ms, position, passesPings, edit }];
   };
-  const tunnels = limitOf(section, "tunnel");
+  const tunnels = readLimit(section, "tunnel");
   if (isTcp && tunnels.length > 0) return tunnels;
-  const clients = isTcp ? fronts.flatMap((front) => limitOf(front, "client")) : [];
-  const all = [...limitOf(section, "server"), ...clients, ...tunnels];
-  const placeOf = ({ position }: IdleLimit) => `${position?.line}:${position?.column}`;
-  return [...new Map(all.map((limit) => [placeOf(limit), limit])).values()];
+  const clients = isTcp ? fronts.flatMap((front) => readLimit(front, "client")) : [];
+  const all = [...readLimit(section, "server"), ...clients, ...tunnels];
+  const locate = ({ position }: IdleLimit) => `${position?.line}:${position?.column}`;
+  return [...new Map(all.map((limit) => [locate(limit), limit])).values()];
 }
 
 /** The frontends that use a backend. */

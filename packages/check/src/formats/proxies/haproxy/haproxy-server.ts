@@ -1,4 +1,4 @@
-import { addressIn } from "../text/address.ts";
+import { parseHostAddress } from "../text/address.ts";
 import {
   type HaproxyLine,
   type HaproxySection,
@@ -6,7 +6,10 @@ import {
   linesWithDefaults,
 } from "./read-haproxy.ts";
 
-/** A server's options, each with the word after it, which is its value if it takes one. */
+/**
+ * A server's options by name. `value` is the following word, which is meaningful only for options
+ * that take a value.
+ */
 export type ServerOptions = ReadonlyMap<
   string,
   { readonly value: string; readonly option: HaproxyWord; readonly word: HaproxyWord }
@@ -20,16 +23,16 @@ export interface HaproxyServer {
   readonly address: HaproxyWord;
   readonly host: string;
   readonly port?: number;
-  /** Including those from `default-server`. */
+  /** All options, including those inherited from `default-server`. */
   readonly options: ServerOptions;
-  /** Only those on its own line. */
+  /** Only the options on the server's own line. */
   readonly ownOptions: ServerOptions;
   /** The number of servers that a template creates; 1 for a server. */
   readonly count: number;
 }
 
 /** The servers of a backend, including the options of `default-server` in it and in its defaults. */
-export function serversOf(section: HaproxySection): readonly HaproxyServer[] {
+export function readServers(section: HaproxySection): readonly HaproxyServer[] {
   let inherited: ServerOptions = new Map();
   const servers: HaproxyServer[] = [];
   for (const line of linesWithDefaults(section)) {
@@ -49,22 +52,25 @@ export function serversOf(section: HaproxySection): readonly HaproxyServer[] {
       name: name.text,
       line,
       address,
-      ...addressIn(address.text),
+      ...parseHostAddress(address.text),
       options: withOptions(inherited, own),
       ownOptions: withOptions(new Map(), own),
-      count: isTemplate ? countOf(second?.text ?? "1") : 1,
+      count: isTemplate ? getCount(second?.text ?? "1") : 1,
     });
   }
   return servers.filter(({ options }) => !options.has("disabled"));
 }
 
-/** `3` or `1-3`. */
-function countOf(text: string): number {
+/** Parses a `server-template` count, such as `3` or `1-3`. */
+function getCount(text: string): number {
   const [, first, last] = /^(\d+)-(\d+)$/.exec(text) ?? [];
   return last === undefined ? Number(text) || 1 : Number(last) - Number(first) + 1;
 }
 
-/** `no-check` takes back an inherited `check`. */
+/**
+ * Adds options to the inherited ones. A `no-` prefix, as in `no-check`, removes an inherited
+ * option.
+ */
 function withOptions(inherited: ServerOptions, words: readonly HaproxyWord[]): ServerOptions {
   const all = new Map(inherited);
   for (const [index, option] of words.entries()) {

@@ -6,7 +6,7 @@ import { haproxyPools } from "./haproxy-pools.ts";
 import { readHaproxy } from "./read-haproxy.ts";
 import { haproxyEngine } from "./run-haproxy.ts";
 
-/** HAProxy. */
+/** HAProxy support. */
 export const haproxy = {
   name: "haproxy",
   fileNames: /(^|\/)haproxy[^/]*\.(cfg|conf)$/,

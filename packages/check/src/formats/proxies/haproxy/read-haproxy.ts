@@ -9,7 +9,7 @@ export type HaproxyWord = Word;
 export interface HaproxyLine {
   readonly words: readonly HaproxyWord[];
   readonly from: number;
-  /** After the last word, before a comment. */
+  /** The offset after the last word, before any comment. */
   readonly to: number;
   /** Where the next line begins, or the end of the text. */
   readonly nextFrom: number;
@@ -31,7 +31,7 @@ export interface HaproxyFile extends ConfigText {
   readonly sections: readonly HaproxySection[];
 }
 
-/** What begins a section. */
+/** The keywords that start a section. */
 const sectionKinds =
   /^(global|defaults|frontend|backend|listen|userlist|peers|resolvers|mailers|cache|program|http-errors|ring|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/;
 
@@ -41,12 +41,12 @@ const sectionKinds =
 export function readHaproxy(source: SourceText): HaproxyFile {
   const file = configText(source);
   const sections: (HaproxySection & { lines: HaproxyLine[] })[] = [];
-  const defaultsOf = (words: readonly HaproxyWord[]) => {
+  const findDefaults = (words: readonly HaproxyWord[]) => {
     const at = words.findIndex(({ text }) => text === "from");
     const defaults = sections.filter(({ kind }) => kind === "defaults");
     if (at < 0) return defaults.at(-1);
     const name = words[at + 1] ?? words[at];
-    const found = defaults.findLast((one) => one.name === name?.text);
+    const found = defaults.findLast((item) => item.name === name?.text);
     if (found !== undefined || name === undefined) return found;
     const message = `no earlier defaults section is called ${name.text}`;
     throw new SourceError(message, file.at(name.from, name.to));
@@ -56,7 +56,7 @@ export function readHaproxy(source: SourceText): HaproxyFile {
     if (first === undefined) continue;
     if (sectionKinds.test(first.text)) {
       const name = second?.text === "from" ? undefined : second?.text;
-      const defaults = defaultsOf(line.words.slice(1));
+      const defaults = findDefaults(line.words.slice(1));
       sections.push({ kind: first.text, name, head: line, lines: [], defaults });
       continue;
     }
@@ -83,7 +83,9 @@ export function startsWith({ words }: HaproxyLine, ...first: readonly string[]):
   return first.every((text, index) => words[index]?.text === text);
 }
 
-/** The line that counts: the last one that begins with these words. */
+/**
+ * Returns the effective setting: the last line that starts with these words, including `defaults`.
+ */
 export function lastLine(
   section: HaproxySection,
   ...first: readonly string[]
@@ -91,7 +93,7 @@ export function lastLine(
   return linesWithDefaults(section).findLast((line) => startsWith(line, ...first));
 }
 
-/** Outside quotes, a backslash before the line's end does not continue the line in HAProxy. */
+/** Splits the file into lines of words. HAProxy has no line continuations. */
 function* readLines(file: ConfigText): Iterable<HaproxyLine> {
   const { text } = file;
   for (let lineFrom = 0; lineFrom < text.length; ) {
@@ -141,6 +143,8 @@ function readWord({ text, at }: ConfigText, from: number): HaproxyWord {
 }
 
 const escapes: { readonly [char: string]: string } = {
-  ...{ n: "\n", r: "\r", t: "\t" },
+  n: "\n",
+  r: "\r",
+  t: "\t",
   ...Object.fromEntries([..." \\#'\"$"].map((char) => [char, char])),
 };

@@ -16,19 +16,22 @@ import {
   startsWith,
 } from "./read-haproxy.ts";
 
-/** Lines of `global` that need privileges, other files or other machines, and that do not affect requests. */
+/**
+ * `global` settings that are removed for the test run. They need privileges, other files or other
+ * hosts, and do not affect requests.
+ */
 const droppedGlobals =
   /^(daemon|chroot|user|group|uid|gid|pidfile|stats|log-tag|log-send-hostname|master-worker|nbproc|nbthread|cpu-map|ca-base|crt-base|ssl-dh-param-file|server-state-base|server-state-file|localpeer|setcap|ulimit-n|node)$/;
-/** The same in any section. */
+/** Settings that are removed from every section for the same reason. */
 const dropped =
   /^(log|errorfile|errorfiles|email-alert|load-server-state-from-file|server-state-file-name)$/;
 /** Sections that are left out completely: they use other machines or programs. */
 const droppedSections = /^(peers|mailers|program|ring|log-forward|resolvers)$/;
-/** Options of servers and of `bind` that only mean something on the user's own machines. */
-const ownOptions =
+/** Options of `server` and `bind` that only make sense in the user's own environment. */
+const hostSpecificOptions =
   /^(resolvers|init-addr|addr|resolve-prefer|resolve-net|resolve-opts|source|user|uid|group|gid|mode|interface)$/;
 
-/** HAProxy, in the foreground and without privileges. */
+/** Runs HAProxy in the foreground, without privileges. */
 export const haproxyEngine: ProxyEngine = {
   program: { name: "haproxy", debianPackage: "haproxy" },
   fileName: "haproxy.cfg",
@@ -36,11 +39,11 @@ export const haproxyEngine: ProxyEngine = {
   forLab(source, targets) {
     const file = readHaproxy(source);
     const pools = haproxyPools(file, []).map((pool) => {
-      const traffic = trafficOfPool(pool, file);
+      const traffic = detectProtocol(pool, file);
       const addresses = pool.haproxyServers.map((server) => ({
         host: server.host,
-        replace: (address: string, place: BackendTarget | undefined) =>
-          serverAt(server, pool, { address, place, traffic, targets }),
+        replace: (address: string, backend: BackendTarget | undefined) =>
+          redirectServer(server, pool, { address, backend, traffic, targets }),
       }));
       return { ...pool, traffic, addresses };
     });
@@ -58,12 +61,14 @@ export const haproxyEngine: ProxyEngine = {
       listen: (port: number) =>
         address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],
     }));
-    // The frontend of a backend may be in another file.
-    const alone = pools.filter((pool) => !fronts.some((front) => front.pools.includes(pool)));
+    // A backend's frontend may be in another file, so add one if there is none.
+    const withoutFrontend = pools.filter(
+      (pool) => !fronts.some((front) => front.pools.includes(pool)),
+    );
     return {
       pools,
-      fronts: [...fronts, ...alone.map((pool) => frontFor(pool, source.text.length))],
-      changes: file.sections.flatMap((section) => changesOf(section, targets)),
+      fronts: [...fronts, ...withoutFrontend.map((pool) => frontFor(pool, source.text.length))],
+      changes: file.sections.flatMap((section) => buildChanges(section, targets)),
       hint: "no frontend with a `bind` uses a backend that belongs to lnd",
     };
   },
@@ -82,9 +87,9 @@ function frontFor<Pool extends HaproxyPool>(pool: Pool, end: number) {
   };
 }
 
-function trafficOfPool(pool: HaproxyPool, file: HaproxyFile) {
-  const places = [...frontendsOf(pool.section, file), pool.section];
-  const binds = places.flatMap(({ lines }) =>
+function detectProtocol(pool: HaproxyPool, file: HaproxyFile) {
+  const sections = [...frontendsOf(pool.section, file), pool.section];
+  const binds = sections.flatMap(({ lines }) =>
     lines
       .filter((line) => startsWith(line, "bind"))
       .map(({ words }) => Number(/:(\d+)$/.exec(words[1]?.text ?? "")?.[1])),
@@ -92,28 +97,28 @@ function trafficOfPool(pool: HaproxyPool, file: HaproxyFile) {
   const isHttp2 = pool.haproxyServers.some(({ options }) => options.get("proto")?.value === "h2");
   return guessProtocol({
     ports: [...pool.servers.map(({ port }) => port), ...binds],
-    names: places.map(({ name }) => name ?? ""),
+    names: sections.map(({ name }) => name ?? ""),
     otherwise: isHttp2 || pool.mode === "tcp" ? "grpc" : "rest",
   });
 }
 
-interface ServerPlace {
+interface ServerTarget {
   readonly address: string;
   /** Undefined for a backend that does not belong to lnd. */
-  readonly place: BackendTarget | undefined;
+  readonly backend: BackendTarget | undefined;
   readonly traffic: "grpc" | "rest";
   readonly targets: RewriteTargets;
 }
 
-function serverAt(
+function redirectServer(
   { address: word, count, line, name, options }: HaproxyServer,
   { check }: HaproxyPool,
-  { address, place, traffic, targets }: ServerPlace,
+  { address, backend, traffic, targets }: ServerTarget,
 ): readonly Replacement[] {
-  if (place === undefined) return [{ ...word, text: address }];
-  const asksGate = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
-  const gatePort = asksGate ? place.adminPort : undefined;
-  const checked = gatePort ?? (options.has("port") ? place.restPort : undefined);
+  if (backend === undefined) return [{ ...word, text: address }];
+  const checksLeaderProxy = check.kind === "http" && /^\/(leader|ready)$/.test(check.path);
+  const adminPort = checksLeaderProxy ? backend.adminPort : undefined;
+  const checked = adminPort ?? (options.has("port") ? backend.restPort : undefined);
   const port = checked === undefined ? "" : ` port ${checked}`;
   if (count === 1) {
     return [
@@ -121,10 +126,10 @@ function serverAt(
       { from: line.to, to: line.to, text: port },
     ];
   }
-  // A template creates as many servers as the lab has nodes.
+  // Expand a `server-template` to one server per simulated node.
   const given = line.words.slice(4).map(({ text }) => text);
   const rest = given.filter(
-    (text, at) => !ownOptions.test(text) && !ownOptions.test(given[at - 1] ?? ""),
+    (text, at) => !hostSpecificOptions.test(text) && !hostSpecificOptions.test(given[at - 1] ?? ""),
   );
   const servers = targets.nodes.map((node, index) => {
     const at = `${node.host}:${traffic === "grpc" ? node.grpcPort : node.restPort}`;
@@ -133,7 +138,7 @@ function serverAt(
   return [{ from: line.from - line.indent.length, to: line.to, text: servers.join("\n") }];
 }
 
-function changesOf(
+function buildChanges(
   { kind, head, lines }: HaproxySection,
   targets: RewriteTargets,
 ): readonly Replacement[] {
@@ -146,7 +151,7 @@ function changesOf(
   });
 }
 
-/** Replaces certificates, and leaves out what other machines have. */
+/** Substitutes the test certificates, and removes environment-specific options. */
 function optionChanges(
   { words }: HaproxyLine,
   { nodeCertificates, certificate, nodes }: RewriteTargets,
@@ -159,7 +164,7 @@ function optionChanges(
     const value = words[index + 1];
     if (index === 0 || value === undefined) return [];
     const put = (text: string) => [{ from: word.from, to: value.to, text }];
-    if (ownOptions.test(word.text)) return put("");
+    if (hostSpecificOptions.test(word.text)) return put("");
     if (word.text === "port" && isConnect) return put(`port ${nodes[0]?.restPort}`);
     if (word.text === "crt" || word.text === "crt-list") return put(`crt ${certificate.both}`);
     if (word.text === "ca-file") return put(isBind ? "" : `ca-file ${nodeCertificates}`);

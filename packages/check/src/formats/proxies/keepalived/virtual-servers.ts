@@ -2,23 +2,23 @@ import type { BodyMatch, PoolCheck, ProxiedPool } from "../../../model/deploymen
 import { SourceError } from "../../../model/files/source-error.ts";
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { type ConfigText, configText, withComment } from "../text/config-text.ts";
-import { allDirectives, type Directive, directiveIn, readBlocks } from "../text/read-blocks.ts";
+import { allDirectives, type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
 
-/** The `virtual_server` blocks of a keepalived configuration: the kernel spreads connections over their servers. */
+/** Returns a pool for each `virtual_server` block, which the kernel load-balances with IPVS. */
 export function virtualServers(source: SourceText): readonly ProxiedPool[] {
   const file = configText({ ...source, text: source.text.replace(/^([ \t]*)!/gm, "$1#") });
   try {
     return readBlocks(file, { end: "\n", quotes: `"'` })
       .filter(({ name }) => name.text === "virtual_server")
-      .map((server) => poolOf(server, file));
+      .map((server) => readPool(server, file));
   } catch (error) {
-    // The scripts of such a file are judged anyway.
+    // The file's scripts are still checked.
     if (error instanceof SourceError) return [];
     throw error;
   }
 }
 
-function poolOf({ words, block = [], from, to }: Directive, file: ConfigText): ProxiedPool {
+function readPool({ words, block = [], from, to }: Directive, file: ConfigText): ProxiedPool {
   const subject = words.map(({ text }) => text).join(" ");
   const position = file.at(from, words.at(-1)?.to ?? to);
   const real = block.filter(({ name }) => name.text === "real_server");
@@ -34,8 +34,8 @@ function poolOf({ words, block = [], from, to }: Directive, file: ConfigText): P
     subject,
     position,
     servers,
-    check: checkOf(real[0], file) ?? { kind: "none", position },
-    // Whether the kernel ends them is a setting of its own: net.ipv4.vs.expire_nodest_conn.
+    check: readCheck(real[0], file) ?? { kind: "none", position },
+    // This depends on the sysctl net.ipv4.vs.expire_nodest_conn, which is not in the file.
     cutsSessions: true,
     idleLimits: [],
     ownText: withComment(file, from, to),
@@ -44,20 +44,20 @@ function poolOf({ words, block = [], from, to }: Directive, file: ConfigText): P
   };
 }
 
-function checkOf(server: Directive | undefined, file: ConfigText): PoolCheck | undefined {
+function readCheck(server: Directive | undefined, file: ConfigText): PoolCheck | undefined {
   const found = server?.block?.find(({ name }) => /^[A-Z]+_(CHECK|GET)$/.test(name.text));
   if (found === undefined) return undefined;
   const { name, block } = found;
   const position = file.at(found.from, name.to);
-  const port = Number(directiveIn(block, "connect_port")?.args[0]?.text ?? 0);
+  const port = Number(findDirective(block, "connect_port")?.args[0]?.text ?? 0);
   const at = { position, ...(port > 0 && { port }) };
   if (name.text === "TCP_CHECK") return { kind: "tcp", ...at };
   if (!name.text.endsWith("_GET")) {
     return { kind: "unknown", position, reason: `asks a program (${name.text})` };
   }
   const url = allDirectives(block ?? []);
-  const textOf = (key: string) => directiveIn(url, key)?.args[0]?.text;
-  const pattern = textOf("regex");
+  const getText = (key: string) => findDirective(url, key)?.args[0]?.text;
+  const pattern = getText("regex");
   const bodies: readonly BodyMatch[] =
     pattern === undefined ? [] : [{ pattern, isRegex: true, isNegated: false }];
   return {
@@ -65,7 +65,7 @@ function checkOf(server: Directive | undefined, file: ConfigText): PoolCheck | u
     ...at,
     requestPosition: position,
     method: "GET",
-    path: textOf("path") ?? "/",
+    path: getText("path") ?? "/",
     transport: name.text === "SSL_GET" ? "tls" : "plain",
     bodies,
     hasMacaroon: false,

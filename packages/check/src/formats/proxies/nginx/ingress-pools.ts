@@ -6,15 +6,15 @@ import {
   textAt,
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
-import { spanOr } from "../time-span.ts";
+import { timeoutOrDefault } from "../time-span.ts";
 
 const prefix = "nginx.ingress.kubernetes.io/";
-/** nginx' own default, which the controller keeps. */
+/** nginx's default read timeout, which the ingress controller keeps. */
 const defaultMs = 60_000;
 
 /**
- * The backends of an Ingress that nginx serves, with the idle times of its annotations. Which pod gets a request is
- * decided by the Service behind it.
+ * Returns a pool for each backend of an nginx Ingress, with the idle timeout from its annotations.
+ * The backend's Service, not nginx, selects the pod.
  */
 export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
   if (textAt(root, "kind") !== "Ingress" || !isNginx(root)) return [];
@@ -26,7 +26,7 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
     ),
   ];
   const annotation = (key: string) => textAt(root, "metadata", "annotations", `${prefix}${key}`);
-  const isPassed = annotation("ssl-passthrough") === "true";
+  const isPassthrough = annotation("ssl-passthrough") === "true";
   const isTls = /^(HTTPS|GRPCS)$/i.test(annotation("backend-protocol") ?? "HTTP");
   return backends.flatMap((backend): readonly ProxiedPool[] => {
     const service = nodeAt(backend, "service");
@@ -41,9 +41,9 @@ export function ingressPools(root: YamlNode): readonly ProxiedPool[] {
         servers: [{ name: host, host, ...(port > 0 && { port }), position }],
         check: { kind: "none", position },
         choosesElsewhere: true,
-        ...(!isPassed && { transport: isTls ? "tls" : "plain" }),
+        ...(!isPassthrough && { transport: isTls ? "tls" : "plain" }),
         cutsSessions: true,
-        idleLimits: isPassed ? [] : [idleLimit(root, service)],
+        idleLimits: isPassthrough ? [] : [idleLimit(root, service)],
         fixes: {
           PROXY004: { advice: `Set the annotation ${prefix}proxy-read-timeout: "86400".` },
           PROXY007: {
@@ -59,7 +59,11 @@ function idleLimit(root: YamlNode, backend: YamlNode): IdleLimit {
   const set = findEntry(nodeAt(root, "metadata", "annotations"), `${prefix}proxy-read-timeout`);
   const value = set?.value.kind === "scalar" ? set.value.text : undefined;
   const position = set?.keyPosition ?? backend.position;
-  return { ...spanOr("proxy-read-timeout", value, defaultMs), position, passesPings: false };
+  return {
+    ...timeoutOrDefault("proxy-read-timeout", value, defaultMs),
+    position,
+    passesPings: false,
+  };
 }
 
 function isNginx(root: YamlNode): boolean {

@@ -1,6 +1,6 @@
 import type { NginxDirective } from "./read-nginx.ts";
 
-/** A `proxy_pass` or `grpc_pass`, and its target, with the values of its variables. */
+/** A `proxy_pass` or `grpc_pass` directive, with the variables in its target resolved. */
 export interface NginxPass {
   readonly directive: NginxDirective;
   readonly kind: "http" | "grpc" | "stream";
@@ -11,7 +11,7 @@ export interface NginxPass {
   readonly targetFrom?: number;
   /** `https://`, or empty. */
   readonly scheme: string;
-  /** Further targets that a variable may have. */
+  /** Alternative targets, if a variable can have several values. */
   readonly others: readonly string[];
   readonly upstream: NginxDirective | undefined;
   /** The part of a URL after the target. */

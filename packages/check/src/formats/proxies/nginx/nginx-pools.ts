@@ -7,15 +7,18 @@ import {
   type Transport,
 } from "../../../model/deployment/proxied-pool.ts";
 import type { Edit, Notice, Position } from "../../../model/finding.ts";
-import { addressIn } from "../text/address.ts";
-import { putAt, withComment } from "../text/config-text.ts";
-import { allDirectives, directiveIn } from "../text/read-blocks.ts";
-import { spanOr } from "../time-span.ts";
-import { checkOf } from "./nginx-check.ts";
+import { parseHostAddress } from "../text/address.ts";
+import { replaceAt, withComment } from "../text/config-text.ts";
+import { allDirectives, findDirective } from "../text/read-blocks.ts";
+import { timeoutOrDefault } from "../time-span.ts";
+import { readHealthCheck } from "./nginx-check.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { around, inherited, type NginxDirective, type NginxFile } from "./read-nginx.ts";
 
-/** An upstream, or the single server of a pass, with the passes that use it. */
+/**
+ * An upstream or a directly addressed server, with the `proxy_pass` and `grpc_pass` directives that
+ * use it.
+ */
 export interface NginxPool extends ProxiedPool {
   readonly upstream: NginxDirective | undefined;
   readonly passes: readonly NginxPass[];
@@ -23,19 +26,19 @@ export interface NginxPool extends ProxiedPool {
   readonly serverLines: readonly NginxDirective[];
 }
 
-/** Every pass of a file, except those to a variable without a port whose value is not in the file. */
-function passesOf(file: NginxFile): readonly NginxPass[] {
+/** Finds every `proxy_pass` and `grpc_pass` whose target can be resolved. */
+function findPasses(file: NginxFile): readonly NginxPass[] {
   const all = allDirectives(file.directives);
   const upstreams = all.filter(
     ({ name, block }) => name.text === "upstream" && block !== undefined,
   );
-  const values = valuesOf(all);
+  const values = findValues(all);
   return all.flatMap((directive): NginxPass[] => {
     const [url] = directive.args;
     const name = directive.name.text;
     if ((name !== "proxy_pass" && name !== "grpc_pass") || url === undefined) return [];
-    const [first, ...others] = withValues(url.text, values).map(partsOf);
-    // Of an unknown variable only the port behind it is known here.
+    const [first, ...others] = withValues(url.text, values).map(splitParts);
+    // A target with an unknown variable is only usable if it ends in a literal port.
     if (first === undefined || /^$|\$(?!.*:\d+$)/.test(first.target)) return [];
     const isStream = around(directive, "stream") !== undefined;
     return [
@@ -48,37 +51,37 @@ function passesOf(file: NginxFile): readonly NginxPass[] {
           url.from +
           (/^["']?(?:\w+:\/\/)?/.exec(file.text.slice(url.from, url.to))?.[0].length ?? 0),
         others: others.map(({ target }) => target),
-        upstream: upstreams.find((one) => one.args[0]?.text === first.target),
+        upstream: upstreams.find((item) => item.args[0]?.text === first.target),
       },
     ];
   });
 }
 
-function partsOf(url: string) {
+function splitParts(url: string) {
   const [, scheme = "", target = "", path = ""] =
     /^((?:https?|grpcs?):\/\/)?([^/]+)(\/.*)?$/.exec(url) ?? [];
   return { scheme, target, path };
 }
 
 /** The values that `set` and `map` give to variables. */
-function valuesOf(all: readonly NginxDirective[]): ReadonlyMap<string, readonly string[]> {
+function findValues(all: readonly NginxDirective[]): ReadonlyMap<string, readonly string[]> {
   return new Map(
     all.flatMap(({ name, args: [first, second], block }) => {
       if (name.text === "set" && first !== undefined) return [[first.text, [second?.text ?? ""]]];
       if (name.text !== "map" || second === undefined) return [];
-      const values = (block ?? []).flatMap((one) => one.args[0]?.text ?? []);
+      const values = (block ?? []).flatMap((item) => item.args[0]?.text ?? []);
       return [[second.text, [...new Set(values)]]];
     }),
   );
 }
 
-/** What a text can become; a value may have variables of its own. */
+/** Returns every possible expansion of a string. Values may contain further variables. */
 function withValues(
   text: string,
   values: ReadonlyMap<string, readonly string[]>,
   depth = 0,
 ): readonly string[] {
-  const variable = text.match(/\$\w+/g)?.find((one) => values.has(one));
+  const variable = text.match(/\$\w+/g)?.find((item) => values.has(item));
   if (variable === undefined || depth > 5) return [text];
   return (values.get(variable) ?? []).flatMap((value) =>
     withValues(
@@ -92,15 +95,15 @@ function withValues(
 const isOn = (directive: NginxDirective, name: string) =>
   inherited(directive, name)?.args[0]?.text === "on";
 
-/** The pools of a file: upstreams with a pass, and single servers. */
+/** Returns a pool for each distinct `proxy_pass` or `grpc_pass` target. */
 export function nginxPools(file: NginxFile, notices: Notice[]): readonly NginxPool[] {
   const byTarget = new Map<string, NginxPass[]>();
-  for (const pass of passesOf(file)) {
+  for (const pass of findPasses(file)) {
     byTarget.set(pass.target, [...(byTarget.get(pass.target) ?? []), pass]);
   }
   const pools = [...byTarget.values()].flatMap((passes) => {
     const [first] = passes;
-    return first === undefined ? [] : [poolOf(first, passes, file)];
+    return first === undefined ? [] : [readPool(first, passes, file)];
   });
   for (const { passes } of lndPools(pools)) {
     notices.push(...passes.flatMap((pass) => bufferNotices(pass, file)));
@@ -108,36 +111,40 @@ export function nginxPools(file: NginxFile, notices: Notice[]): readonly NginxPo
   return pools;
 }
 
-/** `10.0.0.1:10009`, `lnd-1`; a Unix socket has no port. */
-export const splitNginxAddress: (text: string) => { host: string; port?: number } = addressIn;
+/**
+ * Splits an address such as `10.0.0.1:10009` or `lnd-1` into host and port. A Unix socket has no
+ * port.
+ */
+export const splitNginxAddress: (text: string) => { host: string; port?: number } =
+  parseHostAddress;
 
-function poolOf(first: NginxPass, passes: readonly NginxPass[], file: NginxFile): NginxPool {
+function readPool(first: NginxPass, passes: readonly NginxPass[], file: NginxFile): NginxPool {
   const { upstream, target, directive } = first;
   const head = upstream?.args[0] ?? directive;
   const position = file.at((upstream ?? directive).from, head.to);
   const serverLines = (upstream?.block ?? []).filter(
     ({ name, args }) => name.text === "server" && !args.some(({ text }) => text === "down"),
   );
-  const serverAt = (text: string, place: Position): PooledServer => ({
+  const serverAt = (text: string, anchor: Position): PooledServer => ({
     name: text,
-    ...addressIn(text),
-    position: place,
+    ...parseHostAddress(text),
+    position: anchor,
   });
   const servers =
     upstream === undefined
-      ? [target, ...first.others].map((one) => serverAt(one, position))
+      ? [target, ...first.others].map((item) => serverAt(item, position))
       : serverLines.flatMap(({ args: [address] }) =>
           address === undefined ? [] : [serverAt(address.text, file.at(address.from, address.to))],
         );
   const isGrpc = servers.some(({ port }) => isGrpcPort(port));
-  const plain = passes.filter((pass) => transportOf(pass) === "plain");
+  const plain = passes.filter((pass) => detectTransport(pass) === "plain");
   const advice =
     "open-source nginx can neither check servers nor close open connections to them: let it forward to " +
     "`leaderlab proxy`, as `leaderlab generate nginx` writes it.";
   const names = new Set(passes.map(({ kind }) => `\`${timeouts[kind].name} 24h;\``));
-  const transport = plain.length > 0 ? "plain" : transportOf(first);
-  const check = checkOf(passes, file, position);
-  const place = (plain[0] ?? first).directive;
+  const transport = plain.length > 0 ? "plain" : detectTransport(first);
+  const check = readHealthCheck(passes, file, position);
+  const anchor = (plain[0] ?? first).directive;
   return {
     subject: `${upstream === undefined ? directive.name.text : "upstream"} ${target}`,
     position,
@@ -147,13 +154,13 @@ function poolOf(first: NginxPass, passes: readonly NginxPass[], file: NginxFile)
     servers,
     check,
     ...(transport !== undefined && { transport }),
-    transportPosition: file.at(place.from, place.to),
+    transportPosition: file.at(anchor.from, anchor.to),
     ...check.detection,
     choosesElsewhere: check.kind === "unknown",
     cutsSessions: check.kind !== "passive" && isOn(directive, "proxy_session_drop"),
-    idleLimits: passes.map((pass) => idleLimitOf(pass, isGrpc, file)),
-    ownText: [upstream, ...passes.flatMap((pass) => leadingTo(pass.directive))]
-      .map((one) => (one === undefined ? "" : withComment(file, one.from, one.to)))
+    idleLimits: passes.map((pass) => readIdleLimit(pass, isGrpc, file)),
+    ownText: [upstream, ...passes.flatMap((pass) => findContext(pass.directive))]
+      .map((item) => (item === undefined ? "" : withComment(file, item.from, item.to)))
       .join("\n"),
     fileText: file.text,
     fixes: {
@@ -164,7 +171,7 @@ function poolOf(first: NginxPass, passes: readonly NginxPass[], file: NginxFile)
         edits: passes.flatMap((pass) => idleEdits(pass, file, "24h")),
       },
       PROXY007: {
-        // A stream that passes on its clients' TLS has no TLS of its own for its checks.
+        // With TLS passthrough, a stream's health checks cannot use TLS.
         advice:
           plain.length === 0
             ? advice
@@ -175,29 +182,39 @@ function poolOf(first: NginxPass, passes: readonly NginxPass[], file: NginxFile)
   };
 }
 
-/** What says for whom a pass is: its location, and the names of its server. */
-function leadingTo(directive: NginxDirective): readonly NginxDirective[] {
-  const names = directiveIn(around(directive, "server")?.block, "server_name");
+/**
+ * Returns the enclosing `location` and the `server_name`, which hint at what a directive is for.
+ */
+function findContext(directive: NginxDirective): readonly NginxDirective[] {
+  const names = findDirective(around(directive, "server")?.block, "server_name");
   return [around(directive, "location") ?? directive, ...(names === undefined ? [] : [names])];
 }
 
-/** Undefined for a stream whose clients' own TLS goes through. Certificates are only verified by a named authority. */
-function transportOf({ directive, kind, isTls }: NginxPass): Transport | undefined {
+/**
+ * Determines the upstream transport, or undefined for TLS passthrough. nginx verifies certificates
+ * only if a CA is set.
+ */
+function detectTransport({ directive, kind, isTls }: NginxPass): Transport | undefined {
   if (isTls) return "tls";
   const listens = around(directive, "server")?.block?.filter(({ name }) => name.text === "listen");
-  const isOpened = listens?.some(({ args }) => args.some(({ text }) => text === "ssl")) === true;
-  return kind === "stream" && !isOpened ? undefined : "plain";
+  const terminatesTls =
+    listens?.some(({ args }) => args.some(({ text }) => text === "ssl")) === true;
+  return kind === "stream" && !terminatesTls ? undefined : "plain";
 }
 
 function tlsEdits(pass: NginxPass, file: NginxFile): readonly Edit[] {
   const { directive, kind, scheme } = pass;
-  if (kind === "stream") return [lineUnder(directive, "proxy_ssl on;", file)];
+  if (kind === "stream") return [insertAfter(directive, "proxy_ssl on;", file)];
   const [url] = directive.args;
   const quoted = /^["']/.test(file.text.slice(url?.from)) ? 1 : 0;
   const from = (url?.from ?? 0) + quoted;
-  // A variable may have the scheme.
+  // The scheme may come from a variable, which cannot be edited here.
   if (!file.text.startsWith(scheme, from)) return [];
-  return putAt(file, { from, to: from + scheme.length }, kind === "grpc" ? "grpcs://" : "https://");
+  return replaceAt(
+    file,
+    { from, to: from + scheme.length },
+    kind === "grpc" ? "grpcs://" : "https://",
+  );
 }
 
 const timeouts = {
@@ -206,15 +223,15 @@ const timeouts = {
   stream: { name: "proxy_timeout", defaultMs: 600_000 },
 } as const;
 
-function idleLimitOf(pass: NginxPass, isGrpc: boolean, file: NginxFile): IdleLimit {
+function readIdleLimit(pass: NginxPass, isGrpc: boolean, file: NginxFile): IdleLimit {
   const { directive, kind } = pass;
   const { name, defaultMs } = timeouts[kind];
   const set = inherited(directive, name);
   const value = set?.args.map(({ text }) => text).join(" ");
-  const place = set ?? directive;
+  const anchor = set ?? directive;
   return {
-    ...spanOr(name, value, defaultMs),
-    position: file.at(place.from, place.to),
+    ...timeoutOrDefault(name, value, defaultMs),
+    position: file.at(anchor.from, anchor.to),
     passesPings: kind === "stream" && isGrpc,
     edit: (toMs) => idleEdits(pass, file, `${toMs}ms`)[0],
   };
@@ -226,11 +243,11 @@ function idleEdits({ directive, kind }: NginxPass, file: NginxFile, span: string
   const [value, last] = [args[0], args.at(-1)];
   return value !== undefined && last !== undefined
     ? ([{ position: file.at(value.from, last.to), text: span }] as const)
-    : ([lineUnder(directive, `${name} ${span};`, file)] as const);
+    : ([insertAfter(directive, `${name} ${span};`, file)] as const);
 }
 
-/** Adds a directive after another one, on a line of its own if that one has its own. */
-function lineUnder({ from, to }: NginxDirective, text: string, file: NginxFile): Edit {
+/** Inserts a directive after another one, on a new line if the other is on its own line. */
+function insertAfter({ from, to }: NginxDirective, text: string, file: NginxFile): Edit {
   const before = file.text.slice(file.text.lastIndexOf("\n", from - 1) + 1, from);
   const gap = /^[ \t]*$/.test(before) ? `\n${before}` : " ";
   return { position: file.at(to, to), text: `${gap}${text}` };

@@ -7,7 +7,7 @@ import { nginxPools } from "./nginx-pools.ts";
 import { readNginx } from "./read-nginx.ts";
 import { nginxEngine } from "./run-nginx.ts";
 
-/** nginx, by a whole configuration or that of a site. */
+/** nginx support, for complete configurations and for site files. */
 export const nginx = {
   name: "nginx",
   fileNames: /(^|\/)nginx[^/]*\.conf$/,

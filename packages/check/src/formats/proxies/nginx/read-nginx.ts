@@ -1,6 +1,6 @@
 import type { SourceText } from "../../../model/files/source-text.ts";
 import { type ConfigText, configText } from "../text/config-text.ts";
-import { type Directive, directiveIn, readBlocks } from "../text/read-blocks.ts";
+import { type Directive, findDirective, readBlocks } from "../text/read-blocks.ts";
 
 /** `name args…;` or `name args… { … }`. */
 export type NginxDirective = Directive;
@@ -10,17 +10,21 @@ export interface NginxFile extends ConfigText {
   readonly directives: readonly NginxDirective[];
 }
 
-/** Reads directives and blocks. Throws SourceError for a quote, a block or a directive without an end. */
+/**
+ * Parses directives and blocks. Throws a SourceError for an unterminated quote, block or directive.
+ */
 export function readNginx(source: SourceText): NginxFile {
   const file = configText(source);
   const syntax = { end: ";", quotes: "\"'", foreignBlocks: /_by_lua_block$/ } as const;
   return { ...file, directives: readBlocks(file, syntax) };
 }
 
-/** The directive with this name that applies at a place: the one in the innermost enclosing block that has it. */
+/**
+ * Returns the effective directive with this name, from the innermost enclosing block that has one.
+ */
 export function inherited(from: NginxDirective, name: string): NginxDirective | undefined {
   for (let at = from.parent; at !== undefined; at = at.parent) {
-    const found = directiveIn(at.block, name);
+    const found = findDirective(at.block, name);
     if (found !== undefined) return found;
   }
   return undefined;

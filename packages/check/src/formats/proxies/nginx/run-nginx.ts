@@ -1,7 +1,7 @@
 import type { Replacement } from "../../../model/files/replace-ranges.ts";
 import { guessProtocol } from "../../../play/proxies/guess-protocol.ts";
 import type { ProxyEngine, RewriteTargets } from "../../../play/proxies/proxy-engine.ts";
-import { addressIn } from "../text/address.ts";
+import { parseHostAddress } from "../text/address.ts";
 import { allDirectives } from "../text/read-blocks.ts";
 import type { NginxPass } from "./nginx-pass.ts";
 import { type NginxPool, nginxPools } from "./nginx-pools.ts";
@@ -11,7 +11,7 @@ import { around, type NginxDirective, readNginx } from "./read-nginx.ts";
 const dropped =
   /^(user|pid|daemon|master_process|error_log|access_log|lock_file|ssl_dhparam|ssl_stapling\w*|resolver|auth_basic\w*|\w+_temp_path|worker_cpu_affinity|worker_processes|worker_priority|worker_rlimit_\w+)$/;
 
-/** nginx, in the foreground and without privileges. */
+/** Runs nginx in the foreground, without privileges. */
 export const nginxEngine: ProxyEngine = {
   program: { name: "nginx", debianPackage: "nginx" },
   fileName: "nginx.conf",
@@ -25,8 +25,8 @@ export const nginxEngine: ProxyEngine = {
     const all = allDirectives(file.directives);
     const pools = nginxPools(file, []).map((pool) => ({
       ...pool,
-      traffic: trafficOfPool(pool),
-      addresses: addressesOf(pool),
+      traffic: detectProtocol(pool),
+      addresses: listAddresses(pool),
     }));
     const listens = all.filter(
       ({ name, parent }) => name.text === "listen" && parent?.name.text === "server",
@@ -38,15 +38,15 @@ export const nginxEngine: ProxyEngine = {
         return {
           pools: pools.filter(({ passes }) => passes.some(isIn)),
           restPrefix: pools
-            .flatMap(({ passes }) => passes.filter(isIn).map(prefixOf))
+            .flatMap(({ passes }) => passes.filter(isIn).map(findPathPrefix))
             .find(Boolean),
           listen: (port) =>
             address === undefined ? [] : [{ ...address, text: `127.0.0.1:${port}` }],
         };
       }),
-      changes: all.flatMap((directive) => changesOf(directive, targets)),
+      changes: all.flatMap((directive) => buildChanges(directive, targets)),
       hint: "no server with a `listen` passes to what looks like lnd",
-      finish: (text) => wholeConfig(text, file.directives, targets),
+      finish: (text) => completeConfig(text, file.directives, targets),
     };
   },
   // Errors before the configuration has been read also go to stderr.
@@ -54,7 +54,7 @@ export const nginxEngine: ProxyEngine = {
   runArgs: (path, folder) => ["-p", folder, "-c", path, "-e", "stderr"],
 };
 
-function trafficOfPool({ passes, servers, upstream }: NginxPool) {
+function detectProtocol({ passes, servers, upstream }: NginxPool) {
   if (passes.some(({ kind }) => kind === "grpc")) return "grpc";
   if (!passes.some(({ kind }) => kind === "stream")) return "rest";
   const listens = passes.flatMap(({ directive }) =>
@@ -69,32 +69,35 @@ function trafficOfPool({ passes, servers, upstream }: NginxPool) {
   });
 }
 
-function addressesOf({ passes, upstream, serverLines, servers }: NginxPool) {
+function listAddresses({ passes, upstream, serverLines, servers }: NginxPool) {
   if (upstream === undefined) {
-    const replace = (place: string) =>
+    const replace = (target: string) =>
       passes.flatMap(({ directive: { args }, scheme, path }) =>
-        args[0] === undefined ? [] : [{ ...args[0], text: `"${scheme}${place}${path}"` }],
+        args[0] === undefined ? [] : [{ ...args[0], text: `"${scheme}${target}${path}"` }],
       );
-    // Of several values of a variable, clients get the first.
+    // If a variable has several values, only the first is tested.
     return servers.slice(0, 1).map(({ host }) => ({ host, replace }));
   }
   return serverLines.flatMap(({ args: [word] }) => {
     if (word === undefined) return [];
-    const { host } = addressIn(word.text);
+    const { host } = parseHostAddress(word.text);
     return [{ host, replace: (text: string) => [{ ...word, text }] }];
   });
 }
 
-/** A location's path precedes lnd's own where proxy_pass has a path that replaces it. */
-function prefixOf({ directive, path }: NginxPass): string | undefined {
+/**
+ * Returns the `location` prefix that clients must add to lnd's paths, if nginx strips it before
+ * forwarding.
+ */
+function findPathPrefix({ directive, path }: NginxPass): string | undefined {
   const location = around(directive, "location");
-  const place = location?.args.at(-1)?.text;
-  if (place === undefined || place === "/" || !place.startsWith("/")) return undefined;
+  const target = location?.args.at(-1)?.text;
+  if (target === undefined || target === "/" || !target.startsWith("/")) return undefined;
   const isReplaced = path === "/" || location?.block?.some(({ name }) => name.text === "rewrite");
-  return isReplaced ? place.replace(/\/$/, "") : undefined;
+  return isReplaced ? target.replace(/\/$/, "") : undefined;
 }
 
-function changesOf(
+function buildChanges(
   { name, args: [value], from, to }: NginxDirective,
   { certificate, nodeCertificates }: RewriteTargets,
 ): readonly Replacement[] {
@@ -112,12 +115,12 @@ function changesOf(
 }
 
 /** Adds the missing outer blocks, and redirects nginx's files to the folder. */
-function wholeConfig(
+function completeConfig(
   text: string,
   directives: readonly NginxDirective[],
   { folder }: RewriteTargets,
 ): string {
-  const has = (name: string) => directives.some((one) => one.name.text === name);
+  const has = (name: string) => directives.some((item) => item.name.text === name);
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
     .map((name) => `${name}_temp_path ${folder}/${name};`)
     .join(" ");

@@ -1,13 +1,13 @@
 /** An address as configurations write it. */
 export interface HostAddress {
-  /** With its `://`, or empty. */
+  /** Includes the `://`. Empty if there is no scheme. */
   readonly scheme: string;
   readonly host: string;
   readonly port?: number;
 }
 
 /** Reads `https://10.0.0.1:8080/path`, `[::1]:80`, `ipv4@lnd:80` or `lnd-1`. A Unix socket has no port. */
-export function addressIn(text: string): HostAddress {
+export function parseHostAddress(text: string): HostAddress {
   if (/^(unix:|\/)/.test(text)) return { scheme: "", host: text };
   const [, scheme = "", host = text, port] =
     /^([a-z0-9+]+:\/\/)?(?:\w+@)?(.*?)(?::\+?(\d+)(?:-\d+)?)?(?:\/.*)?$/.exec(text) ?? [];

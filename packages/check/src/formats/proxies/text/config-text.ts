@@ -9,20 +9,20 @@ export interface Word {
   readonly to: number;
 }
 
-/** A configuration's text, and the positions of its offsets. */
+/** A configuration's text, with a function that converts offsets to line and column positions. */
 export interface ConfigText {
   readonly text: string;
   readonly at: (from: number, to: number) => Position;
 }
 
-/** A text whose offsets can be converted to positions. */
+/** Wraps a source file as a ConfigText. */
 export function configText(source: SourceText): ConfigText {
   const positions = new SourcePositions(source);
   return { text: source.text, at: (from, to) => positions.between(from, to) };
 }
 
-/** Replaces a range of a configuration; no edit when there is no such range. */
-export function putAt(
+/** Returns an edit that replaces a range, or no edits if `range` is undefined. */
+export function replaceAt(
   { at }: ConfigText,
   range: Pick<Word, "from" | "to"> | undefined,
   text: string,
@@ -30,7 +30,7 @@ export function putAt(
   return range === undefined ? [] : [{ position: at(range.from, range.to), text }];
 }
 
-/** A part of a configuration with the comment above it, which may say what it is for. */
+/** Returns a range of the text together with the comment above it, which may reveal its purpose. */
 export function withComment({ text }: ConfigText, from: number, to: number): string {
   const above = text.slice(0, text.lastIndexOf("\n", from - 1) + 1).split("\n");
   above.pop();

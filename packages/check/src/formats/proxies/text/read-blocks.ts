@@ -1,7 +1,7 @@
 import { SourceError } from "../../../model/files/source-error.ts";
 import type { ConfigText, Word } from "./config-text.ts";
 
-/** Words, and the block in braces that may follow them. */
+/** A directive in an nginx-style configuration: a list of words and an optional block. */
 export interface Directive {
   /** Its first word; empty for a block without one. */
   readonly name: Word;
@@ -10,31 +10,33 @@ export interface Directive {
   readonly words: readonly Word[];
   /** The directives between its braces; undefined without a block. */
   readonly block: readonly Directive[] | undefined;
-  /** From its first word to its end: the closing brace, or a semicolon, inclusive. */
+  /** The start offset. `to` is the offset after the closing brace or semicolon. */
   readonly from: number;
   readonly to: number;
-  /** After the opening brace; only for a block. */
+  /** The offset after the opening brace, if there is a block. */
   readonly blockFrom?: number;
   /** The block that contains it. */
   readonly parent: Directive | undefined;
-  /** The blanks before it on its line. */
+  /** The indentation of its line. */
   readonly indent: string;
 }
 
-/** How a language of words and blocks is written. */
+/** The lexical rules of a block-structured configuration language. */
 export interface BlockSyntax {
-  /** What ends a directive without a block. */
+  /** The terminator of a directive without a block. */
   readonly end: ";" | "\n";
   /** The quotes that enclose a word. */
   readonly quotes: string;
-  /** Blocks with this name contain another language. */
+  /** Matches the names of blocks that contain another language, such as Lua. */
   readonly foreignBlocks?: RegExp;
 }
 
 /** Deeper than any real configuration. */
 const maxDepth = 50;
 
-/** Reads directives and blocks. Throws a SourceError for a quote, a block or a directive without an end. */
+/**
+ * Parses directives and blocks. Throws a SourceError for an unterminated quote, block or directive.
+ */
 export function readBlocks(file: ConfigText, syntax: BlockSyntax): readonly Directive[] {
   return new BlockReader(file, syntax).readBlock(undefined, 0);
 }
@@ -53,7 +55,7 @@ class BlockReader {
     this.#endsAtLine = syntax.end === "\n";
   }
 
-  /** Up to the closing brace, or the end of the text when nothing was opened. */
+  /** Reads directives up to the closing brace, or to the end of the text at the top level. */
   readBlock(parent: Directive | undefined, depth: number): readonly Directive[] {
     if (depth > maxDepth) this.#fail(`nested more than ${maxDepth} levels deep`, this.#offset);
     const directives: Directive[] = [];
@@ -65,7 +67,7 @@ class BlockReader {
         this.#fail("this block has no }", parent.from);
       }
       if (char === "}" && (!this.#endsAtLine || /^\}(\s|$)/.test(this.#ahead(2)))) {
-        if (parent === undefined) this.#fail("this } closes nothing", this.#offset);
+        if (parent === undefined) this.#fail("unexpected }", this.#offset);
         return directives;
       }
       directives.push(this.#readDirective(parent, depth));
@@ -130,7 +132,7 @@ class BlockReader {
     return { text: this.#text.slice(from, this.#offset), from, to: this.#offset };
   }
 
-  /** A backslash only escapes quotes; in nginx also itself. */
+  /** Reads a quoted word. A backslash escapes only the quote and, in nginx, another backslash. */
   #readQuoted(from: number, quote: string): Word {
     const escapable = quote === "`" ? "" : this.#endsAtLine ? quote : `${quote}\\`;
     let text = "";
@@ -147,7 +149,7 @@ class BlockReader {
     }
   }
 
-  /** Another language between braces: only the braces are counted. */
+  /** Skips a block in another language by counting braces. */
   #skipForeign(from: number): void {
     for (let depth = 1; ; this.#offset += 1) {
       const char = this.#text[this.#offset];
@@ -158,7 +160,7 @@ class BlockReader {
     }
   }
 
-  /** Skips blanks, comments, and line ends behind a backslash. */
+  /** Skips whitespace, comments and line continuations. */
   #skip(blanks: RegExp): void {
     for (;;) {
       const char = this.#text[this.#offset];
@@ -186,13 +188,13 @@ class BlockReader {
 
 /** Every directive, including those in blocks, in the order of the text. */
 export function allDirectives(directives: readonly Directive[]): readonly Directive[] {
-  return directives.flatMap((one) => [one, ...allDirectives(one.block ?? [])]);
+  return directives.flatMap((item) => [item, ...allDirectives(item.block ?? [])]);
 }
 
 /** The directive of a block with this name. */
-export function directiveIn(
+export function findDirective(
   block: readonly Directive[] | undefined,
   name: string,
 ): Directive | undefined {
-  return block?.find((one) => one.name.text === name);
+  return block?.find((item) => item.name.text === name);
 }

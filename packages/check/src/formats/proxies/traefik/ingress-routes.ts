@@ -3,8 +3,8 @@ import { findEntry, itemsAt, textAt, type YamlNode } from "../../../model/files/
 import { servicePool } from "./traefik-pools.ts";
 
 /**
- * The routes of Traefik's own objects in Kubernetes. One Service chooses among its pods by their readiness; several in
- * one route, such as one for each node, all get traffic.
+ * Returns a pool for each route of an IngressRoute. A single Service selects pods by readiness. If
+ * a route lists several Services, such as one per node, all of them get traffic.
  */
 export function ingressRoutePools(root: YamlNode): readonly ProxiedPool[] {
   const kind = textAt(root, "kind") ?? "";
@@ -18,7 +18,7 @@ export function ingressRoutePools(root: YamlNode): readonly ProxiedPool[] {
     if (first === undefined) return [];
     const { position } = first;
     const scheme = textAt(first, "scheme");
-    // The transport of a Service's own TLS is in another object.
+    // The TLS verification settings are in a separate ServersTransport object.
     const transport = protocol === "tcp" ? undefined : scheme === "https" ? "tls" : "plain";
     const servers = services.map((service) => {
       const host = textAt(service, "name") ?? "";

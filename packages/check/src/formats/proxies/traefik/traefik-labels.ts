@@ -6,33 +6,34 @@ interface Label {
   /** `tcp service lnd` */
   readonly subject: string;
   readonly protocol: "http" | "tcp";
-  /** `healthcheck.path`, in lower case: Traefik ignores it. */
+  /** The option in lower case, such as `healthcheck.path`. Traefik ignores case. */
   readonly option: string;
   readonly value: YamlNode;
-  /** The container that has it, by its service in the compose file. */
+  /** The name of the compose service that has the label. */
   readonly container: string;
 }
 
 const pattern = /^traefik\.(http|tcp)\.services\.([^.]+)\.loadbalancer\.([^=]+)$/i;
 
 /**
- * The services that Traefik makes from the labels of a compose file's containers: those that name one service are its
- * servers. Traefik leaves out a container whose healthcheck fails, but keeps open connections to it.
+ * Returns the Traefik services that a compose file's labels define. Containers that name the same
+ * service are its servers. Traefik skips a container whose healthcheck fails, but keeps existing
+ * connections to it open.
  */
 export function labelledPools(root: YamlNode): readonly ProxiedPool[] {
   const services = nodeAt(root, "services");
   const containers = services?.kind === "map" ? services.entries : [];
-  const labels = containers.flatMap(({ key, value }) => labelsOf(key, value));
+  const labels = containers.flatMap(({ key, value }) => readLabels(key, value));
   const subjects = new Set(labels.map(({ subject }) => subject));
   return [...subjects].flatMap((subject) =>
-    poolOf(
+    readPool(
       labels.filter((label) => label.subject === subject),
       services,
     ),
   );
 }
 
-function labelsOf(container: string, service: YamlNode): readonly Label[] {
+function readLabels(container: string, service: YamlNode): readonly Label[] {
   const labels = nodeAt(service, "labels") ?? nodeAt(service, "deploy", "labels");
   const pairs =
     labels?.kind === "map"
@@ -56,15 +57,19 @@ function labelsOf(container: string, service: YamlNode): readonly Label[] {
   });
 }
 
-function poolOf(labels: readonly Label[], services: YamlNode | undefined): readonly ProxiedPool[] {
+function readPool(
+  labels: readonly Label[],
+  services: YamlNode | undefined,
+): readonly ProxiedPool[] {
   const [first] = labels;
   if (first === undefined) return [];
   const { subject, protocol, value } = first;
   const { position } = value;
-  const textOf = (option: string) => textAt(labels.find((label) => label.option === option)?.value);
+  const getText = (option: string) =>
+    textAt(labels.find((label) => label.option === option)?.value);
   const containers = [...new Set(labels.map(({ container }) => container))];
   const servers = containers.flatMap((name): readonly PooledServer[] => {
-    const own = labels.find((one) => one.container === name && one.option === "server.port");
+    const own = labels.find((entry) => entry.container === name && entry.option === "server.port");
     const port = Number(textAt(own?.value));
     const count = Number(textAt(services, name, "deploy", "replicas") ?? 1) || 1;
     const server = {
@@ -75,11 +80,15 @@ function poolOf(labels: readonly Label[], services: YamlNode | undefined): reado
     };
     return Array.from({ length: count }, () => server);
   });
-  const isTls = textOf("server.scheme") === "https" || textOf("server.tls") === "true";
-  // Whose certificates are accepted is in another file.
+  const isTls = getText("server.scheme") === "https" || getText("server.tls") === "true";
+  // The TLS verification settings are in another file.
   const transport = isTls ? "tls" : protocol === "http" ? "plain" : undefined;
   const pool = servicePool({
-    ...{ subject, protocol, position, servers, transport },
+    subject,
+    protocol,
+    position,
+    servers,
+    transport,
     balancer: asBalancer(labels, position),
     ownText: containers.map((name) => textAt(services, name, "image")).join(" "),
   });
@@ -89,7 +98,7 @@ function poolOf(labels: readonly Label[], services: YamlNode | undefined): reado
   return [{ ...pool, check: { kind: "unknown", position, reason } }];
 }
 
-/** The health check that labels describe, as the dynamic configuration has it. */
+/** Converts health-check labels to the structure of Traefik's dynamic configuration. */
 function asBalancer(labels: readonly Label[], position: YamlNode["position"]): YamlNode {
   const checks = labels.filter(({ option }) => option.startsWith("healthcheck."));
   const entries = checks.map(({ option, value }) => ({

@@ -12,9 +12,9 @@ import {
   type YamlNode,
 } from "../../../model/files/yaml-node.ts";
 import type { Position } from "../../../model/finding.ts";
-import { type CheckSchedule, detectionOf } from "../detection.ts";
-import { addressIn } from "../text/address.ts";
-import { spanMs } from "../time-span.ts";
+import { type CheckSchedule, computeDetection } from "../detection.ts";
+import { parseHostAddress } from "../text/address.ts";
+import { parseProxyDuration } from "../time-span.ts";
 
 /** The services of a dynamic configuration that have servers. */
 export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
@@ -22,40 +22,47 @@ export function traefikPools(root: YamlNode): readonly ProxiedPool[] {
     const services = nodeAt(root, protocol, "services");
     if (services?.kind !== "map") return [];
     return services.entries.flatMap(({ key, keyPosition, value }): readonly ProxiedPool[] => {
-      const balancers = balancersOf(value, services);
+      const balancers = findBalancers(value, services);
       const [balancer] = balancers;
       if (balancer === undefined) return [];
       const named = textAt(balancer, "serversTransport")?.replace(/@.*/, "");
       const connection = nodeAt(root, protocol, "serversTransports", named ?? "");
       const subject = `${protocol} service ${key}`;
       const routers = nodeAt(root, protocol, "routers");
-      const leading = (routers?.kind === "map" ? routers.entries : []).filter(
+      const usingRouters = (routers?.kind === "map" ? routers.entries : []).filter(
         (router) => textAt(router.value, "service")?.replace(/@.*/, "") === key,
       );
-      const ownText = leading.map((router) => `${router.key} ${textAt(router.value, "rule")}`);
-      const servers = balancers.flatMap(serversOf);
-      const transport = transportOf(protocol, balancer, connection);
+      const ownText = usingRouters.map((router) => `${router.key} ${textAt(router.value, "rule")}`);
+      const servers = balancers.flatMap(readServers);
+      const transport = detectTransport(protocol, balancer, connection);
       const service = { subject, protocol, position: keyPosition, balancer, servers, transport };
       return [servicePool({ ...service, ownText: ownText.join(" ") })];
     });
   });
 }
 
-/** What has the servers of a service: its own balancer, or those of the services among which it chooses. */
-function balancersOf(service: YamlNode, services: YamlNode, isNested = false): readonly YamlNode[] {
+/**
+ * Returns a service's load balancer, or those of its members if it is a weighted or failover
+ * service.
+ */
+function findBalancers(
+  service: YamlNode,
+  services: YamlNode,
+  isNested = false,
+): readonly YamlNode[] {
   const balancer = nodeAt(service, "loadBalancer");
   if (balancer !== undefined) return [balancer];
   if (isNested) return [];
   const names = [
-    ...itemsAt(service, "weighted", "services").map((one) => textAt(one, "name")),
+    ...itemsAt(service, "weighted", "services").map((item) => textAt(item, "name")),
     ...["service", "fallback"].map((key) => textAt(service, "failover", key)),
   ];
   return names.flatMap((name) =>
-    balancersOf(nodeAt(services, name ?? "") ?? service, services, true),
+    findBalancers(nodeAt(services, name ?? "") ?? service, services, true),
   );
 }
 
-/** A service of Traefik, from wherever it is configured. */
+/** A Traefik service from a file, container labels or an IngressRoute. */
 export interface TraefikService {
   /** `tcp service lnd`. */
   readonly subject: string;
@@ -65,7 +72,7 @@ export interface TraefikService {
   readonly balancer: YamlNode;
   readonly servers: readonly PooledServer[];
   readonly transport: Transport | undefined;
-  /** What leads to it, which may name lnd. */
+  /** The text of the routers that use it, which is searched for mentions of lnd. */
   readonly ownText?: string;
 }
 
@@ -84,8 +91,8 @@ export function servicePool(service: TraefikService): ProxiedPool {
     subject,
     position,
     servers,
-    check: checkOf(service, check),
-    ...(check !== undefined && detectionOf(scheduleOf(check))),
+    check: readCheck(service, check),
+    ...(check !== undefined && computeDetection(readSchedule(check))),
     ...(transport !== undefined && { transport }),
     cutsSessions: false,
     ownText,
@@ -105,18 +112,21 @@ export function servicePool(service: TraefikService): ProxiedPool {
   };
 }
 
-function serversOf(balancer: YamlNode): readonly PooledServer[] {
+function readServers(balancer: YamlNode): readonly PooledServer[] {
   return itemsAt(balancer, "servers").flatMap((server) => {
     const entry = findEntry(server, "url") ?? findEntry(server, "address");
     if (entry?.value.kind !== "scalar") return [];
     const { text, position } = entry.value;
-    const { host, port } = addressIn(text);
+    const { host, port } = parseHostAddress(text);
     return [{ name: text, host, ...(port !== undefined && { port }), position }];
   });
 }
 
-/** HTTP services connect as their URLs say; TCP services only use TLS of their own with `tls: true`. */
-function transportOf(
+/**
+ * Determines the upstream transport. HTTP services follow their URL's scheme, and TCP services use
+ * TLS only with `tls: true`.
+ */
+function detectTransport(
   protocol: "http" | "tcp",
   balancer: YamlNode,
   connection: YamlNode | undefined,
@@ -135,21 +145,21 @@ function transportOf(
 
 type Check = ReturnType<typeof findEntry>;
 
-function checkOf({ protocol, position, transport }: TraefikService, check: Check): PoolCheck {
+function readCheck({ protocol, position, transport }: TraefikService, check: Check): PoolCheck {
   if (check === undefined) return { kind: "none", position };
-  const place = check.keyPosition;
-  if (protocol === "tcp") return { kind: "tcp", position: place };
+  const location = check.keyPosition;
+  if (protocol === "tcp") return { kind: "tcp", position: location };
   const { value } = check;
-  if (textAt(value, "mode") === "grpc") return { kind: "grpc", position: place };
-  const asked = findEntry(value, "method") ?? findEntry(value, "path");
+  if (textAt(value, "mode") === "grpc") return { kind: "grpc", position: location };
+  const requestField = findEntry(value, "method") ?? findEntry(value, "path");
   const headers = nodeAt(value, "headers");
   const port = Number(textAt(value, "port"));
   const scheme = textAt(value, "scheme");
   const own = scheme === undefined ? transport : scheme === "https" ? "tls" : "plain";
   return {
     kind: "http",
-    position: place,
-    requestPosition: asked?.keyPosition ?? place,
+    position: location,
+    requestPosition: requestField?.keyPosition ?? location,
     method: textAt(value, "method") ?? "GET",
     path: (textAt(value, "path") ?? "/").replace(/\?.*$/, ""),
     ...(port > 0 && { port }),
@@ -160,11 +170,14 @@ function checkOf({ protocol, position, transport }: TraefikService, check: Check
   };
 }
 
-/** Traefik's defaults: every 30 s, for 5 s; one failure is enough. */
-function scheduleOf({ value, keyPosition }: NonNullable<Check>): CheckSchedule {
+/**
+ * Reads the schedule. By default Traefik checks every 30 s with a 5 s timeout, and one failure
+ * marks a server down.
+ */
+function readSchedule({ value, keyPosition }: NonNullable<Check>): CheckSchedule {
   return {
-    intervalMs: spanMs(textAt(value, "interval") ?? "", "s") ?? 30_000,
-    timeoutMs: spanMs(textAt(value, "timeout") ?? "", "s") ?? 5000,
+    intervalMs: parseProxyDuration(textAt(value, "interval") ?? "", "s") ?? 30_000,
+    timeoutMs: parseProxyDuration(textAt(value, "timeout") ?? "", "s") ?? 5000,
     failures: 1,
     position: findEntry(value, "interval")?.keyPosition ?? keyPosition,
   };

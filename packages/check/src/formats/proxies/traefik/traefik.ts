@@ -8,7 +8,10 @@ import type { ProxyFormat } from "../proxy-format.ts";
 import { generateTraefik } from "./generate-traefik.ts";
 import { traefikPools } from "./traefik-pools.ts";
 
-/** Traefik, by its dynamic configuration in YAML or TOML. Labels of containers are read with the compose file. */
+/**
+ * Traefik support, for its dynamic configuration in YAML or TOML. Container labels are read with
+ * the compose file.
+ */
 export const traefik = {
   name: "traefik",
   extensions: ["yaml", "json", "toml"],
@@ -16,11 +19,11 @@ export const traefik = {
     isToml(source)
       ? hasLine(source.text, /^\s*\[+(http|tcp)\.(services|routers)[.\]]/)
       : /^(http|tcp):/m.test(source.text) &&
-        yamlRoots(source).some((root) => isDynamic(named(root))),
+        yamlRoots(source).some((root) => isDynamic(normalizeKeys(root))),
   read(source) {
     const roots = isToml(source)
-      ? [named(readToml(source))]
-      : readYaml(source).map(({ root }) => named(root));
+      ? [normalizeKeys(readToml(source))]
+      : readYaml(source).map(({ root }) => normalizeKeys(root));
     if (roots.some((root) => findEntry(root, "entryPoints")) && !roots.some(isDynamic)) {
       throw new SourceError(
         "this is Traefik's static configuration; services are in the dynamic one: check that",
@@ -38,8 +41,9 @@ const names = new Map(
   ].map((name) => [name.toLowerCase(), name]),
 );
 
-/** Traefik ignores the case of its fields. */
-const named = (root: YamlNode) => withKeys(root, (key) => names.get(key.toLowerCase()) ?? key);
+/** Normalizes the case of field names, which Traefik ignores. */
+const normalizeKeys = (root: YamlNode) =>
+  withKeys(root, (key) => names.get(key.toLowerCase()) ?? key);
 
 function isToml({ file, text }: SourceText): boolean {
   return /\.toml$/.test(file) || hasLine(text, /^\s*\[+(http|tcp|udp|tls)\b[^:]*\]$/);
