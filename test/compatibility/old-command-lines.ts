@@ -7,7 +7,7 @@ import { missingFields, readStored, storedPath } from "./older-versions.ts";
 
 const probes = {
   "ready.sh": "#!/bin/sh\nlncli state | grep -q SERVER_ACTIVE\n",
-  "ready-perl.sh": "#!/bin/sh\nlncli state | perl -0ne 'exit !/SERVER_ACTIVE/'\n",
+  "ready-perl.sh": "#!/bin/sh\nlncli state | perl -e 'exit !grep /SERVER_ACTIVE/, <STDIN>'\n",
 };
 
 /** Shell command lines that worked in an earlier version, with their exit code and a part of their output. */
@@ -23,7 +23,7 @@ const commandLines: readonly (readonly [line: string, code: number, output: RegE
     1,
     /PROBE001/,
   ],
-  ["fix --contract leader --kind script --role readiness --shell dash wrong.sh", 0, /^\+.*lncli/m],
+  ["fix --contract serving --kind script --role readiness --shell dash wrong.sh", 0, /^\+.*lncli/m],
   ["explain PROBE001", 0, /PROBE001/],
   [
     "generate nginx --contract leader --node a=10.0.0.1 --node b=10.0.0.2 --listen :1234 --proxy 127.0.0.1:4321:4322 --proxy-admin 9111",

@@ -74,13 +74,13 @@ test("nodes are held in the given states at the given ports, and can be changed 
 
   const refusals = [
     [["/places/third"], 404, /unknown node third; the nodes are first, second/],
-    [["/nowhere"], 404, /there is no \/nowhere/],
+    [["/nowhere"], 404, /unknown path \/nowhere/],
     [["/places", "POST"], 405, /supports only GET/],
     [["/places/first", "PUT"], 405, /GET or POST/],
     [
       ["/places/first", "POST", '{"state":"SLEEPING"}'],
       400,
-      /no state "SLEEPING"; states: WAITING/,
+      /unknown state "SLEEPING"; states: WAITING/,
     ],
     [["/places/first", "POST", "{}"], 400, /expected a body such as/],
     [["/places/first", "POST", "null"], 400, /expected a body such as/],
@@ -125,13 +125,13 @@ test("a taken port is named, with exit code 1", async () => {
 
 test("bad input gives exit code 2 and a message with the valid values", async () => {
   const refusals = [
-    [["--ports", "SLEEPING=1"], /no state "SLEEPING"; states: WAITING_TO_START/],
+    [["--ports", "SLEEPING=1"], /unknown state "SLEEPING"; states: WAITING_TO_START/],
     [["--ports", "LOCKED=1/2/3"], /takes \[NAME:\]STATE=REST\[\/GRPC\]/],
     [["--ports", "LOCKED=70000"], /whole number from 0 to 65535/],
     [["--ports", "LOCKED=8080/8080"], /port 8080 is given twice/],
     [["--ports", "a:LOCKED,a:LOCKED"], /two nodes are named a/],
     [["--ports", "LOCKED", "--states", "LOCKED"], /--ports cannot be combined with --states/],
-    [["--states", "LOCKED,"], /no state ""/],
+    [["--states", "LOCKED,"], /unknown state ""/],
     [["--rest-port", "65530"], /--rest-port takes a whole number/],
     [["--slow", "0"], /--slow takes a whole number/],
     [["--wrong"], /Unknown option '--wrong'/],

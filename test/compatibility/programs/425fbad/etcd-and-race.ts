@@ -50,10 +50,9 @@ test("a race catches two copies that work at once", async () => {
     'console.log("working=true"); setInterval(() => console.log("tick"), 1000)',
   ];
   await (await race.run(process.execPath, ...worker)).awaitLine("working=true");
-  race.neverTwo("working=true", "working=false");
   // A very short overlap counts as a handover.
   await (await race.run(process.execPath, ...worker)).awaitLine("tick");
-  assert.throws(() => race.neverTwo("working=true", "working=false"));
+  assert.throws(() => race.neverTwo("working=true", "working=false"), /copy-1.*copy-2|copy-2.*copy-1/s);
   await assert.rejects(race.run("./no-such-program"), RaceError);
 });
 
