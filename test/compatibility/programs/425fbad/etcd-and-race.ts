@@ -45,14 +45,14 @@ test("a cluster controls an etcd that the program starts", async () => {
 
 test("a race catches two copies that work at once", async () => {
   await using race = await startRace();
-  const worker = [
-    "-e",
-    'console.log("working=true"); setInterval(() => console.log("tick"), 1000)',
-  ];
-  await (await race.run(process.execPath, ...worker)).awaitLine("working=true");
+  const worker = ["-c", "echo working=true; while sleep 1; do echo tick; done"];
+  await (await race.run("sh", ...worker)).awaitLine("working=true");
   // A very short overlap counts as a handover.
-  await (await race.run(process.execPath, ...worker)).awaitLine("tick");
-  assert.throws(() => race.neverTwo("working=true", "working=false"), /copy-1.*copy-2|copy-2.*copy-1/s);
+  await (await race.run("sh", ...worker)).awaitLine("tick");
+  assert.throws(
+    () => race.neverTwo("working=true", "working=false"),
+    /copy-1.*copy-2|copy-2.*copy-1/s,
+  );
   await assert.rejects(race.run("./no-such-program"), RaceError);
 });
 
