@@ -14,7 +14,7 @@ steps:
   - etcd: { lock: short, ttl: 5s, at: etcd-2, by: hasty }
   - await: { kind: etcdAnswered, client: hasty }
   # The short lease is renewed after 2 s: once the leader is frozen, but before it can be replaced.
-  - after: 1.5s
+  - after: 1.3s
     pause: etcd-1
   - after: 25s
 expect:

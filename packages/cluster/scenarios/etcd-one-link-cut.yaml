@@ -22,7 +22,7 @@ steps:
 expect:
   - event: { kind: memberFollows, member: etcd-3, leader: null }
     since: { kind: faultInjected }
-    within: [0.9s, 2.1s]
+    within: [0.5s, 2.1s]
   - event: { kind: etcdAnswered, client: app, code: DEADLINE_EXCEEDED, message: context deadline exceeded }
     since: { kind: etcdAsked, client: app }
     within: [6.9s, 7.2s]

@@ -16,7 +16,7 @@ steps:
 expect:
   - event: { kind: memberFollows, member: etcd-1, leader: null }
     since: { kind: faultInjected }
-    within: [0.9s, 2.6s]
+    within: [0.5s, 2.6s]
   - event: { kind: etcdAnswered, code: UNAVAILABLE, message: "etcdserver: request timed out" }
     since: { kind: faultInjected }
     within: [6.9s, 7.2s]

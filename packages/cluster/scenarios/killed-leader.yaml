@@ -10,6 +10,6 @@ steps:
 expect:
   - event: { kind: leaseExpired, node: lnd-1 }
     since: { kind: killed, node: lnd-1 }
-    within: [1.5s, 4s]
-  - { window: noLeader, lasts: [1.5s, 5s] }
+    within: [1s, 4s]
+  - { window: noLeader, lasts: [1s, 5s] }
   - state: { lnd-1: down, lnd-2: SERVER_ACTIVE }

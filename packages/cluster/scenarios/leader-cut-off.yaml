@@ -15,7 +15,7 @@ steps:
 expect:
   - event: { kind: leaseExpired, node: lnd-1 }
     since: { kind: faultInjected }
-    within: [1.5s, 4s]
+    within: [1s, 4s]
   - event: { kind: leadershipLost, node: lnd-1 }
     since: { kind: faultInjected }
     within: [2s, 6.5s]

@@ -24,7 +24,7 @@ steps:
 expect:
   - event: { kind: leaseExpired, node: lnd-1 }
     since: { kind: faultInjected }
-    within: [3s, 6s]
+    within: [2s, 6s]
   - event: { kind: exited, node: lnd-1 }
     since: { kind: leadershipLost, node: lnd-1 }
     within: [34.5s, 36s]

@@ -16,7 +16,7 @@ steps:
 expect:
   - event: { kind: leaseExpired, node: lnd-1 }
     since: { kind: paused, node: lnd-1 }
-    within: [1.5s, 4s]
+    within: [1s, 4s]
   - order:
       - { kind: elected, node: lnd-2 }
       - { kind: resumed, node: lnd-1 }

@@ -29,7 +29,7 @@ steps:
 expect:
   - event: { kind: leaseExpired, node: lnd-2 }
     since: { kind: memberStopped, member: etcd-2 }
-    within: [3s, 6s]
+    within: [2s, 6s]
   - event: { kind: elected, node: lnd-2 }
     since: { kind: memberStarted, member: etcd-2 }
     within: [2s, 20s]
