@@ -15,7 +15,7 @@ const commonFlags = {
   json: toggle("Print the reply as JSON."),
 };
 
-/** Creates a command that sends a request to a running playground. It exits with 1 if that fails. */
+/** Creates a command that sends a request to a running playground. */
 export function labCommand(name: LabVerbName): Command {
   const verb = labVerbs[name] as LabVerb<Flags>;
   const line = {

@@ -13,16 +13,14 @@ export const invariantsVerb: LabVerb = {
   examples: ["", "--json"],
   async run({ api, words }) {
     if (words.length > 0) throw new UsageError("this command takes no arguments");
-    const report = await api.get<InvariantReport | null>("invariants");
-    if (!Array.isArray(report?.invariants) || !Array.isArray(report.windows)) {
+    const report = await api.get<Partial<InvariantReport> | null>("invariants");
+    if (!isReport(report)) {
       throw new LabError("the response is not an invariant report; check --api");
     }
-    const {
-      invariants,
-      windows,
-      verdict = "inconclusive",
-      missing = [noVerdict],
-    }: InvariantReport = report;
+    const { invariants, windows, missing = [noVerdict] } = report;
+    // An older playground sends no verdict, but its violations still count.
+    const hasFailed = invariants.some(({ holds }) => holds === false);
+    const verdict = hasFailed ? "fail" : (report.verdict ?? "inconclusive");
     const exercised = invariants.filter(({ holds }) => holds !== null).length;
     const conclusion = {
       pass: [
@@ -43,6 +41,18 @@ export const invariantsVerb: LabVerb = {
 };
 
 const noVerdict = "this playground does not report what it exercised; upgrade it";
+
+function isReport(reply: Partial<InvariantReport> | null): reply is InvariantReport {
+  const { invariants, windows, verdict = "inconclusive", missing = [] } = reply ?? {};
+  return (
+    Array.isArray(invariants) &&
+    invariants.every((status) => Array.isArray(status?.violations)) &&
+    Array.isArray(windows) &&
+    windows.every((summary) => Array.isArray(summary?.open)) &&
+    Array.isArray(missing) &&
+    Object.hasOwn(verdictCodes, verdict)
+  );
+}
 
 function formatInvariant(status: InvariantStatus): readonly string[] {
   const { name, says, holds, violations, checks, missing } = status;

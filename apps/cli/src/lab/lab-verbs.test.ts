@@ -169,6 +169,9 @@ test("invariants exits with 0 only for a pass, and with 2 when there is no evide
       /Inconclusive:\n {2}start a node/,
     ],
     [report, 2, /upgrade it/],
+    [{ ...report, verdict: "maybe" }, 2, /not an invariant report/],
+    [{ ...report, invariants: [null] }, 2, /not an invariant report/],
+    [{ ...report, invariants: [{ name: "a", holds: false, violations: [] }] }, 1, /was violated/],
     [{}, 2, /not an invariant report/],
     [() => Response.json(null, { status: 500 }), 2, /HTTP 500/],
     [
