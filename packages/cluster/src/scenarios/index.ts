@@ -21,6 +21,7 @@ export {
   type Expectation,
   eventPatternSchema,
   expectationSchema,
+  type ParsedScenario,
   type Scenario,
   scenarioJsonSchema,
   scenarioSchema,

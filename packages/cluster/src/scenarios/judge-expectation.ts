@@ -26,12 +26,16 @@ export interface ScenarioRecord {
 
 type RecordedEvents = Pick<ScenarioRecord, "events" | "endMs">;
 
-/** Returns true if `event` has every field of `pattern`, with equal values. */
+/** Returns true if `event` has every field of `pattern`, with equal values. `nodes` is unordered. */
 export function matches(event: TimelineEvent, pattern: EventPattern): boolean {
   const fields = event as unknown as Readonly<Record<string, unknown>>;
   return Object.entries(pattern).every(
-    ([field, value]) => JSON.stringify(fields[field]) === JSON.stringify(value),
+    ([field, value]) => toComparable(field, fields[field]) === toComparable(field, value),
   );
+}
+
+function toComparable(field: string, value: unknown): string {
+  return JSON.stringify(field === "nodes" && Array.isArray(value) ? value.toSorted() : value);
 }
 
 /** Formats an expectation as one line. */
@@ -122,10 +126,9 @@ function explainVacuous(expectation: Expectation, record: ScenarioRecord): strin
   const matching = findWindows(expectation, record);
   if (matching.length === 0)
     return explainUnmatchable({ kind: "windowOpened", window, ...(nodes && { nodes }) }, events);
-  const hasEnded = matching.some(
-    ({ isOpen, durationMs }) =>
-      !isOpen && checkDuration(durationMs, lasts, record.slackMs) === undefined,
-  );
+  const fitsAndEnded = ({ isOpen, durationMs }: (typeof matching)[number]) =>
+    !isOpen && checkDuration(durationMs, lasts, record.slackMs) === undefined;
+  const hasEnded = isLimit(lasts) ? matching.every(fitsAndEnded) : matching.some(fitsAndEnded);
   return hasEnded ? undefined : stillOpen;
 }
 
@@ -193,9 +196,18 @@ function judgeWindow(
     return checkDuration(service.longestMs(getEndMs(record)), lasts, slackMs);
   }
   const matching = findWindows({ window, ...(nodes && { nodes }) }, record);
-  if (matching.length === 0) return parseSpan(lasts[0]) === 0 ? undefined : "there was none";
+  if (isLimit(lasts)) {
+    const longestMs = matching.reduce((max, { durationMs }) => Math.max(max, durationMs), 0);
+    return checkDuration(longestMs, lasts, slackMs);
+  }
+  if (matching.length === 0) return "there was none";
   const problems = matching.map(({ durationMs }) => checkDuration(durationMs, lasts, slackMs));
   return problems.includes(undefined) ? undefined : problems[0];
+}
+
+/** Returns true if the range starts at zero, which makes it a limit on every window. */
+export function isLimit([min]: readonly [string, string]): boolean {
+  return parseSpan(min) === 0;
 }
 
 function getEndMs({ events, endMs }: RecordedEvents): number {

@@ -3,6 +3,8 @@ import { test } from "node:test";
 import { startMemoryCluster } from "../cluster/start-memory-cluster.ts";
 import { playPhase } from "./play-phase.ts";
 import { runScenario, scenarioCluster } from "./run-scenario.ts";
+import type { Scenario } from "./scenario.ts";
+import { ScenarioRun } from "./scenario-run.ts";
 import { buildScenario, runUntil, withoutLnd } from "./testing/run-until.ts";
 
 async function run(fields: object) {
@@ -48,6 +50,13 @@ test("`never` is inconclusive if its pattern could not have matched", async () =
     [{ kind: "exited", code: "1" }, /type number/],
     [{ kind: "exited", node: null }, /node is never null/],
     [{ kind: "exited", node: "lnd-9" }, /lnd-9 never ran/],
+    [{ kind: "exited", node: "etcd" }, /etcd is not a node/],
+    [{ kind: "killed", node: "app" }, /app is not a node/],
+    [{ kind: "failover", to: "proxy" }, /proxy is not a node/],
+    [{ kind: "clientKilled", client: "lnd-1" }, /lnd-1 is not an etcd client/],
+    [{ kind: "deposedWrite" }, /nothing wrote to a node/],
+    [{ kind: "violation", invariant: "clusterRecovers" }, /leaderlab sim/],
+    [{ kind: "violation", invariant: "proxyReachesLeader" }, /no request went through the proxy/],
     [{ kind: "failover", to: "lnd2" }, /lnd2 never ran/],
     [{ kind: "state", state: "LOKED" }, /did you mean LOCKED/],
     [{ kind: "windowOpened", window: "splitBrain" }, /use one of overlap/],
@@ -57,7 +66,7 @@ test("`never` is inconclusive if its pattern could not have matched", async () =
     [{ kind: "memberStopped" }, /set `etcdMembers`/],
     [{ kind: "channelClosed" }, /no channel was opened/],
     [{ kind: "paymentEnded" }, /add a `pay` step/],
-    [{ kind: "lockLost", client: "app" }, /no client sent a matching request/],
+    [{ kind: "lockLost", client: "app" }, /lock was never acquired/],
     [{ kind: "etcdAnswered", key: "other" }, /no client sent a matching request/],
   ] as const;
   const steps = [serving, { etcd: { get: "k" } }, wait];
@@ -99,6 +108,42 @@ test("a window that could not have opened, or has not closed, is inconclusive", 
   for (const window of ["noLeader", "noInvoice"]) {
     await assertInconclusive({ ...outage, expect: [{ window, lasts }] }, /still open/);
   }
+});
+
+test("a short window does not excuse a longer one", async () => {
+  const outage = (after: string) => [{ pause: "lnd-1" }, { after, resume: "lnd-1" }, wait];
+  const steps = [serving, ...outage("100ms"), ...outage("3s")];
+  const expect = [
+    { window: "noLeader", lasts: ["0s", "1s"] },
+    { window: "noLeader", lasts: ["0s", "4s"] },
+    { window: "noLeader", lasts: ["50ms", "1s"] },
+  ];
+  const { verdicts } = await run({ nodes: 1, ttl: "60s", steps, expect });
+  assert.deepEqual(
+    verdicts.slice(0, 3).map(({ problem, missing }) => problem ?? missing),
+    ["it took 3.00 s", undefined, undefined],
+  );
+  const stillOpen = [serving, ...outage("100ms"), { pause: "lnd-1" }, wait];
+  await assertInconclusive(
+    { nodes: 1, ttl: "60s", steps: stillOpen, expect: [expect[1]] },
+    /still open/,
+  );
+});
+
+test("a pattern's nodes match in any order", async () => {
+  const steps = [serving, cut, { await: { kind: "windowOpened", window: "overlap" } }, wait];
+  const never = { kind: "windowOpened", nodes: ["lnd-2", "lnd-1"] };
+  assert.equal((await run({ steps, expect: [{ never }] })).verdict, "fail");
+});
+
+test("a lock that was never acquired cannot be lost", async () => {
+  const lock = (by: string) => ({ etcd: { lock: "job", ttl: "5s", by } });
+  const steps = [lock("first"), wait, lock("second"), wait];
+  const expect = ["first", "second"].map((client) => ({ never: { kind: "lockLost", client } }));
+  await assertInconclusive(
+    { ...withoutLnd, steps, expect },
+    /^never lockLost second: .*acquired.*$/,
+  );
 });
 
 test("an open window lasts until the end of the run, which may take hours", async () => {
@@ -199,14 +244,21 @@ test("a phase follows the same rule", async () => {
   assert.equal(await verdictWith(cut, wait), "pass");
 });
 
-test("a scenario without the settings of later releases still runs", async () => {
-  const {
-    proxy: _,
-    probes: __,
-    peers: ___,
-    channels: ____,
-    ...scenario
-  } = buildScenario({ steps: [serving, wait], expect: noExit });
+test("a scenario literal written for the first release still compiles and runs", async () => {
+  const scenario: Scenario = {
+    scenario: "a",
+    title: "a",
+    nodes: 2,
+    ttl: "3s",
+    startsNodes: true,
+    supervised: false,
+    fabrics: ["memory"],
+    steps: [serving, { inject: { kind: "blackhole", link: "lnd-2:etcd" } }, wait],
+    expect: noExit,
+  };
   await using cluster = await startMemoryCluster({ seed: 1, ...scenarioCluster(scenario) });
   assert.equal((await runScenario(scenario, cluster)).holds, true);
+  const stepwise = await ScenarioRun.start({ scenario, seed: 1 });
+  await stepwise.runToEnd(60_000);
+  assert.equal(stepwise.outcome().holds, true);
 });

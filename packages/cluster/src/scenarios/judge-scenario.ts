@@ -3,10 +3,9 @@ import type { ActiveFault } from "../faults/active-fault.ts";
 import { describeFault } from "../faults/fault-table.ts";
 import { countChecks } from "../invariants/invariant-report.ts";
 import { decideVerdict, type RunVerdict } from "../invariants/verdict.ts";
-import { parseSpan } from "../time/parse-span.ts";
 import type { InvariantChecks } from "../timeline/invariant-table.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
-import { type ExpectationResult, judgeInvariants } from "./judge-expectation.ts";
+import { type ExpectationResult, isLimit, judgeInvariants } from "./judge-expectation.ts";
 import type { Expectation, Scenario } from "./scenario.ts";
 
 /** The result of a scenario. */
@@ -50,8 +49,7 @@ export class StepLog {
 
 /** A finished run. */
 export interface FinishedScenario {
-  readonly scenario: Pick<Scenario, "expect" | "lnd" | "wrongPassword"> &
-    Partial<Pick<Scenario, "peers" | "channels">>;
+  readonly scenario: Pick<Scenario, "expect" | "lnd" | "wrongPassword" | "peers" | "channels">;
   readonly cluster: Pick<Cluster, "nodes" | "invariants">;
   readonly events: readonly TimelineEvent[];
   readonly log: StepLog;
@@ -150,6 +148,6 @@ function findMissingObservations({ scenario, log, problems }: FinishedScenario):
 
 /** Returns true if the expectation holds as long as nothing happens. */
 function isAboutAbsence(expectation: Expectation): boolean {
-  if ("window" in expectation) return parseSpan(expectation.lasts[0]) === 0;
+  if ("window" in expectation) return isLimit(expectation.lasts);
   return "never" in expectation;
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { readScenario } from "./read-scenario.ts";
-import type { Scenario } from "./scenario.ts";
+import type { ParsedScenario } from "./scenario.ts";
 
 /** The built-in scenarios. Each reproduces a failure observed with real lnd or etcd. */
 const folder = fileURLToPath(new URL("../../scenarios/", import.meta.url));
@@ -15,7 +15,7 @@ export function scenarioNames(): readonly string[] {
 }
 
 /** Returns the built-in scenario with this name, or undefined if there is none. */
-export function namedScenario(name: string): Scenario | undefined {
+export function namedScenario(name: string): ParsedScenario | undefined {
   if (!scenarioNames().includes(name)) return undefined;
   const file = `${name}.yaml`;
   return readScenario(readFileSync(`${folder}${file}`, "utf8"), file);

@@ -1,7 +1,7 @@
 import { nearest } from "@leaderlab/options";
 import { type CST, type Document, isNode, LineCounter, Parser, parseDocument } from "yaml";
 import * as z from "zod";
-import { type Scenario, scenarioSchema } from "./scenario.ts";
+import { type ParsedScenario, scenarioSchema } from "./scenario.ts";
 
 /**
  * An invalid scenario. Each line of the message starts with a position, such as `mine.yaml:3:5:`.
@@ -27,7 +27,7 @@ const maxNodes = 50_000;
  * Parses a scenario from YAML. `name` is the file name to use in error messages. Throws a
  * ScenarioError with the position of every error.
  */
-export function readScenario(text: string, name: string): Scenario {
+export function readScenario(text: string, name: string): ParsedScenario {
   return readYaml(scenarioSchema, text, name);
 }
 

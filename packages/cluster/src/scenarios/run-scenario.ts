@@ -11,19 +11,14 @@ import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { describePattern, judgeExpectations, matches, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
-import type { EventPattern, Scenario, ScenarioStep } from "./scenario.ts";
+import { type EventPattern, type Scenario, type ScenarioStep, withDefaults } from "./scenario.ts";
 import { startClients } from "./scenario-clients.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
-
-type LaterSettings = "proxy" | "probes" | "peers" | "channels";
-
-/** A scenario that may lack the settings that were added after the first release. */
-type ScenarioInput = Omit<Scenario, LaterSettings> & Partial<Pick<Scenario, LaterSettings>>;
 
 const defaultAwaitTimeoutMs = 120_000;
 
 /** Returns the cluster options that a scenario needs, for either runtime. */
-export function scenarioCluster(scenario: ScenarioInput): AnyClusterOptions {
+export function scenarioCluster(scenario: Scenario): AnyClusterOptions {
   const { healthCheck = {}, lnd = {}, wrongPassword = [], peers = [] } = scenario;
   const check = Object.entries(healthCheck).map(
     ([field, value]) => `--healthcheck.leader.${field}=${value}`,
@@ -50,11 +45,11 @@ export function scenarioCluster(scenario: ScenarioInput): AnyClusterOptions {
  * const { verdict, missing } = await runScenario(scenario, cluster);
  */
 export async function runScenario(
-  input: ScenarioInput,
+  input: Scenario,
   cluster: Cluster,
   { slackMs = 0 }: { readonly slackMs?: number } = {},
 ): Promise<Required<ScenarioOutcome>> {
-  const scenario = { proxy: false, probes: false, peers: [], channels: [], ...input };
+  const scenario = withDefaults(input);
   const events: TimelineEvent[] = [...cluster.timeline.events];
   const unsubscribe = cluster.timeline.onEvent((event) => events.push(event));
   const stopSupervising = scenario.supervised ? supervise(cluster) : () => {};

@@ -10,7 +10,7 @@ import type { StatePredicate } from "../clients/probe-state.ts";
 import { type ReadinessProbes, startReadinessProbes } from "../clients/readiness-probes.ts";
 import type { Cluster } from "../cluster/running-cluster.ts";
 import { parseSpan } from "../time/parse-span.ts";
-import type { Scenario } from "./scenario.ts";
+import type { ParsedScenario } from "./scenario.ts";
 
 /** Configures which wallet states pass the nodes' probes. */
 export interface ScenarioProbes {
@@ -31,7 +31,7 @@ export function startClients(
     probes,
     invoices,
     isDryRun = false,
-  }: Pick<Scenario, "probes" | "invoices"> & { readonly isDryRun?: boolean },
+  }: Pick<ParsedScenario, "probes" | "invoices"> & { readonly isDryRun?: boolean },
   cluster: Cluster,
   { readiness: accepts, liveness, settings = {} }: ScenarioProbes = {},
 ): () => void {

@@ -7,7 +7,7 @@ import { watchLedger } from "../lightning/watch-ledger.ts";
 import { awaitEvent } from "../timeline/await-event.ts";
 import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { networkOf } from "./lab-network.ts";
-import type { Scenario, ScenarioStep } from "./scenario.ts";
+import type { ParsedScenario, ScenarioStep } from "./scenario.ts";
 
 /** The payment timeout, in seconds. */
 const paymentTimeoutSeconds = 10;
@@ -31,7 +31,7 @@ export class ScenarioNetwork {
    * scenario has no peers.
    */
   static async open(
-    { peers, channels }: Pick<Scenario, "peers" | "channels">,
+    { peers, channels }: Pick<ParsedScenario, "peers" | "channels">,
     cluster: Cluster,
   ): Promise<ScenarioNetwork | undefined> {
     const { ledger } = cluster.lightning;

@@ -7,7 +7,13 @@ import type { TimelineEvent } from "../timeline/timeline-event.ts";
 import { type ExpectationResult, judgeExpectations, walletStates } from "./judge-expectation.ts";
 import { judgeScenario, type ScenarioOutcome, StepLog } from "./judge-scenario.ts";
 import { runSteps, scenarioCluster } from "./run-scenario.ts";
-import type { Expectation, Scenario, ScenarioStep } from "./scenario.ts";
+import {
+  type Expectation,
+  type ParsedScenario,
+  type Scenario,
+  type ScenarioStep,
+  withDefaults,
+} from "./scenario.ts";
 import { type ScenarioProbes, startClients } from "./scenario-clients.ts";
 import { ScenarioNetwork } from "./scenario-network.ts";
 
@@ -37,7 +43,7 @@ export interface ScenarioRunOptions {
  */
 export class ScenarioRun {
   readonly #cluster: Cluster;
-  readonly #scenario: Scenario;
+  readonly #scenario: ParsedScenario;
   readonly #log = new StepLog();
   readonly #events: TimelineEvent[];
   readonly #problems: string[] = [];
@@ -49,7 +55,8 @@ export class ScenarioRun {
   #isDone = false;
 
   private constructor(cluster: Cluster, options: ScenarioRunOptions) {
-    const { scenario, extraSteps = [], probes, isDryRun = false } = options;
+    const { extraSteps = [], probes, isDryRun = false } = options;
+    const scenario = withDefaults(options.scenario);
     this.#cluster = cluster;
     this.#scenario = scenario;
     this.#programs = new EtcdPrograms(cluster);

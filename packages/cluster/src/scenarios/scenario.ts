@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { etcdRequestSchema } from "../clients/etcd-request.ts";
-import { faultSchema } from "../faults/fault-table.ts";
+import { type FaultSpec, faultSchema } from "../faults/fault-table.ts";
 import { periodSchema, spanRange, spanSchema } from "../time/span-schema.ts";
 import { windowNames } from "../timeline/window-table.ts";
 
@@ -30,6 +30,9 @@ export const channelSchema = z.strictObject({
   pushed: satoshis.exactOptional().describe("the other side's initial balance"),
 });
 
+/** Typed so that a literal may have the fields of any fault. `cluster.inject` validates it. */
+const injectedFault: z.ZodType<FaultSpec | { kind: string }> = faultSchema;
+
 const step = z
   .strictObject({
     after: spanSchema.exactOptional().describe("how long to wait before this step"),
@@ -43,7 +46,7 @@ const step = z
     kill: node.exactOptional().describe("like kill -9; also works on an etcd client"),
     pause: node.exactOptional().describe("like SIGSTOP; also works on an etcd client"),
     resume: node.exactOptional().describe("like SIGCONT"),
-    inject: faultSchema.exactOptional().describe("injects a fault until it is undone"),
+    inject: injectedFault.exactOptional().describe("injects a fault until it is undone"),
     as: z.string().min(1).exactOptional().describe("a name for the injected fault, for undo"),
     undo: z.string().min(1).exactOptional().describe("the name of an injected fault"),
     pay: z
@@ -158,8 +161,22 @@ export const scenarioSchema = z.strictObject({
   expect: z.array(expectationSchema).max(1000),
 });
 
-/** A scenario: actions on a cluster, and the expected results. */
-export type Scenario = z.infer<typeof scenarioSchema>;
+/** A scenario with every default filled in, as `readScenario` returns it. */
+export type ParsedScenario = z.infer<typeof scenarioSchema>;
+
+type OptionalSettings = "proxy" | "probes" | "peers" | "channels";
+
+/**
+ * A scenario: actions on a cluster, and the expected results. By default it has no proxy, probes,
+ * peers or channels.
+ */
+export type Scenario = Omit<ParsedScenario, OptionalSettings> &
+  Partial<Pick<ParsedScenario, OptionalSettings>>;
+
+/** Fills in the settings that a scenario may omit. */
+export function withDefaults(scenario: Scenario): ParsedScenario {
+  return { proxy: false, probes: false, peers: [], channels: [], ...scenario };
+}
 
 /** One step of a scenario. */
 export type ScenarioStep = Scenario["steps"][number];

@@ -23,6 +23,12 @@ const preconditions: readonly Precondition[] = [
     advice: "no node ever served; await SERVER_ACTIVE in the first step",
   },
   {
+    kinds: /^deposedWrite$/,
+    isMet: (event) =>
+      event.kind === "paymentSent" || (event.kind === "invoiceAdded" && !event.isDryRun),
+    advice: "nothing wrote to a node; set `invoices`, or add a `pay` step",
+  },
+  {
     kinds: /^violation$/,
     isMet: ({ kind }) => kind === "elected",
     advice: "no node was ever elected; start one",
@@ -58,7 +64,6 @@ const preconditions: readonly Precondition[] = [
 const clientRequests: Readonly<Record<string, RegExp>> = {
   etcdAnswered: /./,
   changeSeen: /watch/,
-  lockLost: /lock/,
 };
 
 /**
@@ -69,6 +74,10 @@ export function explainUnmatchable(
   pattern: EventPattern,
   events: readonly TimelineEvent[],
 ): string | undefined {
+  // That a node never starts is a fair expectation, even if it appears nowhere else.
+  if (pattern.kind === "nodeStarted" && /^lnd-\d+$/.test(String(pattern["node"]))) {
+    return describeImpossibleField(pattern);
+  }
   const unmet = preconditions.find(
     ({ kinds, isMet }) => kinds.test(pattern.kind) && !events.some(isMet),
   );
@@ -76,7 +85,10 @@ export function explainUnmatchable(
     describeImpossibleField(pattern) ??
     unmet?.advice ??
     explainUnknownName(pattern, events) ??
+    explainWrongRole(pattern, events) ??
     explainImpossibleWindow(pattern, events) ??
+    explainUncheckedInvariant(pattern, events) ??
+    explainMissingLock(pattern, events) ??
     explainMissingRequest(pattern, events)
   );
 }
@@ -94,12 +106,62 @@ function explainUnknownName(
     if (event.kind === "channelOpened" || event.kind === "paymentSent")
       known.add(event.from).add(event.to);
   }
-  // That a node never starts is a fair expectation, even if it appears nowhere else.
-  if (pattern.kind === "nodeStarted" && /^lnd-\d+$/.test(String(pattern["node"]))) return undefined;
   const unknown = ["node", "nodes", "member", "leader", "client", "from", "to", "by", "target"]
     .flatMap((field) => pattern[field])
     .find((name) => typeof name === "string" && !known.has(name));
   return unknown === undefined ? undefined : `${unknown} never ran; check the name, or start it`;
+}
+
+/** Finds a name in a field for another role, such as an etcd member under `node`. */
+function explainWrongRole(
+  pattern: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  const namesNodes = pattern.kind === "failover" || pattern.kind === "proxyTurned";
+  const roles = [
+    ["node", "a node", ["node", "nodes", ...(namesNodes ? ["from", "to"] : [])]],
+    ["member", "an etcd member", ["member", "leader"]],
+    ["client", "an etcd client", ["client"]],
+  ] as const;
+  for (const [role, description, fields] of roles) {
+    const names = new Set(events.map((event) => Reflect.get(event, role)));
+    const wrong = fields
+      .flatMap((field) => pattern[field])
+      .find((name) => typeof name === "string" && !names.has(name));
+    if (wrong !== undefined) return `${wrong} is not ${description}; check the name and the kind`;
+  }
+  return undefined;
+}
+
+function explainUncheckedInvariant(
+  { invariant }: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  if (invariant === "clusterRecovers" || invariant === "proxyFindsLeader") {
+    return `${invariant} is only checked by \`leaderlab sim\`; expect a \`state\` instead`;
+  }
+  if (invariant !== "proxyReachesLeader") return undefined;
+  const has = (kind: TimelineEvent["kind"]) => events.some((event) => event.kind === kind);
+  return has("proxyStarted") && has("invoiceAdded")
+    ? undefined
+    : "no request went through the proxy; set `proxy: true` and `invoices`";
+}
+
+function explainMissingLock(
+  pattern: EventPattern,
+  events: readonly TimelineEvent[],
+): string | undefined {
+  if (pattern.kind !== "lockLost") return undefined;
+  const wasAcquired = events.some(
+    (event) =>
+      event.kind === "etcdAnswered" &&
+      event.request === "lock" &&
+      event.code === "OK" &&
+      (["client", "key"] as const).every(
+        (field) => (pattern[field] ?? event[field]) === event[field],
+      ),
+  );
+  return wasAcquired ? undefined : "the lock was never acquired; check the names, and await it";
 }
 
 function explainImpossibleWindow(
