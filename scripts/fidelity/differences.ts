@@ -124,7 +124,7 @@ export const lndDifferences: readonly Difference[] = [
   },
   {
     topic: "wallet",
-    here: "The seed is a real aezeed, and the identity is the one lnd derives from it. Passwords are stored as a scrypt hash at a lower cost than lnd's, so unlocking takes about 50 ms. InitWallet with an extended key or watch-only accounts is refused by name, and so are channel backups in InitWallet and UnlockWallet: call RestoreChannelBackups afterwards. A wallet made from an existing seed does not rescan the chain.",
+    here: "The seed is a real aezeed, and the identity is the one lnd derives from it. Passwords are stored as a scrypt hash at a lower cost than lnd's, so unlocking takes about 50 ms. InitWallet with an extended key or watch-only accounts is refused by name. A wallet made from an existing seed does not rescan the chain.",
   },
   {
     topic: "timing",
@@ -137,6 +137,14 @@ export const lndDifferences: readonly Difference[] = [
   {
     topic: "TLS to Postgres",
     here: "`require`, `verify-ca` and `verify-full` work, with `sslrootcert`, `sslcert` and `sslkey` from the DSN only. `prefer` and `allow` connect without TLS. Errors about certificates are shorter than lnd's.",
+  },
+  {
+    topic: "silent Postgres",
+    here: "A shutdown waits at most 30 s for the database, even without `--db.postgres.timeout`.",
+  },
+  {
+    topic: "REST request bodies",
+    here: "A JSON body with more than 1,000,000 values is refused.",
   },
   {
     topic: "Signer",

@@ -77,6 +77,7 @@ export type {
   Surroundings,
 } from "./host/host-environment.ts";
 export { ListenError } from "./host/listeners.ts";
+export { makeFolder } from "./host/make-folder.ts";
 export { createMemoryFiles } from "./host/memory-files.ts";
 export { createRestHandler } from "./host/rest-handler.ts";
 export { scratchMachine, thisMachine } from "./host/this-machine.ts";

@@ -239,3 +239,12 @@ test("a folder that others have tampered with fails a join cleanly, and never a 
   await assert.rejects(network.join(identity, async () => settled));
   assert.deepEqual(readdirSync(folder), [identity.slice(0, 20)]);
 });
+
+test("a file in place of the folder gives an error that says what to do", async () => {
+  const folder = newFolder();
+  writeFileSync(folder, "");
+  await assert.rejects(
+    createFolderNetwork(folder, createVirtualClock()).join(identity, async () => settled),
+    /Lightning network's folder: mkdir .*: not a directory\. Choose another folder/,
+  );
+});

@@ -1,8 +1,8 @@
-import { mkdirSync, renameSync, rmSync, statSync, unlinkSync } from "node:fs";
+import { renameSync, rmSync, statSync, unlinkSync } from "node:fs";
 import { createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Clock } from "@leaderlab/clock";
-import { socketNameDigits } from "@leaderlab/lnd-node";
+import { makeFolder, socketNameDigits } from "@leaderlab/lnd-node";
 import type { LightningNetwork } from "../htlc/lightning-network.ts";
 import { answerPayment, dial, sendPayment } from "./payment-socket.ts";
 
@@ -21,7 +21,7 @@ export function createFolderNetwork(folder: string, clock: Clock): LightningNetw
   const socketPath = (identity: string) => join(folder, identity.slice(0, socketNameDigits));
   return {
     async join(identity, receive) {
-      mkdirSync(folder, { recursive: true, mode: 0o700 });
+      createNetworkFolder(folder);
       const path = socketPath(identity);
       const connections = new Set<Socket>();
       const server = createServer((socket) => {
@@ -90,5 +90,16 @@ function tryUnlink(path: string): void {
     unlinkSync(path);
   } catch {
     // A socket that stays behind refuses connections, like that of a killed node.
+  }
+}
+
+function createNetworkFolder(folder: string): void {
+  try {
+    makeFolder(folder);
+  } catch (error) {
+    const reason = (error as Error).message;
+    throw Object.assign(error as Error, {
+      message: `unable to create the Lightning network's folder: ${reason}. Choose another folder.`,
+    });
   }
 }

@@ -20,6 +20,11 @@ export function isConflict(error: unknown): boolean {
   return retryable.has((error as PostgresError).code ?? "");
 }
 
+/** Returns whether the driver gave up waiting for a response. Its error has no code. */
+export function isQueryTimeout(error: unknown): boolean {
+  return error instanceof Error && error.message === "Query read timeout";
+}
+
 /** Formats a statement's error as lnd's driver does. Mirrors: pgx v5 pgconn.PgError. */
 export function statementFailure(error: unknown): string {
   const { severity, message, code } = error as PostgresError;

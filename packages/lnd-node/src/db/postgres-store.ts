@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import type { Clock, Random } from "@leaderlab/clock";
 import { withDeadline } from "@leaderlab/election";
 import type pg from "pg";
@@ -6,13 +5,21 @@ import { LndError } from "../errors/index.ts";
 import { postgresTexts } from "../errors/postgres-texts.ts";
 import { DatabaseError, type KeyValueStore } from "./key-value-store.ts";
 import { type PostgresDsn, parsePostgresDsn } from "./postgres-dsn.ts";
-import { connectFailure, statementFailure } from "./postgres-failure.ts";
+import { connectFailure, isQueryTimeout, statementFailure } from "./postgres-failure.ts";
+import { createPostgresPool, type PostgresPool } from "./postgres-pool.ts";
 import { getTlsOptions } from "./postgres-tls.ts";
 import { PostgresTx, postgresTables } from "./postgres-tx.ts";
 import { retryConflicts } from "./retry-conflicts.ts";
 
 /** How long to wait for a connection. */
 const connectTimeoutMs = 30_000;
+/**
+ * How much later the driver's own timeouts fire. They only drop the connections of a silent server,
+ * so they must not preempt a more specific error.
+ */
+const driverGraceMs = 1000;
+/** The longest delay that Node's timers support. */
+const maxTimerMs = 2 ** 31 - 1;
 /** The pool size with `--db.postgres.maxconnections=0`, which means unlimited in lnd. */
 const maxConnections = 100;
 /** The advisory lock that guards table creation. The value is arbitrary. */
@@ -40,18 +47,16 @@ export interface PostgresStoreOptions {
  */
 export async function openPostgresStore(options: PostgresStoreOptions): Promise<KeyValueStore> {
   const dsn = parsePostgresDsn(options.dsn);
-  // Loaded lazily, because most nodes use another backend.
-  const { Pool } = createRequire(import.meta.url)("pg") as typeof pg;
-  const pool = new Pool({
+  const pool = createPostgresPool({
     ...dsn,
     ssl: getTlsOptions(dsn),
     max: options.maxConnections > 0 ? options.maxConnections : maxConnections,
-    ...(options.timeoutMs > 0 && { statement_timeout: options.timeoutMs }),
+    connectionTimeoutMillis: connectTimeoutMs + driverGraceMs,
+    ...(options.timeoutMs > 0 && {
+      statement_timeout: options.timeoutMs,
+      query_timeout: Math.min(options.timeoutMs + driverGraceMs, maxTimerMs),
+    }),
   });
-  // Without listeners, a lost connection would crash the process. The pool listens to a client only
-  // while it is idle, and replaces it; in a transaction, the pending or next query rejects.
-  pool.on("error", () => {});
-  pool.on("connect", (client) => client.on("error", () => {}));
   const store = new PostgresStore(pool, dsn, options);
   try {
     await store.createTables();
@@ -63,14 +68,14 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
 }
 
 class PostgresStore implements KeyValueStore {
-  readonly #pool: pg.Pool;
+  readonly #pool: PostgresPool;
   readonly #dsn: PostgresDsn;
   readonly #options: PostgresStoreOptions;
   /** The clients that are in a transaction. */
   readonly #active = new Set<pg.PoolClient>();
   #ended: Promise<void> | undefined;
 
-  constructor(pool: pg.Pool, dsn: PostgresDsn, options: PostgresStoreOptions) {
+  constructor(pool: PostgresPool, dsn: PostgresDsn, options: PostgresStoreOptions) {
     this.#pool = pool;
     this.#dsn = dsn;
     this.#options = options;
@@ -100,7 +105,7 @@ class PostgresStore implements KeyValueStore {
   view: KeyValueStore["view"] = (work) => this.#transact((client) => work(new PostgresTx(client)));
 
   close(): Promise<void> {
-    this.#ended ??= this.#pool.end();
+    this.#ended ??= this.#pool.close();
     return this.#ended;
   }
 
@@ -122,7 +127,7 @@ class PostgresStore implements KeyValueStore {
       await client.query("COMMIT");
       return result;
     } catch (error) {
-      isBroken = !(await tryRollback(client));
+      isBroken = isQueryTimeout(error) || !(await tryRollback(client));
       throw isBroken ? this.#connectionError(error) : error;
     } finally {
       if (this.#active.delete(client)) client.release(isBroken);
@@ -134,6 +139,7 @@ class PostgresStore implements KeyValueStore {
     const { signal } = this.#options;
     if (signal.aborted) return new DatabaseError((signal.reason as Error).message);
     if (error instanceof LndError || error instanceof DatabaseError) return error;
+    if (isQueryTimeout(error)) return new DatabaseError(postgresTexts.deadlineExceeded);
     return new DatabaseError(statementFailure(error), { cause: error });
   }
 

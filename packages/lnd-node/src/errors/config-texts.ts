@@ -18,6 +18,8 @@ export const configTexts = {
   /** Not in lnd: an invalid `--sim.*` flag. */
   simulation: (flag: string, value: string, reason: string) =>
     `invalid value "${value}" for --${flag}: ${reason}`,
+  createFolder: (path: string, reason: string) =>
+    validating(`Failed to create lnd directory '${path}': ${reason}`),
   failedToLoad: (text: string) => `failed to load config: ${text}`,
   incorrectUsage: (programName: string) => `Use ${programName} -h to show usage`,
   noConfigFile: (path: string) => `specified config file does not exist in ${path}`,

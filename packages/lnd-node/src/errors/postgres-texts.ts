@@ -17,6 +17,8 @@ export const postgresTexts = {
   handshake: (reason: string) => `failed to write startup message: ${reason}`,
   /** The message of Go's database/sql for a call after `Close`. */
   closed: "sql: database is closed",
+  /** Go's message for an expired context. */
+  deadlineExceeded: "context deadline exceeded",
   /** lnd's message when a serializable transaction keeps conflicting. */
   retriesExceeded: "db tx retries exceeded",
 } as const;

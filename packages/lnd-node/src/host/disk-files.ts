@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { readFile, replaceFile } from "@leaderlab/files";
 import type { Files } from "./files.ts";
+import { makeFolder } from "./make-folder.ts";
 
 /** The read limit. The largest file that a node reads is its channel backup. */
 const maxFileBytes = 64 * 1024 ** 2;
@@ -12,7 +13,5 @@ export const diskFiles: Files = {
   write: replaceFile,
   replace: replaceFile,
   remove: (path) => rmSync(path),
-  makeFolder(path) {
-    mkdirSync(path, { recursive: true, mode: 0o700 });
-  },
+  makeFolder,
 };

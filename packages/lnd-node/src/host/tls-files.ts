@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { hostname, networkInterfaces } from "node:os";
 import { dirname } from "node:path";
@@ -13,6 +13,7 @@ import {
 } from "@leaderlab/rpc/certificate";
 import type { LndConfig } from "../config/lnd-config.ts";
 import type { Log } from "../log/log.ts";
+import { makeFolder } from "./make-folder.ts";
 
 const dayMs = 86_400_000;
 /** The names that lnd adds to its certificate for connections without a host. */
@@ -124,8 +125,7 @@ async function createFiles(
     extendedKeyUsage: ["serverAuth"],
     serialNumber: deps.random.nextBytes(16),
   });
-  for (const path of [certPath, keyPath])
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  for (const path of [certPath, keyPath]) makeFolder(dirname(path));
   writeFileSync(certPath, files.cert, { mode: 0o644 });
   writeFileSync(keyPath, files.key, { mode: 0o600 });
   return files;

@@ -4,6 +4,7 @@ import { createVirtualClock } from "@leaderlab/clock";
 import { EtcdClientError } from "@leaderlab/election";
 import { NaiveEtcd } from "@leaderlab/election/testing";
 import * as lnd from "@leaderlab/proto/lnd";
+import { Deferred } from "../async/deferred.ts";
 import { DatabaseError } from "../db/key-value-store.ts";
 import { assertHas } from "../testing/assert-has.ts";
 import { MemoryNode } from "../testing/memory-node.ts";
@@ -255,6 +256,30 @@ test("a database that fails to close is logged, and the leader still resigns and
   assert.deepEqual(eventKinds(node).slice(2), ["resigning", "resigned", "exited"]);
   assert.deepEqual(await exited, { code: 0 });
   assertLogged(node, ["ERR LTND Unable to close the database: input/output error"]);
+});
+
+test("a shutdown waits 30 seconds for a Postgres that does not answer", async () => {
+  const unanswered = new Deferred<void>();
+  const node: MemoryNode = new MemoryNode({
+    clock,
+    seed: 1,
+    machine: {
+      async openLocalStore(_config, { signal }) {
+        signal.addEventListener("abort", () => unanswered.resolve());
+        return node.store;
+      },
+    },
+    createServer: () => ({
+      createEndpoints: (builtIn) => builtIn,
+      open: async () => ({ onStopping: () => unanswered.promise }),
+    }),
+  });
+  await run(node, "--noseedbackup", "--db.backend=postgres", "--db.postgres.dsn=postgres://db");
+  void node.process.stop();
+  await clock.advance(29_000);
+  assert.equal(getExit(node), undefined);
+  await clock.advance(2000);
+  assert.deepEqual(getExit(node), { code: 0 });
 });
 
 test("a node whose wallet or root key was overwritten says that its database is corrupt", async () => {

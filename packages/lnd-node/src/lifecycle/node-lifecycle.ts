@@ -4,6 +4,7 @@ import type { Call } from "@leaderlab/rpc";
 import { Deferred } from "../async/deferred.ts";
 import type { LndConfig } from "../config/lnd-config.ts";
 import { LndError, mainErrorText, startupTexts } from "../errors/index.ts";
+import { postgresTexts } from "../errors/postgres-texts.ts";
 import type { HostEnvironment } from "../host/host-environment.ts";
 import { watchLeadership } from "../leader/health-check.ts";
 import type { Candidacy, LeaderElector } from "../leader/leader-elector.ts";
@@ -23,6 +24,8 @@ import { startElector } from "./start-elector.ts";
 /** How long the startup steps take, modelled on a real lnd on a small machine. */
 const stepMs = { startRpc: 150, startServer: 50 } as const;
 const resignTimeoutMs = 5000;
+/** How long a shutdown waits for Postgres. The etcd backend has its own timeout of that length. */
+const postgresStopTimeoutMs = 30_000;
 /**
  * The delay between a shutdown request and the shutdown, so that StopDaemon's response gets sent.
  */
@@ -268,7 +271,11 @@ export class NodeLifecycle {
     const { clock, log } = this.#deps;
     if (this.#hasServerStarted) {
       this.#serverStarted.resolve();
+      const giveUp = () => this.#database.abort(new Error(postgresTexts.deadlineExceeded));
+      const usesPostgres = this.#config.db.backend === "postgres";
+      const timer = usesPostgres ? clock.setTimer(postgresStopTimeoutMs, giveUp) : undefined;
       await this.#cleanUp("stop the server", async () => this.#unlocked?.hooks.onStopping?.());
+      timer?.cancel();
     }
     this.#unlocked?.macaroons.lock();
     await this.#closeDatabase();

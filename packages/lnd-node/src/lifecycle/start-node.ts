@@ -3,6 +3,7 @@ import { type CreateInterceptor, createRouter, type Router } from "@leaderlab/rp
 import type { LndConfig } from "../config/lnd-config.ts";
 import { masterRelease } from "../config/lnd-release.ts";
 import { resolveConfig } from "../config/resolve-config.ts";
+import { configTexts } from "../errors/config-texts.ts";
 import type { HostEnvironment, OpenPorts } from "../host/host-environment.ts";
 import type { Candidacy } from "../leader/leader-elector.ts";
 import type { Log } from "../log/log.ts";
@@ -87,9 +88,21 @@ export async function startNode(
     requestShutdown: () => lifecycle.requestShutdown("Received shutdown request."),
   });
   const router = createLazyRouter(() => createNodeRouter(config, deps, lifecycle, server));
-  for (const folder of config.folders) machine.files.makeFolder(folder);
+  createFolders(config, machine);
   const ports = await machine.openPorts(router, { config, clock, random, log });
   return runNode(config, lifecycle, server, ports);
+}
+
+/** Creates lnd's directories. Throws the machine's error, with lnd's message. */
+function createFolders({ folders }: LndConfig, { files }: HostEnvironment): void {
+  for (const folder of folders) {
+    try {
+      files.makeFolder(folder);
+    } catch (error) {
+      const reason = configTexts.createFolder(folder, (error as Error).message);
+      throw Object.assign(error as Error, { message: configTexts.failedToLoad(reason) });
+    }
+  }
 }
 
 /** Creates the router. Each call passes the overrides, the state check and the macaroon check. */
