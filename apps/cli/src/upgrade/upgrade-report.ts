@@ -82,14 +82,16 @@ function summarize({ version, failure, nodes, usageError }: VersionRun): RunSumm
 /** Adds up the counts of several nodes, sorted by method name. */
 function mergeMethods(methods: readonly MethodUsage[]): readonly MethodUsage[] {
   return [...new Set(methods.map(({ name }) => name))].sort().map((name) => {
-    const total = (field: Exclude<keyof MethodUsage, "name">) =>
+    const total = (field: Exclude<keyof MethodUsage, "name" | "replacement">) =>
       sum(methods.map((method) => (method.name === name ? method[field] : 0)));
+    const replacement = methods.find((method) => method.name === name)?.replacement;
     return {
       name,
       calls: total("calls"),
       succeeded: total("succeeded"),
       failed: total("failed"),
       notSimulated: total("notSimulated"),
+      ...(replacement !== undefined && { replacement }),
     };
   });
 }

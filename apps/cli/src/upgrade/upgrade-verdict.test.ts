@@ -14,11 +14,14 @@ function run(
 ): Run {
   const methods = Object.entries(calls).map(
     ([name, outcome]): MethodUsage => ({
-      name: `lnrpc.${name}`,
+      name: `${name.startsWith("Router.") ? "routerrpc" : "lnrpc"}.${name}`,
       calls: 1,
       succeeded: Number(outcome === "succeeded"),
       failed: Number(outcome === "failed"),
       notSimulated: Number(outcome === "notSimulated"),
+      ...(name === "Lightning.SendPaymentSync" && {
+        replacement: "routerrpc.Router.SendPaymentV2",
+      }),
     }),
   );
   const node = {
@@ -84,6 +87,41 @@ const inconclusiveRuns: readonly (readonly [string, Run, Run, string, RegExp])[]
     run({ ...ready, ...rejected }),
     "noSuccessfulCalls",
     /calls to Lightning\.GetInfo succeeded/,
+  ],
+  [
+    "only the wallet's creation succeeds",
+    run({ "WalletUnlocker.InitWallet": "succeeded", ...rejected }),
+    run({ "WalletUnlocker.InitWallet": "succeeded", ...rejected }),
+    "noSuccessfulCalls",
+    /calls to Lightning\.GetInfo succeeded/,
+  ],
+  [
+    "only the readiness check goes to the new version",
+    run(getInfo),
+    { ...run(ready), nodes: [...run(ready).nodes, ...run(getInfo, { nodeVersion: "0.20" }).nodes] },
+    "noCalls",
+    /0\.21 only called nodes of other versions/,
+  ],
+  [
+    "a removed method is skipped, and an unrelated one is new",
+    run({ ...getInfo, "Lightning.SendPaymentSync": "succeeded" }),
+    run(plus("succeeded")),
+    "partialRun",
+    /called Lightning\.SendPaymentSync on lnd 0\.20 but not/,
+  ],
+  [
+    "several methods are skipped, and only one is new",
+    run({ ...plus("succeeded"), "Lightning.ListPeers": "succeeded" }),
+    run({ ...getInfo, "Lightning.ListInvoices": "succeeded" }),
+    "partialRun",
+    /AddInvoice, Lightning\.ListPeers/,
+  ],
+  [
+    "the second run is cached after a readiness check",
+    run(getInfo),
+    run(ready),
+    "partialRun",
+    /called Lightning\.GetInfo/,
   ],
   [
     "the program ignores a new error",
@@ -156,6 +194,34 @@ test("a program that needs the new version passes, with a warning", () => {
 
 test("a program that fails only on the new version is broken by the upgrade", () => {
   assert.equal(compare(run(plus("succeeded")), run(rejected, failing)).verdict, "breaks");
+});
+
+test("a program that falls back on a replacement that it already used passes", () => {
+  const v2 = run({ "Router.SendPaymentV2": "succeeded" });
+  const legacy = run({ "Lightning.SendPaymentSync": "succeeded" });
+  const from = { ...v2, nodes: [...v2.nodes, ...legacy.nodes] };
+  assert.equal(compare(from, { ...v2, nodes: [...v2.nodes, ...v2.nodes] }).verdict, "works");
+  assert.equal(compare(from, v2).reason, "partialRun");
+});
+
+test("a program that cannot even start on the old version passes, with a warning", () => {
+  assert.match(compare(run({}, failing), run(getInfo)).summary, /works on .* It fails on 0\.20/);
+});
+
+test("an unsimulated call that the program tolerated does not excuse a new failure", () => {
+  const calls = plus("notSimulated");
+  assert.equal(compare(run(calls), run({ ...calls, ...rejected }, failing)).verdict, "breaks");
+});
+
+test("a pass points out a second run with far fewer calls, and calls to other versions", () => {
+  const { nodes } = run(getInfo);
+  const pinned = run(getInfo, { nodeVersion: "0.20" }).nodes;
+  const { summary } = compare(
+    { failure: undefined, nodes: [...nodes, ...nodes, ...nodes] },
+    { failure: undefined, nodes: [...nodes, ...pinned] },
+  );
+  assert.match(summary, /0\.20 made 3 calls\. If your test runner caches/);
+  assert.match(summary, /Calls to nodes of other versions \(1\) were not counted/);
 });
 
 test("a long list of methods is truncated", () => {

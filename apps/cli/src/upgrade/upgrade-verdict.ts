@@ -39,7 +39,11 @@ const evidenceChecks = {
     return `The calls to a node that the program started were not recorded (${error}). Check that the temporary folder has free space and that the program does not clear it.`;
   },
   noCalls({ from, to }: Runs) {
-    const idle = [to, from].find(({ calls }) => calls === 0);
+    // A program that needs the new version may fail on the old one before its first call.
+    const idle = (to.passed && !from.passed ? [to] : [to, from]).find(
+      ({ calls, methods, otherVersionCalls }) =>
+        calls === 0 || (otherVersionCalls > 0 && methods.every(isReadinessCheck)),
+    );
     if (idle === undefined) return undefined;
     if (idle.otherVersionCalls > 0) {
       return `The run on lnd ${idle.version} only called nodes of other versions. Remove the version option from startLnd, startNetwork or leaderlab lnd.`;
@@ -48,14 +52,20 @@ const evidenceChecks = {
       ? "The program never called a node. Point it at LND_ADDRESS, or set its own variables with --env."
       : `The program made no calls to lnd ${idle.version}. ${idle.passed ? disableCache : "Check its output to see why it stopped early."}`;
   },
-  notSimulated({ to }: Runs) {
-    const names = listMethods(to.methods.filter(({ notSimulated }) => notSimulated > 0));
+  notSimulated({ from, to }: Runs) {
+    // A rejection that the program survived on the old version does not explain a new failure.
+    const tolerated = from.passed && !to.passed ? from.methods.filter(isNotSimulated) : [];
+    const names = listMethods(
+      to.methods.filter(
+        (method) => isNotSimulated(method) && !tolerated.some(({ name }) => name === method.name),
+      ),
+    );
     if (names === "") return undefined;
     return `leaderlab does not simulate some of the program's calls to ${names} (see docs/fidelity.md). Skip the tests that make them, and run those against a real lnd.`;
   },
   noSuccessfulCalls({ to }: Runs) {
-    // The State service needs no macaroon, so a readiness check succeeds even if all real calls are rejected.
-    const others = to.methods.filter(({ name }) => !name.startsWith("lnrpc.State."));
+    // State and WalletUnlocker need no macaroon, so they succeed even if all other calls are rejected.
+    const others = to.methods.filter(({ name }) => !/^lnrpc\.(State|WalletUnlocker)\./.test(name));
     const relevant = others.length > 0 ? others : to.methods;
     if (!to.passed || relevant.some(({ succeeded }) => succeeded > 0)) return undefined;
     return `The program passed, but none of its calls to ${listMethods(relevant) || "a node"} succeeded on lnd ${to.version}. Check that it sends LND_MACAROON_HEX, and that it does not ignore errors.`;
@@ -71,12 +81,9 @@ const evidenceChecks = {
     const skipped = from.methods.filter(
       ({ name, succeeded }) => succeeded > 0 && !to.methods.some((other) => other.name === name),
     );
-    // A program that switches to a newer method skips the old one on purpose.
-    const hasSwitched = to.methods.some(
-      ({ name, succeeded }) => succeeded > 0 && !hasSucceeded(from, name),
-    );
-    if (!to.passed || skipped.length === 0 || hasSwitched) return undefined;
-    return `The program called ${listMethods(skipped)} on lnd ${from.version} but not on ${to.version}. ${disableCache}`;
+    const unexplained = findUnexplained(skipped, { from, to });
+    if (!to.passed || unexplained.length === 0) return undefined;
+    return `The program called ${listMethods(unexplained)} on lnd ${from.version} but not on ${to.version}. ${disableCache}`;
   },
 };
 
@@ -116,12 +123,55 @@ function describePass({ from, to }: Runs): string {
   return [
     `The program works on lnd ${to.version}: ${to.succeeded} of ${to.calls} calls succeeded, to ${listMethods(exercised)}.`,
     ...(unproven.length > 0 ? [`No call to ${listMethods(unproven)} succeeded.`] : []),
+    // Polling and retries make the counts vary, so a large drop is only a hint.
+    ...(from.calls > 2 * to.calls
+      ? [`The run on ${from.version} made ${from.calls} calls. ${disableCache}`]
+      : []),
+    ...(to.otherVersionCalls > 0
+      ? [`Calls to nodes of other versions (${to.otherVersionCalls}) were not counted.`]
+      : []),
     ...(from.passed ? [] : [`It fails on ${from.version}, so upgrade lnd before you deploy it.`]),
   ].join(" ");
 }
 
-function hasSucceeded({ methods }: RunSummary, name: string): boolean {
-  return methods.some((method) => method.name === name && method.succeeded > 0);
+/**
+ * Returns the skipped methods that the program did not swap for another one. A method with an
+ * official replacement is explained by additional calls to that. Other methods need one newly used
+ * method each.
+ */
+function findUnexplained(
+  skipped: readonly MethodUsage[],
+  { from, to }: Runs,
+): readonly MethodUsage[] {
+  const isReplaced = ({ replacement = "" }: MethodUsage) =>
+    countSuccesses(to, replacement) > countSuccesses(from, replacement);
+  const newlyUsed = to.methods.filter(
+    (method) =>
+      method.succeeded > 0 &&
+      !hasSucceeded(from, method.name) &&
+      !isReadinessCheck(method) &&
+      !skipped.some(({ replacement }) => replacement === method.name),
+  );
+  const others = skipped.filter(({ replacement }) => replacement === undefined);
+  return skipped.filter((method) =>
+    others.includes(method) ? others.length > newlyUsed.length : !isReplaced(method),
+  );
+}
+
+function isReadinessCheck({ name }: MethodUsage): boolean {
+  return name.startsWith("lnrpc.State.");
+}
+
+function isNotSimulated({ notSimulated }: MethodUsage): boolean {
+  return notSimulated > 0;
+}
+
+function countSuccesses({ methods }: RunSummary, name: string): number {
+  return methods.find((method) => method.name === name)?.succeeded ?? 0;
+}
+
+function hasSucceeded(run: RunSummary, name: string): boolean {
+  return countSuccesses(run, name) > 0;
 }
 
 const maxListedMethods = 8;

@@ -40,6 +40,8 @@ export interface MethodUsage {
   readonly failed: number;
   /** Calls that the real lnd supports and the simulation rejected. Not included in `failed`. */
   readonly notSimulated: number;
+  /** The full name of the method to use instead, if this one is deprecated or removed. */
+  readonly replacement?: string;
 }
 
 /** The parts of a node's API that clients have used. */
@@ -100,9 +102,11 @@ export class UsageCounter {
         return "pass";
       },
       end: (error) => {
-        if (hasResponded || error?.code === "CANCELLED") return;
-        const failure = error?.code === "UNIMPLEMENTED" ? "notSimulated" : "failed";
-        this.#countOutcome(call.method, error === undefined ? "succeeded" : failure);
+        // A stream may reach something that is not simulated after its first response.
+        if (error?.code === "UNIMPLEMENTED") this.#countOutcome(call.method, "notSimulated");
+        else if (!hasResponded && error?.code !== "CANCELLED") {
+          this.#countOutcome(call.method, error === undefined ? "succeeded" : "failed");
+        }
       },
     };
   };
@@ -128,7 +132,11 @@ export class UsageCounter {
   #increment(method: MethodDefinition, field: "calls" | Outcome): void {
     const name = methodName(method);
     const empty = { name, calls: 0, succeeded: 0, failed: 0, notSimulated: 0 };
-    const usage = this.#methods.get(name) ?? empty;
+    const replacement = methodName(methodReplacements[method.name] ?? method);
+    const usage = this.#methods.get(name) ?? {
+      ...empty,
+      ...(replacement !== name && { replacement }),
+    };
     this.#methods.set(name, { ...usage, [field]: usage[field] + 1 });
   }
 

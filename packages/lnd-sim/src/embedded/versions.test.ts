@@ -181,6 +181,7 @@ test("a use has the version that added it only when the oldest one lacks it, and
   counter.onUnknown("field", "routerrpc.SendPaymentRequest.cancelable");
   const { calls, uses } = counter.usage;
   assert.deepEqual([calls, uses.map(({ versions }) => "added" in versions)], [1, [false, true]]);
+  assert.equal(counter.usage.methods?.[0]?.replacement, "routerrpc.Router.SendPaymentV2");
   counter.clear();
   assert.deepEqual(counter.usage, { calls: 0, uses: [] });
 });
