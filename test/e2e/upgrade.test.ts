@@ -77,7 +77,14 @@ test("the JSON report has the outcome of each call, and every field that 425fbad
     },
     { name: "lnrpc.Lightning.GetInfo", calls: 1, succeeded: 1, failed: 0, notSimulated: 0 },
     { name: "lnrpc.Lightning.ListPayments", calls: 2, succeeded: 1, failed: 1, notSimulated: 0 },
-    { name: "lnrpc.Lightning.SendPaymentSync", calls: 1, succeeded: 0, failed: 1, notSimulated: 0 },
+    {
+      name: "lnrpc.Lightning.SendPaymentSync",
+      calls: 1,
+      succeeded: 0,
+      failed: 1,
+      notSimulated: 0,
+      replacement: "routerrpc.Router.SendPaymentV2",
+    },
   ]);
   const stored = JSON.parse(readStored("425fbad", "reports/upgrade.json"));
   assert.deepEqual(missingFields(stored, report), []);
