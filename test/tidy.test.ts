@@ -195,6 +195,7 @@ test("nothing is left over and nothing names this machine or a package registry"
       "X" + "XX\\b",
       "@ts-ig" + "nore",
       "\\.on" + "ly\\(",
+      "\\bon" + "ly: true",
       "registry\\.np" + "mjs",
       "/wor" + "k/",
     ].join("|"),

@@ -77,8 +77,12 @@ export async function runProcess(file, script, timeoutMs, variables = {}) {
   process.off("exit", killGroup);
   killGroup();
   run.seconds = (performance.now() - began) / 1000;
-  if (run.results.some(({ isPassed }) => !isPassed)) return run;
-  if (code !== 0) run.problem ??= `ended with ${signal ?? `exit code ${code}`}`;
-  else if (unfinished > 0 || run.results.length === 0) run.problem = "ended before its tests did";
+  // A failed test explains exit code 1, but nothing else.
+  const expectedCode = run.results.some(({ isPassed }) => !isPassed) ? 1 : 0;
+  if (code !== 0 && code !== expectedCode) {
+    run.problem ??= `ended with ${signal ?? `exit code ${code}`}`;
+  } else if (unfinished > 0 || run.results.length === 0) {
+    run.problem ??= "ended before its tests did";
+  }
   return run;
 }

@@ -84,6 +84,8 @@ test("a quarantined test is listed with its reason, and excuses no other failure
   assert.deepEqual([alone.status, alone.summary], [0, "1 passed, 0 failed, 1 skipped"]);
   assert.match(alone.stdout, /b\.test\.ts: fails once\n +a known race/);
   assert.equal(runTests({ b: failsOnce + fails }, { quarantined: "fails once" }).status, 1);
+  const crashes = `test("crashes", () => process.exit(3));`;
+  assert.equal(runTests({ b: failsOnce + crashes }, { quarantined: "fails once" }).status, 1);
 });
 
 test("--quick and --slow divide the files by name", () => {
