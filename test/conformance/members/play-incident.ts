@@ -1,3 +1,6 @@
+import { once } from "node:events";
+import { createRealClock } from "@leaderlab/clock/real";
+import { withDeadline } from "@leaderlab/election";
 import { tickMs } from "./expected.ts";
 import type { Incident } from "./incident.ts";
 import type { MemberCluster } from "./member-cluster.ts";
@@ -6,6 +9,9 @@ import { startMembers } from "./start-members.ts";
 
 /** Members that are starved for this long miss heartbeats, and may elect a leader for no reason. */
 const tooLateMs = tickMs;
+
+/** An incident that hangs is reported by name, well before the whole suite times out. */
+const incidentTimeoutMs = 120_000;
 
 /** What came of an incident. */
 export interface Playing {
@@ -25,7 +31,12 @@ export interface Finding {
 export async function playIncident(incident: Incident, signal: AbortSignal): Promise<Playing> {
   await using cluster = await startNext(incident, signal);
   using scene = new Scene(cluster);
-  await incident.play(scene).catch((error) => {
+  const play = (deadline: AbortSignal) =>
+    Promise.race([
+      incident.play(scene),
+      once(deadline, "abort").then(() => deadline.throwIfAborted()),
+    ]);
+  await withDeadline(createRealClock(), incidentTimeoutMs, play).catch((error) => {
     scene.check("it can be played to its end", Promise.reject(error));
   });
   const findings = await Promise.all(scene.facts.map(lookAt));

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { withDeadline } from "@leaderlab/election";
 import { call } from "../../cases/case.ts";
 import { put, read } from "../calls.ts";
 import { answered, within } from "../expected.ts";
@@ -21,7 +23,10 @@ export const emptyDisk: Incident = {
       await lost.wipe();
       // It exits with an error, before or after it has opened its port.
       await lost.start(state).catch(() => {});
-      await lost.ended().catch(() => {});
+      // After an unplanned election it would catch up instead, and never exit.
+      await withDeadline(scene.clock, 15_000, (signal) =>
+        Promise.race([lost.ended(), once(signal, "abort")]),
+      ).catch(() => {});
       const { log } = lost;
       scene.check(`started as "${state}", it exits`, (async () => assert.match(log, message))());
     }
