@@ -24,7 +24,8 @@ for (const version of olderVersions) {
     for (const [command, names] of Object.entries(flags)) {
       test(command, async () => {
         const { ending, seen } = await runAt([command, "--help"]);
-        const missing = names.filter((flag) => !seen.includes(flag));
+        // `--peers` must not count for `--peer`. The baselines cut names off at an underscore.
+        const missing = names.filter((flag) => !new RegExp(`${flag}(?![a-z-])`).test(seen));
         assert.deepEqual({ missing, ending }, { missing: [], ending: { code: 0 } });
       });
     }
