@@ -168,7 +168,7 @@ test("replay --page serves a recording until Ctrl-C; a taken port gives exit cod
   const path = join(tempFolder(t), "run.jsonl");
   writeFileSync(path, timelineHeaderLine());
   const { terminal, shows, interrupt } = startAt(["replay", "--page", "--port=0", path]);
-  await shows("Ctrl-C ends it.");
+  await shows("Press Ctrl-C to stop.");
   assert.match(terminal.stdout, /^0 events at http:\/\/127\.0\.0\.1:\d+\/\S*\n/);
   assert.deepEqual(await interrupt(), { code: 0 });
   const taken = await runAt(["replay", "--page", `--port=${await takenPort(t)}`, path]);
