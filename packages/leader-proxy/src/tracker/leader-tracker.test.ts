@@ -65,7 +65,10 @@ test("of two that serve the one that became active last leads, even after it dis
   const { clock, tracker, one, two } = await track();
   await elect(two, clock);
   assert.equal(leaderOf(tracker), "lnd-2");
-  assert.match(tracker.leadership.why, /lnd-2 is SERVER_ACTIVE and became active last; so is lnd-1/);
+  assert.match(
+    tracker.leadership.why,
+    /lnd-2 is SERVER_ACTIVE and became active last; so is lnd-1/,
+  );
   two.restart();
   await clock.advance(10 * second);
   assert.equal(leaderOf(tracker), undefined, "lnd-1 was deposed by lnd-2's election");

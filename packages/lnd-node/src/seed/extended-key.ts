@@ -12,6 +12,17 @@ export interface PathStep {
   readonly isUnpadded?: boolean;
 }
 
+/** A BIP 32 extended public key. Declared here so that the package's types need no @scure/bip32. */
+export interface ExtendedPublicKey {
+  readonly publicKey: Uint8Array | null;
+  readonly chainCode: Uint8Array | null;
+  readonly depth: number;
+  readonly index: number;
+  readonly fingerprint: number;
+  readonly parentFingerprint: number;
+  deriveChild(index: number): ExtendedPublicKey;
+}
+
 /**
  * A BIP 32 extended private key. Its public key is computed lazily, because that is slow and
  * hardened derivation does not need it.
@@ -22,7 +33,7 @@ export class ExtendedKey {
   readonly #parent: ExtendedKey | undefined;
   readonly #index: number;
   #publicKey: Buffer | undefined;
-  #public: HDKey | undefined;
+  #public: ExtendedPublicKey | undefined;
 
   private constructor(hmac: Buffer, number: bigint, parent?: ExtendedKey, index = 0) {
     this.privateKey = Buffer.from(number.toString(16).padStart(64, "0"), "hex");
@@ -56,7 +67,7 @@ export class ExtendedKey {
   }
 
   /** Returns the extended public key (xpub). */
-  toPublic(): HDKey {
+  toPublic(): ExtendedPublicKey {
     const parent = this.#parent?.toPublic();
     this.#public ??= new HDKey({
       publicKey: this.publicKey,

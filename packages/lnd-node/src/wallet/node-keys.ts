@@ -1,7 +1,6 @@
-import type { HDKey } from "@scure/bip32";
 import type { SignDigest } from "../crypto/public-key.ts";
 import { signAs } from "../crypto/public-key.ts";
-import type { ExtendedKey } from "../seed/extended-key.ts";
+import type { ExtendedKey, ExtendedPublicKey } from "../seed/extended-key.ts";
 import { type AccountPath, deriveCoinKey, deriveNodeKey } from "../seed/node-key.ts";
 
 /** The keys of an unlocked wallet. */
@@ -13,7 +12,7 @@ export interface NodeKeys {
   /** Signs with the identity key. */
   readonly sign: SignDigest;
   /** Returns the extended public key of an on-chain account. */
-  account(path: AccountPath): HDKey;
+  account(path: AccountPath): ExtendedPublicKey;
   /** Returns the public key of an on-chain address. */
   addressKey(path: AccountPath, branch: 0 | 1, index: number): Uint8Array;
   /** Returns the private key of an on-chain address. */
