@@ -25,5 +25,7 @@ export function runTurbo(args, spawnOptions = { stdio: "inherit" }) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  process.exitCode = runTurbo(["--output-logs=new-only", ...process.argv.slice(2)]).status ?? 1;
+  const args = process.argv.slice(2);
+  if (!args.some((arg) => arg.startsWith("--output-logs"))) args.push("--output-logs=new-only");
+  process.exitCode = runTurbo(args).status ?? 1;
 }
