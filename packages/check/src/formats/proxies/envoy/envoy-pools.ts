@@ -36,8 +36,6 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
   const transport = detectTransport(name, cluster, root);
   const schedule = readSchedule(check);
   const cutsSessions = textAt(cluster, "close_connections_on_host_health_failure") === "true";
-  const path = nodeAt(check, "http_health_check", "path");
-  const method = nodeAt(check, "http_health_check", "method");
   const isGrpc = servers.some(({ port }) => isGrpcPort(port));
   return {
     subject: `cluster ${name}`,
@@ -86,16 +84,20 @@ function readPool(cluster: YamlNode, root: YamlNode): ProxiedPool {
           "Set a route's `timeout` to 0s and its `idle_timeout` to 0s or a day; for tcp_proxy `idle_timeout: 86400s`.",
         edits: [],
       },
-      PROXY005: { edits: method === undefined ? [] : [{ position: method.position, text: "GET" }] },
-      PROXY006: {
-        edits: path === undefined ? [] : [{ position: path.position, text: "/v1/state" }],
-      },
+      PROXY005: { edits: replaceRequestField(check, "method", "GET") },
+      PROXY006: { edits: replaceRequestField(check, "path", "/v1/state") },
       PROXY007: {
         advice:
           "Give the cluster a `transport_socket` with an UpstreamTlsContext, and its endpoints `health_check_config: { port_value: 8080 }`.",
       },
     },
   };
+}
+
+/** Replaces a field of an HTTP health check. Returns no edit if the field is not set. */
+function replaceRequestField(check: YamlNode | undefined, field: string, text: string): Edit[] {
+  const node = nodeAt(check, "http_health_check", field);
+  return node === undefined ? [] : [{ position: node.position, text }];
 }
 
 const isTls = (cluster: YamlNode) =>
