@@ -20,7 +20,7 @@ export const openingRunFile = new URL(
 export async function renderOpeningRun(): Promise<string> {
   const file = readdirSync(lessons).find((name) => name.endsWith(`-${openingLesson}.md`));
   if (file === undefined) throw new Error(`there is no lesson ${openingLesson}`);
-  const played = await new Simulation().answer({
+  const played = await new Simulation().handle({
     ask: "lessonRun",
     lesson: readLesson(readFileSync(new URL(file, lessons), "utf8"), file),
     chosen: {},

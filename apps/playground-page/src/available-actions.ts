@@ -99,7 +99,7 @@ function memberActions(
   const isLeader = appearance === "leads";
   const [other] = cutFrom;
   const fault = other === undefined ? undefined : findPartition(state, name, other);
-  const healed = fault && getFaultId(fault);
+  const faultId = fault && getFaultId(fault);
   return [
     {
       action: { verb: "kill", on: name },
@@ -107,7 +107,7 @@ function memberActions(
       effect: isLeader ? "the others vote" : "like a power cut",
       key: "K",
     },
-    healed === undefined
+    faultId === undefined
       ? {
           action: { verb: "cut", on: `*:${name}` },
           caption: "Cut it off from the others",
@@ -115,8 +115,8 @@ function memberActions(
           key: "C",
         }
       : {
-          action: { verb: "heal", on: healed },
-          ...(healed.endsWith(`*:${name}`)
+          action: { verb: "heal", on: faultId },
+          ...(faultId.endsWith(`*:${name}`)
             ? { caption: `Reconnect ${name}`, effect: "it catches up" }
             : { caption: `Reconnect it with ${other}`, effect: "" }),
           key: "C",

@@ -65,8 +65,8 @@ export function isFaultType(type: string): type is FaultType {
 }
 
 /**
- * Builds a fault. `on` is a link or `etcd`, optionally followed by an amount, as in
- * `lnd-1:etcd.500`. Returns undefined if the fault does not apply there.
+ * Builds a fault. `on` is its target: a link or `etcd`, optionally followed by an amount, as in
+ * `lnd-1:etcd.500`. Returns undefined if the fault does not apply to that target.
  */
 export function buildFault(type: FaultType, on: string): FaultSpec | undefined {
   const [, target = on, number] = /^(.*?)(?:\.(\d+))?$/.exec(on) ?? [];
@@ -90,10 +90,10 @@ export function formatFaultId(type: FaultType, on: string): string {
 export function getFaultId(spec: FaultSpec): string | undefined {
   const target = "link" in spec ? spec.link : "etcd";
   for (const type of faultTypes) {
-    const standard = buildFault(type, target);
-    if (standard?.kind !== spec.kind) continue;
+    const withDefaults = buildFault(type, target);
+    if (withDefaults?.kind !== spec.kind) continue;
     const amount = getAmount(spec);
-    const isDefault = amount === undefined || amount === getAmount(standard);
+    const isDefault = amount === undefined || amount === getAmount(withDefaults);
     return formatFaultId(type, isDefault ? target : `${target}.${amount}`);
   }
   return undefined;

@@ -13,8 +13,8 @@ export interface LinkedRun {
   readonly problems: readonly string[];
 }
 
-/** The channels between the cluster and its peers, which form a line. */
-const chain = [
+/** The channels of the default topology, which is a line: cluster, bob, carol. */
+const defaultChannels = [
   { from: "lnd", to: "bob", capacity: 1_000_000, pushed: 200_000 },
   { from: "bob", to: "carol", capacity: 500_000, pushed: 100_000 },
 ];
@@ -26,7 +26,7 @@ export function playgroundScenario(
   etcdMembers = 1,
   peers = 0,
 ): LessonScenario {
-  const channels = chain.slice(0, peers);
+  const channels = defaultChannels.slice(0, peers);
   return {
     nodes,
     ttl,
@@ -71,7 +71,7 @@ export function toStep({ verb, on }: Action): TimedStep["step"] {
  */
 export function writeLink({ scenario, seed, steps }: RunSpec, atMs?: number): string {
   const defaults = playgroundScenario();
-  const actions = steps.map(({ atMs: doneMs, step }) => `${seconds(doneMs)}.${formatAction(step)}`);
+  const actions = steps.map(({ atMs: stepMs, step }) => `${seconds(stepMs)}.${formatAction(step)}`);
   const fields = [
     scenario.nodes !== defaults.nodes && `nodes=${scenario.nodes}`,
     scenario.etcdMembers !== undefined && `members=${scenario.etcdMembers}`,
@@ -145,7 +145,12 @@ export function readLink(hash: string): LinkedRun {
     return [{ atMs, step: toStep({ verb, on: target } as Action) }];
   });
   const spec = {
-    scenario: playgroundScenario(nodes, ttl, members, readInteger("peers", 0, chain.length)),
+    scenario: playgroundScenario(
+      nodes,
+      ttl,
+      members,
+      readInteger("peers", 0, defaultChannels.length),
+    ),
     seed: readInteger("seed", 1, 1e9),
     steps,
   };

@@ -1,13 +1,14 @@
 import { Buffer } from "./node-buffer.ts";
 
 /**
- * Browser shims for the Node globals that the simulation uses. It relies on `nextTick` and
- * `setImmediate` callbacks running after pending microtasks, which a new task guarantees.
+ * Browser shims for the Node globals that the simulation uses. The simulation relies on `nextTick`
+ * and `setImmediate` callbacks running after pending microtasks, so each callback runs in a new
+ * task.
  */
 const waiting: (() => void)[] = [];
 const beginTask = taskStarter(() => waiting.shift()?.());
 
-function afterPromises(callback: () => void): void {
+function runInNewTask(callback: () => void): void {
   waiting.push(callback);
   beginTask();
 }
@@ -26,6 +27,6 @@ function taskStarter(callback: () => void): () => void {
 
 Object.assign(globalThis, {
   Buffer,
-  process: { nextTick: afterPromises, env: {}, platform: "browser" },
-  setImmediate: afterPromises,
+  process: { nextTick: runInNewTask, env: {}, platform: "browser" },
+  setImmediate: runInNewTask,
 });

@@ -14,7 +14,7 @@ import { fileScreen, liveScreen, simulationScreen } from "./runs/run-screen.ts";
 import { SimulatedRun } from "./runs/simulated-run.ts";
 import { drawSource } from "./runs/source-view.ts";
 import { listenToButtons, listenToKeys, type PageActions } from "./screens/keys.ts";
-import { beginLoading, drawLoading, endLoading, problemScreen } from "./screens/loading-view.ts";
+import { beginLoading, drawLoading, endLoading, errorScreen } from "./screens/loading-view.ts";
 import { PlayerView } from "./screens/player-view.ts";
 import { showKeysOnInput, togglePresenting } from "./screens/present.ts";
 import { bindSaveDialog, isSavedPage, savedQuestion, savedTimeline } from "./screens/save.ts";
@@ -31,7 +31,7 @@ class Page {
   readonly #simulatedRun = new SimulatedRun(this.#view.player, this.#simulation, readLink("").spec);
   readonly #course = new Course(this.#simulation);
   #screen: Screen | undefined;
-  #visit = new AbortController();
+  #screenAbort = new AbortController();
   #isStale = true;
   #lastMs = 0;
 
@@ -55,8 +55,8 @@ class Page {
     const saved = savedTimeline();
     if (saved !== undefined) return fileScreen(view, new File([saved], "Recording"), undefined);
     if (/^#cluster(&|$)/.test(hash)) return new IncidentScreen(this.#simulation, hash);
-    const posed = savedQuestion();
-    if (posed !== undefined) return new QuestionScreen(view, async () => posed);
+    const embedded = savedQuestion();
+    if (embedded !== undefined) return new QuestionScreen(view, async () => embedded);
     const course = this.#course;
     const name = /^#lesson=(.{0,100})/.exec(hash)?.[1];
     if (name !== undefined) return new LessonScreen(view, course, { name });
@@ -83,8 +83,8 @@ class Page {
 
   /** Opens a screen, cancelling whatever the previous one was still waiting for. */
   async #open(screen: Screen): Promise<void> {
-    this.#visit.abort();
-    this.#visit = new AbortController();
+    this.#screenAbort.abort();
+    this.#screenAbort = new AbortController();
     this.#simulation.dropResponses();
     this.#screen = screen;
     this.#view.zoom.reset();
@@ -94,15 +94,15 @@ class Page {
     part("solo").replaceChildren();
     scrollTo(0, 0);
     beginLoading();
-    const { signal } = this.#visit;
+    const { signal } = this.#screenAbort;
     await screen.open(signal).catch(({ message }: Error) => {
-      if (!signal.aborted) this.#screen = problemScreen(message);
+      if (!signal.aborted) this.#screen = errorScreen(message);
     });
     if (signal.aborted) return;
     this.#draw(this.#screen);
     endLoading();
-    // Prefetch the lessons, after which the page works offline. A screen that needs them reports
-    // any failure.
+    // Prefetch the lessons so that the page works offline. Errors are ignored here, and reported by
+    // the screen that needs the lessons.
     if (this.#simulation.status === "ready") this.#course.load(signal).catch(() => {});
   }
 

@@ -6,16 +6,16 @@ import type { FromWorker, ToWorker } from "../src/worker/worker-messages.ts";
  * because with code splitting a static import would run before Node's globals are shimmed.
  */
 const started = import("../src/worker/simulation.ts").then(({ Simulation }) => new Simulation());
-let last: Promise<void> = Promise.resolve();
+let queue: Promise<void> = Promise.resolve();
 
 addEventListener("message", ({ data }: MessageEvent<ToWorker>) => {
-  last = last.then(() => answer(data));
+  queue = queue.then(() => respond(data));
 });
 
-async function answer({ id, ...request }: ToWorker): Promise<void> {
+async function respond({ id, ...request }: ToWorker): Promise<void> {
   let reply: FromWorker;
   try {
-    reply = { id, answer: await (await started).answer(request) };
+    reply = { id, answer: await (await started).handle(request) };
   } catch (error) {
     reply = { id, error: (error as Error).message };
   }

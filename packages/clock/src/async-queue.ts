@@ -23,7 +23,7 @@ export class AsyncQueue<T> implements AsyncIterable<T> {
   readonly #capacity: number;
   readonly #signal: AbortSignal | undefined;
   readonly #onAbort = () => this.close();
-  #ending: { readonly error: unknown } | undefined;
+  #endState: { readonly error: unknown } | undefined;
 
   constructor({ capacity = Number.POSITIVE_INFINITY, signal }: AsyncQueueOptions = {}) {
     this.#capacity = capacity;
@@ -34,18 +34,18 @@ export class AsyncQueue<T> implements AsyncIterable<T> {
 
   /** Appends an item. Returns false, and drops the item, if the queue is full or has ended. */
   push(item: T): boolean {
-    if (this.#ending !== undefined || this.#items.length >= this.#capacity) return false;
+    if (this.#endState !== undefined || this.#items.length >= this.#capacity) return false;
     this.#items.push(item);
     this.#wakeup.wake();
     return true;
   }
 
   /**
-   * Stops accepting items. The consumer reads the buffered ones, and then its loop ends, or throws
-   * `error` if one is given. The first call to `end` or `close` decides which.
+   * Stops accepting items. The consumer still reads the buffered items. Its loop then finishes, or
+   * throws `error` if one is given. Only the first call to `end` or `close` sets the error.
    */
   end(error?: unknown): void {
-    this.#ending ??= { error };
+    this.#endState ??= { error };
     this.#wakeup.wake();
   }
 
@@ -60,9 +60,9 @@ export class AsyncQueue<T> implements AsyncIterable<T> {
     try {
       for (;;) {
         if (this.#items.length > 0) yield this.#items.shift() as T;
-        else if (this.#ending === undefined) await this.#wakeup.wait();
-        else if (this.#ending.error === undefined) return;
-        else throw this.#ending.error;
+        else if (this.#endState === undefined) await this.#wakeup.wait();
+        else if (this.#endState.error === undefined) return;
+        else throw this.#endState.error;
       }
     } finally {
       this.close();

@@ -9,8 +9,8 @@ export interface Timer {
 }
 
 /**
- * The source of time in leaderlab. No other package reads the time or sets a timer directly, so that a whole cluster
- * can run on a clock that a test controls.
+ * The source of time in leaderlab. No other package reads the time or sets a timer directly, so
+ * that a whole cluster can run on a clock that a test controls.
  */
 export interface Clock {
   /** Returns monotonic time in milliseconds, which may be fractional. */
@@ -27,8 +27,9 @@ export interface Clock {
 }
 
 /**
- * A timer callback can return this to promise that it settled no promises. A virtual clock then
- * skips draining the microtask queue, which matters when thousands of nodes send keep-alives.
+ * A timer callback can return this to signal that it did not resolve or reject any promise. A
+ * virtual clock then skips draining the microtask queue, which matters when thousands of nodes send
+ * keep-alives.
  */
 export const nothingSettled: unique symbol = Symbol("nothingSettled");
 

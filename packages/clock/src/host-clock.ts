@@ -6,8 +6,8 @@ const maxDrift = 500_000;
 /** Options for `createHostClock`. */
 export interface HostClockOptions {
   /**
-   * How much faster than the base clock it runs, in parts per million. Negative is slower. Default:
-   * 0.
+   * How much faster this clock runs than the base clock, in parts per million. A negative value
+   * makes it slower. Default: 0.
    */
   readonly driftPartsPerMillion?: number;
   /** How far its wall-clock time is ahead of the base clock's. Default: 0. */
@@ -15,8 +15,8 @@ export interface HostClockOptions {
 }
 
 /**
- * The clock of one simulated host or process, derived from a shared clock. It can be paused as by
- * SIGSTOP, drift, and end with its process.
+ * The clock of one simulated host or process, derived from a shared clock. It can drift, be paused
+ * (like SIGSTOP) and be stopped for good when its process exits.
  *
  * While it is paused no timers fire, but `now` keeps advancing. On resume, overdue timers fire in
  * order before any later ones, and promises settle between them as they do on the base clock.
@@ -91,8 +91,8 @@ class DriftingClock implements HostClock {
   #last: HostTimer | undefined;
   /** Timers that became due while the clock was paused, in order. */
   readonly #backlog: HostTimer[] = [];
-  #draining: Timer | undefined;
-  /** The readings of both clocks when the drift last changed. Undefined if it never has. */
+  #drainTimer: Timer | undefined;
+  /** The readings of both clocks at the last drift change, or undefined if there was none. */
   #anchor: { baseMs: number; nowMs: number } | undefined;
   #drift = 0;
   #isPaused = false;
@@ -141,7 +141,7 @@ class DriftingClock implements HostClock {
     else this.#dropFromBacklog(timer);
     timer.dueMs = this.now() + Math.max(0, delayMs);
     this.#link(timer);
-    this.#setAtBase(timer, delayMs / this.#rate);
+    this.#scheduleOnBase(timer, delayMs / this.#rate);
   }
 
   sleep(delayMs: number, signal?: AbortSignal): Promise<void> {
@@ -150,8 +150,8 @@ class DriftingClock implements HostClock {
 
   pause(): void {
     this.#isPaused = true;
-    this.#draining?.cancel();
-    this.#draining = undefined;
+    this.#drainTimer?.cancel();
+    this.#drainTimer = undefined;
   }
 
   resume(): void {
@@ -169,7 +169,7 @@ class DriftingClock implements HostClock {
     this.#anchor = { baseMs: this.#base.now(), nowMs };
     this.#drift = partsPerMillion;
     for (let timer = this.#first; timer !== undefined; timer = timer.next) {
-      this.#setAtBase(timer, (timer.dueMs - nowMs) / this.#rate);
+      this.#scheduleOnBase(timer, (timer.dueMs - nowMs) / this.#rate);
     }
   }
 
@@ -180,7 +180,7 @@ class DriftingClock implements HostClock {
       this.#unlink(timer);
     }
     this.#backlog.length = 0;
-    this.#draining?.cancel();
+    this.#drainTimer?.cancel();
   }
 
   /** Cancels a timer, whether it is scheduled or in the backlog. Called by HostTimer. */
@@ -195,11 +195,11 @@ class DriftingClock implements HostClock {
 
   #dropFromBacklog(timer: HostTimer): void {
     if (this.#backlog.length === 0) return;
-    const at = this.#backlog.indexOf(timer);
-    if (at >= 0) this.#backlog.splice(at, 1);
+    const index = this.#backlog.indexOf(timer);
+    if (index >= 0) this.#backlog.splice(index, 1);
   }
 
-  #setAtBase(timer: HostTimer, delayMs: number): void {
+  #scheduleOnBase(timer: HostTimer, delayMs: number): void {
     if (timer.base === undefined) {
       timer.base = this.#base.setTimer(delayMs, () => this.#onDue(timer));
     } else timer.base.reset(delayMs);
@@ -245,11 +245,11 @@ class DriftingClock implements HostClock {
   }
 
   #drain(): void {
-    this.#draining?.cancel();
-    this.#draining = undefined;
+    this.#drainTimer?.cancel();
+    this.#drainTimer = undefined;
     if (this.#backlog.length === 0 || this.#hasEnded) return;
-    this.#draining = this.#base.setTimer(0, () => {
-      this.#draining = undefined;
+    this.#drainTimer = this.#base.setTimer(0, () => {
+      this.#drainTimer = undefined;
       const next = this.#backlog.shift();
       if (next === undefined) return;
       try {

@@ -41,10 +41,10 @@ export interface ScaledClock extends Clock {
 
 /** Creates a clock that runs at the same speed as `base` until `setSpeed` is called. */
 export function createScaledClock(base: Clock): ScaledClock {
-  return new FollowingClock(base);
+  return new AdjustableClock(base);
 }
 
-class FollowingClock implements ScaledClock {
+class AdjustableClock implements ScaledClock {
   readonly #base: Clock;
   readonly #timers = new TimerQueue(() => this.now());
   #unixOffsetMs: number;
@@ -111,7 +111,7 @@ class FollowingClock implements ScaledClock {
   }
 
   async advance(ms: number, untilQuiet = settle): Promise<void> {
-    this.#requireStopped("advance");
+    this.#requirePaused("advance");
     const untilMs = this.now() + ms;
     await untilQuiet();
     for (let fired = 0; this.#speed === 0; fired++) {
@@ -124,7 +124,7 @@ class FollowingClock implements ScaledClock {
   }
 
   async step(): Promise<boolean> {
-    this.#requireStopped("step");
+    this.#requirePaused("step");
     await settle();
     const next = this.#timers.first;
     if (next === undefined || this.#speed !== 0) return false;
@@ -140,7 +140,7 @@ class FollowingClock implements ScaledClock {
     this.#arm();
   }
 
-  #requireStopped(method: string): void {
+  #requirePaused(method: string): void {
     if (this.#speed !== 0) throw new Error(`${method}: time runs automatically; stop it first`);
   }
 

@@ -15,7 +15,7 @@ const minThresholdMs = 100;
  */
 export class SuspensionDetector {
   /** When the base clock was last read. */
-  #readMs = 0;
+  #lastReadMs = 0;
   /** When the next timer is due, or undefined if there is none. */
   #dueMs: number | undefined;
   /** The offset of wall-clock time from the base clock. */
@@ -39,18 +39,18 @@ export class SuspensionDetector {
 
   /** Records when the next timer is due on the base clock, or that there is none. */
   expect(nowMs: number, dueMs: number | undefined): void {
-    this.#readMs = nowMs;
+    this.#lastReadMs = nowMs;
     this.#dueMs = dueMs;
   }
 
   /**
-   * Records a reading of the base clock, and returns how much time since the previous one to
-   * discard.
+   * Records a reading of the base clock. Returns the time since the previous reading if the process
+   * was suspended in between, and 0 otherwise.
    */
   read(nowMs: number): number {
-    const isLate = this.#dueMs !== undefined && nowMs - this.#dueMs > this.#limitMs;
-    const missedMs = isLate ? nowMs - this.#readMs : 0;
-    this.#readMs = nowMs;
+    const isOverdue = this.#dueMs !== undefined && nowMs - this.#dueMs > this.#limitMs;
+    const missedMs = isOverdue ? nowMs - this.#lastReadMs : 0;
+    this.#lastReadMs = nowMs;
     this.#missedMs += missedMs;
     return missedMs;
   }

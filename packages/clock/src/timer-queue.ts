@@ -22,7 +22,7 @@ const slotMs = 16;
  */
 export class TimerQueue {
   readonly #near: Entry[] = [];
-  /** Timers of this slot and earlier are in the near heap. */
+  /** Timers in slots up to and including this slot number are in the near heap. */
   #nearSlot = Number.NEGATIVE_INFINITY;
   readonly #far: Slot[] = [];
   readonly #slots = new Map<number, Slot>();
@@ -70,7 +70,7 @@ export class TimerQueue {
     const entry = pending as Entry;
     const { slot } = entry;
     if (slot !== undefined) slot.remove(entry);
-    else if (this.#near[entry.at] === entry) removeFromHeap(this.#near, entry);
+    else if (this.#near[entry.index] === entry) removeFromHeap(this.#near, entry);
     else return;
     this.#size -= 1;
   }
@@ -108,7 +108,7 @@ export class TimerQueue {
 interface HeapNode {
   readonly dueMs: number;
   readonly order: number;
-  at: number;
+  index: number;
 }
 
 class Entry implements PendingTimer, HeapNode {
@@ -116,7 +116,7 @@ class Entry implements PendingTimer, HeapNode {
   order: number;
   readonly callback: () => unknown;
   /** Its index in the heap or the slot. */
-  at = -1;
+  index = -1;
   /** The slot that holds it, unless it is in the near heap. */
   slot: Slot | undefined = undefined;
   readonly #queue: TimerQueue;
@@ -141,7 +141,7 @@ class Entry implements PendingTimer, HeapNode {
 class Slot implements HeapNode {
   readonly dueMs: number;
   readonly order = 0;
-  at = -1;
+  index = -1;
   readonly entries: Entry[] = [];
 
   constructor(number: number) {
@@ -150,7 +150,7 @@ class Slot implements HeapNode {
 
   add(entry: Entry): void {
     entry.slot = this;
-    entry.at = this.entries.length;
+    entry.index = this.entries.length;
     this.entries.push(entry);
   }
 
@@ -158,18 +158,18 @@ class Slot implements HeapNode {
   remove(entry: Entry): void {
     const last = this.entries.pop() as Entry;
     if (last !== entry) {
-      this.entries[entry.at] = last;
-      last.at = entry.at;
+      this.entries[entry.index] = last;
+      last.index = entry.index;
     }
     entry.slot = undefined;
-    entry.at = -1;
+    entry.index = -1;
   }
 }
 
-/** An array-backed binary min-heap. The children of index i are at 2i+1 and 2i+2. */
+/** Inserts into an array-backed binary min-heap, where node i has children 2i+1 and 2i+2. */
 
 function push<T extends HeapNode>(heap: T[], item: T): void {
-  item.at = heap.length;
+  item.index = heap.length;
   heap.push(item);
   siftUp(heap, item);
 }
@@ -177,42 +177,42 @@ function push<T extends HeapNode>(heap: T[], item: T): void {
 function removeFromHeap<T extends HeapNode>(heap: T[], item: T): void {
   const last = heap.pop();
   if (last !== undefined && last !== item) {
-    heap[item.at] = last;
-    last.at = item.at;
+    heap[item.index] = last;
+    last.index = item.index;
     siftUp(heap, last);
     siftDown(heap, last);
   }
-  item.at = -1;
+  item.index = -1;
 }
 
 function siftUp<T extends HeapNode>(heap: T[], item: T): void {
-  let { at } = item;
-  while (at > 0) {
-    const parentIndex = (at - 1) >> 1;
+  let { index } = item;
+  while (index > 0) {
+    const parentIndex = (index - 1) >> 1;
     const parent = heap[parentIndex] as T;
     if (isBefore(parent, item)) break;
-    heap[at] = parent;
-    parent.at = at;
-    at = parentIndex;
+    heap[index] = parent;
+    parent.index = index;
+    index = parentIndex;
   }
-  heap[at] = item;
-  item.at = at;
+  heap[index] = item;
+  item.index = index;
 }
 
 function siftDown<T extends HeapNode>(heap: T[], item: T): void {
   const { length } = heap;
-  let { at } = item;
-  for (let childIndex = 2 * at + 1; childIndex < length; childIndex = 2 * at + 1) {
+  let { index } = item;
+  for (let childIndex = 2 * index + 1; childIndex < length; childIndex = 2 * index + 1) {
     if (childIndex + 1 < length && isBefore(heap[childIndex + 1] as T, heap[childIndex] as T))
       childIndex += 1;
     const child = heap[childIndex] as T;
     if (isBefore(item, child)) break;
-    heap[at] = child;
-    child.at = at;
-    at = childIndex;
+    heap[index] = child;
+    child.index = index;
+    index = childIndex;
   }
-  heap[at] = item;
-  item.at = at;
+  heap[index] = item;
+  item.index = index;
 }
 
 function isBefore(a: HeapNode, b: HeapNode): boolean {

@@ -5,9 +5,9 @@ import { settle, settleMicrotasks, TimerQueue } from "./timer-queue.ts";
  * Limits the timers that fire at one instant, so that a timer that keeps rescheduling itself
  * without delay cannot hang a test.
  */
-const maxTimersAtOnce = 1_000_000;
+const maxTimersPerInstant = 1_000_000;
 
-/** A clock that only moves when it is told to. */
+/** A clock that only advances when one of its methods is called. */
 export interface VirtualClock extends Clock {
   /**
    * Advances time by `ms` and fires due timers in order, each at its own due time. Promises settle
@@ -51,7 +51,7 @@ export function createVirtualClock(
 ): VirtualClock {
   let nowMs = 0;
   let fired = 0;
-  let firedAtOnce = 0;
+  let firedThisInstant = 0;
   const timers = new TimerQueue(() => nowMs);
   const microtasksOnly = options.settle === "microtasks";
   /** Whether the last timer returned `nothingSettled`. */
@@ -69,8 +69,9 @@ export function createVirtualClock(
     const next = timers.first;
     if (next === undefined || next.dueMs > untilMs) return false;
     timers.remove(next);
-    firedAtOnce = next.dueMs > nowMs ? 0 : firedAtOnce + 1;
-    if (firedAtOnce >= maxTimersAtOnce) throw new Error("advance: timers keep setting timers");
+    firedThisInstant = next.dueMs > nowMs ? 0 : firedThisInstant + 1;
+    if (firedThisInstant >= maxTimersPerInstant)
+      throw new Error("advance: timers keep setting timers");
     nowMs = Math.max(nowMs, next.dueMs);
     fired += 1;
     settledNothing = next.callback() === nothingSettled;

@@ -87,14 +87,14 @@ export class FileReplacement {
   }
 
   #close(): void {
-    if (!this.#staging.isBorrowed) closeSync(this.#staging.descriptor);
+    if (!this.#staging.isInherited) closeSync(this.#staging.descriptor);
   }
 
   #write(bytes: Uint8Array, position: number): void {
     const { strategy, descriptor } = this.#staging;
-    for (let done = 0; done < bytes.length; ) {
-      const at = strategy === "direct" ? null : position + done;
-      done += writeSync(descriptor, bytes, done, bytes.length - done, at);
+    for (let written = 0; written < bytes.length; ) {
+      const offset = strategy === "direct" ? null : position + written;
+      written += writeSync(descriptor, bytes, written, bytes.length - written, offset);
     }
   }
 

@@ -21,14 +21,14 @@ export class GrowingFile {
     this.#bytes = Buffer.byteLength(text);
   }
 
-  /** Appends all of `text` or none of it. Throws an Error that says what happened to the file. */
+  /** Appends `text` atomically. Throws if the file was removed, replaced or modified. */
   append(text: string): void {
     this.#check();
     const bytes = Buffer.from(text);
     try {
-      for (let done = 0; done < bytes.length; ) {
-        const at = this.#bytes + done;
-        done += writeSync(this.#descriptor, bytes, done, bytes.length - done, at);
+      for (let written = 0; written < bytes.length; ) {
+        const position = this.#bytes + written;
+        written += writeSync(this.#descriptor, bytes, written, bytes.length - written, position);
       }
     } catch (error) {
       ftruncateSync(this.#descriptor, this.#bytes);
@@ -38,10 +38,10 @@ export class GrowingFile {
   }
 
   #check(): void {
-    const found = statSync(this.#path, { throwIfNoEntry: false, bigint: true });
-    if (found === undefined) throw new Error("it was removed");
+    const stats = statSync(this.#path, { throwIfNoEntry: false, bigint: true });
+    if (stats === undefined) throw new Error("it was removed");
     const { dev, ino } = this.#identity;
-    if (found.ino !== ino || found.dev !== dev) throw new Error("it was replaced by another file");
-    if (found.size !== BigInt(this.#bytes)) throw new Error("another program has changed it");
+    if (stats.ino !== ino || stats.dev !== dev) throw new Error("it was replaced by another file");
+    if (stats.size !== BigInt(this.#bytes)) throw new Error("another program has changed it");
   }
 }

@@ -94,9 +94,9 @@ function directoryNextTo(path: string): LockDirectory {
  * Returns the fallback for file systems without Unix sockets, such as a Docker bind mount on macOS.
  */
 function temporaryDirectory(path: string): LockDirectory {
-  const digits = createHash("sha256").update(path).digest("hex").slice(0, 16);
+  const hash = createHash("sha256").update(path).digest("hex").slice(0, 16);
   const folder = tmpdir();
-  const prefix = `leaderlab-${digits}.lock-`;
+  const prefix = `leaderlab-${hash}.lock-`;
   return { folder, shortFolder: folder, prefix, isTemporary: true, cleanUp: () => {} };
 }
 
@@ -122,8 +122,8 @@ async function tryLock(directory: LockDirectory): Promise<FileLock | undefined> 
 }
 
 /**
- * Listens under a temporary name and then renames the socket, because until it listens it looks
- * stale. Returns undefined if another process removed it for that reason.
+ * Listens under a temporary name and then renames the socket, because a socket looks stale until it
+ * is listening. Returns undefined if another process removed it as stale in the meantime.
  */
 async function publish({ folder, shortFolder }: LockDirectory, name: string) {
   const server = createServer((socket) => socket.destroy()).unref();
@@ -145,19 +145,19 @@ async function publish({ folder, shortFolder }: LockDirectory, name: string) {
 /** Whether another process or caller holds the lock. Removes stale sockets along the way. */
 async function hasOwner(directory: LockDirectory, ownName?: string): Promise<boolean> {
   const names = readdirSync(directory.folder).filter((name) => name.startsWith(directory.prefix));
-  let isFound = false;
+  let hasLiveOwner = false;
   for (const name of names) {
     if (name === ownName) continue;
     if (!(await isListening(join(directory.shortFolder, name)))) {
       rmSync(join(directory.folder, name), { force: true });
-    } else if (!name.endsWith(pendingSuffix)) isFound = true;
+    } else if (!name.endsWith(pendingSuffix)) hasLiveOwner = true;
   }
-  return isFound;
+  return hasLiveOwner;
 }
 
 /**
- * Whether a socket accepts connections. It does for a suspended process too, because the kernel
- * accepts them.
+ * Whether a socket accepts connections. This is true even if its process is suspended, because the
+ * kernel completes the connection.
  */
 function isListening(path: string): Promise<boolean> {
   return new Promise((resolve) => {

@@ -2,14 +2,14 @@ import { closeSync, constants, fstatSync, openSync, readSync, statSync } from "n
 
 const mib = 1024 * 1024;
 
-/** The polling interval for a pipe, and how many empty polls to allow without and with a writer. */
+/** How often to poll an empty pipe, and the poll limits without and with a connected writer. */
 const pollMs = 10;
 const maxPollsWithoutWriter = 300;
 const maxPolls = 6000;
 
 /**
- * Thrown when a file is too large, is an idle pipe, or has the wrong type. The message completes
- * "the file is …".
+ * Thrown when a file is too large, is an idle pipe, or has the wrong type. The message is a
+ * fragment, such as "not a regular file", that callers append to "<path> is ".
  */
 export class FileLimitError extends Error {
   override readonly name = "FileLimitError";
@@ -50,7 +50,7 @@ export function* readParts(path: string): Generator<Buffer> {
   }
 }
 
-/** The most bytes to request in one read call. */
+/** The maximum number of bytes to request in one read call. */
 const maxReadBytes = 2 ** 30;
 
 /**

@@ -28,7 +28,7 @@ export interface StagingFile {
   /** The destination's stats before the write, or undefined if it did not exist. */
   readonly old: Stats | undefined;
   /** Whether the descriptor was inherited, and so must not be closed. */
-  readonly isBorrowed: boolean;
+  readonly isInherited: boolean;
 }
 
 /** Errors that mean the directory is read-only, although an existing file in it may be writable. */
@@ -40,7 +40,7 @@ const readOnlyDirectoryErrors: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** How many temporary names to try. Processes in other containers can have the same PID. */
-const maxNames = 1000;
+const maxNameAttempts = 1000;
 
 /**
  * Opens the file in which to stage new content. `mode` applies to a new file. Throws Node's error.
@@ -48,13 +48,13 @@ const maxNames = 1000;
 export function openStagingFile(path: string, mode: number): StagingFile {
   const old = statSync(path, { throwIfNoEntry: false });
   if (old !== undefined) accessSync(path, constants.W_OK);
-  const common = { path, target: path, old, isBorrowed: false };
+  const common = { path, target: path, old, isInherited: false };
   if (old !== undefined && !old.isFile()) {
     return { ...common, strategy: "direct", descriptor: openSync(path, "w") };
   }
   const inherited = parseDescriptorPath(path);
   if (inherited !== undefined && old !== undefined && old.size > 0) {
-    return { ...common, strategy: "direct", descriptor: inherited, isBorrowed: true };
+    return { ...common, strategy: "direct", descriptor: inherited, isInherited: true };
   }
   const target = resolveLinks(path);
   if (isReplaceable(old)) {
@@ -76,7 +76,7 @@ function createTempFile(folder: string, mode: number) {
       return { strategy: "rename", path, descriptor: openSync(path, "wx+", mode) } as const;
     } catch (error) {
       const isTaken = (error as NodeJS.ErrnoException).code === "EEXIST";
-      if (!isTaken || number === maxNames) throw error;
+      if (!isTaken || number === maxNameAttempts) throw error;
     }
   }
 }

@@ -3,7 +3,7 @@ import type { Clock } from "@leaderlab/clock";
 
 /** The retry interval for a pipe that is full or has no reader yet. */
 const retryMs = 10;
-/** The most output to buffer for a slow reader. */
+/** The maximum amount of output to buffer for a slow reader. */
 const maxBufferedBytes = 64 * 1024 * 1024;
 
 /** Whether a path is a pipe or a character device. */

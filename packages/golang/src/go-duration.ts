@@ -83,13 +83,13 @@ export function formatGoMs(ms: number): string {
  */
 export function formatGoDuration(nanoseconds: bigint): string {
   const sign = nanoseconds < 0n ? "-" : "";
-  const size = nanoseconds < 0n ? -nanoseconds : nanoseconds;
-  if (size === 0n) return "0s";
-  if (size < 1_000n) return `${sign}${size}ns`;
-  if (size < 1_000_000n) return `${sign}${decimal(size, 1_000n)}µs`;
-  if (size < 1_000_000_000n) return `${sign}${decimal(size, 1_000_000n)}ms`;
-  const minutes = size / 60_000_000_000n;
-  const seconds = `${decimal(size % 60_000_000_000n, 1_000_000_000n)}s`;
+  const magnitude = nanoseconds < 0n ? -nanoseconds : nanoseconds;
+  if (magnitude === 0n) return "0s";
+  if (magnitude < 1_000n) return `${sign}${magnitude}ns`;
+  if (magnitude < 1_000_000n) return `${sign}${decimal(magnitude, 1_000n)}µs`;
+  if (magnitude < 1_000_000_000n) return `${sign}${decimal(magnitude, 1_000_000n)}ms`;
+  const minutes = magnitude / 60_000_000_000n;
+  const seconds = `${decimal(magnitude % 60_000_000_000n, 1_000_000_000n)}s`;
   if (minutes === 0n) return `${sign}${seconds}`;
   if (minutes < 60n) return `${sign}${minutes}m${seconds}`;
   return `${sign}${minutes / 60n}h${minutes % 60n}m${seconds}`;
@@ -97,8 +97,8 @@ export function formatGoDuration(nanoseconds: bigint): string {
 
 function decimal(value: bigint, unit: bigint): string {
   const fraction = (value % unit).toString().padStart(unit.toString().length - 1, "0");
-  const shown = fraction.replace(/0+$/, "");
-  return shown === "" ? `${value / unit}` : `${value / unit}.${shown}`;
+  const trimmed = fraction.replace(/0+$/, "");
+  return trimmed === "" ? `${value / unit}` : `${value / unit}.${trimmed}`;
 }
 
 /**

@@ -33,18 +33,18 @@ export function parseGoInteger(text: string, { bits, isSigned, anyBase }: GoInte
   const unsigned = text.slice(sign.length);
   if (unsigned === "") throw numberError(goTexts.invalidSyntax);
   const { base, digits } = anyBase ? splitPrefix(unsigned) : { base: 10, digits: unsigned };
-  let size = 0n;
+  let magnitude = 0n;
   // Go scans left to right, so an overflow is reported ahead of a later invalid character.
   for (const character of digits) {
     if (anyBase && character === "_") continue;
     const digit = Number.parseInt(character, 36);
     if (Number.isNaN(digit) || digit >= base) throw numberError(goTexts.invalidSyntax);
-    size = size * BigInt(base) + BigInt(digit);
-    if (size >= 1n << BigInt(bits)) throw numberError(goTexts.outOfRange);
+    magnitude = magnitude * BigInt(base) + BigInt(digit);
+    if (magnitude >= 1n << BigInt(bits)) throw numberError(goTexts.outOfRange);
   }
   // Underscores are allowed only between digits and after a prefix.
   if (/^_|__|_$/.test(unsigned)) throw numberError(goTexts.invalidSyntax);
-  const value = sign === "-" ? -size : size;
+  const value = sign === "-" ? -magnitude : magnitude;
   const limit = 1n << BigInt(isSigned ? bits - 1 : bits);
   if (value >= limit || value < -limit) throw numberError(goTexts.outOfRange);
   return value;
@@ -111,6 +111,6 @@ export function parseGoBool(text: string): boolean {
 export function goFlagReason(
   error: unknown,
 ): typeof goTexts.parseError | typeof goTexts.outOfRange {
-  const isRange = error instanceof GoNumberError && error.reason === goTexts.outOfRange;
-  return isRange ? goTexts.outOfRange : goTexts.parseError;
+  const isRangeError = error instanceof GoNumberError && error.reason === goTexts.outOfRange;
+  return isRangeError ? goTexts.outOfRange : goTexts.parseError;
 }

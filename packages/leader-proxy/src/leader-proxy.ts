@@ -25,9 +25,8 @@ export interface LeaderProxy extends AsyncDisposable {
 
 /**
  * Starts a TCP proxy that connects clients of its gRPC and REST ports to the current leader,
- * passing TLS through. If a port is unavailable, it closes the others and rejects with Node's
- * error, such as EADDRINUSE. Rejects with a
- * TypeError if a backend's address is malformed.
+ * passing TLS through. If a port is unavailable, it closes the other ports and rejects with Node's
+ * error, such as EADDRINUSE. Rejects with a TypeError if a backend's address is malformed.
  */
 export async function startLeaderProxy(options: LeaderProxyOptions): Promise<LeaderProxy> {
   checkOptions("startLeaderProxy", options, proxyOptionTable);
@@ -51,7 +50,7 @@ export async function startLeaderProxy(options: LeaderProxyOptions): Promise<Lea
     await Promise.all(gates.map((gate) => gate.stop()));
     await admin?.stop();
   };
-  const open = async (name: GateName, listen: SocketAddress | undefined) => {
+  const startListener = async (name: GateName, listen: SocketAddress | undefined) => {
     if (listen === undefined) return undefined;
     const getAddress = ({ grpcAddress, restAddress }: Backend) =>
       name === "grpc" ? grpcAddress : restAddress;
@@ -72,8 +71,8 @@ export async function startLeaderProxy(options: LeaderProxyOptions): Promise<Lea
     return gate.address;
   };
   try {
-    const grpcAddress = await open("grpc", options.grpc);
-    const restAddress = await open("rest", options.rest);
+    const grpcAddress = await startListener("grpc", options.grpc);
+    const restAddress = await startListener("rest", options.rest);
     const { admin: listen, onFault } = options;
     if (listen !== undefined) {
       admin = await startAdminPort({ listen, tracker, gates, clock, onFault });

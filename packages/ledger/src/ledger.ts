@@ -32,8 +32,8 @@ const blockSeconds = 600;
 
 /**
  * A lab's chain and Lightning network: blocks, coins, peers, channels and payments. It is
- * synchronous, does no I/O, and only changes when a node or a user calls it. Nodes answer their
- * RPCs from views of it.
+ * synchronous, does no I/O, and only changes when a node or a user calls it. Simulated nodes read
+ * it to serve their RPCs.
  */
 export class Ledger {
   readonly chain: Chain;
@@ -45,7 +45,7 @@ export class Ledger {
   readonly #openings: Openings;
   readonly #closings: Closings;
   readonly #online = new Map<string, LedgerNode>();
-  readonly #known = new Map<string, LedgerNode>();
+  readonly #nodes = new Map<string, LedgerNode>();
   readonly #channels = new ChannelIndex();
   readonly #watched = new Map<string, Set<string>>();
   readonly #labels = new Map<string, string>();
@@ -86,7 +86,7 @@ export class Ledger {
       payments: this.payments,
       broadcast: (transaction) => this.broadcast(transaction),
       setLabel: (identity, txid, label) => this.setLabel(identity, txid, label),
-      getPayoutScript: (identity) => this.#known.get(identity)?.payoutScript ?? this.#faucet.script,
+      getPayoutScript: (identity) => this.#nodes.get(identity)?.payoutScript ?? this.#faucet.script,
       emitAll: (event) => this.#emitAll(event),
     });
     this.chain.mine(initialBlocks, this.#faucet.script, blockSeconds);
@@ -94,11 +94,11 @@ export class Ledger {
 
   /** All nodes that have ever joined. */
   get nodes(): readonly LedgerNode[] {
-    return [...this.#known.values()];
+    return [...this.#nodes.values()];
   }
 
   nodeOf(identity: string): LedgerNode | undefined {
-    return this.#known.get(identity);
+    return this.#nodes.get(identity);
   }
 
   isOnline(identity: string): boolean {
@@ -110,20 +110,20 @@ export class Ledger {
   }
 
   channelsOf(identity: string): readonly Channel[] {
-    return this.#channels.of(identity);
+    return this.#channels.byNode(identity);
   }
 
   /** Returns the channels that a transaction opens or closes. */
   channelsIn(txid: string): readonly Channel[] {
-    return this.#channels.in(txid);
+    return this.#channels.byTransaction(txid);
   }
 
   channelAt(point: string): Channel | undefined {
-    return this.#channels.at(point);
+    return this.#channels.byPoint(point);
   }
 
   channelOf(id: string): Channel | undefined {
-    return this.#channels.withId(id);
+    return this.#channels.byId(id);
   }
 
   /** Builds and signs a transaction. Throws a LedgerError if the coins are insufficient. */
@@ -134,7 +134,7 @@ export class Ledger {
   /** Like `spend`, but as a generator, so that the caller can yield between steps. */
   readonly spendInSteps = spendInSteps;
 
-  // Nodes import only types from this lazily loaded package, so they reach these here.
+  // Nodes may only import types from this lazily loaded package, so expose these helpers here.
   readonly selectCoins = selectCoins;
   readonly findUnsignedInput = findUnsignedInput;
   readonly defaultLimits = defaultLimits;
@@ -180,7 +180,7 @@ export class Ledger {
     this.#emitAll({ kind: "graph", change: { kind: "node", identity } });
   }
 
-  /** Whether this process, and not another with the same key, holds the peer connections. */
+  /** Whether `node` is the process currently online under its key, and has not been replaced. */
   isConnected(node: LedgerNode): boolean {
     return this.#online.get(node.identity) === node;
   }
@@ -199,9 +199,9 @@ export class Ledger {
       this.#outdated.recordReplaced(replaced, this.channelsOf(identity));
       this.#leave(identity);
     }
-    const isNew = !this.#known.has(identity);
+    const isNew = !this.#nodes.has(identity);
     this.#online.set(identity, node);
-    this.#known.set(identity, node);
+    this.#nodes.set(identity, node);
     if (isNew) this.announce(identity);
     for (const peer of this.peers.comeBack(identity, (id) => this.#online.has(id))) {
       this.#onConnected(identity, peer);
@@ -233,9 +233,9 @@ export class Ledger {
   broadcast(transaction: Transaction): ChainTransaction {
     const known = this.chain.transaction(transaction.txid);
     if (known !== undefined) return known;
-    const seen = this.chain.broadcast(transaction);
-    this.#emitAll({ kind: "transaction", transaction: seen });
-    return seen;
+    const accepted = this.chain.broadcast(transaction);
+    this.#emitAll({ kind: "transaction", transaction: accepted });
+    return accepted;
   }
 
   /** Pays satoshis from the faucet to a script, and mines a block to confirm the payment. */
@@ -281,20 +281,20 @@ export class Ledger {
     return transaction;
   }
 
-  /** Makes one side forget a channel without closing it. The other side keeps it as inactive. */
+  /** Makes one side forget a channel without closing it. The other side sees it as inactive. */
   abandonChannel(channel: Channel, by: string): void {
     this.#deactivate(channel, by);
     channel.lostBy.add(by);
     channel.abandonedAt.set(by, this.chain.tip.height);
-    this.#channels.hide(channel, by);
+    this.#channels.removeFromNode(channel, by);
     this.#online.get(by)?.onEvent({ kind: "channel", change: "CLOSED_CHANNEL", channel });
     this.#emit(by, { kind: "backup" });
   }
 
-  /** Makes the peer force close a channel that `side` has lost. Returns false if it has not. */
+  /** Makes the peer force close a channel that `side` lost. Returns false if it was not lost. */
   restoreChannel(channel: Channel, side: string): boolean {
     if (!channel.lostBy.delete(side)) return false;
-    if (channel.abandonedAt.delete(side)) this.#channels.show(channel, side);
+    if (channel.abandonedAt.delete(side)) this.#channels.addToNode(channel, side);
     if (channel.closing === undefined && this.chain.transaction(channel.terms.point.txid)) {
       this.closeChannel({ channel, by: channel.peerOf(side), isForced: true, satPerVbyte: 1n });
     }

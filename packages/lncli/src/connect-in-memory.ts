@@ -6,8 +6,8 @@ import type { Connection, ConnectionOptions } from "./core/connection.ts";
 import { lncliTexts } from "./core/lncli-texts.ts";
 
 /**
- * What a client finds at a port: lnd's gRPC or REST server, a refused connection, no response, or a
- * non-TLS server.
+ * What a simulated port does: serve gRPC or REST, refuse connections (`closed`), never respond
+ * (`silent`), or respond with something other than TLS (`garbage`).
  */
 export type PortInMemory = "grpc" | "rest" | "closed" | "silent" | "garbage";
 

@@ -64,9 +64,9 @@ function flagNames({ names, kind }: Flag): string {
 }
 
 function flagUsage({ usage, kind, defaultValue, variable }: Flag): string {
-  const shown = formatDefault(kind, defaultValue);
-  const end = shown === "" ? "" : ` (default: ${shown})`;
-  return `${usage}${end}${variable === undefined ? "" : ` [$${variable}]`}`;
+  const defaultText = formatDefault(kind, defaultValue);
+  const defaultSuffix = defaultText === "" ? "" : ` (default: ${defaultText})`;
+  return `${usage}${defaultSuffix}${variable === undefined ? "" : ` [$${variable}]`}`;
 }
 
 /** Formats a flag's default. Numbers and durations are shown even if they are 0. */

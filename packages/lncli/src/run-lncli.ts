@@ -7,7 +7,7 @@ import { helpFlag } from "./core/flag.ts";
 import { globalFlags } from "./core/global-flags.ts";
 import type { LncliTerminal } from "./core/lncli-terminal.ts";
 import { LncliError, lncliTexts } from "./core/lncli-texts.ts";
-import { FlagError, flagsFirst, type ParsedFlags, parseFlags } from "./core/parse-flags.ts";
+import { FlagError, moveFlagsFirst, type ParsedFlags, parseFlags } from "./core/parse-flags.ts";
 import { appHelp, commandHelp, helpCommandHelp } from "./help-text.ts";
 
 const successCode = 0;
@@ -50,7 +50,7 @@ export async function runLncli(argv: readonly string[], terminal: LncliTerminal)
 function runHelp(argv: readonly string[], terminal: LncliTerminal, help: () => void): number {
   let parsed: ParsedFlags;
   try {
-    parsed = parseFlags([helpFlag], flagsFirst([helpFlag], argv), {});
+    parsed = parseFlags([helpFlag], moveFlagsFirst([helpFlag], argv), {});
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
     terminal.out(`Incorrect Usage: ${error.message}\n\n${helpCommandHelp}`);
@@ -102,7 +102,7 @@ async function runCommand(
   const flags = [...(command.flags ?? []), helpFlag];
   let commandArgs: ParsedFlags;
   try {
-    commandArgs = parseFlags(flags, flagsFirst(flags, argv), terminal.env);
+    commandArgs = parseFlags(flags, moveFlagsFirst(flags, argv), terminal.env);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
     terminal.out(`Incorrect Usage: ${error.message}\n\n${commandHelp(command)}`);

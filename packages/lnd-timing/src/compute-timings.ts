@@ -31,9 +31,10 @@ export interface Timing {
  * leader's own settings matter.
  *
  * The formulas assume that etcd is up unless stated otherwise, that it responds within 50 ms, and
- * that clocks do not drift. They exclude two cases. Nodes that share a `--cluster.id` overlap
- * forever. After an etcd outage longer than the TTL, a follower leads without a key and every
- * leader exits at its next check, so without a supervisor no leader remains.
+ * that clocks do not drift. They do not cover two cases:
+ * - Nodes that share a `--cluster.id` can lead at the same time indefinitely.
+ * - After an etcd outage longer than the TTL, a follower leads without a key and every leader exits
+ * at its next check, so without a supervisor no leader remains.
  */
 export function computeTimings(settings: TimingSettings): readonly Timing[] {
   return [...leaseTimings(settings), ...detectionTimings(settings), ...overlapTimings(settings)];
@@ -105,15 +106,15 @@ function leaseTimings(settings: TimingSettings): readonly Timing[] {
 }
 
 /**
- * Returns how long a health check takes to fail if etcd is unreachable (`cutMs`), and if etcd
- * reports that the node is not the leader (`reportedMs`).
+ * Returns how long a leader's health check takes to fail when etcd is unreachable
+ * (`unreachableMs`), and when etcd reports that the node is no longer the leader (`deposedMs`).
  */
 export function failedCheckDurations({ leaderCheck }: Pick<TimingSettings, "leaderCheck">) {
   const { attempts, timeoutMs, backoffMs } = leaderCheck;
   if (attempts <= 0)
-    return { cutMs: Number.POSITIVE_INFINITY, reportedMs: Number.POSITIVE_INFINITY };
+    return { unreachableMs: Number.POSITIVE_INFINITY, deposedMs: Number.POSITIVE_INFINITY };
   const backoffsMs = (attempts - 1) * backoffMs;
-  return { cutMs: attempts * timeoutMs + backoffsMs, reportedMs: backoffsMs };
+  return { unreachableMs: attempts * timeoutMs + backoffsMs, deposedMs: backoffsMs };
 }
 
 function detectionTimings(settings: TimingSettings): readonly Timing[] {
@@ -122,22 +123,23 @@ function detectionTimings(settings: TimingSettings): readonly Timing[] {
   const check = failedCheckDurations(settings);
   const interval = `check interval ${seconds(intervalMs)}`;
   const backoffs = attempts > 1 ? ` + ${attempts - 1} × backoff ${seconds(backoffMs)}` : "";
-  const never = attempts <= 0 ? "0 attempts: the leader never checks" : undefined;
+  const disabledNote = attempts <= 0 ? "0 attempts: the leader never checks" : undefined;
   const missed = `${probe.failureThreshold} × period ${seconds(probe.periodMs)}`;
   return [
     {
       name: "detectDeposed",
       title: "a deposed leader notices, if it can reach etcd",
-      minMs: check.reportedMs,
-      maxMs: intervalMs + check.reportedMs,
-      formula: never ?? `${interval}${backoffs}`,
+      minMs: check.deposedMs,
+      maxMs: intervalMs + check.deposedMs,
+      formula: disabledNote ?? `${interval}${backoffs}`,
     },
     {
       name: "detectCut",
       title: "a leader notices that it is cut off from etcd",
-      minMs: check.cutMs,
-      maxMs: intervalMs + check.cutMs,
-      formula: never ?? `${interval} + ${attempts} × timeout ${seconds(timeoutMs)}${backoffs}`,
+      minMs: check.unreachableMs,
+      maxMs: intervalMs + check.unreachableMs,
+      formula:
+        disabledNote ?? `${interval} + ${attempts} × timeout ${seconds(timeoutMs)}${backoffs}`,
     },
     {
       name: "detectProbe",
@@ -153,12 +155,12 @@ function overlapTimings(settings: TimingSettings): readonly Timing[] {
   const { takeover, probe, leaderCheck } = settings;
   const check = failedCheckDurations(settings);
   const { intervalMs } = leaderCheck;
-  const nextServesMs = grantedTtlMs(settings) - keepAliveMs(settings) + takeover.minMs;
+  const successorReadyMs = grantedTtlMs(settings) - keepAliveMs(settings) + takeover.minMs;
   const hangMs = fixedTimes.databaseTimeoutMs + fixedTimes.resignTimeoutMs;
-  const pausedMs = Math.max(0, intervalMs + check.reportedMs + fixedTimes.stopMs);
-  const cutMs = Math.max(0, intervalMs + check.cutMs + hangMs - nextServesMs);
+  const pausedMs = Math.max(0, intervalMs + check.deposedMs + fixedTimes.stopMs);
+  const cutMs = Math.max(0, intervalMs + check.unreachableMs + hangMs - successorReadyMs);
   const probeDelayMs = probe.failureThreshold * probe.periodMs + probe.timeoutMs;
-  const minus = `minus at least ${seconds(nextServesMs)} until its successor serves`;
+  const minus = `minus at least ${seconds(successorReadyMs)} until its successor serves`;
   return [
     {
       name: "overlapPaused",

@@ -47,8 +47,8 @@ export interface ConfLines {
 
 /**
  * Parses an lnd.conf as lnd does: `[Section]` headings, `name=value` entries, and comments that
- * start with `;` or `#`. Throws ConfLineError at the first other line. Mirrors: jessevdk/go-flags
- * 1.4 IniParser.
+ * start with `;` or `#`. Throws ConfLineError at the first line that is none of these. Mirrors:
+ * jessevdk/go-flags 1.4 IniParser.
  */
 export function readConfLines(text: string): ConfLines {
   const lines: ConfLine[] = [];
@@ -88,7 +88,7 @@ export function readConfLines(text: string): ConfLines {
 }
 
 /**
- * Unquotes a value that starts with a double quote, and returns any other unchanged. Throws
+ * Unquotes a value that starts with a double quote, and returns any other value unchanged. Throws
  * GoValueError.
  */
 export function unquoteIfPossible(text: string): string {

@@ -5,8 +5,8 @@ import type { TimingSettings } from "./timing-settings.ts";
 export type ElectionSettings = Pick<TimingSettings, "ttlSeconds" | "leaderCheck">;
 
 /**
- * Whether a leader that is partitioned from etcd notices within one TTL. If it does not, its
- * successor is elected while it still serves, which is a split brain.
+ * Whether a leader that is partitioned from etcd detects the partition within one TTL. If it does
+ * not, its successor is elected while it is still serving, which causes a split brain.
  */
 export function noticesInTime(settings: ElectionSettings): boolean {
   return noticeMs(settings) < grantedTtlMs(settings);
@@ -14,10 +14,10 @@ export function noticesInTime(settings: ElectionSettings): boolean {
 
 /** Returns the longest time that a leader needs to notice that it is partitioned from etcd. */
 export function noticeMs({ leaderCheck }: Pick<ElectionSettings, "leaderCheck">): number {
-  return leaderCheck.intervalMs + failedCheckDurations({ leaderCheck }).cutMs;
+  return leaderCheck.intervalMs + failedCheckDurations({ leaderCheck }).unreachableMs;
 }
 
-/** Even a nearby etcd cannot respond within a shorter timeout. */
+/** The minimum usable health check timeout. Even a nearby etcd needs this long to respond. */
 const minTimeoutMs = 10;
 
 /**

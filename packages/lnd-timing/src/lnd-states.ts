@@ -1,8 +1,10 @@
 /** The properties of one wallet state. */
-interface StateRow {
+interface StateInfo {
   /** Its value in the lnrpc.WalletState enum. */
   readonly number: number;
-  /** The states that may follow it. A process never goes back, because a deposed leader exits. */
+  /**
+   * The possible next states. There are no backward transitions, because a deposed leader exits.
+   */
   readonly next: readonly string[];
   /** The contracts under which a node in this state receives traffic. */
   readonly traffic: readonly TrafficContract[];
@@ -11,8 +13,8 @@ interface StateRow {
 }
 
 /**
- * The states of lnd's wallet, in the order in which a node passes them. Creating a wallet opens it, so LOCKED never
- * follows NON_EXISTING in one process.
+ * The states of lnd's wallet, in the order in which a node goes through them. A newly created
+ * wallet is already unlocked, so LOCKED never follows NON_EXISTING in one process.
  *
  *     WAITING_TO_START ──► NON_EXISTING ──► UNLOCKED ──► RPC_ACTIVE ──► SERVER_ACTIVE
  *                     └──► LOCKED ─────────┘
@@ -29,7 +31,7 @@ export const stateTable = {
   UNLOCKED: { number: 2, next: ["RPC_ACTIVE"], traffic: ["leader"], allows: "stop" },
   RPC_ACTIVE: { number: 3, next: ["SERVER_ACTIVE"], traffic: ["leader"], allows: "everything" },
   SERVER_ACTIVE: { number: 4, next: [], traffic: ["leader", "serving"], allows: "everything" },
-} as const satisfies { readonly [state: string]: StateRow };
+} as const satisfies { readonly [state: string]: StateInfo };
 
 /** A state of lnd's wallet. */
 export type LndState = keyof typeof stateTable;
@@ -37,7 +39,7 @@ export type LndState = keyof typeof stateTable;
 /** All states, in the order in which a node goes through them. */
 export const lndStates = Object.keys(stateTable) as readonly LndState[];
 
-/** The name of a contract. */
+/** The name of a routing policy in `trafficContracts`. */
 export type TrafficContract = (typeof trafficContracts)[number];
 
 /**

@@ -14,11 +14,11 @@ export interface SerialChecks {
 }
 
 /**
- * Returns the longest time that a hung server can keep receiving traffic. In that worst case it
- * hangs right after a check, and every failing check runs into its timeout.
+ * Returns the longest time that a proxy needs to take a hung server out of rotation. In the worst
+ * case the server hangs right after a check, and every failing check times out.
  *
  * From: HAProxy's process_chk_conn (`src/check.c`) and Envoy's ActiveHealthCheckSession, which both
- * schedule the next check when one ends.
+ * schedule the next check when the previous check finishes.
  */
 export function takenOutMs({
   intervalMs,

@@ -4,9 +4,9 @@ import { fixedTimes, type LeaderCheck, type TimingSettings } from "./timing-sett
 
 /** Upper limits that the settings should guarantee. */
 export interface TimingTarget {
-  /** The limit for `outageSeen`. */
+  /** The longest acceptable outage, as the readiness probe sees it (the `outageSeen` timing). */
   readonly maxOutageMs?: number;
-  /** The limit for `overlapPaused` and `overlapCut`. */
+  /** The longest acceptable split brain (the `overlapPaused` and `overlapCut` timings). */
   readonly maxOverlapMs?: number;
 }
 
@@ -60,7 +60,7 @@ function isMet(settings: TimingSettings, { maxOutageMs, maxOverlapMs }: TimingTa
   return outageMs <= (maxOutageMs ?? Infinity) && overlapMs <= (maxOverlapMs ?? Infinity);
 }
 
-/** Returns the worst-case outage and overlap, which are what a target limits. */
+/** Returns the worst-case outage and split brain durations, to compare with a `TimingTarget`. */
 export function worstCaseOf(settings: TimingSettings): { outageMs: number; overlapMs: number } {
   const timings = computeTimings(settings);
   return {
@@ -86,16 +86,19 @@ function candidateChecks(current: LeaderCheck): readonly (readonly LeaderCheck[]
 }
 
 /**
- * Returns the settings with each viable TTL, closest first. A new TTL leaves a 25% margin over the
- * detection time.
+ * Returns a copy of the settings for each viable TTL, starting with the TTL closest to the current
+ * value. A new TTL leaves a 25% margin over the detection time.
  */
 function withEachTtl(
   settings: TimingSettings,
   { maxOutageMs = Infinity }: TimingTarget = {},
 ): readonly TimingSettings[] {
   const withTtl = (ttlSeconds: number) => ({ ...settings, ttlSeconds });
-  const needed = noticeMs(settings) / 1000;
-  const minTtl = Math.max(fixedTimes.minTtlSeconds, Math.ceil(needed) + Math.ceil(needed / 4));
+  const detectionSeconds = noticeMs(settings) / 1000;
+  const minTtl = Math.max(
+    fixedTimes.minTtlSeconds,
+    Math.ceil(detectionSeconds) + Math.ceil(detectionSeconds / 4),
+  );
   const ttls = noticesInTime(settings) ? [settings.ttlSeconds] : [];
   // Each extra second of TTL adds a second to the outage.
   const marginMs =
@@ -108,8 +111,8 @@ function withEachTtl(
 }
 
 /**
- * Explains which limit is unreachable, or that the two conflict, even with the fastest health
- * checks.
+ * Explains which limit cannot be met even with the fastest health checks, or that the two limits
+ * conflict.
  */
 function explainUnmetTarget(
   fastest: readonly TimingSettings[],

@@ -17,9 +17,9 @@ type NestedTable<Value> = Value extends readonly (infer Item)[]
 type AnyTable = { readonly [name: string]: true | AnyTable };
 
 /**
- * Checks `options` for unknown names. One that resembles a known option throws a TypeError that
- * suggests it. Any other only causes a warning, because callers may pass the same object to several
- * functions.
+ * Checks `options` for unknown names. If a name resembles a known option, throws a TypeError that
+ * suggests the known option. Other unknown names only cause a warning, because callers may pass the
+ * same object to several functions.
  */
 export function checkOptions<Options>(
   functionName: string,
@@ -69,8 +69,8 @@ function report(
 }
 
 /**
- * Returns the most similar name, or else the only one that contains `typed`, such as
- * `sessionTtlSeconds` for `ttl`.
+ * Returns the name most similar to `typed`. Failing that, returns the only name that contains it,
+ * such as `sessionTtlSeconds` for `ttl`.
  */
 function suggestName(typed: string, names: readonly string[]): string | undefined {
   const part = typed.toLowerCase();

@@ -1,9 +1,15 @@
 import { readFileSync, writeFileSync } from "node:fs";
 
-/** Maps each API element of one lnd, such as `method lnrpc.Lightning.GetInfo`, to `yes` or `deprecated`. */
+/**
+ * Maps each API element of an lnd release, such as `method lnrpc.Lightning.GetInfo`, to `yes` or
+ * `deprecated`.
+ */
 export type ApiSurface = ReadonlyMap<string, string>;
 
-/** The differences between lnd's releases. An element without a row is current in all of them. */
+/**
+ * The differences between lnd's releases. An element without a row is present, and not deprecated,
+ * in every release.
+ */
 export interface ApiHistory {
   /** One release per minor version, oldest first, followed by `master`. */
   readonly releases: readonly string[];
@@ -33,8 +39,9 @@ export function writeApiHistory({ releases, rows }: ApiHistory): void {
 }
 
 /**
- * Adds a release's column, replacing any for the same minor version. An element that has no row and
- * is missing from `ours`, this package's .proto files, is new in this release.
+ * Adds a release's column, replacing any existing column for the same minor version. `theirs` is
+ * that release's API, and `ours` is the API in this package's .proto files. An element that has no
+ * row and is not in `ours` is new in this release.
  */
 export function withRelease(
   history: ApiHistory,

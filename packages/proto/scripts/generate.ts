@@ -15,7 +15,10 @@ import { renderSchema } from "./render-schema.ts";
 import { renderServices } from "./render-services.ts";
 import { renderTypes, type TypeFiles } from "./render-types.ts";
 
-/** The packages in each file of types. Packages whose type names clash get separate files. */
+/**
+ * The protobuf packages in each generated types file. Packages whose type names clash get separate
+ * files.
+ */
 const typeFiles: TypeFiles = {
   etcd: ["mvccpb", "authpb", "etcdserverpb", "v3electionpb", "v3lockpb", "grpc.health.v1"],
   lnd: ["lnrpc", "verrpc", "lnclipb"],

@@ -54,7 +54,7 @@ const ${name}Numbers: { readonly [name: string]: number } = { ${byName.join(", "
 `;
 }
 
-/** Messages that may be given as a SelfWritingMessage. */
+/** Messages whose encoder also accepts a SelfWritingMessage. */
 const selfWriting: ReadonlySet<string> = new Set(["KeyValue"]);
 
 function renderMessage(node: ProtoMessage, isStandard: boolean): string {

@@ -1,6 +1,6 @@
 import type { ProtoMessage, ProtoModel, ProtoService } from "./model.ts";
 import { usesStandardDecoder } from "./render-codecs.ts";
-import { isLateMember } from "./render-types.ts";
+import { isAddedAfterRelease } from "./render-types.ts";
 
 const header = `// Written by \`npm run gen\` from protos/; do not edit.\n\n`;
 
@@ -19,7 +19,7 @@ function renderService(service: ProtoService): string {
   const methods = service.methods.map((method) => {
     const { request, response } = method;
     const types = `gen.${service.name}Service["${method.name}"]`;
-    return `    ${method.name}: describeMethod<${isLateMember(service, method) ? `NonNullable<${types}>` : types}>(
+    return `    ${method.name}: describeMethod<${isAddedAfterRelease(service, method) ? `NonNullable<${types}>` : types}>(
       {
         name: "${method.name}",
         path: "/${name}/${method.name}",

@@ -14,7 +14,7 @@ const wideIntegers = new Set(["int64", "uint64", "sint64", "fixed64", "sfixed64"
  * Fields and methods that were added to a type after it was published. They are declared optional,
  * so that programs which build such a type by hand still compile. Decoders always fill them in.
  */
-const lateMembers: Readonly<Record<string, readonly string[]>> = {
+const addedAfterRelease: Readonly<Record<string, readonly string[]>> = {
   "lnrpc.QueryRoutesRequest": ["outgoing_chan_id"],
   "lnrpc.Lightning": ["SendPayment", "SendPaymentSync", "SendToRoute", "SendToRouteSync"],
   "routerrpc.SendPaymentRequest": ["outgoing_chan_id"],
@@ -23,15 +23,15 @@ const lateMembers: Readonly<Record<string, readonly string[]>> = {
   "routerrpc.Router": ["SendPayment", "TrackPayment", "SendToRoute"],
 };
 
-/** Returns whether a field or method is declared optional because it was added late. */
-export function isLateMember(
+/** Whether a field or method is listed in `addedAfterRelease`, and so is declared optional. */
+export function isAddedAfterRelease(
   parent: ProtoMessage | ProtoService,
   member: { name: string },
 ): boolean {
-  return lateMembers[parent.fullName]?.includes(member.name) ?? false;
+  return addedAfterRelease[parent.fullName]?.includes(member.name) ?? false;
 }
 
-/** The protobuf packages in each generated file of types, keyed by its base name. */
+/** The protobuf packages in each generated types file, keyed by the file's base name. */
 export interface TypeFiles {
   readonly [file: string]: readonly string[];
 }
@@ -103,7 +103,7 @@ function renderMessage(node: ProtoMessage, context: FileContext): string {
 
 function decodedField(field: ProtoField, context: FileContext): string {
   const single = scalarType(field, "", context);
-  const name = isLateMember(field.parent, field) ? `${field.name}?` : field.name;
+  const name = isAddedAfterRelease(field.parent, field) ? `${field.name}?` : field.name;
   if (field.keyType !== undefined) return `  ${name}: Record<string, ${single}>;`;
   if (field.repeated) return `  ${name}: ${single}[];`;
   if (field.oneof) return `  ${field.name}?: ${single};`;
@@ -132,7 +132,7 @@ function renderService(service: ProtoService, context: FileContext): string {
   const lines = service.methods.map((method) => {
     const request = referTo(method.request, context);
     const response = referTo(method.response, context);
-    return `  ${method.name}${isLateMember(service, method) ? "?" : ""}: {
+    return `  ${method.name}${isAddedAfterRelease(service, method) ? "?" : ""}: {
     kind: "${method.kind}";
     request: ${request};
     requestInput: ${request}Input;

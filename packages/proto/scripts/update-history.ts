@@ -1,6 +1,7 @@
 /**
- * `npm run lnd-history -- v0.22.0-beta master` downloads these versions as Go modules and writes their columns of
- * protos/lnd-api-history.tsv. Run it before adding a release's new definitions to protos/.
+ * `npm run lnd-history -- v0.22.0-beta master` downloads these lnd versions as Go modules and
+ * updates their columns in protos/lnd-api-history.tsv. Run it before adding a release's new
+ * definitions to protos/.
  */
 import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
@@ -16,7 +17,10 @@ function fail(message: string): never {
   process.exit(2);
 }
 
-/** Downloads a release and returns its folder. If the module needs a newer Go, only the zip path is reported. */
+/**
+ * Downloads a release and returns its folder. The folder is derived from the zip path, which is all
+ * that `go` reports if the module needs a newer Go version.
+ */
 function download(tag: string): string {
   const args = ["mod", "download", "-json", `github.com/lightningnetwork/lnd@${tag}`];
   const env = { ...process.env, GOTOOLCHAIN: "local" };

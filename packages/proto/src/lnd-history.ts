@@ -9,7 +9,7 @@ export type ApiKey = `${"method" | "route" | "field" | "value"} ${string}`;
 /** The status of an API element in one lnd version. */
 export type ApiStatus = "present" | "deprecated" | "absent";
 
-/** The release that stands for each minor version, oldest first, from `0.17.5` to `master`. */
+/** The release that represents each minor version, oldest first, from `0.17.5` to `master`. */
 export const lndReleases: readonly string[] = releases;
 
 /** The minor versions in the same order, from `0.17` to `master`. */

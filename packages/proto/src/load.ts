@@ -25,8 +25,9 @@ const loaded = new Map<ProtoFamily, PackageDefinition>();
  * Loads a service from the .proto files with proto-loader. The files are parsed once per process.
  * Throws if the name is unknown.
  *
- * Tests compare the codecs in `@leaderlab/proto/etcd` and `/lnd` against these. Prefer those: this
- * is slower to load, generates code at runtime, and does not use Go's error messages.
+ * Tests use this as the reference for the codecs in `@leaderlab/proto/etcd` and `/lnd`. Prefer
+ * those modules in other code, because this function is slower to load, generates code at runtime,
+ * and does not use Go's error messages.
  */
 export function loadService<S extends ServiceTypes<S>>(
   family: ProtoFamily,

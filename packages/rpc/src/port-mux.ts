@@ -56,8 +56,8 @@ export interface MuxTls
   /** Set to false to disable ALPN, as on lnd's REST port. Default: true. */
   readonly alpn?: boolean;
   /**
-   * Set to true if the key and certificate are known to be valid, for example because another port
-   * uses them. Loading them is then deferred until the first connection.
+   * Set to true if the key and certificate have already been validated, for example by another port
+   * that uses them. Loading them is then deferred until the first connection.
    */
   readonly isProven?: boolean;
   /**
@@ -156,7 +156,8 @@ function boundAddress(server: Server): { port: number; address: string } {
 }
 
 function plainDispatch(options: PortMuxOptions): Accept {
-  return (socket) => peek(socket, (seen, unshift) => choosePlain(socket, seen, unshift, options));
+  return (socket) =>
+    peek(socket, (peeked, unshift) => choosePlain(socket, peeked, unshift, options));
 }
 
 /**
@@ -164,14 +165,14 @@ function plainDispatch(options: PortMuxOptions): Accept {
  */
 function choosePlain(
   socket: Socket,
-  seen: Buffer,
+  peeked: Buffer,
   unshift: () => void,
   { grpc, http }: PortMuxOptions,
 ): boolean {
   const isHttp2 = http2Preface
-    .subarray(0, seen.length)
-    .equals(seen.subarray(0, http2Preface.length));
-  if (isHttp2 && seen.length < http2Preface.length) return false;
+    .subarray(0, peeked.length)
+    .equals(peeked.subarray(0, http2Preface.length));
+  if (isHttp2 && peeked.length < http2Preface.length) return false;
   const accept = isHttp2 ? grpc : http;
   unshift();
   if (accept === undefined) socket.destroy();
@@ -199,31 +200,32 @@ function tlsDispatch(options: PortMuxOptions, tls: MuxTls): Accept {
     if (accept === undefined) fail(new Error(missingAlpn), socket);
     else accept(socket);
   };
-  const open = () =>
+  const createTlsHandshaker = () =>
     createHandshaker(options, tls)
       .on("secureConnection", onSecureConnection)
       .on("tlsClientError", fail);
   // Node would accept an empty certificate and then fail every handshake.
   if (String(tls.cert) === "" || String(tls.key) === "") throw new Error(emptyPem);
-  let server = isProven ? undefined : open();
+  let server = isProven ? undefined : createTlsHandshaker();
   const handshake = (socket: Socket) => {
     try {
-      server ??= open();
-      const fresh = refresh?.();
-      if (fresh !== undefined) server.setSecureContext({ ...secureContextOptions(tls), ...fresh });
+      server ??= createTlsHandshaker();
+      const replacement = refresh?.();
+      if (replacement !== undefined)
+        server.setSecureContext({ ...secureContextOptions(tls), ...replacement });
     } catch (error) {
       return fail(error as Error, socket);
     }
     server.emit("connection", socket);
   };
   return (socket) =>
-    peek(socket, (seen, unshift) => {
-      if (seen[0] === tlsHandshakeByte) {
+    peek(socket, (peeked, unshift) => {
+      if (peeked[0] === tlsHandshakeByte) {
         unshift();
         handshake(socket);
         return true;
       }
-      if (options.alsoPlain === true) return choosePlain(socket, seen, unshift, options);
+      if (options.alsoPlain === true) return choosePlain(socket, peeked, unshift, options);
       if (options.closesPlain === true) fail(new NoTlsRecordError("no TLS record"), socket);
       else
         socket.end(
@@ -261,20 +263,20 @@ function chooseProtocol(offered: readonly string[], options: PortMuxOptions): st
  * Reads from the socket until `decide` returns true, which takes at most the length of the HTTP/2
  * preface. Closes the connection if it stays idle.
  */
-function peek(socket: Socket, decide: (seen: Buffer, unshift: () => void) => boolean): void {
-  let seen: Buffer = Buffer.alloc(0);
+function peek(socket: Socket, decide: (peeked: Buffer, unshift: () => void) => boolean): void {
+  let peeked: Buffer = Buffer.alloc(0);
   socket.setTimeout(detectionTimeoutMs, () => socket.destroy());
   const onReadable = () => {
     const chunk = socket.read() as Buffer | null;
     if (chunk === null) return;
-    seen = seen.length === 0 ? chunk : Buffer.concat([seen, chunk]);
+    peeked = peeked.length === 0 ? chunk : Buffer.concat([peeked, chunk]);
     const unshift = () => {
       socket.off("readable", onReadable);
       socket.setTimeout(0);
       socket.removeAllListeners("timeout");
-      socket.unshift(seen);
+      socket.unshift(peeked);
     };
-    if (decide(seen, unshift)) socket.off("readable", onReadable);
+    if (decide(peeked, unshift)) socket.off("readable", onReadable);
   };
   socket.on("readable", onReadable);
 }

@@ -8,8 +8,8 @@ export interface Trial {
   readonly shiftMs: number;
   readonly harm: Harm;
   /**
-   * The start of the incident. `settledMs` is the last significant event, and `endMs` the end of
-   * the run.
+   * When the incident starts. `settledMs` is the time of the last significant event, and `endMs` is
+   * the end of the run.
    */
   readonly beginMs: number;
   readonly settledMs: number;
@@ -45,7 +45,10 @@ export type AnalysisProgress =
       readonly message: string;
       readonly line: number | undefined;
     }
-  /** `count` trials follow. `notes` list where the simulation differs from the user's lnd.conf. */
+  /**
+   * The analysis has started, and `count` trials follow. `notes` lists the ways in which the
+   * simulation differs from the user's lnd.conf.
+   */
   | {
       readonly kind: "begun";
       readonly incident: string;

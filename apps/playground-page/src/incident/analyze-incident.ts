@@ -15,7 +15,8 @@ import {
 } from "./incident-setup.ts";
 
 /**
- * A change that helps in one incident can hurt in another, so each is also tested against these.
+ * A change that helps in one incident can hurt in another, so every suggested change is also tested
+ * against these incidents.
  */
 const otherIncidents = [
   { broke: "cut", seconds: 180 },
@@ -24,7 +25,7 @@ const otherIncidents = [
 /** Smaller differences are noise from the timing of trials and invoices. */
 const noiseMs = 4000;
 /** The cost assigned to an outage that never ends. */
-const endlessMs = 86_400_000;
+const endlessOutageCostMs = 86_400_000;
 
 type Analysis<Result = void> = AsyncGenerator<AnalysisProgress, Result>;
 
@@ -51,8 +52,11 @@ export async function* analyzeIncident(formValues: IncidentInput): Analysis {
 class IncidentAnalysis {
   readonly #setup: IncidentSetup;
   readonly #count: number;
-  /** Finished trials, by setup and phase. */
-  readonly #played = new Map<string, Map<number, Trial>>();
+  /**
+   * Finished trials, keyed by setup and then by phase. A phase is one of the incident's start
+   * times.
+   */
+  readonly #trials = new Map<string, Map<number, Trial>>();
 
   constructor(setup: IncidentSetup) {
     this.#setup = setup;
@@ -61,15 +65,15 @@ class IncidentAnalysis {
 
   /**
    * Runs a best-first search. More trials can only raise a change's cost, so the cheapest change so
-   * far gets the next trial, and the first to finish all trials is the best. The worst phases go
-   * first, which rules out most changes at once.
+   * far gets the next trial, and the first change to finish all trials is the best. The most
+   * harmful phases are tried first, which rules out most changes after one trial.
    */
   async *run(): Analysis {
     const costs: { readonly phase: number; readonly cost: number }[] = [];
     for (let phase = 0; phase < this.#count; phase++) {
-      const played = await this.#play(this.#setup, phase);
-      costs.push({ phase, cost: totalCost([played]) });
-      yield { kind: "try", played };
+      const trial = await this.#runTrial(this.#setup, phase);
+      costs.push({ phase, cost: totalCost([trial]) });
+      yield { kind: "try", played: trial };
     }
     costs.sort((a, b) => b.cost - a.cost);
     const costSoFar = (setup: IncidentSetup) => totalCost([...this.#getTrials(setup).values()]);
@@ -84,7 +88,7 @@ class IncidentAnalysis {
         yield { kind: "suggestion", suggestion: yield* this.#findTradeoffs(best) };
       } else {
         yield { kind: "working", caption: `Trying ${best.newLine}: ${size + 1} of ${this.#count}` };
-        await this.#play(best.setup, next.phase);
+        await this.#runTrial(best.setup, next.phase);
       }
     }
   }
@@ -96,8 +100,10 @@ class IncidentAnalysis {
     );
     const tradeoffs: Tradeoff[] = [];
     for (const incident of [{ broke, seconds }, ...others]) {
-      const before = worstHarm(yield* this.#playAll({ ...this.#setup, ...incident }, "without"));
-      const after = worstHarm(yield* this.#playAll({ ...setup, ...incident }, "with"));
+      const before = worstHarm(
+        yield* this.#runAllTrials({ ...this.#setup, ...incident }, "without"),
+      );
+      const after = worstHarm(yield* this.#runAllTrials({ ...setup, ...incident }, "with"));
       for (const kind of harmKinds.filter((metric) => after[metric] > before[metric] + noiseMs)) {
         tradeoffs.push({
           incident: describeIncident(incident),
@@ -107,40 +113,40 @@ class IncidentAnalysis {
         });
       }
     }
-    const tries = yield* this.#playAll(setup, "with");
+    const tries = yield* this.#runAllTrials(setup, "with");
     return { oldLine, newLine, tries, checked: others.map(describeIncident), tradeoffs };
   }
 
-  async *#playAll(setup: IncidentSetup, side: "with" | "without"): Analysis<readonly Trial[]> {
+  async *#runAllTrials(setup: IncidentSetup, side: "with" | "without"): Analysis<readonly Trial[]> {
     const tries: Trial[] = [];
     // Simulate other incidents in only every second phase, because the user is waiting.
     const stride = describeIncident(setup) === describeIncident(this.#setup) ? 1 : 2;
     const total = Math.ceil(this.#count / stride);
     for (let phase = 0; phase < this.#count; phase += stride) {
-      const known = this.#getTrials(setup).get(phase);
+      const cached = this.#getTrials(setup).get(phase);
       const progress = `${tries.length + 1} of ${total} ${side} it`;
       const caption = `A line helps. Checking its price if ${describeIncident(setup)}: ${progress}`;
-      if (known === undefined) yield { kind: "working", caption };
-      tries.push(known ?? (await this.#play(setup, phase)));
+      if (cached === undefined) yield { kind: "working", caption };
+      tries.push(cached ?? (await this.#runTrial(setup, phase)));
     }
     return tries;
   }
 
-  async #play(setup: IncidentSetup, phase: number): Promise<Trial> {
-    const played = await runTrial(setup, phase);
-    this.#played.set(JSON.stringify(setup), this.#getTrials(setup).set(phase, played));
-    return played;
+  async #runTrial(setup: IncidentSetup, phase: number): Promise<Trial> {
+    const trial = await runTrial(setup, phase);
+    this.#trials.set(JSON.stringify(setup), this.#getTrials(setup).set(phase, trial));
+    return trial;
   }
 
   #getTrials(setup: IncidentSetup): Map<number, Trial> {
-    return this.#played.get(JSON.stringify(setup)) ?? new Map();
+    return this.#trials.get(JSON.stringify(setup)) ?? new Map();
   }
 }
 
 /** Returns the sum of the worst value of each metric. */
 function totalCost(tries: readonly Trial[]): number {
   const worst = worstHarm(tries);
-  return harmKinds.reduce((sum, kind) => sum + Math.min(endlessMs, worst[kind]), 0);
+  return harmKinds.reduce((sum, kind) => sum + Math.min(endlessOutageCostMs, worst[kind]), 0);
 }
 
 function describeIncident({ broke, seconds }: Pick<IncidentSetup, "broke" | "seconds">): string {

@@ -82,20 +82,20 @@ export async function validateIncident(formValues: IncidentInput): Promise<Incid
 }
 
 function readSettings(text: string): IncidentSetup["settings"] {
-  let read: ReturnType<typeof readLeaderSettings>;
+  let parsed: ReturnType<typeof readLeaderSettings>;
   try {
-    read = readLeaderSettings({ path: "lnd.conf", text }, {});
+    parsed = readLeaderSettings({ path: "lnd.conf", text }, {});
   } catch (error) {
     const { message } = error as Error;
     const [, line, reason] = /lnd\.conf:(\d+): (.*)/s.exec(message) ?? [];
     if (line === undefined) throw new FieldError("conf", message);
     throw new FieldError("conf", `lnd refuses line ${line}: ${reason}`, Number(line));
   }
-  const problem = explainBadCheck(read);
+  const problem = explainBadCheck(parsed);
   if (problem !== undefined) throw new FieldError("conf", `${problem}.`);
-  const { intervalMs, timeoutMs, backoffMs, attempts } = read.leaderCheck;
+  const { intervalMs, timeoutMs, backoffMs, attempts } = parsed.leaderCheck;
   const settings = {
-    ttl: read.sessionTtlSeconds,
+    ttl: parsed.sessionTtlSeconds,
     interval: intervalMs / 1000,
     timeout: timeoutMs / 1000,
     backoff: backoffMs / 1000,
@@ -147,8 +147,8 @@ export interface LineChange {
 }
 
 /**
- * Returns the changes worth simulating: those that outlast the incident, and those that fail over
- * sooner.
+ * Returns the changes worth simulating. Some let the leader ride out the incident, and the others
+ * make the cluster fail over sooner.
  */
 export function candidateChanges(setup: IncidentSetup): readonly LineChange[] {
   const { settings, seconds, readyIn, probe } = setup;

@@ -1,6 +1,6 @@
 import { type EventPattern, matches } from "@leaderlab/cluster/scenarios";
 import { measureService, StateHistory, type TimelineEvent } from "@leaderlab/cluster/state";
-import type { PosedQuestion, QuestionRun } from "./prompt.ts";
+import type { QuestionRun, QuestionWithRun } from "./prompt.ts";
 
 /** The maximum length of the description in a question's link. */
 export const maxSentenceLength = 200;
@@ -11,7 +11,7 @@ const stepMs = 25_000;
 
 interface Topic {
   readonly ask: string;
-  readonly asksForNode?: boolean;
+  readonly answerIsNode?: boolean;
   /** Finds the event that answers the question. */
   readonly find: (events: readonly TimelineEvent[], stopMs: number) => TimelineEvent | undefined;
 }
@@ -43,11 +43,11 @@ export const questionTopics: ReadonlyMap<string, Topic> = new Map<string, Topic>
   ["expiry", { ask: "How long until a lease expires?", find: next({ kind: "leaseExpired" }) }],
   [
     "who-leads",
-    { ask: "Which node leads next?", asksForNode: true, find: next({ kind: "elected" }) },
+    { ask: "Which node leads next?", answerIsNode: true, find: next({ kind: "elected" }) },
   ],
   [
     "who-exits",
-    { ask: "Which node exits next?", asksForNode: true, find: next({ kind: "exited" }) },
+    { ask: "Which node exits next?", answerIsNode: true, find: next({ kind: "exited" }) },
   ],
 ]);
 
@@ -59,13 +59,13 @@ export interface CustomQuestion {
 }
 
 /**
- * Returns the question with its answer, and the run trimmed to shortly after it. Returns undefined
- * if the run does not answer it.
+ * Returns the question with its answer, and the run trimmed to end shortly after the answer.
+ * Returns undefined if the run does not answer the question.
  */
-export function poseQuestion(
+export function buildQuestion(
   { topic: name, sentence }: CustomQuestion,
   run: Omit<QuestionRun, "answer">,
-): PosedQuestion | undefined {
+): QuestionWithRun | undefined {
   const { stopMs } = run;
   const topic = questionTopics.get(name);
   const found = topic?.find(run.events, stopMs);
@@ -75,7 +75,7 @@ export function poseQuestion(
   const nowMs = Math.min(run.nowMs, stopMs + Math.max(2 * run.ttlMs, 1.3 * tookMs));
   const events = run.events.filter(({ atMs }) => atMs <= nowMs);
   const ask = `${sentence} ${topic.ask}`.trim();
-  if (topic.asksForNode && "node" in found) {
+  if (topic.answerIsNode && "node" in found) {
     const choices = new StateHistory(events).last.nodes.map((node) => node.name);
     return { prompt: { ask, choices }, run: { ...run, events, nowMs, answer: found.node } };
   }
@@ -84,21 +84,21 @@ export function poseQuestion(
 }
 
 /**
- * Like `poseQuestion`, but simulates only as far as needed. `playTo` resolves to the events since
- * its previous call.
+ * Like `buildQuestion`, but simulates only as far as needed. `simulateTo` advances the run and
+ * resolves to the events since its previous call.
  */
-export async function playToAnswer(
+export async function simulateUntilAnswered(
   question: CustomQuestion,
   times: Pick<QuestionRun, "stopMs" | "ttlMs">,
-  playTo: (untilMs: number) => Promise<readonly TimelineEvent[]>,
-): Promise<PosedQuestion | undefined> {
+  simulateTo: (untilMs: number) => Promise<readonly TimelineEvent[]>,
+): Promise<QuestionWithRun | undefined> {
   let events: readonly TimelineEvent[] = [];
   for (let aheadMs = stepMs; ; aheadMs += stepMs) {
     const nowMs = times.stopMs + aheadMs;
-    events = events.concat(await playTo(nowMs));
-    const posed = poseQuestion(question, { ...times, events, nowMs });
-    const isComplete = posed !== undefined && posed.run.nowMs < nowMs;
-    if (isComplete || aheadMs >= answerWithinMs) return posed;
+    events = events.concat(await simulateTo(nowMs));
+    const built = buildQuestion(question, { ...times, events, nowMs });
+    const isComplete = built !== undefined && built.run.nowMs < nowMs;
+    if (isComplete || aheadMs >= answerWithinMs) return built;
   }
 }
 

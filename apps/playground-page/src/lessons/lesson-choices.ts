@@ -1,4 +1,4 @@
-/** An option in a task: a plain value, or a value with a label. */
+/** An option in a task: a plain value, or a value with a label (`says`). */
 type Choice = string | number | boolean | { readonly says: string; readonly value?: unknown };
 
 /** The parts of a lesson that its task's choices depend on. */

@@ -61,12 +61,12 @@ function readBlocks(text: string): readonly TextBlock[] {
   });
 }
 
-const marked = /`([^`]+)`|\*\*([^*]+)\*\*|\[([^\]]+)\]\(at:(\w+)\)/g;
+const inlineMarkup = /`([^`]+)`|\*\*([^*]+)\*\*|\[([^\]]+)\]\(at:(\w+)\)/g;
 
 function readPieces(text: string): readonly InlineSpan[] {
   const pieces: InlineSpan[] = [];
   let at = 0;
-  for (const found of text.matchAll(marked)) {
+  for (const found of text.matchAll(inlineMarkup)) {
     const [whole, code, strong, link, target = ""] = found;
     if (found.index > at) pieces.push({ kind: "text", text: text.slice(at, found.index) });
     if (code !== undefined) pieces.push({ kind: "code", text: code });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findAnswer, timeUntil } from "../simulation/find-answer.ts";
 import { judgeTask } from "../simulation/judge-task.ts";
-import { TimelineRun } from "../simulation/played-run.ts";
+import { TimelineRun } from "../simulation/run-handle.ts";
 import { lessonHeader, lessonWith, timelineFile } from "../testing/lessons.ts";
 import {
   buildEvent,
@@ -15,12 +15,12 @@ import {
   type Script,
   waits,
 } from "../testing/timelines.ts";
-import { poseQuestion, readQuestionLink, writeQuestionLink } from "./custom-question.ts";
+import { buildQuestion, readQuestionLink, writeQuestionLink } from "./custom-question.ts";
 import { applyCustomSettings } from "./custom-settings.ts";
 import { changeScenario, readLesson } from "./lesson.ts";
 import { currentChoice } from "./lesson-choices.ts";
 import { findLinkedEvent, listLinkTargets, readText } from "./lesson-text.ts";
-import { choiceLabel, getPrompt, isRightGuess } from "./prompt.ts";
+import { choiceLabel, getPrompt, isCorrectGuess } from "./prompt.ts";
 
 const { scenario, task } = lessonHeader;
 const asking = { stopAt: { kind: "killed" }, ask: "?" };
@@ -215,19 +215,19 @@ test("a question offers the nodes, its claims, or times", () => {
 test("a guess is right up to the end of the range, and a choice only when it is the answer", () => {
   const prompt = { ask: "", choices: [], time: { closeMs: 0, rangeMs: [1000, 2000] } };
   assert.deepEqual(
-    [2000, 2001, 5000].map((guess) => isRightGuess(prompt, guess, 5049)),
+    [2000, 2001, 5000].map((guess) => isCorrectGuess(prompt, guess, 5049)),
     [true, false, true],
   );
   assert.deepEqual(
-    [isRightGuess(prompt, 1500, undefined), isRightGuess(prompt, "1500", 1500)],
+    [isCorrectGuess(prompt, 1500, undefined), isCorrectGuess(prompt, "1500", 1500)],
     [false, false],
   );
   const choice = { ask: "", choices: ["a", "b"] };
   assert.deepEqual(
-    ["a", "b"].map((guess) => isRightGuess(choice, guess, "a")),
+    ["a", "b"].map((guess) => isCorrectGuess(choice, guess, "a")),
     [true, false],
   );
-  assert.equal(isRightGuess(choice, 1, 2), false);
+  assert.equal(isCorrectGuess(choice, 1, 2), false);
 });
 
 test("custom settings turn probes on, and follow the flags that a lesson has", () => {
@@ -239,7 +239,7 @@ test("custom settings turn probes on, and follow the flags that a lesson has", (
 
 /** A question after 10 s of a run with leases of 3 s. */
 const pose = (topic: string, ...script: Script) =>
-  poseQuestion(
+  buildQuestion(
     { topic, sentence: "" },
     {
       events: buildTimeline(leads("a"), waits("b"), ...script),

@@ -19,12 +19,12 @@ const choiceSchema = z.union([
 const changeSchema = z.union([
   z.strictObject({
     label: z.string().min(1),
-    flag: z.string().exactOptional().describe("the flag of lnd that has this effect"),
+    flag: z.string().exactOptional().describe("the lnd flag that this setting corresponds to"),
     choices: z.array(choiceSchema).min(2).max(6),
   }),
   z.strictObject({
     label: z.string().min(1),
-    write: z.literal("a command").describe("the reader writes it"),
+    write: z.literal("a command").describe("the reader types a command instead of choosing"),
   }),
 ]);
 
@@ -32,11 +32,15 @@ const changeSchema = z.union([
 const lessonExpectationSchema = z.union([
   expectationSchema,
   z.strictObject({
-    readyIn: z.array(z.enum(lndStates)).describe("exactly the states in which the probe is ready"),
+    readyIn: z
+      .array(z.enum(lndStates))
+      .describe("the exact set of states in which the probe passes"),
   }),
   z.strictObject({
-    readyAtOnce: z.int().min(1).describe("this many nodes or more are ready"),
-    lasts: z.tuple([spanSchema, spanSchema]).describe("the longest time, from and to"),
+    readyAtOnce: z.int().min(1).describe("the minimum number of nodes ready at the same time"),
+    lasts: z
+      .tuple([spanSchema, spanSchema])
+      .describe("the allowed range for the longest such period"),
   }),
 ]);
 
@@ -51,13 +55,15 @@ const lessonScenarioSchema = scenarioSchema
     recording: z
       .string()
       .exactOptional()
-      .describe("a timeline's file beside the lesson, instead of a simulation"),
+      .describe("a timeline file next to the lesson, replayed instead of simulating"),
     readiness: z.string().exactOptional().describe("the readiness probe; default: SERVER_ACTIVE"),
-    readinessEvery: spanSchema.exactOptional().describe("then one failure is enough; default 10s"),
+    readinessEvery: spanSchema
+      .exactOptional()
+      .describe("the probe period; if set, one failure marks a node not ready; default: 10s"),
     liveness: z.string().exactOptional().describe("the liveness probe; default: none"),
   });
 
-/** A statement about a run, with the expectations that must hold for it to be true. */
+/** A statement about a run (`says`), with the expectations that make it true (`when`). */
 const claimSchema = z.strictObject({
   says: z.string().min(1),
   when: z.array(lessonExpectationSchema).min(1),
@@ -69,15 +75,17 @@ const question = { stopAt: eventPatternSchema, ask: z.string().min(1) };
 const questionSchema = z.union([
   z.strictObject({
     ...question,
-    mark: eventPatternSchema.describe("the event whose time is guessed"),
-    answer: z.tuple([spanSchema, spanSchema]).describe("a test: the run must give this"),
-    close: spanSchema.describe("how near a guess counts as right"),
+    mark: eventPatternSchema.describe("the event whose time the reader guesses"),
+    answer: z
+      .tuple([spanSchema, spanSchema])
+      .describe("the range that the answer must fall in, checked by tests"),
+    close: spanSchema.describe("the tolerance within which a guess is correct"),
     guesses: z
       .array(spanSchema)
       .min(2)
       .max(4)
       .exactOptional()
-      .describe("what an audience chooses from"),
+      .describe("the choices offered in presentation mode"),
   }),
   z.strictObject({
     ...question,
@@ -85,7 +93,7 @@ const questionSchema = z.union([
       .array(claimSchema)
       .min(2)
       .max(4)
-      .describe("the answer is the one whose expectations hold"),
+      .describe("the correct choice is the one whose expectations hold"),
   }),
   z.strictObject({
     ...question,
@@ -95,16 +103,20 @@ const questionSchema = z.union([
 
 const taskSchema = z.strictObject({
   ask: z.string().min(1),
-  change: z.record(z.string(), changeSchema).describe("by its path in the scenario"),
+  change: z
+    .record(z.string(), changeSchema)
+    .describe("the changeable settings, keyed by path in the scenario"),
   pass: z.array(z.union([claimSchema, lessonExpectationSchema])).min(1),
-  solution: z.record(z.string(), z.union([z.string(), z.int()])).describe("a test: it must pass"),
+  solution: z
+    .record(z.string(), z.union([z.string(), z.int()]))
+    .describe("choices that meet every goal, checked by tests"),
 });
 
 const lessonSchema = z.strictObject({
-  lesson: z.string().regex(/^[a-z0-9-]+$/, { error: "is made of a to z, 0 to 9 and -" }),
+  lesson: z.string().regex(/^[a-z0-9-]+$/, { error: "may only contain a-z, 0-9 and -" }),
   chapter: z.enum(["clusters", "probes"]).default("clusters"),
-  title: z.string().min(1).describe("names the situation, and does not give the answer away"),
-  idea: z.string().min(1).describe("shown once the lesson is solved"),
+  title: z.string().min(1).describe("describes the situation without revealing the answer"),
+  idea: z.string().min(1).describe("the takeaway, shown once the lesson is solved"),
   lanes: z.array(z.string()).max(5).exactOptional().describe("the lanes that a phone shows"),
   scenario: lessonScenarioSchema,
   question: questionSchema,

@@ -10,7 +10,7 @@ import { judgeRun, startLessonRun } from "../simulation/start-run.ts";
 import { changeScenario, type LessonScenario, readLesson } from "./lesson.ts";
 import { currentChoice } from "./lesson-choices.ts";
 import { findLinkedEvent, listLinkTargets, readText } from "./lesson-text.ts";
-import { getPrompt, isRightGuess } from "./prompt.ts";
+import { getPrompt, isCorrectGuess } from "./prompt.ts";
 
 const folder = fileURLToPath(new URL("../../lessons/", import.meta.url));
 /** More virtual time than any lesson takes. */
@@ -58,7 +58,7 @@ for (const [file, text] of files.filter(([name]) => name.endsWith(".md"))) {
       const [least = 0, most = 0] = question.answer.map((text) => parseSpan(text) ?? 0);
       assert.ok(ms !== undefined && ms >= least && ms <= most, `it took ${ms} ms`);
       const prompt = getPrompt(lesson);
-      assert.equal(prompt.choices.filter((guess) => isRightGuess(prompt, guess, ms)).length, 1);
+      assert.equal(prompt.choices.filter((guess) => isCorrectGuess(prompt, guess, ms)).length, 1);
     } else if ("choose" in question) {
       const right: string[] = [];
       for (const { says, when } of question.choose) {

@@ -1,5 +1,5 @@
 /**
- * The lesson whose question index.html shows. Its first run is prerecorded, so that new visitors
- * need not wait for the simulator.
+ * The lesson whose question appears in index.html. Its first run is prerecorded, so that new
+ * visitors do not have to wait for the simulator.
  */
 export const openingLesson = "two-leaders";

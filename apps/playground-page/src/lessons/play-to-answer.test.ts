@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
-import { answerWithinMs, playToAnswer, poseQuestion } from "./custom-question.ts";
+import { answerWithinMs, buildQuestion, simulateUntilAnswered } from "./custom-question.ts";
 
 const question = { topic: "election", sentence: "" };
 const times = { stopMs: 10_000, ttlMs: 30_000 };
@@ -10,12 +10,12 @@ const times = { stopMs: 10_000, ttlMs: 30_000 };
 async function ask(tookMs: number) {
   const events = [{ kind: "elected", node: "lnd-2", atMs: times.stopMs + tookMs } as TimelineEvent];
   let playedMs = 0;
-  const posed = await playToAnswer(question, times, async (untilMs) => {
+  const posed = await simulateUntilAnswered(question, times, async (untilMs) => {
     const part = events.filter(({ atMs }) => atMs > playedMs && atMs <= untilMs);
     playedMs = untilMs;
     return part;
   });
-  const whole = poseQuestion(question, { ...times, events, nowMs: times.stopMs + answerWithinMs });
+  const whole = buildQuestion(question, { ...times, events, nowMs: times.stopMs + answerWithinMs });
   assert.deepEqual(posed, whole, "the same as after playing all ten minutes");
   return { answer: posed?.run.answer, aheadMs: playedMs - times.stopMs };
 }

@@ -8,15 +8,17 @@ export type GuessValue = number | string;
 /** A question as the page asks it, whether it comes from a lesson or from a link. */
 export interface QuestionPrompt {
   readonly ask: string;
-  /** The options to pick from. A question about a time only shows them in presentation mode. */
+  /**
+   * The options to pick from. If the answer is a time, they are only shown in presentation mode.
+   */
   readonly choices: readonly GuessValue[];
   /** Set when the answer is a time. */
   readonly time?: {
     /** A guess within this distance of the answer is correct. */
     readonly closeMs: number;
     /**
-     * A guess in this range is also correct, because the incident can yield any of it depending on
-     * its timing.
+     * A guess in this range is also correct, because the answer varies over this range depending on
+     * when the incident starts.
      */
     readonly rangeMs?: readonly number[];
   };
@@ -33,7 +35,7 @@ export interface QuestionRun {
 }
 
 /** A question together with its run, which is all that a saved page needs. */
-export interface PosedQuestion {
+export interface QuestionWithRun {
   readonly prompt: QuestionPrompt;
   readonly run: QuestionRun;
   /** The Markdown shown before the guess. */
@@ -60,7 +62,7 @@ export function getPrompt({ question, scenario }: Lesson): QuestionPrompt {
 }
 
 /** Whether a guess is correct. Times are compared as displayed, in tenths of a second. */
-export function isRightGuess(
+export function isCorrectGuess(
   { time }: QuestionPrompt,
   guess: GuessValue | undefined,
   answer: GuessValue | undefined,

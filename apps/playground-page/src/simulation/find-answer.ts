@@ -1,7 +1,7 @@
 import { type EventPattern, matches } from "@leaderlab/cluster/scenarios";
 import type { TimelineEvent } from "@leaderlab/cluster/state";
 import type { LessonScenario, Question } from "../lessons/lesson.ts";
-import type { PlayedRun } from "./played-run.ts";
+import type { RunHandle } from "./run-handle.ts";
 import { judgeRun } from "./start-run.ts";
 
 /** Whether the run pauses at this event to ask the question. */
@@ -25,7 +25,7 @@ export function timeUntil(
  */
 export async function findAnswer(
   question: Question,
-  run: PlayedRun,
+  run: RunHandle,
   scenario: LessonScenario,
 ): Promise<number | string | undefined> {
   const { events } = run;

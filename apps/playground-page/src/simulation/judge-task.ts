@@ -2,16 +2,16 @@ import type { ExpectationResult } from "@leaderlab/cluster/scenarios";
 import { measureService } from "@leaderlab/cluster/state";
 import type { LessonExpectation, LessonScenario, Task } from "../lessons/lesson.ts";
 import { formatDuration } from "../view/format-time.ts";
-import type { PlayedRun } from "./played-run.ts";
+import type { RunHandle } from "./run-handle.ts";
 import { judgeRun } from "./start-run.ts";
 
 /**
- * Evaluates each goal of a task. A missed goal has a `problem`, which is the measured value or an
- * empty string.
+ * Evaluates each goal of a task. The result for a missed goal has a `problem`, which describes the
+ * measured value or is empty if there is none.
  */
 export function judgeTask(
   { pass }: Task,
-  run: PlayedRun,
+  run: RunHandle,
   scenario: LessonScenario,
 ): Promise<readonly ExpectationResult[]> {
   const judged = pass.map(async (goal) => {
@@ -32,7 +32,7 @@ export function judgeTask(
 function describeMeasurement(
   expectation: LessonExpectation,
   problem: string,
-  run: PlayedRun,
+  run: RunHandle,
 ): string {
   if ("readyIn" in expectation) return problem;
   if ("window" in expectation && expectation.window === "noInvoice") {

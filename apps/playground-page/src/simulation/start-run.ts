@@ -4,7 +4,7 @@ import { ScenarioRun, type TimedStep } from "@leaderlab/cluster/memory";
 import { type Expectation, type ExpectationResult, parseSpan } from "@leaderlab/cluster/scenarios";
 import { StateHistory } from "@leaderlab/cluster/state";
 import type { LessonExpectation, LessonScenario } from "../lessons/lesson.ts";
-import { type PlayedRun, type Recordings, TimelineRun } from "./played-run.ts";
+import { type Recordings, type RunHandle, TimelineRun } from "./run-handle.ts";
 
 /** Everything that determines a run. */
 export interface RunSpec {
@@ -15,7 +15,7 @@ export interface RunSpec {
 }
 
 /** Starts a lesson's run, from its recording if it has one. */
-export async function startLessonRun(spec: RunSpec, recordings: Recordings): Promise<PlayedRun> {
+export async function startLessonRun(spec: RunSpec, recordings: Recordings): Promise<RunHandle> {
   const { recording } = spec.scenario;
   if (recording === undefined) return startRun(spec);
   const text = recordings.get(recording);
@@ -72,7 +72,7 @@ async function compileProbe(probe: string): Promise<(state: State) => boolean> {
 /** Checks a lesson's expectations against a run. */
 export async function judgeRun(
   expectations: readonly LessonExpectation[],
-  run: PlayedRun,
+  run: RunHandle,
   scenario: LessonScenario,
 ): Promise<readonly ExpectationResult[]> {
   const results = expectations.map(async (expectation) => {
@@ -86,13 +86,13 @@ export async function judgeRun(
 const defaultProbe = "lncli state | grep -q SERVER_ACTIVE";
 
 async function judgeProbe(
-  wanted: readonly State[],
+  expected: readonly State[],
   { readiness = defaultProbe }: LessonScenario,
 ): Promise<ExpectationResult> {
   const accepted = await findPassingStates(readiness);
-  const isSame = accepted.toSorted().join() === wanted.toSorted().join();
+  const isSame = accepted.toSorted().join() === expected.toSorted().join();
   return {
-    expectation: `the probe is ready in ${wanted.join(" and ") || "no state"}`,
+    expectation: `the probe is ready in ${expected.join(" and ") || "no state"}`,
     ...(!isSame && {
       problem: `passes in ${accepted.length > 2 ? `${accepted.length} states` : accepted.join(" and ") || "no state"}`,
     }),
@@ -101,7 +101,7 @@ async function judgeProbe(
 
 function judgeReady(
   { readyAtOnce: count, lasts }: Extract<LessonExpectation, { readonly readyAtOnce: number }>,
-  run: PlayedRun,
+  run: RunHandle,
 ): ExpectationResult {
   const longestMs = longestReady(count, run);
   const [minMs = 0, maxMs = 0] = lasts.map((text) => parseSpan(text) ?? 0);
@@ -113,7 +113,7 @@ function judgeReady(
 }
 
 /** Returns the longest period in which at least `count` nodes were ready. */
-function longestReady(count: number, { events, nowMs }: PlayedRun): number {
+function longestReady(count: number, { events, nowMs }: RunHandle): number {
   const history = new StateHistory();
   let sinceMs: number | undefined;
   let longestMs = 0;

@@ -49,7 +49,7 @@ const everyOption = [1, 2, 3, 4, 5].flatMap((nodes) =>
       const has = (bit: number) => (bits & bit) !== 0;
       const memberOfNodes = Array.from({ length: nodes }, (_none, at) => at % (members || 1));
       const shown = { hasMore: has(1), hasProxy: has(2), hasChannels: has(4) };
-      return { memberOfNodes, members, ...shown, isNarrow: has(8), isFlat: has(16) };
+      return { memberOfNodes, members, ...shown, isNarrow: has(8), isCompact: has(16) };
     }),
   ),
 );
@@ -121,7 +121,7 @@ test("rows get lower from the fourth on, and beside members again from the sixth
   assert.deepEqual(steps(heights()), [0, -1, -1, 0, 0]);
   assert.deepEqual(steps(heights({ members: 1 })), [0, -1, -1, -1, 0]);
   assert.equal(
-    new Set([...heights({ isFlat: true }), ...heights({ isFlat: true, members: 1 })]).size,
+    new Set([...heights({ isCompact: true }), ...heights({ isCompact: true, members: 1 })]).size,
     1,
   );
 });

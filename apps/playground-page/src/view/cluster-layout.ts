@@ -30,7 +30,7 @@ export interface ClusterLayout {
   readonly keyWidth: number;
   /** Undefined for a single-member etcd, whose member is not drawn. */
   readonly members: MembersLayout | undefined;
-  /** The position of the line that counts the nodes without a row. */
+  /** The position of the "and N more" line, which summarizes the hidden nodes. */
   readonly moreY: number;
   readonly height: number;
 }
@@ -39,7 +39,7 @@ export interface ClusterLayout {
 export interface LayoutOptions {
   /** The 0-based index of the etcd member of each node that has a row. */
   readonly memberOfNodes: readonly number[];
-  /** Whether some nodes have no row. */
+  /** Whether some nodes are hidden because there are too many. */
   readonly hasMore: boolean;
   /** The number of members to draw, which is 0 for a single-member etcd. */
   readonly members: number;
@@ -47,18 +47,21 @@ export interface LayoutOptions {
   /** Whether channels are drawn to the left of the nodes. */
   readonly hasChannels?: boolean;
   readonly isNarrow: boolean;
-  /** Uses low rows, so that text stays large below a question in presentation mode. */
-  readonly isFlat?: boolean;
+  /**
+   * Uses shorter rows, so that the diagram fits below a question in presentation mode without being
+   * scaled down.
+   */
+  readonly isCompact?: boolean;
 }
 
-const flatRow = { height: 56, gap: 10 };
+const compactRow = { height: 56, gap: 10 };
 const apps = { appsWidth: 110, proxyX: 200, proxyWidth: 126 };
 const wide = { ...apps, width: 1060, nodeX: 406, nodeWidth: 290, keyX: 838, keyWidth: 210 };
 const withChannels = { ...wide, nodeX: 526, nodeWidth: 244, keyX: 860, keyWidth: 188 };
 const narrow = { ...apps, width: 440, nodeX: 2, nodeWidth: 250, keyX: 322, keyWidth: 116 };
 const withMembers = { ...wide, nodeX: 250, nodeWidth: 262, keyX: 846, keyWidth: 202 };
-/** The columns with both members and a proxy, which needs room between the apps and the nodes. */
-const withBoth = {
+/** The column positions when both members and a proxy are drawn. */
+const withMembersAndProxy = {
   ...withMembers,
   appsWidth: 86,
   proxyX: 120,
@@ -69,11 +72,12 @@ const withBoth = {
 
 /** Computes the layout of the cluster diagram. */
 export function layOut(options: LayoutOptions): ClusterLayout {
-  const { hasMore, members, hasProxy, isNarrow, isFlat } = options;
+  const { hasMore, members, hasProxy, isNarrow, isCompact } = options;
   const { length: nodes } = options.memberOfNodes;
-  if (members > 0 && !isNarrow) return layOutColumns(options, hasProxy ? withBoth : withMembers);
-  const rowHeight = isFlat ? flatRow.height : nodes <= 3 ? 94 : nodes === 4 ? 76 : 60;
-  const gap = isFlat ? flatRow.gap : isNarrow ? 14 : 18;
+  if (members > 0 && !isNarrow)
+    return layOutColumns(options, hasProxy ? withMembersAndProxy : withMembers);
+  const rowHeight = isCompact ? compactRow.height : nodes <= 3 ? 94 : nodes === 4 ? 76 : 60;
+  const gap = isCompact ? compactRow.gap : isNarrow ? 14 : 18;
   const top = 34;
   const bottom = top + nodes * (rowHeight + gap) + (hasMore ? 26 : 4);
   const rows = Array.from({ length: nodes }, (_, index) => top + index * (rowHeight + gap));
@@ -91,13 +95,13 @@ const memberWidth = 148;
  * beside them, so that no lines cross.
  */
 function layOutColumns(
-  { memberOfNodes, members, isFlat }: LayoutOptions,
+  { memberOfNodes, members, isCompact }: LayoutOptions,
   columns: typeof withMembers,
 ): ClusterLayout {
   const assigned = assignRows(memberOfNodes, members);
   const { count } = assigned;
-  const rowHeight = isFlat
-    ? flatRow.height
+  const rowHeight = isCompact
+    ? compactRow.height
     : count <= 3
       ? 92
       : count === 4
@@ -130,8 +134,8 @@ function layOutColumns(
 }
 
 /**
- * Assigns rows to nodes and members. A member between two rows gets a fractional row, and one
- * without nodes gets its own.
+ * Assigns rows to nodes and members. A member that is centred between two rows gets a fractional
+ * row, and a member without nodes gets a row to itself.
  */
 function assignRows(memberOfNodes: readonly number[], members: number) {
   const nodes = memberOfNodes.map(() => 0);

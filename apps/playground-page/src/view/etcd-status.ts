@@ -7,7 +7,7 @@ export interface EtcdStatus {
   readonly sentence: readonly string[];
   /** A short label for the timeline. */
   readonly caption: string;
-  readonly isBad: boolean;
+  readonly isProblem: boolean;
   /** Whether a quorum of members is connected, even if an election is still in progress. */
   readonly hasMajority: boolean;
 }
@@ -28,24 +28,24 @@ export function etcdStatus(state: ClusterState): EtcdStatus {
       sentence:
         agreeing === total ? [`${agree}.`] : [`${agree}:`, "that is a majority, so etcd works."],
       caption: `${leader.name} leads, term ${term}, ${agreeing} of ${total} agree`,
-      isBad: false,
+      isProblem: false,
       hasMajority: true,
     };
   }
   const largestGroup = Math.max(0, ...members.map((member) => countReachable(member, state)));
   if (largestGroup === 0) {
     const sentence = ["No member answers:", "nobody can renew a key."];
-    return { sentence, caption: "no member answers", isBad: true, hasMajority: false };
+    return { sentence, caption: "no member answers", isProblem: true, hasMajority: false };
   }
   if (largestGroup < quorumSize(members)) {
     const noQuorum = `${largestGroup} of ${total} members ${largestGroup === 1 ? "is" : "are"} no majority`;
     const sentence = [`${noQuorum}:`, "nobody can renew a key."];
-    return { sentence, caption: "no majority", isBad: true, hasMajority: false };
+    return { sentence, caption: "no majority", isProblem: true, hasMajority: false };
   }
   if (members.every(({ term }) => term === 0)) {
     const sentence = ["The members vote for their first leader."];
-    return { sentence, caption: "votes", isBad: false, hasMajority: true };
+    return { sentence, caption: "votes", isProblem: false, hasMajority: true };
   }
   const sentence = ["The members vote for a leader.", "Until then nobody can write."];
-  return { sentence, caption: "votes", isBad: true, hasMajority: true };
+  return { sentence, caption: "votes", isProblem: true, hasMajority: true };
 }

@@ -19,20 +19,20 @@ import { buildHeadline } from "./headline.ts";
 import { viewMemberLinks } from "./member-links.ts";
 import { viewMembers } from "./member-view.ts";
 import {
+  type DisplayedState,
   describeOthers,
   isCut,
   type NodeAppearance,
   type NodeView,
   ordinal,
-  type ShownState,
-  shownNodes,
+  selectVisibleNodes,
   viewNodes,
 } from "./node-view.ts";
 
 /** The headline after a minute; `!` marks a bad one. */
-function said(state: ShownState, lostMs?: number): string {
-  const { title, detail, isBad } = buildHeadline(state, 60_000, () => lostMs);
-  return `${isBad ? "! " : ""}${title} ${detail}`;
+function said(state: DisplayedState, lostMs?: number): string {
+  const { title, detail, isProblem } = buildHeadline(state, 60_000, () => lostMs);
+  return `${isProblem ? "! " : ""}${title} ${detail}`;
 }
 
 const failing = (...script: Script) => ({ ...stateAfter(...script), outage: buildOutage(51_000) });
@@ -211,13 +211,13 @@ test("five nodes have rows: the active ones, then the selected and the cut off, 
   ];
   for (const rows of [1, 3, 4, 5]) {
     const leaders = Array.from({ length: 5 - rows }, (_value, at) => nodeOf(`${at}`, "leads"));
-    assert.deepEqual(shownNodes([...ranked.toReversed(), ...leaders], "selected"), [
+    assert.deepEqual(selectVisibleNodes([...ranked.toReversed(), ...leaders], "selected"), [
       ...ranked.slice(0, rows).toReversed(),
       ...leaders,
     ]);
   }
   assert.deepEqual(
-    shownNodes(ranked.slice(1).toReversed(), "selected"),
+    selectVisibleNodes(ranked.slice(1).toReversed(), "selected"),
     ranked.slice(1, 6).toReversed(),
   );
 });
@@ -232,7 +232,7 @@ test("the nodes without a row are counted by what they do", () => {
 
 test("etcd works with a leader that reaches a majority, and can recover while a majority is joined", () => {
   const [one, two, three] = ["etcd-1", "etcd-2", "etcd-3"] as const;
-  for (const [script, caption, isBad, hasMajority, start] of [
+  for (const [script, caption, isProblem, hasMajority, start] of [
     [[members(3)], "etcd-1 leads, term 2, 3 of 3 agree", false, true, "3 of 3 members agree."],
     [[members(3, false)], "votes", false, true, "The members vote for their first leader."],
     [
@@ -253,7 +253,7 @@ test("etcd works with a leader that reaches a majority, and can recover while a 
     [[members(2), down(one), frozen(two)], "no member answers", true, false, "No member answers:"],
   ] as const) {
     const { sentence, ...status } = etcdStatus(stateAfter(...script));
-    assert.deepEqual([status, sentence[0]], [{ caption, isBad, hasMajority }, start]);
+    assert.deepEqual([status, sentence[0]], [{ caption, isProblem, hasMajority }, start]);
   }
 });
 

@@ -3,7 +3,7 @@ import { etcdStatus } from "./etcd-status.ts";
 import { formatDuration } from "./format-time.ts";
 import { viewMembers } from "./member-view.ts";
 import { displayName } from "./money-view.ts";
-import { actsAsLeader, type NodeView, type ShownState, viewNodes } from "./node-view.ts";
+import { actsAsLeader, type DisplayedState, type NodeView, viewNodes } from "./node-view.ts";
 
 /** The status line at the top of the page: who leads, and what that means. */
 export interface Headline {
@@ -13,52 +13,56 @@ export interface Headline {
    */
   readonly title: string;
   readonly detail: string;
-  readonly isBad: boolean;
+  readonly isProblem: boolean;
 }
 
-/** Builds the headline for a point in time. `lostAt` returns when a node's key was last deleted. */
+/**
+ * Builds the headline for a point in time. `keyLostAt` returns when a node's key was last deleted.
+ */
 export function buildHeadline(
-  state: ShownState,
+  state: DisplayedState,
   atMs: number,
-  lostAt: (node: string) => number | undefined,
+  keyLostAt: (node: string) => number | undefined,
 ): Headline {
   const nodes = viewNodes(state);
   // Until the first event arrives, nothing is known about the cluster.
   if (nodes.length === 0 && state.isEtcdRunning) return withoutNodes;
   const serving = nodes.filter(actsAsLeader);
-  const gap = state.outage && formatDuration(atMs - state.outage.fromMs);
+  const outageDuration = state.outage && formatDuration(atMs - state.outage.fromMs);
   if (serving.length > 1) {
-    const splitBrain = describeSplitBrain(serving, state, atMs, lostAt);
-    return gap === undefined ? splitBrain : { ...splitBrain, detail: `No invoice for ${gap}.` };
+    const splitBrain = describeSplitBrain(serving, state, atMs, keyLostAt);
+    return outageDuration === undefined
+      ? splitBrain
+      : { ...splitBrain, detail: `No invoice for ${outageDuration}.` };
   }
   const [leader] = serving;
   if (leader === undefined) return describeNoLeader(nodes, state, atMs);
-  if (gap !== undefined) {
+  if (outageDuration !== undefined) {
     const title = `${leader.name} leads, but no invoice gets through.`;
-    return { title, detail: `None for ${gap}.`, isBad: true };
+    return { title, detail: `None for ${outageDuration}.`, isProblem: true };
   }
   if (leader.appearance === "keyless") {
     const detail = "Its key is gone, and it does not know it yet.";
-    return { title: `${leader.name} leads without a key.`, detail, isBad: true };
+    return { title: `${leader.name} leads without a key.`, detail, isProblem: true };
   }
   if (leader.isCut) {
     const detail = "It is cut off from etcd, and its clients still reach it.";
-    return { title: `${leader.name} leads.`, detail, isBad: false };
+    return { title: `${leader.name} leads.`, detail, isProblem: false };
   }
   const note = describeMembers(leader, nodes, state) ?? describePayments(state);
-  if (note !== undefined) return { title: `${leader.name} leads.`, detail: note, isBad: false };
+  if (note !== undefined) return { title: `${leader.name} leads.`, detail: note, isProblem: false };
   const [next] = nodes
     .filter(({ appearance }) => appearance === "waits")
     .toSorted((a, b) => a.queuePosition - b.queuePosition);
   const detail =
     next === undefined ? "Nobody waits to take over." : `${next.name} is next in line.`;
-  return { title: `${leader.name} leads.`, detail, isBad: false };
+  return { title: `${leader.name} leads.`, detail, isProblem: false };
 }
 
 const withoutNodes: Headline = {
   title: "There are no nodes.",
   detail: "This etcd is for programs of your own.",
-  isBad: false,
+  isProblem: false,
 };
 
 /** Describes why a node's member cannot reach a quorum, if it cannot. */
@@ -76,7 +80,7 @@ function describeMembers(
   state: ClusterState,
 ): string | undefined {
   if (state.members.length === 0) return undefined;
-  if (etcdStatus(state).isBad) return "While etcd has no leader, nobody can take over.";
+  if (etcdStatus(state).isProblem) return "While etcd has no leader, nobody can take over.";
   const problem = describeMemberProblem(leader, state);
   if (problem !== undefined) return `But ${problem}: its key will run out.`;
   const stranded = nodes.find(({ appearance }) => appearance === "stranded");
@@ -95,7 +99,7 @@ function describeSplitBrain(
   serving: readonly NodeView[],
   state: ClusterState,
   atMs: number,
-  lostAt: (node: string) => number | undefined,
+  keyLostAt: (node: string) => number | undefined,
 ): Headline {
   const names = serving.map(({ name }) => name);
   const title = `${names.slice(0, -1).join(", ")} and ${names.at(-1)} ${names.length === 2 ? "both" : "all"} lead.`;
@@ -103,26 +107,30 @@ function describeSplitBrain(
   const problem = keyless && describeMemberProblem(keyless, state);
   if (problem !== undefined) {
     const detail = `${keyless?.name} has not noticed that ${problem}.`;
-    return { title, detail, isBad: true };
+    return { title, detail, isProblem: true };
   }
-  const lostMs = keyless && lostAt(keyless.name);
+  const lostMs = keyless && keyLostAt(keyless.name);
   const detail =
     keyless === undefined || lostMs === undefined
       ? "Nothing keeps them from writing to one wallet."
       : `${keyless.name} lost its key ${formatDuration(atMs - lostMs)} ago and does not know it.`;
-  return { title, detail, isBad: true };
+  return { title, detail, isProblem: true };
 }
 
-function describeNoLeader(nodes: readonly NodeView[], state: ShownState, atMs: number): Headline {
+function describeNoLeader(
+  nodes: readonly NodeView[],
+  state: DisplayedState,
+  atMs: number,
+): Headline {
   const { outage, windows } = state;
   const next = describeNext(nodes, state);
   const vacancy = windows.find(({ window }) => window === "noLeader");
-  if (vacancy === undefined) return { title: "Nobody leads yet.", detail: next, isBad: false };
-  const lasts =
+  if (vacancy === undefined) return { title: "Nobody leads yet.", detail: next, isProblem: false };
+  const durationText =
     outage === undefined
       ? `No leader for ${formatDuration(atMs - vacancy.sinceMs)}.`
       : `No invoice for ${formatDuration(atMs - outage.fromMs)}.`;
-  return { title: "Nobody serves.", detail: `${lasts} ${next}`, isBad: true };
+  return { title: "Nobody serves.", detail: `${durationText} ${next}`, isProblem: true };
 }
 
 function describeNext(nodes: readonly NodeView[], { queue: [first] }: ClusterState): string {

@@ -132,8 +132,8 @@ export class Lanes {
       );
     }
     if (state.members.length > 0 && isChanged(state, before, "members", "faults")) {
-      const { isBad, caption } = etcdStatus(state);
-      this.#setSpan("etcd", "members", atMs, isBad ? "minority" : "majority", caption);
+      const { isProblem, caption } = etcdStatus(state);
+      this.#setSpan("etcd", "members", atMs, isProblem ? "minority" : "majority", caption);
     }
     if (state.proxyTarget !== before.proxyTarget) {
       const { proxyTarget } = state;
@@ -188,8 +188,8 @@ export class Lanes {
 
   #lane(name: string, kind: TimelineLane["kind"]): TimelineLane {
     const key = kind === "node" || kind === "client" ? `${kind} ${name}` : kind;
-    const known = this.#lanes.get(key);
-    if (known !== undefined) return known;
+    const existing = this.#lanes.get(key);
+    if (existing !== undefined) return existing;
     const lane = { name, kind, spans: [], marks: [] };
     this.#lanes.set(key, lane);
     return lane;
@@ -240,15 +240,15 @@ export interface Resolution {
 const minPixels = 4;
 
 /**
- * Returns the spans to draw. Of a cluster of thin spans it keeps the first, and any leader without
- * a key.
+ * Returns the spans to draw. Where several spans are too thin to tell apart, it keeps only the
+ * first, plus any span that shows a leader without a key.
  */
 export function visibleSpans(
   spans: readonly LaneSpan[],
   { fromMs, toMs, msPerPixel }: Resolution,
 ): readonly LaneSpan[] {
   const minMs = minPixels * msPerPixel;
-  const shown: LaneSpan[] = [];
+  const visible: LaneSpan[] = [];
   let lastMs = Number.NEGATIVE_INFINITY;
   let lastKeylessMs = Number.NEGATIVE_INFINITY;
   // The last span that starts before the visible range may extend into it.
@@ -261,11 +261,11 @@ export function visibleSpans(
     const isThin = endMs - span.fromMs < minMs && span.fromMs - lastMs < minMs;
     const isKeyless = span.appearance === "keyless" && span.fromMs - lastKeylessMs >= minMs;
     if (isThin && !isKeyless) continue;
-    shown.push(span);
+    visible.push(span);
     lastMs = span.fromMs;
     if (span.appearance === "keyless") lastKeylessMs = lastMs;
   }
-  return shown;
+  return visible;
 }
 
 /** Returns the visible items of a sorted list, omitting those too close to tell apart. */
@@ -274,7 +274,7 @@ export function visibleItems<Item>(
   getTime: (item: Item) => number,
   { fromMs, toMs, msPerPixel }: Resolution,
 ): readonly Item[] {
-  const shown: Item[] = [];
+  const visible: Item[] = [];
   let lastMs = Number.NEGATIVE_INFINITY;
   const before = countFirst(items, (item) => getTime(item) < fromMs);
   for (let index = before; index < items.length; index++) {
@@ -282,8 +282,8 @@ export function visibleItems<Item>(
     const atMs = getTime(item);
     if (atMs > toMs) break;
     if (atMs - lastMs < minPixels * msPerPixel) continue;
-    shown.push(item);
+    visible.push(item);
     lastMs = atMs;
   }
-  return shown;
+  return visible;
 }

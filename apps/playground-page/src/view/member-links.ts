@@ -26,8 +26,8 @@ export function viewMemberLinks(
     members.slice(index + 1).flatMap((other) => {
       const fault = findPartition(state, member.name, other.name);
       const appearances = [member.appearance, other.appearance];
-      const isWanted = members.length <= maxFullMesh || appearances.includes("leads");
-      if (appearances.includes("dead") || (fault === undefined && !isWanted)) return [];
+      const isDrawn = members.length <= maxFullMesh || appearances.includes("leads");
+      if (appearances.includes("dead") || (fault === undefined && !isDrawn)) return [];
       const isIdle = !hasLeader || appearances.includes("frozen") || appearances.includes("votes");
       const appearance = fault !== undefined ? "cut" : isIdle ? "idle" : "joined";
       return {

@@ -39,14 +39,14 @@ export function applyPaymentEvent(payments: PaymentView[], event: TimelineEvent)
       feeMsat: 0,
     });
   } else if (event.kind === "paymentRouted" || event.kind === "paymentEnded") {
-    const known = payments.findLast(
+    const existing = payments.findLast(
       ({ payment, toMs }) => payment === event.payment && toMs === undefined,
     );
     const changes =
       event.kind === "paymentEnded"
         ? { toMs: event.atMs, isSettled: event.isSettled }
         : { route: event.route, feeMsat: event.feeMsat };
-    if (known !== undefined) Object.assign(known, changes);
+    if (existing !== undefined) Object.assign(existing, changes);
   }
 }
 
@@ -80,27 +80,27 @@ export function viewChannel(channel: ChannelBalances, near = clusterName): Chann
     : { channel, near: from, far: to, nearBalance: fromBalance, farBalance: toBalance };
 }
 
-const hasEnd = ({ from, to }: ChannelBalances, name: string | undefined) =>
+const connectsTo = ({ from, to }: ChannelBalances, name: string | undefined) =>
   from === name || to === name;
 
-/** Arranges the channels in rows of at most `length` that lead away from the cluster. */
+/** Arranges the channels in rows of at most `length`. Each row is a path away from the cluster. */
 export function channelRows(
   channels: readonly ChannelBalances[],
   length: number,
 ): readonly (readonly ChannelSide[])[] {
-  const own = channels.filter((channel) => hasEnd(channel, clusterName));
-  const others = new Set(channels.filter((channel) => !own.includes(channel)));
+  const clusterChannels = channels.filter((channel) => connectsTo(channel, clusterName));
+  const others = new Set(channels.filter((channel) => !clusterChannels.includes(channel)));
   const rowFrom = (first: ChannelSide, room: number): readonly ChannelSide[] => {
     others.delete(first.channel);
-    const next = room > 1 && [...others].find((channel) => hasEnd(channel, first.far));
+    const next = room > 1 && [...others].find((channel) => connectsTo(channel, first.far));
     return next ? [first, ...rowFrom(viewChannel(next, first.far), room - 1)] : [first];
   };
-  const rows = own.map((channel) => rowFrom(viewChannel(channel), length));
+  const rows = clusterChannels.map((channel) => rowFrom(viewChannel(channel), length));
   for (const channel of others) rows.push(rowFrom(viewChannel(channel), length));
   return rows;
 }
 
-/** Where a payment is drawn: `share` is the fraction of the way from one node to the next. */
+/** Where a payment is drawn. `share` is the fraction of the hop that it has travelled. */
 export interface PaymentPosition {
   readonly from: string;
   readonly to: string;
@@ -125,7 +125,7 @@ export function locatePayment(
     .map((to, index) => ({ from: payment.route[index] ?? "", to }));
   const locked = hops.findLastIndex(({ from, to }) =>
     channels.some(
-      (channel) => channel.inFlight > 0 && hasEnd(channel, from) && hasEnd(channel, to),
+      (channel) => channel.inFlight > 0 && connectsTo(channel, from) && connectsTo(channel, to),
     ),
   );
   const reach = status === "settled" ? hops.length : Math.max(0, locked) + 0.5;

@@ -1,7 +1,7 @@
 import { type ClusterState, type NodeState, type Outage, placeOf } from "@leaderlab/cluster/state";
 
 /** The cluster's state at one point in time, with the ongoing outage, if any. */
-export type ShownState = ClusterState & { readonly outage?: Outage | undefined };
+export type DisplayedState = ClusterState & { readonly outage?: Outage | undefined };
 
 /** How a node is drawn. Each value has its own fill, border, icon and caption. */
 export type NodeAppearance =
@@ -37,7 +37,7 @@ export interface NodeView {
 }
 
 /** Returns the view of each node. */
-export function viewNodes(state: ShownState): readonly NodeView[] {
+export function viewNodes(state: DisplayedState): readonly NodeView[] {
   return state.nodes.map((node) => viewNode(state, node));
 }
 
@@ -46,7 +46,7 @@ export function actsAsLeader({ appearance }: NodeView): boolean {
   return appearance === "leads" || appearance === "failing" || appearance === "keyless";
 }
 
-function viewNode(state: ShownState, node: NodeState): NodeView {
+function viewNode(state: DisplayedState, node: NodeState): NodeView {
   const queuePosition = placeOf(node, state);
   const base = getNodeAppearance(node, queuePosition);
   const appearance = base === "leads" && state.outage !== undefined ? "failing" : base;
@@ -124,7 +124,7 @@ const maxRows = 5;
  * Chooses the nodes that get their own row. If there are too many, it prefers leaders, nodes with a
  * problem, the selected node, and the next in line.
  */
-export function shownNodes(
+export function selectVisibleNodes(
   nodes: readonly NodeView[],
   selected: string | undefined,
 ): readonly NodeView[] {

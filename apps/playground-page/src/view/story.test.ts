@@ -25,7 +25,7 @@ import { describeFault, outageLine, recoveryLine, storyLine } from "./story.ts";
 /** An event's line after a script; `>` marks an action, and `!` a problem. */
 function lineOf(input: EventInput, ...before: Script): string | undefined {
   const line = storyLine(buildEvent(input), stateAfter(...before, input));
-  return line && `${line.isAction ? "> " : ""}${line.isBad ? "! " : ""}${line.caption}`;
+  return line && `${line.isAction ? "> " : ""}${line.isProblem ? "! " : ""}${line.caption}`;
 }
 
 const [node, member, client] = ["lnd-1", "etcd-2", "app"];
@@ -128,14 +128,14 @@ test("an outage begins where a hanging invoice was sent, and ends with the time 
     event: { ...first, atMs: 5000 },
     caption: "The first invoice hangs on lnd-2",
     isAction: false,
-    isBad: true,
+    isProblem: true,
   });
   const event = buildEvent(invoiceAdded, 16_000);
   assert.deepEqual(recoveryLine(event, outage), {
     event,
     caption: "An invoice gets through again, after 12.0 s",
     isAction: false,
-    isBad: false,
+    isProblem: false,
   });
 });
 

@@ -11,13 +11,13 @@ import { displayName } from "./money-view.ts";
 import { actsAsLeader, isCut, type NodeView, viewNodes } from "./node-view.ts";
 import { requestSpan } from "./request-span.ts";
 
-/** A description of an event that affects leadership. */
+/** One line of the "What happened" list, describing an event that affects leadership. */
 export interface StoryLine {
   readonly event: TimelineEvent;
   readonly caption: string;
   /** Whether the user caused it directly. */
   readonly isAction: boolean;
-  readonly isBad: boolean;
+  readonly isProblem: boolean;
 }
 
 /**
@@ -28,7 +28,7 @@ export function storyLine(event: TimelineEvent, state: ClusterState): StoryLine 
   const found = describe(event, state);
   if (found === undefined) return undefined;
   const [caption, kind] = found;
-  return { event, caption, isAction: kind === "action", isBad: kind === "problem" };
+  return { event, caption, isAction: kind === "action", isProblem: kind === "problem" };
 }
 
 type Description = readonly [caption: string, kind?: "action" | "problem"];
@@ -84,7 +84,10 @@ function describe(event: TimelineEvent, state: ClusterState): Description | unde
         ? [`${event.node} leads too: two leaders`, "problem"]
         : [`${event.node} is up and leads`];
     case "leadershipLost":
-      return [`${event.node} ${failedCheck(event.node, state)}, and begins to stop`, "problem"];
+      return [
+        `${event.node} ${describeFailedCheck(event.node, state)}, and begins to stop`,
+        "problem",
+      ];
     case "exited":
       return [`${event.node} ends`];
     default:
@@ -111,27 +114,27 @@ function describeMoney(event: TimelineEvent): Description | undefined {
 }
 
 /**
- * Explains why a leader's health check failed. A node only learns that it is deposed if etcd can
- * answer.
+ * Explains why a leader's health check failed. A node only learns that it has been deposed if etcd
+ * responds.
  */
-function failedCheck(name: string, state: ClusterState): string {
+function describeFailedCheck(name: string, state: ClusterState): string {
   if (!state.isEtcdRunning || isCut(state, name)) return "cannot reach etcd";
   const { member, hasLostKey } = state.nodes.find((node) => node.name === name) ?? {};
   const { appearance = "leads" } = viewMembers(state).find((view) => view.name === member) ?? {};
   if (appearance !== "leads" && appearance !== "follows") return `gets no answer from ${member}`;
-  const isAnswered = hasLostKey && state.faults.length === 0;
-  return isAnswered ? "learns that it no longer leads" : "cannot confirm that it leads";
+  const isDeposalConfirmed = hasLostKey && state.faults.length === 0;
+  return isDeposalConfirmed ? "learns that it no longer leads" : "cannot confirm that it leads";
 }
 
 /**
- * Describes the start of an outage. The line is placed when the invoice was sent, not when its
- * client timed out.
+ * Describes the start of an outage. The line gets the time at which the invoice was requested, not
+ * the time at which the client timed out.
  */
 export function outageLine({ first, failedMs }: Outage, state: ClusterState): StoryLine {
   const target = first.target === "proxy" ? state.proxyTarget : first.target;
   const node = viewNodes(state).find(({ name }) => name === target);
   const caption = `The first invoice ${first.hungMs === undefined ? "fails" : "hangs"}${describeCause(node, state)}`;
-  return { event: { ...first, atMs: failedMs }, caption, isAction: false, isBad: true };
+  return { event: { ...first, atMs: failedMs }, caption, isAction: false, isProblem: true };
 }
 
 function describeCause(node: NodeView | undefined, { isEtcdRunning }: ClusterState): string {
@@ -147,7 +150,7 @@ function describeCause(node: NodeView | undefined, { isEtcdRunning }: ClusterSta
 /** Describes the invoice that ends an outage. */
 export function recoveryLine(event: TimelineEvent, { fromMs }: Outage): StoryLine {
   const caption = `An invoice gets through again, after ${formatDuration(event.atMs - fromMs)}`;
-  return { event, caption, isAction: false, isBad: false };
+  return { event, caption, isAction: false, isProblem: false };
 }
 
 /** Describes a fault for display. */

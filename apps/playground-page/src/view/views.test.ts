@@ -6,7 +6,7 @@ import { startRun } from "../simulation/start-run.ts";
 import { formatDuration, formatTick, formatTime } from "./format-time.ts";
 import { buildHeadline } from "./headline.ts";
 import { Lanes, visibleSpans, withOutages } from "./lanes.ts";
-import { describeOthers, ordinal, shownNodes, viewNodes } from "./node-view.ts";
+import { describeOthers, ordinal, selectVisibleNodes, viewNodes } from "./node-view.ts";
 import { storyLine } from "./story.ts";
 
 /** The cut-off leader of the lessons, by default two minutes after the cut. */
@@ -72,7 +72,7 @@ test("with many nodes, those that matter have rows", async () => {
   const events = await cutOffLeader(9, 125_000);
   const nodes = viewNodes(new StateHistory(events).at(125_000));
   assert.deepEqual(
-    shownNodes(nodes, "lnd-9").map(({ name }) => name),
+    selectVisibleNodes(nodes, "lnd-9").map(({ name }) => name),
     ["lnd-1", "lnd-2", "lnd-3", "lnd-4", "lnd-9"],
   );
 });

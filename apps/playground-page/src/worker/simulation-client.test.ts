@@ -53,9 +53,9 @@ function createClient() {
 
 test("a probe that hangs the worker fails its request, and the next one gets a new worker", async () => {
   const { client, workers, expireTimers } = createClient();
-  void client.ask("recording", { name: "a", text: "" });
-  const stuck = client.ask("analyze", {});
-  const next = client.ask("timelinePart", { from: 0 });
+  void client.request("recording", { name: "a", text: "" });
+  const stuck = client.request("analyze", {});
+  const next = client.request("timelinePart", { from: 0 });
   workers[0]?.answer(2);
   expireTimers();
   await assert.rejects(stuck, /did not finish within a minute/);
@@ -70,7 +70,7 @@ test("a probe that hangs the worker fails its request, and the next one gets a n
 
 test("the worker is restarted even if the page has abandoned the hanging request", () => {
   const { client, workers, expireTimers } = createClient();
-  void client.ask("analyze", {});
+  void client.request("analyze", {});
   workers[0]?.answer(1);
   client.dropResponses();
   expireTimers();
@@ -79,8 +79,8 @@ test("the worker is restarted even if the page has abandoned the hanging request
 
 test("only time spent on a request with a probe counts towards the timeout", () => {
   const { client, workers, timers } = createClient();
-  void client.ask("extend", { untilMs: 1 });
-  void client.ask("analyze", {});
+  void client.request("extend", { untilMs: 1 });
+  void client.request("analyze", {});
   const timerCounts = [timers.size];
   for (let step = 0; step < 3; step++) {
     workers[0]?.answer(1);
@@ -91,7 +91,7 @@ test("only time spent on a request with a probe counts towards the timeout", () 
 
 test("a worker that fails to load rejects its requests", async () => {
   const { client, workers } = createClient();
-  const request = client.ask("extend", { untilMs: 1 });
+  const request = client.request("extend", { untilMs: 1 });
   workers[0]?.failToLoad();
   await assert.rejects(request, /did not load/);
 });

@@ -56,11 +56,11 @@ export class SimulationClient {
   }
 
   /** Sends a request and resolves to its response. Rejects with a message for the user. */
-  ask<Kind extends RequestKind>(
-    ask: Kind,
+  request<Kind extends RequestKind>(
+    kind: Kind,
     body: RequestBody<Kind>,
   ): Promise<SimulationResponses[Kind]> {
-    const message = { ...body, ask, id: ++this.#lastId } as unknown as ToWorker;
+    const message = { ...body, ask: kind, id: ++this.#lastId } as unknown as ToWorker;
     return new Promise((resolve, reject) => {
       this.#send({ message, caller: { resolve, reject } });
       if (message.ask === "recording") this.#recordings.set(message.name, message);
@@ -87,13 +87,14 @@ export class SimulationClient {
       },
     );
     this.#worker = worker;
-    // The ping is answered once the worker has loaded, so loading never counts towards a timeout.
+    // The worker responds to the ping once it has loaded, so loading time never counts towards a
+    // request's timeout.
     this.#send({ message: { ask: "ping", id: 0 } });
     for (const message of this.#recordings.values()) this.#send({ message });
     return worker;
   }
 
-  /** Terminates the worker and returns the requests that it has not answered. */
+  /** Terminates the worker and returns the requests that are still pending. */
   #stopWorker(): PendingRequest[] {
     this.#cancelTimeout?.();
     this.#worker?.terminate();

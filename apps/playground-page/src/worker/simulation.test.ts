@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { exampleIncident } from "../incident/incident-input.ts";
-import { TimelineRun } from "../simulation/played-run.ts";
+import { TimelineRun } from "../simulation/run-handle.ts";
 import { judgeRun, startRun } from "../simulation/start-run.ts";
 import { lessonHeader, lessonWith, timelineFile } from "../testing/lessons.ts";
 import { elected, etcdStarts, invoiceAdded, leads, type Script } from "../testing/timelines.ts";
@@ -12,7 +12,7 @@ import type { SimulationRequest, SimulationResponses } from "./worker-messages.t
 function startSimulation() {
   const simulation = new Simulation();
   return <Request extends SimulationRequest>(request: Request) =>
-    simulation.answer(request) as Promise<SimulationResponses[Request["ask"]]>;
+    simulation.handle(request) as Promise<SimulationResponses[Request["ask"]]>;
 }
 
 const lesson = lessonWith();

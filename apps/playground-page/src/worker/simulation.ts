@@ -4,7 +4,7 @@ import { applyCustomSettings } from "../lessons/custom-settings.ts";
 import { changeScenario } from "../lessons/lesson.ts";
 import { findAnswer, isQuestionEvent } from "../simulation/find-answer.ts";
 import { judgeTask } from "../simulation/judge-task.ts";
-import type { PlayedRun } from "../simulation/played-run.ts";
+import type { RunHandle } from "../simulation/run-handle.ts";
 import {
   findPassingStates,
   startLessonRun,
@@ -29,7 +29,7 @@ export class Simulation {
   /** How many events have been sent to the page. */
   #sentCount = 0;
 
-  async answer(
+  async handle(
     request: SimulationRequest,
   ): Promise<SimulationResponses[keyof SimulationResponses]> {
     switch (request.ask) {
@@ -48,10 +48,10 @@ export class Simulation {
       case "run":
         this.#sentCount = 0;
         this.#run = await startRun(request.spec);
-        return this.#playTo(this.#run, request.untilMs);
+        return this.#runTo(this.#run, request.untilMs);
       case "extend":
         if (this.#run === undefined) throw new Error("there is no run to extend");
-        return this.#playTo(this.#run, request.untilMs);
+        return this.#runTo(this.#run, request.untilMs);
       case "lessonRun": {
         const { lesson, chosen, seed, custom } = request;
         const scenario = applyCustomSettings(changeScenario(lesson, chosen), custom);
@@ -78,14 +78,14 @@ export class Simulation {
     }
   }
 
-  async #playTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {
+  async #runTo(run: ScenarioRun, untilMs: number): Promise<RunUpdate> {
     await run.runTo(untilMs);
     const part = this.#slice(run, this.#sentCount);
     this.#sentCount = run.events.length;
     return part;
   }
 
-  #slice({ events, nowMs, problems }: PlayedRun, from: number): RunUpdate {
+  #slice({ events, nowMs, problems }: RunHandle, from: number): RunUpdate {
     return { events: events.slice(from), nowMs, problems };
   }
 }

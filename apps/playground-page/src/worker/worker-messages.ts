@@ -7,7 +7,7 @@ import type { Lesson } from "../lessons/lesson.ts";
 import type { RunSpec } from "../simulation/start-run.ts";
 import type { TimelineSummary } from "./timeline-batches.ts";
 
-/** A request from the page to the simulation worker. */
+/** A request from the page to the simulation worker. The `ask` field holds its kind. */
 export type SimulationRequest =
   /** Responds once the worker has loaded. */
   | { readonly ask: "ping" }
@@ -43,7 +43,7 @@ export interface RunUpdate {
 }
 
 /** A lesson's run with its results. */
-export interface PlayedLesson extends RunUpdate {
+export interface LessonResult extends RunUpdate {
   /** The event at which the run pauses for the question. */
   readonly stop: TimelineEvent | undefined;
   /** The answer: milliseconds after the question, the correct choice, or a node's name. */
@@ -62,7 +62,7 @@ export interface SimulationResponses {
   readonly timeline: TimelineSummary;
   readonly timelinePart: readonly TimelineEvent[];
   readonly recording: undefined;
-  readonly lessonRun: PlayedLesson;
+  readonly lessonRun: LessonResult;
 }
 
 /** A message to the worker. The response repeats its `id`. */

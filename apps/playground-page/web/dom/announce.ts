@@ -9,8 +9,8 @@ let latest = "";
 let isThrottled = false;
 
 /**
- * Announces a sentence to screen readers if it has changed. Of several in quick succession, only
- * the first and last are announced.
+ * Announces a sentence to screen readers if it has changed. If several arrive in quick succession,
+ * only the first and last are announced.
  */
 export function announce(sentence: string): void {
   latest = sentence;

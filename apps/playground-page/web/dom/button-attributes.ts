@@ -1,17 +1,17 @@
 import type { Attributes } from "./elements.ts";
 
 /** Returns attributes that make an element act as a button for clicks, Enter and Space. */
-export function buttonAttributes(act: () => void): Attributes {
+export function buttonAttributes(onActivate: () => void): Attributes {
   return {
     role: "button",
     tabindex: 0,
-    onclick: act,
+    onclick: onActivate,
     onkeydown: (event) => {
       const { key } = event as KeyboardEvent;
       if (key !== "Enter" && key !== " ") return;
       event.preventDefault();
       event.stopPropagation();
-      act();
+      onActivate();
     },
   };
 }

@@ -5,7 +5,7 @@ const confirmationMs = 2000;
 const confirming = new WeakSet<Element>();
 
 /** Briefly replaces a button's label with a confirmation. */
-export function confirmOn(button: Element, caption: string): void {
+export function flashConfirmation(button: Element, caption: string): void {
   if (confirming.has(button)) return;
   const label = button.textContent;
   confirming.add(button);

@@ -13,17 +13,17 @@ function handle(event: Event): void {
 }
 
 /**
- * Updates an element's children to match `wanted`, reusing existing nodes. That preserves focus,
+ * Updates an element's children to match `desired`, reusing existing nodes. That preserves focus,
  * typed text and a click in progress across redraws.
  */
-export function morphChildren(parent: Element, wanted: readonly Node[]): void {
+export function morphChildren(parent: Element, desired: readonly Node[]): void {
   const existing = [...parent.childNodes];
-  for (const [index, next] of wanted.entries()) {
+  for (const [index, next] of desired.entries()) {
     const old = existing[index];
     if (old === undefined) parent.append(next);
     else if (!morph(old, next)) old.replaceWith(next);
   }
-  for (const extra of existing.slice(wanted.length)) extra.remove();
+  for (const extra of existing.slice(desired.length)) extra.remove();
 }
 
 /** Updates `old` in place. Returns false if it must be replaced instead. */
@@ -34,7 +34,8 @@ function morph(old: Node, next: Node): boolean {
   }
   if (!(old instanceof Element && next instanceof Element) || !isSameKind(old, next)) return false;
   for (const { name } of [...old.attributes]) {
-    // Keep a <details> that the user opened, and a copy confirmation, which removes itself.
+    // Keep the `open` attribute of a <details> that the user expanded, and `data-copied`, which a
+    // timer removes.
     const isOpened = name === "open" && old.nodeName === "DETAILS";
     const isKept = isOpened || name === "data-copied";
     if (!next.hasAttribute(name) && !isKept) old.removeAttribute(name);

@@ -2,10 +2,10 @@ import type { ClusterState } from "@leaderlab/cluster/state";
 import { type ClusterLayout, layOut } from "../../src/view/cluster-layout.ts";
 import {
   actsAsLeader,
+  type DisplayedState,
   describeOthers,
   type NodeView,
-  type ShownState,
-  shownNodes,
+  selectVisibleNodes,
   viewNodes,
 } from "../../src/view/node-view.ts";
 import { buttonAttributes } from "../dom/button-attributes.ts";
@@ -20,22 +20,26 @@ import { drawMoney, type MoneyOptions } from "./money-drawing.ts";
 /** Options for `drawCluster`. */
 export interface DrawingOptions extends LeaseView, MoneyOptions {
   readonly selected: string | undefined;
-  readonly isFlat: boolean;
+  readonly isCompact: boolean;
   readonly canAct: boolean;
   onSelect(node: string): void;
   /** Called when the user clicks a link to partition or heal it. */
   onLink(link: string, isCut: boolean): void;
 }
 
-/** Draws the cluster: apps, proxy, nodes, and each node's key in etcd in the node's row. */
-export function drawCluster(svg: SVGSVGElement, state: ShownState, options: DrawingOptions): void {
+/** Draws the cluster: the apps, the proxy, and one row per node with that node's key in etcd. */
+export function drawCluster(
+  svg: SVGSVGElement,
+  state: DisplayedState,
+  options: DrawingOptions,
+): void {
   const all = viewNodes(state);
   if (all.length === 0) {
     svg.setAttribute("viewBox", "0 0 900 1");
     render(svg);
     return;
   }
-  const nodes = shownNodes(all, options.selected);
+  const nodes = selectVisibleNodes(all, options.selected);
   const hiddenCount = all.length - nodes.length;
   const { isNarrow } = options;
   const hasChannels = state.channels.length > 0;
@@ -51,7 +55,7 @@ export function drawCluster(svg: SVGSVGElement, state: ShownState, options: Draw
     members: state.members.length,
     hasProxy: state.proxyTarget !== undefined,
     isNarrow,
-    isFlat: options.isFlat,
+    isCompact: options.isCompact,
   });
   const { rowHeight, members } = layout;
   const hasPayer = state.payments.length > 0 && !isNarrow && !hasChannels;
@@ -176,7 +180,7 @@ function drawPayments(
 
 /** Draws the path from the clients to the nodes. */
 function drawClientPath(
-  state: ShownState,
+  state: DisplayedState,
   nodes: readonly NodeView[],
   layout: ClusterLayout,
   rowY: (index: number) => number,
@@ -207,13 +211,17 @@ function drawClientPath(
     });
   const box = (x: number, width: number, title: string, text: string) =>
     drawBox({ x, y: middle - boxHeight / 2 }, width, [title, text]);
-  const answered = targets.some((name) => name !== null && name !== undefined);
-  const found = answered ? "find a node" : "find nobody";
+  const hasTarget = targets.some((name) => name !== null && name !== undefined);
+  const appsCaption = hasTarget ? "find a node" : "find nobody";
   return [
     ...lines,
     hasProxy && make("path", { d: `M${appsEnd} ${middle}H${proxyX - 16}`, class: "way used" }),
     hasProxy && make("path", { d: `M${proxyX - 18} ${middle - 9}l18 9l-18 9z`, class: "arrow" }),
-    make("g", { class: "apps" }, box(8, appsWidth, "apps", state.outage ? "no invoice" : found)),
+    make(
+      "g",
+      { class: "apps" },
+      box(8, appsWidth, "apps", state.outage ? "no invoice" : appsCaption),
+    ),
     hasProxy &&
       box(
         proxyX,

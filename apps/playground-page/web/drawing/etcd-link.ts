@@ -76,8 +76,12 @@ function linkPath(start: Point, end: Point, icon: Point, isBroken: boolean): str
  * Labels a partitioned link. On a phone, where no line leads to the members, it names the node's
  * member instead.
  */
-function drawLabel({ isCut, member }: NodeView, namesMember: boolean, { x, y }: Point): PageChild {
+function drawLabel(
+  { isCut, member }: NodeView,
+  showsMemberName: boolean,
+  { x, y }: Point,
+): PageChild {
   const text = { x, y: y - 18, "text-anchor": "middle" };
   if (isCut) return make("text", { ...text, class: "bad small" }, "cut");
-  return namesMember && make("text", { ...text, class: "quiet small" }, member ?? "");
+  return showsMemberName && make("text", { ...text, class: "quiet small" }, member ?? "");
 }

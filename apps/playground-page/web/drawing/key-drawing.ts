@@ -15,7 +15,7 @@ export interface KeyBounds {
 /** The state of the leases at the time being drawn. */
 export interface LeaseView {
   /** The expiry times of leases that are no longer being renewed, by lease ID. */
-  readonly leaseEnds: ReadonlyMap<string, number>;
+  readonly leaseExpiries: ReadonlyMap<string, number>;
   readonly hidesCountdown?: boolean;
   readonly atMs: number;
   readonly ttlMs: number;
@@ -35,19 +35,23 @@ export function drawKey(
   const middle = y + height / 2;
   const box = { x, y: y + 4, width, height: height - 8, rx: 8 };
   if (key === undefined) {
-    const isMissed = node.appearance === "keyless" || node.appearance === "stranded";
+    const isKeyMissing = node.appearance === "keyless" || node.appearance === "stranded";
     const text = { x: x + width / 2, y: middle + 5, "text-anchor": "middle" };
-    const isNamed = node.member !== undefined && node.hasLostKey && !leases.isNarrow;
+    const showsNodeName = node.member !== undefined && node.hasLostKey && !leases.isNarrow;
     return make(
       "g",
       {},
       make("rect", { ...box, class: "key none" }),
       make(
         "text",
-        { ...text, y: middle + (isNamed ? -4 : 5), class: isMissed ? "bad strong" : "quiet" },
+        {
+          ...text,
+          y: middle + (showsNodeName ? -4 : 5),
+          class: isKeyMissing ? "bad strong" : "quiet",
+        },
         "no key",
       ),
-      isNamed &&
+      showsNodeName &&
         make(
           "text",
           { ...text, y: middle + 17, class: "quiet small" },
@@ -78,42 +82,43 @@ export function drawKey(
 interface LeaseStatus {
   readonly caption: string;
   /** The remaining fraction of the TTL, from 0 to 1. */
-  readonly share: number;
+  readonly fraction: number;
   readonly appearance: "kept" | "ending" | "stuck";
 }
 
 function viewLease(
   { lease }: KeyState,
   state: ClusterState,
-  { leaseEnds, atMs, ttlMs, hidesCountdown }: LeaseView,
+  { leaseExpiries, atMs, ttlMs, hidesCountdown }: LeaseView,
 ): LeaseStatus {
   if (hidesCountdown)
-    return { caption: `${formatSeconds(ttlMs)} lease`, share: 0.9, appearance: "kept" };
-  const endMs = leaseEnds.get(lease);
+    return { caption: `${formatSeconds(ttlMs)} lease`, fraction: 0.9, appearance: "kept" };
+  const endMs = leaseExpiries.get(lease);
   const leftMs = endMs === undefined ? ttlMs : Math.max(0, endMs - atMs);
   // Without a quorum, etcd neither renews nor expires leases.
   if (state.members.length > 0 && !etcdStatus(state).hasMajority) {
-    return { caption: "not renewed", share: 0.9, appearance: "stuck" };
+    return { caption: "not renewed", fraction: 0.9, appearance: "stuck" };
   }
   // A healthy lease is renewed after a third of its TTL, or slightly later on a busy machine.
   if (endMs !== undefined && leftMs < (ttlMs * 2) / 3 - 1000) {
     const left = `${Math.ceil(leftMs / 1000)} s`;
-    // Next to a node's name, "ends" would seem to refer to the node.
+    // With members, the caption follows the node's name, where "ends in" would seem to refer to the
+    // node and not its lease.
     const caption = state.members.length > 0 ? `${left} left` : `ends in ${left}`;
-    return { caption, share: leftMs / ttlMs, appearance: "ending" };
+    return { caption, fraction: leftMs / ttlMs, appearance: "ending" };
   }
-  return { caption: "kept alive", share: 0.9, appearance: "kept" };
+  return { caption: "kept alive", fraction: 0.9, appearance: "kept" };
 }
 
 /** Draws a bar that only shrinks while the lease is not being renewed. */
 function drawLease(
-  { caption, share, appearance }: LeaseStatus,
+  { caption, fraction, appearance }: LeaseStatus,
   { name, queuePosition: number, member }: NodeView,
   { x, y, width, height }: KeyBounds,
   isNarrow: boolean,
 ): readonly PageChild[] {
   // Name the node if members are drawn between it and its key.
-  const isNamed = member !== undefined && !isNarrow;
+  const showsNodeName = member !== undefined && !isNarrow;
   const position = number === 1 ? "1 leads" : `${number} waits`;
   const startX = x + (isNarrow ? 12 : 46);
   const fullWidth = width - (startX - x) - 14;
@@ -124,11 +129,11 @@ function drawLease(
     make(
       "text",
       { x: startX, y: y + height / 2 - 3, class: textClass },
-      isNamed &&
+      showsNodeName &&
         make("tspan", { class: "strong" }, appearance === "ending" ? `${name}: ` : `${name} `),
       isNarrow && appearance === "kept" ? position : caption,
     ),
     make("rect", { ...bar, width: fullWidth, class: "bar" }),
-    make("rect", { ...bar, width: fullWidth * share, class: `bar left${tone}` }),
+    make("rect", { ...bar, width: fullWidth * fraction, class: `bar left${tone}` }),
   ];
 }

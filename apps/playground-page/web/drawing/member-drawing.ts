@@ -41,7 +41,7 @@ export function drawMembers(
         {
           x: sentence.x,
           y: sentence.y + index * 21,
-          class: status.isBad ? "etcd-works bad" : "etcd-works",
+          class: status.isProblem ? "etcd-works bad" : "etcd-works",
         },
         line,
       ),
@@ -101,11 +101,11 @@ function drawMember(
  */
 function describeMember({ name, appearance, cutFrom, users }: MemberView, caption: string): string {
   const list = (names: readonly string[]) => names.join(" and ");
-  const isAlone = appearance === "cut" && cutFrom.length > 0;
+  const isIsolated = appearance === "cut" && cutFrom.length > 0;
   const parts = [
-    `${name} ${caption}${isAlone ? ` from ${list(cutFrom)}` : ""}`,
+    `${name} ${caption}${isIsolated ? ` from ${list(cutFrom)}` : ""}`,
     "member",
-    !isAlone && cutFrom.length > 0 && `cut off from ${list(cutFrom)}`,
+    !isIsolated && cutFrom.length > 0 && `cut off from ${list(cutFrom)}`,
     users.length > 0 && `used by ${list(users)}`,
   ];
   return parts.filter((part) => part !== false).join(", ");

@@ -21,7 +21,7 @@ export interface MoneyOptions {
   /** How long a payment's animation takes per hop. */
   readonly hopMs: number;
   /** The channel point of the channel selected in the panel. */
-  readonly chosenChannel: string | undefined;
+  readonly selectedChannel: string | undefined;
   onChannel(channelPoint: string): void;
 }
 
@@ -50,7 +50,7 @@ export function drawMoney(
   options: MoneyOptions,
 ) {
   const isBeside = !options.isNarrow && layout.members === undefined;
-  const rows = chooseRows(channelRows(channels, options.isNarrow ? 1 : 2), options.chosenChannel);
+  const rows = chooseRows(channelRows(channels, options.isNarrow ? 1 : 2), options.selectedChannel);
   const top = isBeside
     ? Math.max(160, layout.height - 36 - rows.length * rowPitch)
     : layout.height + 30;
@@ -104,8 +104,8 @@ function drawPeer(name: string, x: number, middle: number): PageChild {
 }
 
 /**
- * Draws the wallet. Channels belong to it and not to a node, so a line connects them to the current
- * leader.
+ * Draws the wallet. Channels belong to the shared wallet and not to a node, so a line connects them
+ * to the current leader.
  */
 function drawWallet(
   placed: readonly PlacedChannel[],
@@ -142,7 +142,7 @@ function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageCh
   const [ours, theirs] = [formatSatoshis(nearBalance), formatSatoshis(farBalance)];
   const locked = inFlight > 0 ? `, ${formatSatoshis(inFlight)} on their way` : "";
   const label = `Channel with ${far}, ${status}: ${displayName(near)} has ${ours} sat, ${far} ${theirs}${locked}`;
-  const own = near === clusterName ? " own" : "";
+  const ownClass = near === clusterName ? " own" : "";
   // Stagger two long amounts that would not fit side by side on a short bar.
   const isTight = (ours.length + theirs.length) * 7 + 14 > width;
   return make(
@@ -155,10 +155,20 @@ function drawChannel(placed: PlacedChannel, { onChannel }: MoneyOptions): PageCh
     make("title", {}, label),
     make("rect", { x: left, y: y - 30, width, height: 60, class: "target" }),
     make("rect", { x: left, y: y - 6, width, height: 12, class: "balance" }),
-    make("rect", { x: split, y: y - 6, width: right - split, height: 12, class: `balance${own}` }),
+    make("rect", {
+      x: split,
+      y: y - 6,
+      width: right - split,
+      height: 12,
+      class: `balance${ownClass}`,
+    }),
     make("path", { d: `M${split} ${y - 10}v20` }),
     make("text", { x: left + 5, y: y - (isTight ? 29 : 15), class: "small" }, theirs),
-    make("text", { x: right - 5, y: y - 15, "text-anchor": "end", class: `small${own}` }, ours),
+    make(
+      "text",
+      { x: right - 5, y: y - 15, "text-anchor": "end", class: `small${ownClass}` },
+      ours,
+    ),
     status !== "open" &&
       make("text", { x: left + 5, y: y + 24, class: "small strong bad" }, status),
   );

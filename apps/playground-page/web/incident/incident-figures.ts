@@ -61,8 +61,8 @@ export function drawSuggestion({
     const effects = tradeoffs
       .filter((tradeoff) => tradeoff.incident === incident)
       .map(({ kind, beforeMs, afterMs }) => {
-        const lasts = `${Number.isFinite(afterMs) ? "for " : ""}${formatHarm(afterMs)}`;
-        return `${harmWords[kind].toLowerCase()} ${lasts}, not ${formatHarm(beforeMs)}`;
+        const duration = `${Number.isFinite(afterMs) ? "for " : ""}${formatHarm(afterMs)}`;
+        return `${harmWords[kind].toLowerCase()} ${duration}, not ${formatHarm(beforeMs)}`;
       });
     return ` If ${incident}, ${effects.join("; ")}.`;
   });
@@ -89,7 +89,7 @@ const [width, height] = [560, 110];
 /** Draws a bar for each trial, with a line at its value after the change. */
 export function drawTrials(
   { before, after, trialCount }: Comparison,
-  shown: Trial | undefined,
+  selected: Trial | undefined,
   onChoose: (index: number) => void,
 ): PageChild {
   const pitch = width / trialCount;
@@ -98,7 +98,7 @@ export function drawTrials(
     Math.max(1000, ...outages.filter(Number.isFinite)) * (outages.every(Number.isFinite) ? 1 : 1.5);
   const barTop = ({ harm }: Trial) =>
     height - Math.max(2, Math.min(1, harm.noInvoiceMs / topMs) * (height - 2));
-  const bars = before.map((played, index) => {
+  const bars = before.map((trial, index) => {
     const changed = after?.[index];
     const afterText =
       changed === undefined ? "" : ` before, ${formatHarm(changed.harm.noInvoiceMs)} after`;
@@ -108,19 +108,19 @@ export function drawTrials(
       {
         ...buttonAttributes(() => onChoose(index)),
         class: "night-try",
-        "aria-pressed": String(played === shown),
+        "aria-pressed": String(trial === selected),
       },
       make(
         "title",
         {},
-        `${ordinal(index + 1)} try: ${formatHarm(played.harm.noInvoiceMs)}${afterText}`,
+        `${ordinal(index + 1)} try: ${formatHarm(trial.harm.noInvoiceMs)}${afterText}`,
       ),
       make("rect", { x, width: pitch, height, class: "target" }),
       make("rect", {
         x: x + 2,
-        y: barTop(played),
+        y: barTop(trial),
         width: pitch - 4,
-        height: height - barTop(played),
+        height: height - barTop(trial),
         rx: 2,
         class: "column",
       }),

@@ -13,7 +13,7 @@ export class IncidentForm {
   readonly element: HTMLFormElement;
   readonly #problem = make("p", { class: "problem", id: "night-problem", role: "alert" });
 
-  constructor(formValues: IncidentInput, onPlay: () => void) {
+  constructor(formValues: IncidentInput, onSubmit: () => void) {
     const field = (label: string, tag: string, attributes: Attributes, ...content: PageChild[]) =>
       make("label", { class: tag }, label, make(tag, attributes, ...content));
     const text = (name: Field, label: string, rows: number) =>
@@ -26,7 +26,7 @@ export class IncidentForm {
     );
     const onsubmit = (event: Event) => {
       event.preventDefault();
-      onPlay();
+      onSubmit();
     };
     this.element = make<HTMLFormElement>(
       "form",
@@ -43,7 +43,8 @@ export class IncidentForm {
       count("members", "etcd members"),
       field("What broke", "select", { name: "broke" }, ...choices),
       field("For, in seconds", "input", { name: "seconds", inputmode: "numeric" }),
-      // Only a link can set this field, so show it only if one has.
+      // The number of trials can only be changed through a link, so hide it while it has its
+      // default.
       make(
         "label",
         { hidden: formValues.tries === exampleIncident.tries },

@@ -8,7 +8,7 @@ import {
 import { formatDuration } from "../../src/view/format-time.ts";
 import type { Headline } from "../../src/view/headline.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
-import { confirmOn } from "../dom/copy-link.ts";
+import { flashConfirmation } from "../dom/copy-link.ts";
 import { make, type PageChild, part, render } from "../dom/elements.ts";
 import { showHeadline } from "../player/headline-view.ts";
 import type { Screen } from "../screens/screen.ts";
@@ -50,7 +50,7 @@ export class IncidentScreen implements Screen {
 
   constructor(simulation: SimulationClient, hash: string) {
     this.#simulation = simulation;
-    this.#form = new IncidentForm(readIncidentLink(hash), () => this.#play());
+    this.#form = new IncidentForm(readIncidentLink(hash), () => this.#startAnalysis());
     this.#hasSettings = hash.includes("=");
   }
 
@@ -59,16 +59,16 @@ export class IncidentScreen implements Screen {
   }
 
   async open(abortSignal: AbortSignal): Promise<void> {
-    // Clear the hidden diagram, whose pattern has the same ID as the one in these lanes.
+    // Clear the hidden diagram, because its SVG hatch pattern has the same ID as this screen's.
     render(part("cluster"));
     part("panel").replaceChildren(this.#form.element);
     part("cluster").before(this.#section);
     abortSignal.addEventListener("abort", () => this.#section.remove());
-    const playOnEnter = (event: KeyboardEvent) => {
-      if (event.key === "Enter" && event.target === document.body) this.#play();
+    const startOnEnter = (event: KeyboardEvent) => {
+      if (event.key === "Enter" && event.target === document.body) this.#startAnalysis();
     };
-    addEventListener("keydown", playOnEnter, { signal: abortSignal });
-    if (this.#hasSettings) this.#play();
+    addEventListener("keydown", startOnEnter, { signal: abortSignal });
+    if (this.#hasSettings) this.#startAnalysis();
   }
 
   draw(): void {
@@ -144,7 +144,7 @@ export class IncidentScreen implements Screen {
   async #copy({ newLine }: Suggestion, button: Element): Promise<void> {
     try {
       await navigator.clipboard.writeText(newLine);
-      confirmOn(button, "Copied");
+      flashConfirmation(button, "Copied");
     } catch {
       getSelection()?.selectAllChildren(this.#section.querySelector("ins") ?? button);
     }
@@ -158,7 +158,7 @@ export class IncidentScreen implements Screen {
     } else if (results.activity === "") void this.#analyze({});
   }
 
-  #play(): void {
+  #startAnalysis(): void {
     this.#simulation.dropResponses();
     this.#form.clearProblem();
     this.#results = new AnalysisResults();
@@ -172,7 +172,7 @@ export class IncidentScreen implements Screen {
     try {
       for (let request = first; results.activity !== ""; request = {}) {
         this.draw();
-        results.activity = this.#applyProgress(await this.#simulation.ask("analyze", request));
+        results.activity = this.#applyProgress(await this.#simulation.request("analyze", request));
       }
     } catch (error) {
       this.#results = new AnalysisResults();
@@ -223,15 +223,15 @@ function buildHeadline({ tries, trialCount, activity, incident }: AnalysisResult
       ? {
           title: "What does a bad night cost you?",
           detail: "Play it with your own settings.",
-          isBad: false,
+          isProblem: false,
         }
-      : { title: "Playing your night.", detail: activity, isBad: false };
+      : { title: "Playing your night.", detail: activity, isProblem: false };
   }
   const { noInvoiceMs } = worstHarm(tries);
   const detail = `At worst, when ${incident}.`;
-  if (noInvoiceMs === 0) return { title: "Every invoice got through.", detail, isBad: false };
+  if (noInvoiceMs === 0) return { title: "Every invoice got through.", detail, isProblem: false };
   const title = Number.isFinite(noInvoiceMs)
     ? `Nobody could pay for ${formatDuration(noInvoiceMs)}.`
     : "Nobody can pay until you step in.";
-  return { title, detail, isBad: true };
+  return { title, detail, isProblem: true };
 }

@@ -6,7 +6,8 @@ import { drawRuler } from "../timeline/timeline-ruler.ts";
 import { createScale, lanesTop, laneTop } from "../timeline/timeline-scale.ts";
 
 /**
- * Draws the timeline of one trial and, below it on the same scale, that of a trial with the change.
+ * Draws the timeline of one trial. If a change is suggested, the same trial with that change is
+ * drawn below it on the same scale.
  */
 export function drawTrialLanes(
   incident: string,
@@ -14,26 +15,26 @@ export function drawTrialLanes(
   after: Trial | undefined,
   width: number,
 ): Element {
-  const tries = after === undefined ? [before] : [before, after];
+  const trials = after === undefined ? [before] : [before, after];
   const names = after === undefined ? ["invoices"] : ["before", "after"];
   const lengthMs =
-    1.1 * Math.max(20_000, ...tries.map(({ beginMs, settledMs }) => settledMs - beginMs));
+    1.1 * Math.max(20_000, ...trials.map(({ beginMs, settledMs }) => settledMs - beginMs));
   const pitch = laneTop(before.lanes, before.lanes.length) - lanesTop + 14;
-  const bottom = lanesTop + tries.length * pitch - 14;
+  const bottom = lanesTop + trials.length * pitch - 14;
   const scaleFor = ({ beginMs, endMs }: Trial) =>
     createScale(
       width,
       { fromMs: beginMs - Math.min(beginMs, 0.08 * lengthMs), toMs: beginMs + lengthMs },
       { presentMs: endMs, bottom },
     );
-  const lanes = tries.flatMap((played, block) =>
-    played.lanes.flatMap((lane, index) => {
+  const lanes = trials.flatMap((trial, block) =>
+    trial.lanes.flatMap((lane, index) => {
       const name = lane.kind === "invoices" ? (names[block] ?? "") : lane.name;
       return drawLane(
         { ...lane, name },
-        laneTop(played.lanes, index) + block * pitch,
-        scaleFor(played),
-        played,
+        laneTop(trial.lanes, index) + block * pitch,
+        scaleFor(trial),
+        trial,
       );
     }),
   );

@@ -4,7 +4,7 @@ import type { Lesson } from "../../src/lessons/lesson.ts";
 import { openingLesson } from "../../src/lessons/opening-lesson.ts";
 import type { QuestionRun } from "../../src/lessons/prompt.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
-import type { PlayedLesson } from "../../src/worker/worker-messages.ts";
+import type { LessonResult } from "../../src/worker/worker-messages.ts";
 import { LessonProgress } from "./lesson-progress.ts";
 
 const loadTimeoutMs = 60_000;
@@ -21,14 +21,14 @@ interface LessonsFile {
   /** The recordings that lessons use, with their file names. */
   readonly recordings: readonly { readonly name: string; readonly text: string }[];
   /** The first run of the opening lesson. */
-  readonly openingRun: PlayedLesson;
+  readonly openingRun: LessonResult;
 }
 
 /** The reader's choices in a task, keyed by path in the scenario. */
-type Chosen = Readonly<Record<string, string | number>>;
+type TaskChoices = Readonly<Record<string, string | number>>;
 
 /** A lesson's run with its results. */
-export type LessonRun = PlayedLesson & QuestionRun;
+export type LessonRun = LessonResult & QuestionRun;
 
 /** All lessons, their runs, and the reader's progress. */
 export class Course {
@@ -53,7 +53,7 @@ export class Course {
       this.#firstRuns.set(openingLesson, opening);
       // Ignore errors here. If the worker fails to load, the first run reports it.
       for (const recording of file.recordings)
-        this.#simulation.ask("recording", recording).catch(() => {});
+        this.#simulation.request("recording", recording).catch(() => {});
     } catch {
       throw new Error("The lessons did not load. Check your connection and reload the page.");
     }
@@ -80,18 +80,18 @@ export class Course {
   }
 
   /** Runs a lesson with the reader's choices. */
-  async run(lesson: Lesson, chosen: Chosen, custom: CustomSettings): Promise<LessonRun> {
-    const played = await this.#simulation.ask("lessonRun", { lesson, chosen, custom, seed: 1 });
-    const [problem] = played.problems;
+  async run(lesson: Lesson, chosen: TaskChoices, custom: CustomSettings): Promise<LessonRun> {
+    const result = await this.#simulation.request("lessonRun", { lesson, chosen, custom, seed: 1 });
+    const [problem] = result.problems;
     if (problem !== undefined)
       throw new Error(`The incident did not play out with these settings (${problem}).`);
-    return this.#withTimes(lesson, chosen, played);
+    return this.#withTimes(lesson, chosen, result);
   }
 
-  #withTimes(lesson: Lesson, chosen: Chosen, played: PlayedLesson): LessonRun {
+  #withTimes(lesson: Lesson, chosen: TaskChoices, result: LessonResult): LessonRun {
     // A fix may prevent the event at which the question was asked.
-    const stopMs = played.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
+    const stopMs = result.stop?.atMs ?? this.#firstRuns.get(lesson.lesson)?.stopMs ?? 0;
     const ttlMs = parseSpan(String(chosen["ttl"] ?? lesson.scenario.ttl)) ?? 0;
-    return { ...played, stopMs, ttlMs };
+    return { ...result, stopMs, ttlMs };
   }
 }

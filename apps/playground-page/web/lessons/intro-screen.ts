@@ -1,16 +1,16 @@
 import { openingLesson } from "../../src/lessons/opening-lesson.ts";
-import { type GuessValue, getPrompt, isRightGuess } from "../../src/lessons/prompt.ts";
+import { type GuessValue, getPrompt, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { make, part, render, setText } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
 import type { Course } from "./course.ts";
 import type { LessonOptions } from "./lesson-screen.ts";
 import { prefersReducedMotion } from "./question-session.ts";
 
-/** The time that the lanes in index.html show after "now". */
+/** How much time after "now" the static lanes in index.html cover. */
 const shownMs = 60_000;
 const fillMs = 3000;
 const moveMs = 600;
-const unanswered = part("intro").cloneNode(true);
+const initialIntro = part("intro").cloneNode(true);
 
 /**
  * The screen for a first visit. Its question is static HTML, and the recording that answers it
@@ -23,7 +23,7 @@ export class IntroScreen implements Screen {
   readonly #openLesson: (options: LessonOptions) => Promise<void>;
   #answerMs = 0;
   #guess: GuessValue | undefined;
-  #filling: Animation | undefined;
+  #fillAnimation: Animation | undefined;
 
   constructor(course: Course, openLesson: (options: LessonOptions) => Promise<void>) {
     this.#course = course;
@@ -32,8 +32,8 @@ export class IntroScreen implements Screen {
 
   async open(abortSignal: AbortSignal): Promise<void> {
     abortSignal.addEventListener("abort", () => {
-      this.#filling?.cancel();
-      part("intro").replaceWith(unanswered.cloneNode(true));
+      this.#fillAnimation?.cancel();
+      part("intro").replaceWith(initialIntro.cloneNode(true));
       for (const button of part("intro").querySelectorAll(".picked"))
         button.classList.remove("picked");
     });
@@ -48,28 +48,28 @@ export class IntroScreen implements Screen {
 
   /** Also receives button clicks, which boot.ts turns into key presses. */
   press(key: string): void {
-    if (this.#filling === undefined) this.#answer(key);
-    else if (key === "N" && this.#filling.playState === "finished") void this.#explain();
-    else if (key === "N") this.#filling.finish();
+    if (this.#fillAnimation === undefined) this.#answer(key);
+    else if (key === "N" && this.#fillAnimation.playState === "finished") void this.#explain();
+    else if (key === "N") this.#fillAnimation.finish();
   }
 
   #answer(key: string): void {
     const prompt = getPrompt(this.#course.lessonNamed(openingLesson));
     this.#guess = prompt.choices[Number(key) - 1];
     if (this.#guess === undefined && key !== "N") return;
-    const isRight = isRightGuess(prompt, this.#guess, this.#answerMs);
-    if (this.#guess !== undefined) this.#course.progress.markGuessed(openingLesson, isRight);
+    const isCorrect = isCorrectGuess(prompt, this.#guess, this.#answerMs);
+    if (this.#guess !== undefined) this.#course.progress.markGuessed(openingLesson, isCorrect);
     const future = part("intro-future");
     future.style.setProperty("--overlap", `${(100 * this.#answerMs) / shownMs}%`);
     part("intro").classList.add("playing");
     const clipPath = ["inset(0 100% 0 0)", "inset(0)"];
-    this.#filling = future.animate({ clipPath }, prefersReducedMotion() ? 0 : fillMs);
-    this.#filling.onfinish = () => this.#reveal(isRight);
+    this.#fillAnimation = future.animate({ clipPath }, prefersReducedMotion() ? 0 : fillMs);
+    this.#fillAnimation.onfinish = () => this.#reveal(isCorrect);
   }
 
-  #reveal(isRight: boolean): void {
+  #reveal(isCorrect: boolean): void {
     const seconds = Number(this.#guess) / 1000;
-    const verdict = isRight
+    const verdict = isCorrect
       ? "You were right."
       : `You said ${seconds < 1 ? "under one" : seconds}.`;
     const answer = `For ${Math.round(this.#answerMs / 1000)} seconds.`;

@@ -5,7 +5,7 @@ const weekMs = 7 * 86_400_000;
 /** Tracks solved lessons and wrong guesses in localStorage. Nothing leaves the browser. */
 export class LessonProgress {
   /** A fallback for values that localStorage rejected. It lasts until the page closes. */
-  readonly #unstored = new Map<string, readonly unknown[]>();
+  readonly #fallback = new Map<string, readonly unknown[]>();
 
   get solved(): ReadonlySet<string> {
     return new Set(this.#read(solvedKey).filter((name) => typeof name === "string"));
@@ -28,12 +28,12 @@ export class LessonProgress {
   }
 
   /**
-   * Records a guess. A correct one only clears a wrong one that is due, because repeating an answer
-   * just seen proves nothing.
+   * Records a guess. A correct guess only clears an earlier miss once that lesson is due for
+   * review, because repeating an answer that was just shown proves nothing.
    */
-  markGuessed(name: string, isRight: boolean): void {
+  markGuessed(name: string, isCorrect: boolean): void {
     const missed = this.#missed;
-    if (!isRight) missed.set(name, unixNow());
+    if (!isCorrect) missed.set(name, unixNow());
     else if (this.due.has(name)) missed.delete(name);
     this.#write(missedKey, [...missed]);
   }
@@ -48,7 +48,7 @@ export class LessonProgress {
   #read(key: string): readonly unknown[] {
     try {
       const list: unknown =
-        this.#unstored.get(key) ?? JSON.parse(localStorage.getItem(key) ?? "[]");
+        this.#fallback.get(key) ?? JSON.parse(localStorage.getItem(key) ?? "[]");
       return Array.isArray(list) ? list : [];
     } catch {
       return [];
@@ -58,9 +58,9 @@ export class LessonProgress {
   #write(key: string, list: readonly unknown[]): void {
     try {
       localStorage.setItem(key, JSON.stringify(list));
-      this.#unstored.delete(key);
+      this.#fallback.delete(key);
     } catch {
-      this.#unstored.set(key, list);
+      this.#fallback.set(key, list);
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { GuessValue, PosedQuestion } from "../../src/lessons/prompt.ts";
+import type { GuessValue, QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { make } from "../dom/elements.ts";
 import type { PlayerView } from "../screens/player-view.ts";
 import { type Course, chapterTitles } from "./course.ts";
@@ -29,7 +29,7 @@ export class LessonScreen extends StepScreen<LessonSession> {
     this.#options = options;
   }
 
-  get question(): PosedQuestion | undefined {
+  get question(): QuestionWithRun | undefined {
     const { session } = this;
     return session?.run && { prompt: session.prompt, run: session.run, text: session.lesson.text };
   }

@@ -68,7 +68,7 @@ export class LessonSession extends QuestionSession {
   protected override finish(): void {
     const { progress } = this.course;
     if (this.phase === "watch" && this.guess !== undefined) {
-      progress.markGuessed(this.lesson.lesson, this.isRight);
+      progress.markGuessed(this.lesson.lesson, this.isCorrect);
     }
     super.finish();
     if (this.phase !== "rerun" || this.isComputing) return;

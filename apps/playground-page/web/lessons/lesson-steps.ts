@@ -15,24 +15,24 @@ export function lessonStep(session: LessonSession): LessonStep {
   if (phase === "repair") return repairStep(session, lanes);
   if (phase === "solved") return solvedStep(session, lanes);
   if (phase === "rerun") {
-    const act = isComputing ? undefined : () => player.reveal();
+    const onClick = isComputing ? undefined : () => player.reveal();
     return {
       heading: ["Running it again with your settings."],
       body: [!isComputing && lanes],
-      next: { caption: "Running …", act, progress: isComputing ? 0 : session.playedShare },
-      other: { caption: "Skip to the result", act },
+      next: { caption: "Running …", onClick, progress: isComputing ? 0 : session.playbackProgress },
+      other: { caption: "Skip to the result", onClick },
     };
   }
   const { before, sections } = readText(lesson.text);
   const why = drawText(sections[0]?.blocks ?? [], session);
-  const repair = { caption: "Now repair it", act: () => session.goTo("repair") };
+  const repair = { caption: "Now repair it", onClick: () => session.goTo("repair") };
   if (phase === "why") return { heading: ["Why?"], body: why, next: repair };
   return questionStep(session, {
     before: drawText(before),
     lanes,
     why: [...why, drawProbe(session)],
     afterwards:
-      stepLayout() === "strip" ? { caption: "Why?", act: () => session.goTo("why") } : repair,
+      stepLayout() === "strip" ? { caption: "Why?", onClick: () => session.goTo("why") } : repair,
   });
 }
 
@@ -58,21 +58,21 @@ function repairStep(session: LessonSession, lanes: PageChild): LessonStep {
             make("button", explain, "← Back to the explanation"),
           ]),
     ],
-    next: { caption: "Run again", act: () => void session.rerun() },
-    other: { caption: "Show a solution", act: () => session.choose(lesson.task.solution) },
+    next: { caption: "Run again", onClick: () => void session.rerun() },
+    other: { caption: "Show a solution", onClick: () => session.choose(lesson.task.solution) },
   };
 }
 
 /**
- * Returns the final step. Only it shows the lesson's idea, advice and commands, which would give
- * away the solution.
+ * Returns the final step. The lesson's takeaway (`idea`), advice and commands appear only here,
+ * because they would give away the solution.
  */
 function solvedStep(session: LessonSession, lanes: PageChild): LessonStep {
   const { lesson, course, shown } = session;
   const following = course.lessons[course.lessons.indexOf(lesson) + 1];
   const layout = stepLayout();
   const advice = layout === "strip" ? [] : readText(lesson.text).sections.slice(1);
-  const list = { caption: "All lessons", act: () => location.assign("#lessons") };
+  const list = { caption: "All lessons", onClick: () => location.assign("#lessons") };
   return {
     heading: [make("strong", { class: "right", "data-part": "solved" }, "Solved.")],
     body: [
@@ -89,9 +89,9 @@ function solvedStep(session: LessonSession, lanes: PageChild): LessonStep {
         ? list
         : {
             caption: `Next lesson: ${following.title}`,
-            act: () => location.assign(`#lesson=${following.lesson}`),
+            onClick: () => location.assign(`#lesson=${following.lesson}`),
           },
-    other: { caption: "Try other settings", act: () => session.goTo("repair") },
+    other: { caption: "Try other settings", onClick: () => session.goTo("repair") },
   };
 }
 

@@ -3,7 +3,9 @@ import { make, part, render } from "../dom/elements.ts";
 import type { Screen } from "../screens/screen.ts";
 import { type Course, chapterTitles } from "./course.ts";
 
-/** Lists all lessons by chapter. A solved lesson shows its idea instead of its title. */
+/**
+ * Lists all lessons by chapter. A solved lesson shows its takeaway (`idea`) instead of its title.
+ */
 export function listScreen(course: Course): Screen {
   return {
     name: "Lessons",

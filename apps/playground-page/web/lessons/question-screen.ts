@@ -1,12 +1,12 @@
 import { parseSpan } from "@leaderlab/cluster/scenarios";
 import {
   type CustomQuestion,
-  playToAnswer,
   questionTopics,
+  simulateUntilAnswered,
   writeQuestionLink,
 } from "../../src/lessons/custom-question.ts";
 import { readText } from "../../src/lessons/lesson-text.ts";
-import type { PosedQuestion } from "../../src/lessons/prompt.ts";
+import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { readLink, writeLink } from "../../src/run-link.ts";
 import { formatTime } from "../../src/view/format-time.ts";
 import type { SimulationClient } from "../../src/worker/simulation-client.ts";
@@ -39,16 +39,16 @@ export function linkedQuestionScreen(
     if (problem !== undefined) throw new Error(`The link was not understood: ${problem}.`);
     const times = { stopMs, ttlMs: parseSpan(spec.scenario.ttl) ?? 0 };
     let isStarted = false;
-    const posed = await playToAnswer(question, times, async (untilMs) => {
+    const built = await simulateUntilAnswered(question, times, async (untilMs) => {
       const update = isStarted
-        ? await simulation.ask("extend", { untilMs })
-        : await simulation.ask("run", { spec, untilMs });
+        ? await simulation.request("extend", { untilMs })
+        : await simulation.request("run", { spec, untilMs });
       isStarted = true;
       return update.events;
     });
-    if (posed === undefined)
+    if (built === undefined)
       throw new Error("The run in this link does not answer its question. Was the link cut short?");
-    return posed;
+    return built;
   };
   const runLink = writeLink(spec, stopMs);
   return new QuestionScreen(view, load, { runLink, link: writeQuestionLink(runLink, question) });
@@ -58,13 +58,13 @@ export function linkedQuestionScreen(
 export class QuestionScreen extends StepScreen<QuestionSession> {
   readonly name = "Question";
   readonly link: string | undefined;
-  question: PosedQuestion | undefined;
+  question: QuestionWithRun | undefined;
   readonly #runLink: string | undefined;
-  readonly #load: () => Promise<PosedQuestion>;
+  readonly #load: () => Promise<QuestionWithRun>;
 
   constructor(
     view: PlayerView,
-    load: () => Promise<PosedQuestion>,
+    load: () => Promise<QuestionWithRun>,
     links?: { readonly link: string; readonly runLink: string },
   ) {
     super(view);
@@ -88,8 +88,8 @@ export class QuestionScreen extends StepScreen<QuestionSession> {
       why: why === undefined ? [this.#drawStory(session)] : drawText(why.blocks),
       afterwards:
         this.#runLink === undefined
-          ? { caption: "Ask again", act: () => void this.open() }
-          : { caption: "Try it differently", act: () => location.assign(`#${this.#runLink}`) },
+          ? { caption: "Ask again", onClick: () => void this.open() }
+          : { caption: "Try it differently", onClick: () => location.assign(`#${this.#runLink}`) },
     });
   }
 

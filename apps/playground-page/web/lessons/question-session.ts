@@ -1,6 +1,6 @@
 import {
   type GuessValue,
-  isRightGuess,
+  isCorrectGuess,
   type QuestionPrompt,
   type QuestionRun,
 } from "../../src/lessons/prompt.ts";
@@ -8,8 +8,8 @@ import type { Player } from "../player/player.ts";
 import type { VisibleTime } from "../timeline/timeline-scale.ts";
 
 /**
- * The phases of a question, followed by those that only lessons have. `why` is only a separate
- * phase in presentation mode.
+ * The phases of a question (`guess`, `watch`, `reveal`), followed by the phases that only lessons
+ * have. `why` is only a separate phase in presentation mode.
  */
 export type LessonPhase = "guess" | "watch" | "reveal" | "why" | "repair" | "rerun" | "solved";
 
@@ -43,23 +43,23 @@ export class QuestionSession {
     return this.shown?.stopMs ?? 0;
   }
 
-  get isRight(): boolean {
-    return isRightGuess(this.prompt, this.guess, this.run?.answer);
+  get isCorrect(): boolean {
+    return isCorrectGuess(this.prompt, this.guess, this.run?.answer);
   }
 
-  /** The guessed time, while the original run is displayed. */
-  get flagMs(): number | undefined {
+  /** The position of the guess on the timeline. Undefined while a rerun is displayed. */
+  get guessMarkerMs(): number | undefined {
     if (typeof this.guess !== "number" || this.shown !== this.run) return undefined;
     return this.stopMs + this.guess;
   }
 
   /** Whether a click on the timeline sets the guess. */
-  get isMarking(): boolean {
+  get isPickingTime(): boolean {
     return this.phase === "guess" && this.prompt.time !== undefined;
   }
 
   /** The fraction of the run after the question that has been played. */
-  get playedShare(): number {
+  get playbackProgress(): number {
     const { presentMs, knownMs } = this.player;
     return (presentMs - this.stopMs) / Math.max(1, knownMs - this.stopMs);
   }
@@ -134,7 +134,7 @@ export class QuestionSession {
       kind === "invoiceFailed" ? atMs < run.stopMs : atMs <= run.stopMs,
     );
     this.player.load(this.phase === "guess" ? past : run.events, run.nowMs, run.stopMs);
-    this.player.countFromPresent();
+    this.player.anchorAtPresent();
   }
 
   protected playRest(durationMs = watchMs): void {

@@ -1,5 +1,5 @@
 import { formatSeconds } from "@leaderlab/clock";
-import { choiceLabel, isRightGuess } from "../../src/lessons/prompt.ts";
+import { choiceLabel, isCorrectGuess } from "../../src/lessons/prompt.ts";
 import { formatDuration } from "../../src/view/format-time.ts";
 import { keyCap, make, type PageChild } from "../dom/elements.ts";
 import { maxGuessMs, type QuestionSession } from "./question-session.ts";
@@ -31,9 +31,9 @@ export function questionStep(
       body: [...before, ...(hasChoices ? [choices] : [lanes, ...drawTimeField(session)])],
       next: {
         caption: "See what happens",
-        act: guess === undefined ? undefined : () => session.watch(guess),
+        onClick: guess === undefined ? undefined : () => session.watch(guess),
       },
-      other: { caption: "Show me without a guess", act: () => session.watch(undefined) },
+      other: { caption: "Show me without a guess", onClick: () => session.watch(undefined) },
     };
   }
   // In presentation mode, keep the content so that the layout below does not shift.
@@ -46,12 +46,12 @@ export function questionStep(
       body: reminder,
       next: {
         caption: "Skip to the answer",
-        act: session.run && (() => player.reveal()),
-        progress: session.playedShare,
+        onClick: session.run && (() => player.reveal()),
+        progress: session.playbackProgress,
       },
       other: {
         caption: player.isPlaying ? "Pause" : "Play",
-        act: session.run && (() => session.toggle()),
+        onClick: session.run && (() => session.toggle()),
       },
     };
   }
@@ -59,7 +59,7 @@ export function questionStep(
     heading: drawVerdict(session),
     body: isStrip ? reminder : [...reminder, ...why],
     next: afterwards,
-    other: { caption: "Watch it again", act: () => session.watch(guess) },
+    other: { caption: "Watch it again", onClick: () => session.watch(guess) },
   };
 }
 
@@ -70,17 +70,17 @@ function describeGuess({ guess = "", prompt }: QuestionSession): string {
 }
 
 function drawVerdict(session: QuestionSession): readonly PageChild[] {
-  const { guess, run, isRight } = session;
+  const { guess, run, isCorrect } = session;
   const answer = run?.answer;
   const isTime = typeof answer === "number";
-  const found = isTime ? `It took ${formatDuration(answer)}.` : `The answer: ${answer}.`;
-  const praise = isTime ? `Right: it took ${formatDuration(answer)}.` : "Right.";
+  const answerText = isTime ? `It took ${formatDuration(answer)}.` : `The answer: ${answer}.`;
+  const correctText = isTime ? `Right: it took ${formatDuration(answer)}.` : "Right.";
   return [
     guess !== undefined && `${describeGuess(session)} `,
     make(
       "strong",
-      { class: isRight ? "right" : "wrong", "data-part": "result" },
-      isRight ? praise : found,
+      { class: isCorrect ? "right" : "wrong", "data-part": "result" },
+      isCorrect ? correctText : answerText,
     ),
   ];
 }
@@ -88,13 +88,13 @@ function drawVerdict(session: QuestionSession): readonly PageChild[] {
 function drawChoices(session: QuestionSession): Element {
   const { prompt, phase, guess, run } = session;
   const buttons = prompt.choices.map((choice, index) => {
-    const isRight = phase === "reveal" && isRightGuess(prompt, choice, run?.answer);
-    const isWrong = phase === "reveal" && !isRight && choice === guess;
+    const isCorrect = phase === "reveal" && isCorrectGuess(prompt, choice, run?.answer);
+    const isWrong = phase === "reveal" && !isCorrect && choice === guess;
     return make(
       "button",
       {
         type: "button",
-        class: isRight ? "choice is-answer" : "choice",
+        class: isCorrect ? "choice is-answer" : "choice",
         "data-press": index + 1,
         "aria-pressed": String(choice === guess),
         disabled: phase !== "guess",
@@ -104,7 +104,7 @@ function drawChoices(session: QuestionSession): Element {
       },
       index < 9 && keyCap(String(index + 1)),
       make("span", {}, choiceLabel(choice)),
-      isRight && make("strong", { class: "right" }, "✓ right"),
+      isCorrect && make("strong", { class: "right" }, "✓ right"),
       isWrong && make("strong", { class: "wrong" }, "✕ wrong"),
     );
   });

@@ -17,26 +17,26 @@ const width = 336;
 const labelWidth = 58;
 const rowHeight = 32;
 const barHeight = 26;
-const flagHeight = 32;
-const letterWidth = 6.1;
+const markerHeight = 32;
+const characterWidth = 6.1;
 const rulerSeconds = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1800];
 
 /**
- * Draws the timeline for phones, and nothing in other layouts. It shows the named lanes, or by
- * default either etcd's clients or the invoices and the oldest key. A touch sets the guess, pauses
- * the run or seeks.
+ * Draws the timeline for phones, and nothing in other layouts. It shows the lanes in `names`. The
+ * default is the etcd clients' lanes if there are any, and otherwise the invoices and the oldest
+ * key. A touch sets the guess, pauses the run or seeks.
  */
 export function drawSmallLanes(session: QuestionSession, names?: readonly string[]): PageChild {
   if (stepLayout() !== "phone") return undefined;
-  const { player, time, flagMs, stopMs } = session;
+  const { player, time, guessMarkerMs, stopMs } = session;
   const lanes = chooseLanes(player.lanes.all, names);
-  const top = session.isMarking || flagMs !== undefined ? flagHeight : 2;
+  const top = session.isPickingTime || guessMarkerMs !== undefined ? markerHeight : 2;
   const bottom = top + Math.max(1, lanes.length) * rowHeight;
   const msPerPixel = (time.toMs - time.fromMs) / (width - labelWidth);
   const x = (ms: number) =>
     Math.min(width, labelWidth + Math.max(0, ms - time.fromMs) / msPerPixel);
   const scale = { ...time, x, msPerPixel, bottom, presentMs: player.presentMs };
-  const point = (event: Event) => {
+  const onPointer = (event: Event) => {
     const { clientX, buttons, type, currentTarget } = event as PointerEvent;
     if (type === "pointermove" && buttons === 0) return;
     const box = (currentTarget as Element).getBoundingClientRect();
@@ -44,8 +44,8 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
       time.fromMs + (((clientX - box.left) / box.width) * width - labelWidth) * msPerPixel;
     // Blur the guess field, which would otherwise keep showing the old value.
     document.querySelector<HTMLElement>("input:focus")?.blur();
-    if (session.isMarking) session.mark(atMs);
-    else if (session.playedShare >= 1) player.seek(atMs);
+    if (session.isPickingTime) session.mark(atMs);
+    else if (session.playbackProgress >= 1) player.seek(atMs);
     else if (type === "pointerdown") session.toggle();
   };
   const presentX = x(player.presentMs);
@@ -54,8 +54,8 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
     {
       viewBox: `0 0 ${width} ${bottom + 18}`,
       "aria-hidden": "true",
-      onpointerdown: point,
-      onpointermove: point,
+      onpointerdown: onPointer,
+      onpointermove: onPointer,
     },
     make("rect", {
       x: presentX,
@@ -74,7 +74,7 @@ export function drawSmallLanes(session: QuestionSession, names?: readonly string
       ),
     ),
     player.isPast && make("path", { d: `M${x(player.cursorMs)} ${top}V${bottom}`, class: "cause" }),
-    flagMs !== undefined && drawFlag(session, x(flagMs), bottom),
+    guessMarkerMs !== undefined && drawGuessMarker(session, x(guessMarkerMs), bottom),
   );
   return make("div", { class: "small-lanes" }, picture);
 }
@@ -183,7 +183,7 @@ function drawBar(
 ): PageChild {
   const length = x(toMs ?? presentMs) - x(fromMs);
   if (length <= 0) return undefined;
-  const label = labels.find((caption) => caption.length * letterWidth + 8 <= length);
+  const label = labels.find((caption) => caption.length * characterWidth + 8 <= length);
   return make(
     "g",
     { "data-small": appearance },
@@ -193,20 +193,24 @@ function drawBar(
 }
 
 /**
- * Draws the guess marker. After the guess its line stops above the lanes, so that it crosses no
- * text.
+ * Draws the guess marker. Once the guess is submitted, the marker's line stops above the lanes so
+ * that it does not cross any text.
  */
-function drawFlag({ isMarking, guess }: QuestionSession, at: number, bottom: number): Element {
+function drawGuessMarker(
+  { isPickingTime, guess }: QuestionSession,
+  at: number,
+  bottom: number,
+): Element {
   const middle = Math.min(at, width - 43);
   return make(
     "g",
     { class: "guess" },
-    make("path", { d: `M${at} 24V${isMarking ? bottom : flagHeight + 3}` }),
+    make("path", { d: `M${at} 24V${isPickingTime ? bottom : markerHeight + 3}` }),
     make("rect", { x: middle - 42, y: 1, width: 84, height: 23, rx: 5 }),
     make(
       "text",
       { x: middle, y: 17, "text-anchor": "middle", class: "strong" },
-      isMarking ? "your guess" : `you: ${formatSeconds(Number(guess))}`,
+      isPickingTime ? "your guess" : `you: ${formatSeconds(Number(guess))}`,
     ),
   );
 }

@@ -19,7 +19,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
 
   abstract open(abortSignal: AbortSignal): Promise<void>;
   protected abstract step(session: Session): LessonStep;
-  /** Draws the header that tells the reader where they are. */
+  /** Draws the header with the breadcrumb and title. */
   protected abstract header(session: Session): Element;
 
   get layout(): string {
@@ -41,7 +41,7 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
     this.tick();
     this.draw();
     const { next, other } = this.step(this.session);
-    if (key === "N") (next.act ?? other?.act)?.();
+    if (key === "N") (next.onClick ?? other?.onClick)?.();
     else document.querySelector<HTMLElement>(`.step [data-press="${key}"]`)?.click();
   }
 
@@ -63,13 +63,13 @@ export abstract class StepScreen<Session extends QuestionSession> implements Scr
   }
 
   #drawView(session: Session): void {
-    const { flagMs, prompt, shown, time } = session;
+    const { guessMarkerMs, prompt, shown, time } = session;
     this.view.draw({
       ttlMs: shown?.ttlMs ?? 60_000,
       time,
       isGuessing: session.phase === "guess",
-      guessMs: flagMs,
-      onPoint: session.isMarking ? (atMs) => session.mark(atMs) : undefined,
+      guessMs: guessMarkerMs,
+      onPoint: session.isPickingTime ? (atMs) => session.mark(atMs) : undefined,
       onSelect: (node) => {
         if (session.phase === "guess" && prompt.choices.includes(node)) session.watch(node);
       },
@@ -95,9 +95,9 @@ function keepTermsWhole(text: Element): Element {
 function drawStep({ heading, body, next, other }: LessonStep, phase: string): Element {
   const onsubmit = (event: Event) => {
     event.preventDefault();
-    next.act?.();
+    next.onClick?.();
   };
-  const isWaiting = next.act === undefined;
+  const isWaiting = next.onClick === undefined;
   const title = make(
     stepLayout() === "phone" ? "h1" : "h2",
     { tabindex: -1, "data-part": "step-heading" },
@@ -122,9 +122,14 @@ function drawStep({ heading, body, next, other }: LessonStep, phase: string): El
       other &&
         make(
           "button",
-          { type: "button", class: "plain", disabled: other.act === undefined, onclick: other.act },
+          {
+            type: "button",
+            class: "plain",
+            disabled: other.onClick === undefined,
+            onclick: other.onClick,
+          },
           other.caption,
-          isWaiting && other.act && keyCap("N"),
+          isWaiting && other.onClick && keyCap("N"),
         ),
     ),
   );

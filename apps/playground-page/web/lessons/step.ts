@@ -10,7 +10,7 @@ export type StepLayout = "panel" | "phone" | "strip";
 export interface StepButton {
   readonly caption: string;
   /** The click handler. Undefined disables the button. */
-  readonly act: (() => void) | undefined;
+  readonly onClick: (() => void) | undefined;
   /** Shows a progress bar, from 0 to 1. */
   readonly progress?: number;
 }

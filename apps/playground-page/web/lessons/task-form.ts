@@ -5,11 +5,11 @@ import { keyCap, make, type PageChild } from "../dom/elements.ts";
 import type { LessonSession } from "./lesson-session.ts";
 
 /** Choices with labels up to this length share one row. */
-const shortLabel = 6;
+const maxShortLabelLength = 6;
 
 /**
- * Draws the settings that a task lets the reader change. The shortcuts 1 to 9 run through the
- * choices of all settings.
+ * Draws the settings that a task lets the reader change. The choices of all settings are numbered
+ * consecutively, and the first nine get the shortcuts 1 to 9.
  */
 export function drawChanges(session: LessonSession): Element {
   let digit = 0;
@@ -31,21 +31,21 @@ function drawChange(
   const choose = (value: string) => session.choose({ [path]: value });
   if ("write" in change) return drawTextField(change.label, chosen, choose);
   const labels = change.choices.map((choice) => readChoice(choice).says);
-  const isShort = labels.every(({ length }) => length <= shortLabel);
-  const buttons = labels.map((says) => {
+  const isShort = labels.every(({ length }) => length <= maxShortLabelLength);
+  const buttons = labels.map((label) => {
     const digit = nextDigit();
-    const isOriginal = !isShort && says === currentChoice(session.lesson, path);
+    const isOriginal = !isShort && label === currentChoice(session.lesson, path);
     return make(
       "button",
       {
         type: "button",
         class: "choice",
         "data-press": digit,
-        "aria-pressed": String(says === chosen),
-        onclick: () => choose(says),
+        "aria-pressed": String(label === chosen),
+        onclick: () => choose(label),
       },
       digit <= 9 && keyCap(String(digit)),
-      make("span", {}, says),
+      make("span", {}, label),
       isOriginal && make("small", { class: "quiet" }, "as it was"),
     );
   });

@@ -16,11 +16,11 @@ export function drawHeadline(player: Player): void {
 }
 
 /** Shows a headline, and announces its title or `spoken` to screen readers. */
-export function showHeadline({ title, detail, isBad }: Headline, spoken = title): void {
+export function showHeadline({ title, detail, isProblem }: Headline, spoken = title): void {
   announce(spoken);
   setText("title", title);
   setText("more", detail);
-  part("headline").parentElement?.classList.toggle("bad", isBad);
+  part("headline").parentElement?.classList.toggle("bad", isProblem);
   document.title = `${title.replace(/\.$/, "")} · leaderlab`;
 }
 
@@ -29,9 +29,9 @@ function headlineAtCursor(player: Player): Headline {
     return {
       title: "The lab does not answer.",
       detail: "Below is the last thing it reported.",
-      isBad: true,
+      isProblem: true,
     };
   }
-  if (player.isPlaceholder) return { title: "The cluster starts.", detail: "", isBad: false };
-  return buildHeadline(player.state, player.cursorMs, (node) => player.lostAt(node));
+  if (player.isPlaceholder) return { title: "The cluster starts.", detail: "", isProblem: false };
+  return buildHeadline(player.state, player.cursorMs, (node) => player.keyLostAt(node));
 }

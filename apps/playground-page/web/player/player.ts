@@ -10,24 +10,26 @@ import {
 } from "@leaderlab/cluster/state";
 import type { LessonScenario } from "../../src/lessons/lesson.ts";
 import { Lanes } from "../../src/view/lanes.ts";
-import type { ShownState } from "../../src/view/node-view.ts";
+import type { DisplayedState } from "../../src/view/node-view.ts";
 import { outageLine, recoveryLine, type StoryLine, storyLine } from "../../src/view/story.ts";
 
 /** What is known about a cluster before its run has been simulated. */
 type PendingCluster = Pick<LessonScenario, "nodes" | "proxy" | "etcdMembers">;
 
 /**
- * The playback state: the events up to the present, and a cursor that sets the time shown by the
- * whole page. The events may come from a simulation, a file or a live cluster, and may already be
- * known beyond the present.
+ * The playback state. It holds a run's events, which may come from a simulation, a file or a live
+ * cluster, and three times:
+ * - `presentMs` is how far playback has progressed.
+ * - `cursorMs` is the time that the page shows. The user can move it back from the present.
+ * - `knownMs` is how far events are available, which may be beyond the present.
  */
 export class Player {
   #events: TimelineEvent[] = [];
   #history = new StateHistory();
   #lanes = new Lanes();
   /**
-   * Receives events beyond the present too, so that a hanging invoice shows as an outage from when
-   * it was sent.
+   * Measures outages. It also receives events beyond the present, so that an invoice request that
+   * hangs shows as an outage from the moment it was sent.
    */
   #service = new ServiceMeter();
   #outagesInStory = 0;
@@ -35,13 +37,13 @@ export class Player {
   #actions: StoryLine[] = [];
   /** Incremented whenever a different run is loaded. */
   #version = 0;
-  readonly #leaseEnds = new Map<string, number>();
+  readonly #leaseExpiries = new Map<string, number>();
   #presentMs = 0;
   #cursorMs = 0;
   #knownMs = 0;
   #origin: StoryLine | undefined;
   #isPlaceholder = false;
-  #chosenChannel: string | undefined;
+  #selectedChannel: string | undefined;
   isPlaying = false;
   /** Whether a live lab has stopped responding. */
   isOffline = false;
@@ -94,7 +96,7 @@ export class Player {
     return this.#history.last;
   }
 
-  get state(): ShownState {
+  get state(): DisplayedState {
     return { ...this.#history.at(this.#cursorMs), outage: this.#service.at(this.#cursorMs) };
   }
 
@@ -120,7 +122,7 @@ export class Player {
   }
 
   /** Returns when a node's key was last deleted before the cursor. */
-  lostAt(node: string): number | undefined {
+  keyLostAt(node: string): number | undefined {
     return this.#story.findLast(
       ({ event }) =>
         event.kind === "leaseExpired" && event.node === node && event.atMs <= this.#cursorMs,
@@ -128,8 +130,8 @@ export class Player {
   }
 
   /** The expiry times of leases that are no longer being renewed, by lease ID. */
-  get leaseEnds(): ReadonlyMap<string, number> {
-    return this.#leaseEnds;
+  get leaseExpiries(): ReadonlyMap<string, number> {
+    return this.#leaseExpiries;
   }
 
   /**
@@ -141,10 +143,10 @@ export class Player {
     return this.#origin ?? before ?? this.#actions[0];
   }
 
-  /** Makes the present the anchor for the rest of this run, because a question is asked there. */
-  countFromPresent(): void {
+  /** Measures displayed times from the present for the rest of this run. Used for questions. */
+  anchorAtPresent(): void {
     const last = this.events.at(-1);
-    const line = { caption: "the question", isAction: false, isBad: false };
+    const line = { caption: "the question", isAction: false, isProblem: false };
     this.#origin = last && { ...line, event: { ...last, atMs: this.#presentMs } };
   }
 
@@ -158,7 +160,7 @@ export class Player {
     this.#isPlaceholder = false;
     this.#origin = undefined;
     this.#events = [...events];
-    this.#leaseEnds.clear();
+    this.#leaseExpiries.clear();
     this.isOffline = false;
     this.#service = new ServiceMeter();
     this.#outagesInStory = 0;
@@ -204,7 +206,8 @@ export class Player {
   extend(events: readonly TimelineEvent[], knownMs: number): void {
     for (const event of events) this.#events.push(event);
     this.#lookAhead(events);
-    // A live cluster's time is estimated between snapshots, so a new one can be earlier.
+    // A live cluster's time is estimated between snapshots, so `knownMs` can appear to go
+    // backwards.
     this.#knownMs = Math.max(knownMs, this.#knownMs);
   }
 
@@ -223,8 +226,8 @@ export class Player {
   }
 
   /** Records when leases will expire unless renewed, as a live cluster reports it. */
-  recordLeaseEnds(ends: Iterable<readonly [lease: string, atMs: number]>): void {
-    for (const [lease, atMs] of ends) this.#leaseEnds.set(lease, atMs);
+  recordLeaseExpiries(ends: Iterable<readonly [lease: string, atMs: number]>): void {
+    for (const [lease, atMs] of ends) this.#leaseExpiries.set(lease, atMs);
   }
 
   /** Moves the cursor, no further than the present. */
@@ -250,12 +253,12 @@ export class Player {
   }
 
   /** The channel point of the selected channel. */
-  get chosenChannel(): string | undefined {
-    return this.#chosenChannel;
+  get selectedChannel(): string | undefined {
+    return this.#selectedChannel;
   }
 
-  chooseChannel(channelPoint: string): void {
-    this.#chosenChannel = channelPoint;
+  selectChannel(channelPoint: string): void {
+    this.#selectedChannel = channelPoint;
     this.#changed();
   }
 
@@ -282,7 +285,7 @@ export class Player {
   #lookAhead(events: readonly TimelineEvent[]): void {
     for (const event of events) {
       this.#service.add(event);
-      if (event.kind === "leaseExpired") this.#leaseEnds.set(event.lease, event.atMs);
+      if (event.kind === "leaseExpired") this.#leaseExpiries.set(event.lease, event.atMs);
     }
   }
 

@@ -10,21 +10,21 @@ const maxListed = 200;
 
 /** A collapsible list of all events up to the cursor, newest first. */
 export class EventList {
-  #isOpen = false;
-  #node = "";
+  #isExpanded = false;
+  #nodeFilter = "";
 
   draw(player: Player, onJump: (atMs: number) => void, onChange: () => void): PageChild {
     const onToggle = ({ target }: Event) => {
       const { open } = target as HTMLDetailsElement;
-      if (open === this.#isOpen) return;
-      this.#isOpen = open;
+      if (open === this.#isExpanded) return;
+      this.#isExpanded = open;
       onChange();
     };
     return make(
       "details",
-      { class: "all-events", "data-key": "events", ontoggle: onToggle, open: this.#isOpen },
+      { class: "all-events", "data-key": "events", ontoggle: onToggle, open: this.#isExpanded },
       make("summary", {}, "All events"),
-      ...(this.#isOpen ? this.#drawEvents(player, onJump, onChange) : []),
+      ...(this.#isExpanded ? this.#drawEvents(player, onJump, onChange) : []),
     );
   }
 
@@ -39,12 +39,12 @@ export class EventList {
       const event = events[index] as TimelineEvent;
       // Collapse consecutive invoices with the same result into the first.
       if (event.kind.startsWith("invoice") && events[index - 1]?.kind === event.kind) continue;
-      if (event.atMs <= cursorMs + 0.5 && this.#isWanted(event)) listed.push(event);
+      if (event.atMs <= cursorMs + 0.5 && this.#matchesFilter(event)) listed.push(event);
     }
     const names = state.nodes.map(({ name }) => [name, name] as const);
     return [
-      select("Of", [["", "all"], ...names], this.#node, ({ target }) => {
-        this.#node = (target as HTMLSelectElement).value;
+      select("Of", [["", "all"], ...names], this.#nodeFilter, ({ target }) => {
+        this.#nodeFilter = (target as HTMLSelectElement).value;
         onChange();
       }),
       make(
@@ -55,10 +55,10 @@ export class EventList {
     ];
   }
 
-  #isWanted(event: TimelineEvent): boolean {
-    if (this.#node === "") return true;
-    if (event.kind === "failover") return [event.from, event.to].includes(this.#node);
-    return "node" in event && event.node === this.#node;
+  #matchesFilter(event: TimelineEvent): boolean {
+    if (this.#nodeFilter === "") return true;
+    if (event.kind === "failover") return [event.from, event.to].includes(this.#nodeFilter);
+    return "node" in event && event.node === this.#nodeFilter;
   }
 }
 

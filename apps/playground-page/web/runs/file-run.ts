@@ -24,13 +24,14 @@ export class FileRun implements RunSource {
   async open(file: Blob, simulation: SimulationClient | undefined): Promise<void> {
     const { name } = this;
     const batches = new TimelineBatches();
-    const timeline = await (simulation?.ask("timeline", { file, name }) ??
+    const timeline = await (simulation?.request("timeline", { file, name }) ??
       batches.read(await file.text(), name));
     this.ttlMs = timeline.ttlMs ?? this.ttlMs;
     this.#player.load([], timeline.endMs, 0);
     this.#player.setPlaying(false);
     for (let from = 0; from < timeline.count; ) {
-      const batch = await (simulation?.ask("timelinePart", { from }) ?? batches.batchFrom(from));
+      const batch = await (simulation?.request("timelinePart", { from }) ??
+        batches.batchFrom(from));
       from += batch.length;
       this.#player.append(batch);
     }

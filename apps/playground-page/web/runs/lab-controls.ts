@@ -36,7 +36,7 @@ function drawTime(speed: number, send: SendRequest): PageChild {
       },
       caption,
     );
-  const known = speeds.includes(speed) || isStopped ? speeds : [...speeds, speed];
+  const speedOptions = speeds.includes(speed) || isStopped ? speeds : [...speeds, speed];
   return make(
     "div",
     { class: "lab-time", "data-speed": speed },
@@ -51,7 +51,7 @@ function drawTime(speed: number, send: SendRequest): PageChild {
     !isStopped &&
       select(
         "Speed",
-        known.map((option) => [String(option), option === 1 ? "real" : `${option} ×`]),
+        speedOptions.map((option) => [String(option), option === 1 ? "real" : `${option} ×`]),
         String(speed),
         ({ target }) => {
           const chosen = Number((target as HTMLSelectElement).value);

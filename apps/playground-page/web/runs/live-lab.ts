@@ -24,7 +24,7 @@ export interface LiveNode {
   readonly knobs: { readonly holdIn: string | null };
 }
 
-/** The request timeout. A graceful stop can take long, because lnd waits for its database. */
+/** The request timeout. A graceful stop can be slow, because lnd waits for its database. */
 const timeoutMs = 60_000;
 
 /** The URL of the lab's API. Undefined unless a running lab serves this page. */
@@ -48,16 +48,18 @@ export async function callApi(method: string, path: string, body?: object): Prom
     });
     if (response.ok) return "";
     const { error } = (await response.json()) as { readonly error?: unknown };
-    return typeof error === "string" ? sentence(error) : `Refused with status ${response.status}.`;
+    return typeof error === "string"
+      ? toSentence(error)
+      : `Refused with status ${response.status}.`;
   } catch (error) {
     const isTimeout = error instanceof DOMException && error.name === "TimeoutError";
     return isTimeout ? `No answer within ${formatSeconds(timeoutMs)}.` : "The lab does not answer.";
   }
 }
 
-function sentence(text: string): string {
-  const whole = `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
-  return /[.!?]$/.test(whole) ? whole : `${whole}.`;
+function toSentence(text: string): string {
+  const capitalized = `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+  return /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`;
 }
 
 /** Returns labelled, ready-to-paste commands for a shell on the lab's machine. */

@@ -19,7 +19,7 @@ export class LiveRun implements RunSource {
   /** The browser's time when the snapshot arrived. */
   #receivedMs = 0;
   /** The lab's wall-clock time at the start of its timeline. */
-  #beganUnixMs = 0;
+  #startUnixMs = 0;
   #lastSeq = 0;
   problem = "";
 
@@ -58,8 +58,8 @@ export class LiveRun implements RunSource {
       if (this.problem === offlineMessage) this.problem = "";
       this.#player.isOffline = false;
       const { unixMs, queue } = this.#snapshot;
-      const atMs = unixMs - this.#beganUnixMs;
-      this.#player.recordLeaseEnds(
+      const atMs = unixMs - this.#startUnixMs;
+      this.#player.recordLeaseExpiries(
         queue.map(
           ({ lease, leaseRemainingMs }) => [lease, atMs + (leaseRemainingMs ?? 0)] as const,
         ),
@@ -75,7 +75,7 @@ export class LiveRun implements RunSource {
   prefetch(): void {
     if (this.#snapshot === undefined || this.problem === offlineMessage) return;
     const { unixMs, time } = this.#snapshot;
-    const atMs = unixMs - this.#beganUnixMs + (performance.now() - this.#receivedMs) * time.speed;
+    const atMs = unixMs - this.#startUnixMs + (performance.now() - this.#receivedMs) * time.speed;
     this.#player.extend([], atMs);
     this.#player.movePresent(atMs);
   }
@@ -128,7 +128,7 @@ export class LiveRun implements RunSource {
 
   #begin(events: readonly TimelineEvent[], before?: ClusterState): void {
     const [first] = events;
-    this.#beganUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
+    this.#startUnixMs = first === undefined ? 0 : first.unixMs - first.atMs;
     this.#lastSeq = events.at(-1)?.seq ?? 0;
     const lastMs = events.at(-1)?.atMs ?? 0;
     this.#player.load(events, lastMs, lastMs, before);

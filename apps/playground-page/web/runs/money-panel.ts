@@ -22,7 +22,7 @@ export function drawMoneyPanel(
 ): PageChild {
   const { channels } = player.state;
   const channel =
-    channels.find(({ channelPoint }) => channelPoint === player.chosenChannel) ?? channels[0];
+    channels.find(({ channelPoint }) => channelPoint === player.selectedChannel) ?? channels[0];
   if (channel === undefined) return undefined;
   const choices = channels.map(
     ({ channelPoint, from, to }) => [channelPoint, `${from} – ${to}`] as const,
@@ -31,7 +31,7 @@ export function drawMoneyPanel(
     "div",
     { class: "money", "data-key": "money" },
     select("Channel, in sat", choices, channel.channelPoint, ({ target }) =>
-      player.chooseChannel((target as HTMLSelectElement).value),
+      player.selectChannel((target as HTMLSelectElement).value),
     ),
     drawBalances(channel),
     drawLastPayment(player),
@@ -73,8 +73,8 @@ function drawLastPayment({ lanes, cursorMs }: Player): PageChild {
 }
 
 /**
- * Draws buttons to pay the far end of the selected channel's row, and to receive from its first
- * peer.
+ * Draws two buttons: one pays the last peer in the selected channel's row, and the other receives a
+ * payment from the first peer in that row.
  */
 function drawAvailableActions(
   channels: readonly ChannelBalances[],

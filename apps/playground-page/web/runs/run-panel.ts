@@ -19,14 +19,14 @@ export interface RunPanelCallbacks {
   readonly onAction: (action: Action) => void;
   readonly onJump: (atMs: number) => void;
   readonly onLessons: () => void;
-  readonly onEarlier: (index: number) => void;
+  readonly onEarlierRun: (index: number) => void;
   /** Requests a redraw after a selection in the panel has changed. */
   readonly onChange: () => void;
 }
 
 /**
- * The side panel of a run outside a lesson. It shows the available actions, and what the last one
- * led to.
+ * The side panel of a run outside a lesson. It shows the available actions and the consequences of
+ * the last action.
  */
 export class RunPanel {
   readonly #form = new FaultForm();
@@ -51,9 +51,9 @@ export class RunPanel {
       ),
       drawMoneyPanel(player, run.canAct ? actions.onAction : undefined),
       ...this.drawAvailableActions(player, run, selected, actions),
-      ...drawFacts(player, run, selected),
+      ...drawDetails(player, run, selected),
       ...run.drawControls(selected),
-      ...drawEarlier(run, actions),
+      ...drawEarlierRuns(run, actions),
       this.#events.draw(player, actions.onJump, actions.onChange),
       document.querySelector("[data-part=lessons]") !== null &&
         make(
@@ -88,8 +88,8 @@ export class RunPanel {
       title,
       player.isPast &&
         make("p", { class: "quiet" }, "A change in the past starts a new run. This one is kept."),
-      ...[...listAvailableActions(state, selected), etcd].map((offer) =>
-        drawActionButton(offer, onAction),
+      ...[...listAvailableActions(state, selected), etcd].map((available) =>
+        drawActionButton(available, onAction),
       ),
       make(
         "details",
@@ -174,38 +174,38 @@ function drawStory(player: Player, { onJump }: RunPanelCallbacks): readonly Page
   ];
 }
 
-function drawFacts(
+function drawDetails(
   { state, isOffline, isPast }: Player,
   run: RunSource,
   selected: string,
 ): readonly PageChild[] {
   if (isOffline && !isPast) return [];
-  const [first, last] = listFacts(state, selected);
+  const [first, last] = listDetails(state, selected);
   if (first.length === 0) return [];
-  const drawFact = ([name, value]: Fact) => [make("dt", {}, name), make("dd", {}, value)];
+  const drawDetail = ([name, value]: Detail) => [make("dt", {}, name), make("dd", {}, value)];
   return [
     make("h3", {}, selected, make("span", { class: "quiet" }, " selected")),
     make(
       "dl",
       { class: "facts" },
-      ...first.flatMap(drawFact),
+      ...first.flatMap(drawDetail),
       ...run
         .commandsFor(selected)
         .flatMap(([name, command]) => [make("dt", {}, name), make("dd", {}, copyButton(command))]),
-      ...last.flatMap(drawFact),
+      ...last.flatMap(drawDetail),
     ),
   ];
 }
 
-type Fact = readonly [name: string, value: string];
+type Detail = readonly [name: string, value: string];
 
 /**
  * Returns the details of a node or member, split into those shown before and after its commands.
  */
-function listFacts(
+function listDetails(
   state: ClusterState,
   selected: string,
-): readonly [first: readonly Fact[], last: readonly Fact[]] {
+): readonly [first: readonly Detail[], last: readonly Detail[]] {
   const node = state.nodes.find(({ name }) => name === selected);
   if (node !== undefined) {
     const queuePosition = placeOf(node, state);
@@ -232,9 +232,9 @@ function listFacts(
   ];
 }
 
-function drawEarlier(
+function drawEarlierRuns(
   { earlier }: RunSource,
-  { onEarlier }: RunPanelCallbacks,
+  { onEarlierRun }: RunPanelCallbacks,
 ): readonly PageChild[] {
   if (earlier.length === 0) return [];
   return [
@@ -246,7 +246,7 @@ function drawEarlier(
           type: "button",
           class: "offer",
           "data-key": `earlier ${index}`,
-          onclick: () => onEarlier(index),
+          onclick: () => onEarlierRun(index),
         },
         make("strong", {}, `Run ${index + 1}`),
         make(

@@ -18,7 +18,7 @@ export function simulationScreen(
   return new RunScreen(view, run, async () => {
     await run.show(spec, atMs);
     if (problems.length > 0) run.problem = `The link was not understood: ${problems.join("; ")}.`;
-    view.useChosenSpeed();
+    view.applySelectedSpeed();
     view.player.setPlaying(atMs === undefined);
   });
 }
@@ -88,7 +88,7 @@ class RunScreen implements Screen {
       onLessons: () => {
         location.hash = "lessons";
       },
-      onEarlier: (index) => {
+      onEarlierRun: (index) => {
         const earlier = run.earlier[index];
         if (earlier && run instanceof SimulatedRun) void run.show(earlier.spec, earlier.presentMs);
       },

@@ -80,7 +80,7 @@ export class SimulatedRun implements RunSource {
     this.#player.showPlaceholder(spec.scenario);
     await this.#compute(async () => {
       const untilMs = atMs + this.#aheadMs;
-      const { events, nowMs, problems } = await this.#simulation.ask("run", { spec, untilMs });
+      const { events, nowMs, problems } = await this.#simulation.request("run", { spec, untilMs });
       this.#spec = spec;
       this.problem = problems[0] ?? "";
       this.#player.load(events, nowMs, atMs);
@@ -114,7 +114,7 @@ export class SimulatedRun implements RunSource {
     if (this.#work || knownMs - presentMs > this.#aheadMs / 2 || knownMs >= maxRunMs) return;
     await this.#compute(async () => {
       const untilMs = presentMs + this.#aheadMs;
-      const update = await this.#simulation.ask("extend", { untilMs });
+      const update = await this.#simulation.request("extend", { untilMs });
       this.#player.extend(update.events, update.nowMs);
     });
   }

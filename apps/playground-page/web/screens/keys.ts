@@ -18,7 +18,8 @@ export interface PageActions {
 }
 
 /**
- * Binds the keyboard shortcuts. Letters only apply while no field has focus, and can be turned off.
+ * Binds the keyboard shortcuts. Letter shortcuts only apply while no form field has focus, and the
+ * user can turn them off.
  */
 export function listenToKeys(actions: PageActions): void {
   const help = part<HTMLDialogElement>("help");
@@ -39,7 +40,7 @@ export function listenToKeys(actions: PageActions): void {
       if (document.body.classList.contains("presenting")) actions.present();
     },
   };
-  keepSpaceForPlaying(actions.toggle);
+  reserveSpaceForPlayback(actions.toggle);
   addEventListener("keydown", (event) => {
     const { key, target } = event;
     if (event.ctrlKey || event.metaKey || event.altKey || isDialogOpen()) return;
@@ -47,10 +48,10 @@ export function listenToKeys(actions: PageActions): void {
     const isNextStep = key === "n" && element.matches(".guess-field input");
     if (element.matches("input, textarea, select") && key !== "Escape" && !isNextStep) return;
     if (key === " " && element.matches("button, a, summary")) return;
-    const act = Object.hasOwn(named, key) ? named[key] : undefined;
-    if (act !== undefined) {
+    const handler = Object.hasOwn(named, key) ? named[key] : undefined;
+    if (handler !== undefined) {
       event.preventDefault();
-      act(event);
+      handler(event);
     } else if (letters.checked && !event.repeat && /^[a-z1-9]$/i.test(key)) {
       if (key.toUpperCase() === "P") actions.present();
       else if (key.toUpperCase() === "R") actions.reset();
@@ -64,10 +65,11 @@ function isDialogOpen(): boolean {
 }
 
 /**
- * Makes Space toggle playback after a mouse click. A clicked button keeps focus, and "Kill" has
- * become "Start" by then, so Space only presses a button that was focused with the keyboard.
+ * Makes Space toggle playback even after a mouse click on a button. A clicked button keeps focus,
+ * so Space would otherwise press it again, for example restarting a node that was just killed.
+ * Space only presses a button that was focused with the keyboard.
  */
-function keepSpaceForPlaying(toggle: () => void): void {
+function reserveSpaceForPlayback(toggle: () => void): void {
   let clicked: Element | null = null;
   addEventListener("pointerdown", ({ target }) => {
     clicked = (target as Element).closest("button, [role=button]");
@@ -99,5 +101,6 @@ export function listenToButtons(actions: PageActions): void {
       location.hash = "lessons";
     },
   };
-  for (const [name, act] of Object.entries(buttons)) part(name).addEventListener("click", act);
+  for (const [name, handler] of Object.entries(buttons))
+    part(name).addEventListener("click", handler);
 }

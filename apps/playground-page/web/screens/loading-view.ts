@@ -25,7 +25,7 @@ export function endLoading(): void {
 }
 
 /** Creates the screen shown when another one fails to open. */
-export function problemScreen(message: string): Screen {
+export function errorScreen(message: string): Screen {
   const content = () =>
     make(
       "div",

@@ -1,6 +1,6 @@
 import type { Action } from "../../src/run-link.ts";
 import { formatDuration, formatTime } from "../../src/view/format-time.ts";
-import { shownNodes, viewNodes } from "../../src/view/node-view.ts";
+import { selectVisibleNodes, viewNodes } from "../../src/view/node-view.ts";
 import { part, setText } from "../dom/elements.ts";
 import { drawCluster } from "../drawing/drawing.ts";
 import { drawHeadline } from "../player/headline-view.ts";
@@ -46,7 +46,7 @@ export class PlayerView {
   #options: PlayerViewOptions = { ttlMs: 60_000 };
 
   constructor() {
-    part("speed").addEventListener("change", () => this.useChosenSpeed());
+    part("speed").addEventListener("change", () => this.applySelectedSpeed());
     bindPointer(part("lanes"), part<SVGSVGElement>("timeline"), {
       timeAt: (clientX) => this.#timeline.timeAt(clientX, this.#time),
       onPoint: (atMs) => (this.#options.onPoint ?? this.jump)(atMs),
@@ -91,14 +91,14 @@ export class PlayerView {
   };
 
   /** Applies the speed selected in the playback controls. */
-  useChosenSpeed(): void {
+  applySelectedSpeed(): void {
     this.player.speed = Number(part<HTMLSelectElement>("speed").value);
   }
 
   draw(options: PlayerViewOptions): void {
     this.#options = options;
     const { ttlMs, isLive = false, onAction, onSelect } = options;
-    const { state, cursorMs, anchor, isPlaying, leaseEnds } = this.player;
+    const { state, cursorMs, anchor, isPlaying, leaseExpiries } = this.player;
     if (!this.#names.includes(this.#selected)) this.#selected = this.#names[0] ?? this.#selected;
     drawHeadline(this.player);
     part("speed").parentElement?.toggleAttribute("hidden", isLive);
@@ -108,13 +108,13 @@ export class PlayerView {
     setText("since", anchor?.isAction ? `after “${anchor.caption}”` : "");
     drawCluster(part<SVGSVGElement>("cluster"), state, {
       selected: this.#selected,
-      leaseEnds,
+      leaseExpiries,
       hidesCountdown: options.isGuessing ?? false,
-      isFlat: options.time !== undefined && document.body.classList.contains("presenting"),
+      isCompact: options.time !== undefined && document.body.classList.contains("presenting"),
       payments: this.player.lanes.payments,
       hopMs: hopMs * this.player.speed,
-      chosenChannel: this.player.chosenChannel,
-      onChannel: (channelPoint) => this.player.chooseChannel(channelPoint),
+      selectedChannel: this.player.selectedChannel,
+      onChannel: (channelPoint) => this.player.selectChannel(channelPoint),
       atMs: cursorMs,
       ttlMs,
       isNarrow: innerWidth <= 640,
@@ -132,7 +132,7 @@ export class PlayerView {
     const { player, jump: onJump } = this;
     const { guessMs } = this.#options;
     const nodes = new Set(
-      shownNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
+      selectVisibleNodes(viewNodes(player.presentState), this.#selected).map(({ name }) => name),
     );
     const time = this.#time;
     // Shorten the timeline if the etcd members need the room. A narrower page scrolls instead.

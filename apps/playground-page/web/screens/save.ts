@@ -3,7 +3,7 @@ import {
   timelineEventLine,
   timelineHeaderLine,
 } from "@leaderlab/cluster/state";
-import type { PosedQuestion } from "../../src/lessons/prompt.ts";
+import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 import { part } from "../dom/elements.ts";
 
 /** The data needed to save a run. */
@@ -49,7 +49,7 @@ async function savePicture(svg: SVGSVGElement): Promise<void> {
 }
 
 /** Saves a run or a question as one HTML file that works offline. */
-export async function savePage(content: SavedRun | PosedQuestion): Promise<void> {
+export async function savePage(content: SavedRun | QuestionWithRun): Promise<void> {
   const [html, style, script] = await Promise.all(
     ["index.html", "style.css", "page.js"].map(async (file) => (await fetch(file)).text()),
   );
@@ -80,9 +80,9 @@ export function savedTimeline(): string | undefined {
 }
 
 /** Returns the question embedded in a saved page, if any. */
-export function savedQuestion(): PosedQuestion | undefined {
+export function savedQuestion(): QuestionWithRun | undefined {
   const text = document.querySelector("#question")?.textContent;
-  return text ? (JSON.parse(text) as PosedQuestion) : undefined;
+  return text ? (JSON.parse(text) as QuestionWithRun) : undefined;
 }
 
 /** Whether this is a saved single-file page, which has neither lessons nor a simulator. */

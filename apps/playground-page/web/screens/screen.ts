@@ -1,4 +1,4 @@
-import type { PosedQuestion } from "../../src/lessons/prompt.ts";
+import type { QuestionWithRun } from "../../src/lessons/prompt.ts";
 
 /** A top-level view such as a run, a lesson or the lesson list. The page shows one at a time. */
 export interface Screen {
@@ -9,7 +9,7 @@ export interface Screen {
   /** The URL fragment for "Copy link". Undefined hides that button. */
   readonly link?: string | undefined;
   /** The screen's question, for saving it as a page. */
-  readonly question?: PosedQuestion | undefined;
+  readonly question?: QuestionWithRun | undefined;
   /**
    * Loads the screen's content, while key presses are buffered. `abortSignal` aborts when another
    * screen opens. The screen must not touch the player after that, and its pending worker requests

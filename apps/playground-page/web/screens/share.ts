@@ -1,10 +1,10 @@
 import {
+  buildQuestion,
   maxSentenceLength,
-  poseQuestion,
   questionTopics,
   writeQuestionLink,
 } from "../../src/lessons/custom-question.ts";
-import { confirmOn, copyLink } from "../dom/copy-link.ts";
+import { copyLink, flashConfirmation } from "../dom/copy-link.ts";
 import { make, type PageChild, part } from "../dom/elements.ts";
 import type { PlayerView } from "./player-view.ts";
 import { savePage } from "./save.ts";
@@ -23,7 +23,7 @@ export async function shareScreen(
   { player, ttlMs }: PlayerView,
 ): Promise<void> {
   if (!isLocal || player.events.length === 0)
-    return confirmOn(part("copy-link"), await copyLink(link));
+    return flashConfirmation(part("copy-link"), await copyLink(link));
   const save = () => savePage(question ?? { events: player.events, ttlMs });
   showDialog("Share this", ...drawShareOptions(save, () => link));
 }
@@ -41,7 +41,7 @@ export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): v
     ttlMs,
   };
   const topics = [...questionTopics].filter(([topic]) =>
-    poseQuestion({ topic, sentence: "" }, run),
+    buildQuestion({ topic, sentence: "" }, run),
   );
   const title = "Make this a question";
   if (topics.length === 0) {
@@ -67,22 +67,22 @@ export function makeQuestion({ link }: Screen, { player, ttlMs }: PlayerView): v
     make("label", {}, "What has happened, in one sentence", sentence),
     make("label", {}, "Your question", topic),
     ...drawShareOptions(
-      () => savePage(poseQuestion(chosen(), run) ?? run),
+      () => savePage(buildQuestion(chosen(), run) ?? run),
       link === undefined ? undefined : () => writeQuestionLink(link, chosen()),
     ),
   );
 }
 
 /**
- * Draws the buttons for saving a file and copying a link, the more useful one first. Live and
- * recorded runs have no link.
+ * Draws the buttons for saving a file and copying a link. The link comes first unless the page is
+ * on a loopback address. Live and recorded runs have no link.
  */
 function drawShareOptions(
   save: () => Promise<void>,
   link: (() => string) | undefined,
 ): readonly PageChild[] {
-  const button = (caption: string, isMain: boolean, act: () => Promise<string>) => {
-    const onclick = async ({ target }: Event) => confirmOn(target as Element, await act());
+  const button = (caption: string, isMain: boolean, run: () => Promise<string>) => {
+    const onclick = async ({ target }: Event) => flashConfirmation(target as Element, await run());
     return make(
       "button",
       { type: "button", class: isMain && "main", "aria-live": "polite", onclick },

@@ -4,7 +4,7 @@ import { make, type PageChild } from "../dom/elements.ts";
 import type { TimelineScale } from "./timeline-scale.ts";
 
 /** The approximate width of a character on a bar. */
-const letterWidth = 7.4;
+const characterWidth = 7.4;
 /** How many of the latest outages get a tab stop. The arrow keys reach the others. */
 const maxListed = 3;
 
@@ -19,12 +19,12 @@ export function drawOutages(
     const span = formatDuration(toMs - fromMs);
     const sentence = `no invoice for ${span}`;
     const fitting = (room: number) =>
-      [sentence, span].find(({ length }) => length * letterWidth + 12 < room);
+      [sentence, span].find(({ length }) => length * characterWidth + 12 < room);
     const inside = fitting(x(toMs) - x(failedMs));
-    // Do not label the last of several adjacent bars, because the time would seem to cover all of
-    // them.
-    const isAlone = outages[index - 1]?.toMs !== fromMs;
-    const outside = isAlone && fitting(x(outages[index + 1]?.fromMs ?? edgeMs) - x(toMs));
+    // Do not put a label beside the last of several adjacent bars, because its duration would seem
+    // to cover all of them.
+    const isStandalone = outages[index - 1]?.toMs !== fromMs;
+    const outside = isStandalone && fitting(x(outages[index + 1]?.fromMs ?? edgeMs) - x(toMs));
     const width = Math.max(3, x(toMs) - x(fromMs));
     const label = (at: number, caption: string, className: string) =>
       make("text", { x: at + 8, y: y + 20, class: className }, caption);
@@ -46,11 +46,11 @@ export function listOutages(
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
   return outages.slice(-maxListed).map(({ fromMs, failedMs, toMs }) => {
-    const lasts = toMs === undefined ? "since" : `for ${formatDuration(toMs - fromMs)}, from`;
+    const duration = toMs === undefined ? "since" : `for ${formatDuration(toMs - fromMs)}, from`;
     return make(
       "button",
       { type: "button", class: "unseen", onclick: () => onJump(failedMs) },
-      `No invoice ${lasts} ${formatTime(fromMs, undefined)}. Go to the first that failed`,
+      `No invoice ${duration} ${formatTime(fromMs, undefined)}. Go to the first that failed`,
     );
   });
 }

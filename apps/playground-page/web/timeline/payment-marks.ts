@@ -4,11 +4,11 @@ import { make, type PageChild } from "../dom/elements.ts";
 import type { TimelineScale } from "./timeline-scale.ts";
 
 /** The approximate width of a character. */
-const letterWidth = 6.6;
+const characterWidth = 6.6;
 
 /**
- * Draws the payments lane: a bar while a payment is held, then a dot, or a cross if it failed.
- * Clicking one jumps to its end.
+ * Draws the payments lane. Each payment is a bar while it is in flight, followed by a dot if it
+ * settled or a cross if it failed. Clicking a payment jumps to its end.
  */
 export function drawPaymentMarks(
   payments: readonly PaymentView[],
@@ -17,16 +17,16 @@ export function drawPaymentMarks(
   onJump: (atMs: number) => void,
 ): readonly PageChild[] {
   const { x, presentMs } = scale;
-  const lasting = payments.filter(({ toMs = presentMs }) => toMs >= scale.fromMs);
-  const shown = visibleItems(lasting, ({ fromMs }) => Math.max(fromMs, scale.fromMs), scale);
-  return shown.map((payment, index) => {
+  const inRange = payments.filter(({ toMs = presentMs }) => toMs >= scale.fromMs);
+  const visible = visibleItems(inRange, ({ fromMs }) => Math.max(fromMs, scale.fromMs), scale);
+  return visible.map((payment, index) => {
     const { fromMs, toMs = presentMs } = payment;
     const status = paymentStatus(payment, presentMs);
     const caption = `${describePayment(payment)}${status === "settled" ? "" : `, ${status}`}`;
     const [start, end] = [x(fromMs), x(toMs)];
-    const width = caption.length * letterWidth + 18;
+    const width = caption.length * characterWidth + 18;
     const captionX = end - start > width ? start : end;
-    const hasRoom = captionX + width < x(shown[index + 1]?.fromMs ?? scale.toMs);
+    const hasRoom = captionX + width < x(visible[index + 1]?.fromMs ?? scale.toMs);
     return make(
       "g",
       { class: "payment-mark", onclick: () => onJump(toMs) },

@@ -16,8 +16,8 @@ import { lanesTop, laneTop, type TimelineScale } from "./timeline-scale.ts";
 /** The minimum width of anything that must stay visible. */
 const minWidth = 2.5;
 /**
- * In a lane with many spans, narrower ones lose their caption and border and are merged into one
- * path per appearance.
+ * In a lane with many spans, spans narrower than this lose their caption and border, and are merged
+ * into one path per appearance.
  */
 const thinWidth = 12;
 const manySpans = 60;
@@ -26,7 +26,7 @@ const markWidth = 10;
 /** With more actions than this, their vertical lines would hide the lanes. */
 const maxActionLines = 40;
 /** The approximate width of a character. */
-const letterWidth = 7;
+const characterWidth = 7;
 
 /** Draws the lanes, the user's actions and the incidents. */
 export function drawLanes(
@@ -78,15 +78,15 @@ function visibleTimes<Time extends Pick<Outage, "fromMs" | "toMs">>(
 function labelRow(y: number, appearance: string, { x, toMs }: TimelineScale) {
   let freeX = 0;
   return (middle: number, caption: string): PageChild => {
-    const half = (caption.length * letterWidth) / 2;
+    const half = (caption.length * characterWidth) / 2;
     const at = Math.max(half, Math.min(middle, x(toMs) + 10 - half));
     if (at - half < freeX) return undefined;
-    freeX = at + half + letterWidth;
+    freeX = at + half + characterWidth;
     return make("text", { x: at, y, "text-anchor": "middle", class: appearance }, caption);
   };
 }
 
-/** Highlights periods with two leaders, and periods with none that no outage bar already covers. */
+/** Highlights periods with two leaders, and leaderless periods that no outage bar covers. */
 function drawIncidents(
   player: Player,
   outages: readonly Outage[],

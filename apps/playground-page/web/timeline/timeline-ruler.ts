@@ -15,7 +15,7 @@ const cursorGap = 56;
 export function drawRuler(
   { x, fromMs, toMs, msPerPixel, bottom }: TimelineScale,
   anchorMs: number | undefined,
-  flagMs?: number,
+  guessMarkerMs?: number,
 ): readonly PageChild[] {
   const stepMs = 1000 * (steps.find((step) => (step * 1000) / msPerPixel >= minGap) ?? 86_400);
   const zeroMs = anchorMs ?? 0;
@@ -24,7 +24,8 @@ export function drawRuler(
     const label =
       anchorMs === undefined ? formatTime(ms, undefined) : formatTick(ms - anchorMs, stepMs);
     const isHidden =
-      x(toMs) - x(ms) < 16 || (flagMs !== undefined && Math.abs(x(flagMs) - x(ms)) < minGap);
+      x(toMs) - x(ms) < 16 ||
+      (guessMarkerMs !== undefined && Math.abs(x(guessMarkerMs) - x(ms)) < minGap);
     marks.push(
       make("path", { d: `M${x(ms)} ${lanesTop - 6}V${bottom}`, class: "grid" }),
       !isHidden &&

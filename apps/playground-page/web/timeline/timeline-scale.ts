@@ -38,8 +38,8 @@ const lanesWidth = (width: number) => width - labelWidth(width) - 12;
 
 /** Returns the x position of a time on a timeline `width` pixels wide, clamped to its edges. */
 export function timeToPixel(width: number, { fromMs, toMs }: VisibleTime, ms: number): number {
-  const share = (Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs);
-  return labelWidth(width) + share * lanesWidth(width);
+  const fraction = (Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs);
+  return labelWidth(width) + fraction * lanesWidth(width);
 }
 
 /** Creates the scale for a timeline `width` pixels wide. */

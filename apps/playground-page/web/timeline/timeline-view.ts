@@ -107,8 +107,8 @@ export class TimelineView {
   placeCursor(cursor: HTMLElement, player: Player, time: VisibleTime): void {
     const { cursorMs, isPast } = player;
     const { fromMs, toMs } = time;
-    const share = (cursorMs - fromMs) / (toMs - fromMs);
-    cursor.hidden = share < 0 || share > 1;
+    const fraction = (cursorMs - fromMs) / (toMs - fromMs);
+    cursor.hidden = fraction < 0 || fraction > 1;
     const at = timeToPixel(this.#width, time, cursorMs);
     const isAtEnd = at > this.#width - 40;
     cursor.style.transform = `translateX(${at}px)`;
@@ -145,8 +145,8 @@ function drawCauses(
 }
 
 /**
- * Draws the guess marker on the ruler. Its line only crosses the lanes while they are still empty
- * at that time.
+ * Draws the guess marker on the ruler. Its line only extends across the lanes until playback
+ * reaches the guessed time.
  */
 function drawGuess(atMs: number, { x, presentMs, toMs, bottom }: TimelineScale): Element {
   const y = laneTop([], 0);

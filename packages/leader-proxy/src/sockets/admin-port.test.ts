@@ -45,7 +45,7 @@ async function elect(): Promise<void> {
       if (to !== undefined) resolve();
     });
   });
-  nodes[0].become("SERVER_ACTIVE");
+  nodes[0].setState("SERVER_ACTIVE");
   await turned;
 }
 

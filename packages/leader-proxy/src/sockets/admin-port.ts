@@ -38,9 +38,9 @@ const json = (status: number, body: object): Reply => ({
 /**
  * Serves `/leader`, `/ready`, `/live` and `/metrics` over HTTP/1.1, and grpc.health.v1 over gRPC.
  *
- * `/ready` returns 200 while there is a leader and 503 otherwise. In a sidecar, whose only backend
- * is its own node, that means while this node leads. `/live` always returns 200, because a standby
- * must not be restarted for waiting. Rejects with Node's error, such as EADDRINUSE, if the port is
+ * `/ready` returns 200 while there is a leader and 503 otherwise. A sidecar has a single backend,
+ * so it is ready only while its node is the leader. `/live` always returns 200, so that a healthy
+ * standby is never restarted. Rejects with Node's error, such as EADDRINUSE, if the port is
  * unavailable.
  */
 export async function startAdminPort(options: AdminPortOptions): Promise<AdminPort> {

@@ -2,9 +2,7 @@ import { type MetricFamily, renderMetrics, singleMetric } from "@leaderlab/golan
 import type { LeaderTracker } from "../tracker/leader-tracker.ts";
 import type { Gate } from "./gate.ts";
 
-/**
- * Builds the body of `/leader`: the leader, since when and why it leads, and each backend's status.
- */
+/** Builds the body of `/leader`, which has the current leader and each backend's status. */
 export function describeLeader(tracker: LeaderTracker): object {
   const { leader, why, sinceUnixMs } = tracker.leadership;
   return {

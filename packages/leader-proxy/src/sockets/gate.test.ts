@@ -109,9 +109,9 @@ test("when the leader changes, connections to the old one are reset at once", as
   const [error] = (await failed) as [NodeJS.ErrnoException];
   assert.equal(error.code, "ECONNRESET");
   assert.equal(gate.counters.cut, 1);
-  nodes[1].become("RPC_ACTIVE");
+  nodes[1].setState("RPC_ACTIVE");
   await tracker.confirm(nodes[1].backend);
-  nodes[1].become("SERVER_ACTIVE");
+  nodes[1].setState("SERVER_ACTIVE");
   await switchedTo("lnd-2");
   assert.equal(await readUntil(dial(), "lnd-2:"), "lnd-2:");
 });

@@ -22,7 +22,7 @@ export interface GateOptions {
   readonly onFault?: (error: unknown) => void;
 }
 
-/** A listening port that forwards connections to the leader. */
+/** A proxy listener ("gate"): a port that forwards its connections to the leader. */
 export interface Gate {
   readonly name: GateName;
   /** The bound address, such as `127.0.0.1:10009`. */
@@ -44,9 +44,9 @@ export async function startGate(options: GateOptions): Promise<Gate> {
 }
 
 /**
- * Forwards each connection to the leader. It dials first and then confirms with the leader's
- * process, so a client never reaches a non-leader that has taken over the port. While there is no
- * leader, clients are rejected immediately instead of queued.
+ * Forwards each connection to the leader. It dials the leader first and then confirms that the same
+ * process is still serving, so a client never reaches a non-leader that has taken over the port.
+ * While there is no leader, clients are rejected immediately instead of queued.
  */
 class LeaderGate implements Gate {
   readonly name: GateName;
@@ -93,7 +93,7 @@ class LeaderGate implements Gate {
   async stop(): Promise<void> {
     this.#unsubscribe();
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    for (const connection of [...this.#connections]) connection.cut();
+    for (const connection of [...this.#connections]) connection.reset();
     await closed;
   }
 
@@ -108,10 +108,10 @@ class LeaderGate implements Gate {
       timings: this.#timings,
       onClose: () => this.#connections.delete(connection),
     });
-    // Rejected clients stay connected for up to a second, so cap those too.
+    // Rejected clients stay connected for up to a second, so limit their number too.
     if (this.#connections.size >= 2 * (maxConnections ?? defaultMaxConnections)) {
       counters.refused.tooMany += 1;
-      connection.cut();
+      connection.reset();
       return;
     }
     this.#connections.add(connection);
@@ -133,14 +133,14 @@ class LeaderGate implements Gate {
   }
 
   /**
-   * Disconnects all clients of the previous leader. Connections that are still being set up fail
-   * their own confirmation.
+   * Disconnects all clients of the previous leader. Connections that are still being set up are
+   * skipped, because their leader check in `#accept` will fail.
    */
   #disconnectAll(): void {
     for (const connection of [...this.#connections]) {
       if (!connection.isForwarding) continue;
       this.counters.cut += 1;
-      connection.cut();
+      connection.reset();
     }
   }
 }

@@ -14,7 +14,7 @@ const tlsHandshake = 22;
 const http2Preface = "PRI ";
 
 /** How many bytes are needed to detect a client's protocol. */
-export const protocolBytes = 4;
+export const protocolSniffBytes = 4;
 
 /**
  * Returns the bytes to send to a rejected client before closing the connection. A TLS client gets

@@ -51,7 +51,7 @@ test("a client that reads slowly slows the leader down: only a few chunks wait i
     timings: defaultGateTimings,
     onClose: () => {},
   });
-  t.after(() => connection.cut());
+  t.after(() => connection.reset());
   const { port } = flood.address() as AddressInfo;
   assert.ok(await connection.dial({ host: "127.0.0.1", port }));
   connection.startForwarding();

@@ -2,7 +2,7 @@ import { connect, type Socket } from "node:net";
 import type { Clock, Timer } from "@leaderlab/clock";
 import type { SocketAddress } from "./parse-address.ts";
 import type { GateCounters } from "./proxy-counters.ts";
-import { protocolBytes, type Refusal, refusalReply } from "./refusal.ts";
+import { protocolSniffBytes, type Refusal, refusalReply } from "./refusal.ts";
 import { resetSocket } from "./reset-socket.ts";
 
 export interface RoutedConnectionOptions {
@@ -52,7 +52,7 @@ export class RoutedConnection {
     const { client, timings } = options;
     client.setNoDelay(true);
     client.setKeepAlive(true, timings.keepAliveMs);
-    client.on("error", () => this.cut());
+    client.on("error", () => this.reset());
     client.on("close", () => this.#onSocketClose());
   }
 
@@ -94,10 +94,10 @@ export class RoutedConnection {
     counters.routed += 1;
     this.#isForwarding = true;
     leader.setKeepAlive(true, timings.keepAliveMs);
-    leader.on("error", () => this.cut());
+    leader.on("error", () => this.reset());
     leader.on("close", () => this.#onSocketClose());
     if (leader.destroyed) {
-      this.cut();
+      this.reset();
       return;
     }
     this.#pipe(client, leader, (bytes) => {
@@ -109,7 +109,7 @@ export class RoutedConnection {
   }
 
   /** Resets both sides immediately. */
-  cut(): void {
+  reset(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -126,20 +126,20 @@ export class RoutedConnection {
     const { client, clock, counters, timings } = this.#options;
     counters.refused[refusal] += 1;
     this.#leader?.destroy();
-    let seen = Buffer.alloc(0);
+    let received = Buffer.alloc(0);
     const sendRefusal = () => {
       client.off("data", onBytes);
       client.resume();
-      client.end(refusalReply(seen, refusal));
+      client.end(refusalReply(received, refusal));
     };
     const onBytes = (bytes: Buffer) => {
-      seen = Buffer.concat([seen, bytes]);
-      if (seen.length >= protocolBytes) sendRefusal();
+      received = Buffer.concat([received, bytes]);
+      if (received.length >= protocolSniffBytes) sendRefusal();
     };
     client.on("data", onBytes);
     client.once("end", () => client.end());
     client.resume();
-    this.#timer = clock.setTimer(timings.refusalTimeoutMs, () => this.cut());
+    this.#timer = clock.setTimer(timings.refusalTimeoutMs, () => this.reset());
   }
 
   #pipe(source: Socket, sink: Socket, count: (bytes: number) => void): void {
@@ -158,11 +158,11 @@ export class RoutedConnection {
   /** Closes a half-closed connection once the remaining side goes idle. */
   #watchHalfOpen(remaining: Socket): void {
     const { clock, timings } = this.#options;
-    let read = -1;
+    let lastBytesRead = -1;
     const checkIdle = () => {
       if (this.#isClosed) return;
-      if (remaining.bytesRead === read) return this.cut();
-      read = remaining.bytesRead;
+      if (remaining.bytesRead === lastBytesRead) return this.reset();
+      lastBytesRead = remaining.bytesRead;
       this.#timer = clock.setTimer(timings.halfOpenTimeoutMs, checkIdle);
     };
     this.#timer?.cancel();

@@ -60,7 +60,7 @@ class SocketStateConnection implements StateConnection {
     for await (const message of readMessages(stream)) {
       yield SubscribeState.decodeResponse(message).state;
     }
-    throw this.#failure ?? new Error("the stream of states ended");
+    throw this.#failure ?? new Error("the SubscribeState stream ended");
   }
 
   async state() {

@@ -8,8 +8,8 @@ import type { StateConnection, StateSource } from "../tracker/state-source.ts";
 interface FakeConnection extends StateConnection {
   report(state: WalletState): void;
   fail(): void;
-  /** Answers the requests that arrived while the node was suspended. */
-  catchUp(): void;
+  /** Responds to the requests that arrived while the node was suspended. */
+  flushDeferred(): void;
 }
 
 /** A fake lnd node whose state and reachability a test controls. */
@@ -38,7 +38,7 @@ export class FakeNode {
     return this.#connections.size;
   }
 
-  become(...states: readonly WalletState[]): void {
+  setState(...states: readonly WalletState[]): void {
     for (const state of states) {
       this.state = state;
       for (const connection of this.#connections) connection.report(state);
@@ -52,7 +52,7 @@ export class FakeNode {
     for (const connection of [...this.#connections]) connection.fail();
   }
 
-  /** Simulates SIGSTOP: connections stay open, but nothing is answered. */
+  /** Simulates SIGSTOP. Connections stay open, but requests get no response. */
   hang(): void {
     this.#isHung = true;
   }
@@ -60,7 +60,7 @@ export class FakeNode {
   /** Simulates SIGCONT. */
   resume(): void {
     this.#isHung = false;
-    for (const connection of this.#connections) connection.catchUp();
+    for (const connection of this.#connections) connection.flushDeferred();
   }
 
   /** Breaks all connections and refuses new ones. */
@@ -77,9 +77,9 @@ export class FakeNode {
     const states = new AsyncQueue<WalletState>();
     const deferred: (() => void)[] = [];
     const lost = () => new Error("connection lost");
-    const whenUp = (act: () => void) => {
-      if (this.#isHung) deferred.push(act);
-      else act();
+    const whenResponsive = (action: () => void) => {
+      if (this.#isHung) deferred.push(action);
+      else action();
     };
     let fail: (error: Error) => void = () => {};
     const broken = new Promise<never>((_resolve, reject) => {
@@ -88,25 +88,27 @@ export class FakeNode {
     broken.catch(() => {});
     const connection: FakeConnection = {
       states: () => {
-        // Delay the first state like a handshake would, so that an existing connection responds
+        // Delay the first state as a handshake would, so that an existing connection responds
         // first.
-        whenUp(() => void this.#clock.setTimer(1, () => states.push(this.state)));
+        whenResponsive(() => void this.#clock.setTimer(1, () => states.push(this.state)));
         return states;
       },
       state: () => {
         this.getStateCalls += 1;
-        const answer = new Promise<WalletState>((resolve) => whenUp(() => resolve(this.state)));
-        return Promise.race([answer, broken]);
+        const response = new Promise<WalletState>((resolve) =>
+          whenResponsive(() => resolve(this.state)),
+        );
+        return Promise.race([response, broken]);
       },
       close: () => connection.fail(),
-      report: (state) => whenUp(() => states.push(state)),
+      report: (state) => whenResponsive(() => states.push(state)),
       fail: () => {
         this.#connections.delete(connection);
         states.end(lost());
         fail(lost());
       },
-      catchUp: () => {
-        for (const act of deferred.splice(0)) act();
+      flushDeferred: () => {
+        for (const action of deferred.splice(0)) action();
       },
     };
     this.#connections.add(connection);
@@ -130,8 +132,8 @@ export function fakeStateSource(nodes: readonly FakeNode[]): StateSource {
 export class FakeElection {
   readonly prefix = "cluster-leader";
   isDown = false;
-  /** Whether requests hang instead of being answered. */
-  isSilent = false;
+  /** Whether requests hang without a response. */
+  isUnresponsive = false;
   #revision = 1;
   readonly #keys = new Map<string, KeyValue>();
   readonly #watchers = new Set<AsyncQueue<WatchResult>>();
@@ -150,7 +152,7 @@ export class FakeElection {
       lease,
     };
     this.#keys.set(key, kv);
-    this.#report({ revision, created: false, events: [{ type: "put", kv }] });
+    this.#emit({ revision, created: false, events: [{ type: "put", kv }] });
     return key;
   }
 
@@ -162,7 +164,7 @@ export class FakeElection {
     this.#keys.delete(key);
     const revision = this.#revision;
     const deleted = { ...kv, value: toBytes(""), modRevision: revision };
-    this.#report({ revision, created: false, events: [{ type: "delete", kv: deleted }] });
+    this.#emit({ revision, created: false, events: [{ type: "delete", kv: deleted }] });
   }
 
   goDown(): void {
@@ -174,7 +176,7 @@ export class FakeElection {
   get client(): EtcdClient {
     const get = async (_range: KeyRange, signal?: AbortSignal) => {
       if (this.isDown) throw unavailable();
-      if (this.isSilent) await aborted(signal);
+      if (this.isUnresponsive) await aborted(signal);
       const kvs = [...this.#keys.values()];
       return { revision: this.#revision, kvs, more: false, count: kvs.length };
     };
@@ -188,8 +190,8 @@ export class FakeElection {
     return { get, watch } as unknown as EtcdClient;
   }
 
-  #report(result: WatchResult): void {
-    if (this.isSilent) return;
+  #emit(result: WatchResult): void {
+    if (this.isUnresponsive) return;
     for (const watcher of this.#watchers) watcher.push(result);
   }
 }

@@ -21,8 +21,8 @@ export interface BackendWatchOptions {
 
 /**
  * Tracks one backend's state and reconnects as needed. While a session is unresponsive, a second
- * one is opened and the first to respond wins. A response on the old session comes from the same
- * process as before, whereas a new session may reach a restarted one.
+ * session is opened and the first to respond wins. A response on the old session comes from the
+ * same process as before, whereas a new session may reach a restarted process.
  */
 export class BackendWatch {
   readonly backend: Backend;
@@ -31,9 +31,9 @@ export class BackendWatch {
   readonly #sessions = new Set<StateSession>();
   #session: StateSession | undefined;
   #state: WalletState | undefined;
-  #isHeard = false;
+  #isChecked = false;
   #activation: ActivationWindow | undefined;
-  /** The logical time at which the backend was last known not to be ready for traffic. */
+  /** The logical time of the last observation in which the backend was not ready for traffic. */
   #lastNotReadyAt = 0;
   readonly #wakeup = new Wakeup();
 
@@ -47,7 +47,7 @@ export class BackendWatch {
     const isUp = this.#session?.phase === "responsive";
     const state = isUp ? String(this.#state) : undefined;
     const activation = isUp ? this.#activation : undefined;
-    return { backend, isHeard: this.#isHeard, state, activation, turn: activation };
+    return { backend, isHeard: this.#isChecked, state, activation, turn: activation };
   }
 
   /** Runs until `stop` is called. Never rejects. */
@@ -138,7 +138,7 @@ export class BackendWatch {
       for (const other of [...this.#sessions]) if (other !== session) other.close();
     }
     if (phase === "closed") this.#sessions.delete(session);
-    this.#isHeard ||= phase !== "opening";
+    this.#isChecked ||= phase !== "opening";
     if (!this.#stopping.signal.aborted) this.#options.onChange();
     this.#wakeup.wake();
   }

@@ -2,16 +2,16 @@ import type { Backend } from "./backend.ts";
 
 /** The interval in which a backend became ready for traffic, on the tracker's logical clock. */
 export interface ActivationWindow {
-  /** The last observation at which it was not ready, or 0 if unknown. */
+  /** The logical time at which the backend was last seen not ready, or 0 if it never was. */
   readonly after: number;
-  /** The observation at which it was seen to be ready. */
+  /** The logical time at which the backend was seen ready. */
   readonly by: number;
 }
 
 /** The current status of one backend. */
 export interface BackendStatus {
   readonly backend: Backend;
-  /** Whether at least one connection attempt has succeeded or failed. */
+  /** Whether the backend has been checked: a connection attempt has succeeded or failed. */
   readonly isHeard: boolean;
   /** The name of its last state, or undefined while it is unreachable. */
   readonly state: string | undefined;
@@ -21,9 +21,9 @@ export interface BackendStatus {
   readonly turn: ActivationWindow | undefined;
 }
 
-/** What the proxy knows about the election in etcd. */
+/** The proxy's view of the election in etcd. */
 export interface ElectionView {
-  /** Whether etcd is responding. If it is, its key holder overrides all other evidence. */
+  /** Whether etcd is responding. While it is, `holder` overrides the backends' states. */
   readonly isLive: boolean;
   /** The holder of the oldest election key, if there is one. */
   readonly holder: string | undefined;
@@ -52,30 +52,31 @@ export interface ChooseLeaderOptions {
   /** The previous leader. */
   readonly previous: string | undefined;
   /** A description of the state required for traffic, such as `SERVER_ACTIVE`. */
-  readonly wanted: string;
+  readonly requiredState: string;
 }
 
 /**
- * Chooses the backend that receives traffic. It is never one that is known to have been superseded.
+ * Chooses the backend that receives traffic. A backend that is known to have been superseded is
+ * never chosen.
  *
  * While etcd responds, only the holder of the oldest key qualifies. Otherwise the leader is the
- * ready backend that provably became active after all other ready ones, with these rules:
- * - A backend that became active before another is excluded, even if that other is now unreachable.
+ * ready backend that provably became active after all other ready backends, with these rules:
+ * - A backend is excluded if another became active after it, even if that one is now unreachable.
  * - A backend other than the last winner seen in etcd must have become active after that election.
  * - If the order is unknown, for example after a reconnect, the previous leader stays.
  */
 export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
-  const { statuses, election, wanted } = options;
+  const { statuses, election, requiredState } = options;
   if (election?.isLive && election.holder !== undefined) {
-    return byElection(election.holder, statuses, wanted);
+    return byElection(election.holder, statuses, requiredState);
   }
   const serving = statuses.filter(
     (status): status is Serving =>
       status.activation !== undefined && !isSuperseded(status, status.activation, options),
   );
   if (serving.length === 0) return explainNoLeader(options);
-  const last = serving.find(({ backend }) => backend.name === options.previous);
-  if (last === undefined) {
+  const incumbent = serving.find(({ backend }) => backend.name === options.previous);
+  if (incumbent === undefined) {
     const pending = statuses.filter(({ isHeard }) => !isHeard);
     if (pending.length > 0) return noLeader(`no response from ${joinNames(pending)} yet`);
   }
@@ -83,20 +84,24 @@ export function chooseLeader(options: ChooseLeaderOptions): LeaderChoice {
     serving.every((other) => candidate === other || isAfter(candidate, other)),
   );
   const chosen =
-    newest ?? (last && !serving.some((other) => isAfter(other, last)) ? last : undefined);
+    newest ??
+    (incumbent && !serving.some((other) => isAfter(other, incumbent)) ? incumbent : undefined);
   if (chosen === undefined) {
     return noLeader(
-      `${joinNames(serving)} are ${wanted}, and it is unknown which was elected last`,
+      `${joinNames(serving)} are ${requiredState}, and it is unknown which was elected last`,
     );
   }
   const { backend } = chosen;
   const others = statuses.filter(
     ({ activation, backend: other }) => activation && other !== backend,
   );
-  if (others.length === 0) return { leader: backend, why: `${backend.name} is ${wanted}` };
+  if (others.length === 0) return { leader: backend, why: `${backend.name} is ${requiredState}` };
   const reason = newest === undefined ? "was the previous leader" : "became active last";
   const alsoReady = `so ${others.length === 1 ? "is" : "are"} ${joinNames(others)}`;
-  return { leader: backend, why: `${backend.name} is ${wanted} and ${reason}; ${alsoReady}` };
+  return {
+    leader: backend,
+    why: `${backend.name} is ${requiredState} and ${reason}; ${alsoReady}`,
+  };
 }
 
 type Serving = BackendStatus & { readonly activation: ActivationWindow };
@@ -104,7 +109,7 @@ type Serving = BackendStatus & { readonly activation: ActivationWindow };
 function byElection(
   holder: string,
   statuses: readonly BackendStatus[],
-  wanted: string,
+  requiredState: string,
 ): LeaderChoice {
   const status = statuses.find(({ backend }) => backend.name === holder);
   if (status === undefined) return noLeader(`${holder} is elected, but is not one of the backends`);
@@ -114,7 +119,7 @@ function byElection(
       `${holder} is elected and ${state === undefined ? "unreachable" : `still ${state}`}`,
     );
   }
-  return { leader: backend, why: `${holder} is elected and ${wanted}` };
+  return { leader: backend, why: `${holder} is elected and ${requiredState}` };
 }
 
 /**
@@ -140,7 +145,7 @@ function isAfter(candidate: Serving, other: Serving): boolean {
 }
 
 function explainNoLeader(options: ChooseLeaderOptions): LeaderChoice {
-  const { statuses, election, newestActivation, wanted } = options;
+  const { statuses, election, newestActivation, requiredState } = options;
   const stale = statuses.filter(({ activation }) => activation !== undefined);
   if (stale.length > 0) {
     const names = stale.map(({ backend }) => backend.name);
@@ -148,11 +153,11 @@ function explainNoLeader(options: ChooseLeaderOptions): LeaderChoice {
       (name) => name !== undefined && !names.includes(name),
     );
     return noLeader(
-      `${joinNames(stale)} is ${wanted}, but ${newer ?? "another"} was elected later`,
+      `${joinNames(stale)} is ${requiredState}, but ${newer ?? "another"} was elected later`,
     );
   }
   const states = statuses.map(({ backend, state }) => `${backend.name}: ${state ?? "unreachable"}`);
-  return noLeader(`no backend is ${wanted} (${states.join(", ")})`);
+  return noLeader(`no backend is ${requiredState} (${states.join(", ")})`);
 }
 
 function noLeader(why: string): LeaderChoice {

@@ -74,9 +74,9 @@ class World {
     this.#key = this.etcd.join(node.backend.name);
     if (former !== undefined) this.etcd.leave(former);
     if (this.#looksIntoEtcd && !this.etcd.isDown) this.visible = this.#elections;
-    node.become("LOCKED", "UNLOCKED", "RPC_ACTIVE");
+    node.setState("LOCKED", "UNLOCKED", "RPC_ACTIVE");
     await this.clock.advance(second);
-    node.become("SERVER_ACTIVE");
+    node.setState("SERVER_ACTIVE");
     this.servesBy.set(node, this.#elections);
     if (node.isReachable) this.visible = this.#elections;
   }

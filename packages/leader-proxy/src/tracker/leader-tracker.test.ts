@@ -8,9 +8,9 @@ const second = 1000;
 
 /** A node that has won the election starts up, which takes a while. */
 async function elect(node: FakeNode, clock: VirtualClock): Promise<void> {
-  node.become("LOCKED", "UNLOCKED", "RPC_ACTIVE");
+  node.setState("LOCKED", "UNLOCKED", "RPC_ACTIVE");
   await clock.advance(100);
-  node.become("SERVER_ACTIVE");
+  node.setState("SERVER_ACTIVE");
   await clock.advance(0);
 }
 
@@ -54,7 +54,7 @@ test("a state before SERVER_ACTIVE leads under the contract leader, and not unde
   for (const contract of ["leader", "serving"] as const) {
     const { clock, tracker, one, two } = await track({ contract });
     one.restart();
-    two.become("LOCKED");
+    two.setState("LOCKED");
     await clock.advance(second);
     assert.equal(leaderOf(tracker), contract === "leader" ? "lnd-2" : undefined, contract);
     await tracker.stop();
@@ -208,11 +208,11 @@ test("an etcd that drops requests counts as unreachable within a bounded time", 
   const etcd = new FakeElection();
   etcd.join("lnd-1");
   const { clock, tracker } = await track({ etcd });
-  etcd.isSilent = true;
+  etcd.isUnresponsive = true;
   await clock.advance(4 * second);
   assert.equal(tracker.election?.isLive, false);
   assert.equal(leaderOf(tracker), "lnd-1", "nothing speaks against it");
-  etcd.isSilent = false;
+  etcd.isUnresponsive = false;
   await clock.advance(5 * second);
   assert.equal(tracker.election?.isLive, true);
   await tracker.stop();

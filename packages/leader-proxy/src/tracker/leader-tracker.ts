@@ -39,7 +39,7 @@ export interface Leadership {
   readonly sinceUnixMs: number;
 }
 
-/** A change of leader. Either side may be undefined. */
+/** A change of leader. `from` or `to` is undefined if there was or is no leader. */
 export interface LeaderChange {
   readonly from: Backend | undefined;
   readonly to: Backend | undefined;
@@ -75,7 +75,7 @@ export class LeaderTracker {
       (backend) => new BackendWatch({ backend, source, clock, timings, contract, tick, onChange }),
     );
     this.#election = election && new ElectionWatch({ ...election, clock, timings, tick, onChange });
-    this.#leadership = this.#leadershipFromNow(undefined, "no response from any node yet");
+    this.#leadership = this.#createLeadership(undefined, "no response from any node yet");
   }
 
   get leadership(): Leadership {
@@ -176,7 +176,7 @@ export class LeaderTracker {
       newestActivation: this.#newestActivation,
       election: this.election,
       previous: this.#previous,
-      wanted: contract === "serving" ? "SERVER_ACTIVE" : "past WAITING_TO_START",
+      requiredState: contract === "serving" ? "SERVER_ACTIVE" : "past WAITING_TO_START",
     });
     for (const listener of this.#observationListeners) listener();
     this.#switchTo(leader, why);
@@ -188,13 +188,13 @@ export class LeaderTracker {
       this.#leadership = { ...this.#leadership, why };
       return;
     }
-    this.#leadership = this.#leadershipFromNow(to, why);
+    this.#leadership = this.#createLeadership(to, why);
     this.#previous = to?.name ?? this.#previous;
     this.#changes += 1;
     for (const listener of this.#listeners) listener({ from, to, why });
   }
 
-  #leadershipFromNow(leader: Backend | undefined, why: string): Leadership {
+  #createLeadership(leader: Backend | undefined, why: string): Leadership {
     const { clock } = this.#options;
     return { leader, why, sinceMs: clock.now(), sinceUnixMs: clock.unixNow() };
   }

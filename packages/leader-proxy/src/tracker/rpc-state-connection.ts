@@ -12,7 +12,7 @@ export function stateConnectionOver(client: RpcClient): StateConnection {
   return {
     async *states() {
       for await (const { state } of client.serverStream(SubscribeState, {})) yield state;
-      throw new Error("the stream of states ended");
+      throw new Error("the SubscribeState stream ended");
     },
     async state() {
       const { state } = await client.unary(GetState, {});

@@ -29,7 +29,7 @@ export class StateSession {
   #phase: SessionPhase = "opening";
   #inFlight: Promise<WalletState | undefined> | undefined;
   #queued: Promise<WalletState | undefined> | undefined;
-  readonly #ended = new AbortController();
+  readonly #closed = new AbortController();
 
   constructor(options: StateSessionOptions) {
     this.#options = options;
@@ -57,7 +57,7 @@ export class StateSession {
   close(): void {
     if (this.#phase === "closed") return;
     this.#phase = "closed";
-    this.#ended.abort(new Error("the session has ended"));
+    this.#closed.abort(new Error("the session has ended"));
     this.#options.connection.close();
     this.#options.onChange();
   }
@@ -73,7 +73,7 @@ export class StateSession {
         }
         if (this.#phase === "closed") break;
         onState(state);
-        this.#enter("responsive");
+        this.#setPhase("responsive");
       }
     } catch {
       // Any error just closes the session.
@@ -85,7 +85,7 @@ export class StateSession {
 
   async #pollPeriodically(): Promise<void> {
     const { clock, timings } = this.#options;
-    const { signal } = this.#ended;
+    const { signal } = this.#closed;
     while (!signal.aborted) {
       await clock.sleep(timings.checkIntervalMs, signal).catch(() => {});
       if (this.#phase === "responsive") await this.poll();
@@ -96,15 +96,15 @@ export class StateSession {
     const { clock, timings, connection } = this.#options;
     const request = new Promise<WalletState | undefined>((resolve) => {
       const timeout = clock.setTimer(timings.checkTimeoutMs, () => {
-        this.#enter("unresponsive");
+        this.#setPhase("unresponsive");
         resolve(undefined);
       });
-      const answered = (state: WalletState) => {
+      const onResponse = (state: WalletState) => {
         timeout.cancel();
-        this.#enter("responsive");
+        this.#setPhase("responsive");
         resolve(state);
       };
-      connection.state().then(answered, () => {
+      connection.state().then(onResponse, () => {
         timeout.cancel();
         this.close();
         resolve(undefined);
@@ -116,7 +116,7 @@ export class StateSession {
     return request;
   }
 
-  #enter(phase: SessionPhase): void {
+  #setPhase(phase: SessionPhase): void {
     if (this.#phase === phase || this.#phase === "closed") return;
     this.#phase = phase;
     this.#options.onChange();

@@ -18,9 +18,9 @@ export interface ChainTransaction extends Transaction {
 /** The maximum length of the chain. */
 const maxBlocks = 100_000;
 /** The maximum number of blocks that one call may mine. */
-const maxMined = 1000;
+const maxBlocksPerCall = 1000;
 /** The maximum number of transactions per block, which keeps blocks below about 1 MB. */
-const maxPerBlock = 2000;
+const maxTransactionsPerBlock = 2000;
 
 /**
  * A regtest chain with its blocks, UTXO set and mempool. Coinbase outputs can be spent immediately.
@@ -128,11 +128,11 @@ export class Chain {
    * confirmed or has a child.
    */
   evict(txid: string): boolean {
-    const at = this.#mempool.indexOf(txid);
-    if (at < 0) return false;
+    const position = this.#mempool.indexOf(txid);
+    if (position < 0) return false;
     const { inputs, outputs } = this.#transactions.get(txid) as ChainTransaction;
     if (outputs.some((_output, index) => this.spenderOf({ txid, index }))) return false;
-    this.#mempool.splice(at, 1);
+    this.#mempool.splice(position, 1);
     this.#transactions.delete(txid);
     for (const [index, { script }] of outputs.entries()) {
       this.#coins.delete(pointText({ txid, index }));
@@ -162,8 +162,8 @@ export class Chain {
 
   /** Throws a LedgerError if `count` blocks cannot be mined. */
   check(count: number): void {
-    if (!Number.isInteger(count) || count < 1 || count > maxMined) {
-      throw new LedgerError("blockCount", count, maxMined);
+    if (!Number.isInteger(count) || count < 1 || count > maxBlocksPerCall) {
+      throw new LedgerError("blockCount", count, maxBlocksPerCall);
     }
     if (this.#blocks.length + count > maxBlocks) throw new LedgerError("chainIsFull", maxBlocks);
   }
@@ -172,7 +172,7 @@ export class Chain {
     const parent = this.tip;
     const height = parent.height + 1;
     const included = this.#mempool
-      .splice(0, maxPerBlock)
+      .splice(0, maxTransactionsPerBlock)
       .map((txid) => this.#transactions.get(txid) as ChainTransaction);
     const fees = included.reduce(
       (total, transaction) => total + this.#calculateFee(transaction),

@@ -32,8 +32,8 @@ export class Faucet {
   }
 
   /**
-   * Returns the oldest coins that cover `amount`. Using all of them would be slow, since there is
-   * one per block.
+   * Returns the oldest coins that cover `amount`. Spending every coin would be slow, because the
+   * faucet gains a coin with each block.
    */
   #coinsFor(amount: bigint): readonly OwnCoin[] {
     const coins: OwnCoin[] = [];

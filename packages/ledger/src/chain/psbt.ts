@@ -40,7 +40,7 @@ export interface PsbtParts {
 
 /** An existing PSBT to fund, with the wallet lookups needed to describe its inputs. */
 export interface PsbtTemplate {
-  /** It contains the order's outputs, and may already spend some of the order's coins. */
+  /** The PSBT. It has the requested outputs, and may already spend some of the offered coins. */
   readonly psbt: Uint8Array;
   /** Whether to sort inputs and outputs according to BIP 69. */
   readonly isSorted: boolean;
@@ -93,10 +93,10 @@ export function fundPsbt(order: SpendOrder, template?: PsbtTemplate): FundedPsbt
   const selection = selectCoins(order);
   const bytes = template?.psbt ?? createPsbt({ inputs: [], outputs: order.outputs });
   const base = Transaction.fromPSBT(bytes, options);
-  const given = readPsbt(bytes).inputs;
-  const present = new Set(given.map(pointText));
+  const existingInputs = readPsbt(bytes).inputs;
+  const present = new Set(existingInputs.map(pointText));
   const inputs = [
-    ...given.map((point, at) => ({
+    ...existingInputs.map((point, at) => ({
       point,
       fields: base.getInput(at),
       coin: template?.coinOf(point),
@@ -135,13 +135,13 @@ function describeInput(coin: OwnCoin, parent: Uint8Array | undefined): InputFiel
 }
 
 /**
- * Signs the inputs that spend known coins or give the derivation path of a known key, and returns
- * their indexes. Throws if an input does not match its key.
+ * Signs each input that spends a wallet coin or carries the derivation path of a wallet key.
+ * Returns the PSBT and the indexes of the signed inputs. Throws if an input does not match its key.
  */
 export function signPsbt(
   bytes: Uint8Array,
   coinOf: (outpoint: Outpoint) => OwnCoin | undefined,
-  secretOf?: (path: readonly number[], publicKey: Uint8Array) => Uint8Array | undefined,
+  findSecretKey?: (path: readonly number[], publicKey: Uint8Array) => Uint8Array | undefined,
 ): { readonly psbt: Uint8Array; readonly signed: readonly number[] } {
   const transaction = Transaction.fromPSBT(bytes, options);
   // Taproot signatures commit to all previous outputs, so fill those in first.
@@ -155,7 +155,7 @@ export function signPsbt(
     }
     const { bip32Derivation, tapBip32Derivation, tapLeafScript } = transaction.getInput(at);
     const [publicKey, origin] = bip32Derivation?.[0] ?? [];
-    const secret = publicKey && origin && secretOf?.(origin.path, publicKey);
+    const secret = publicKey && origin && findSecretKey?.(origin.path, publicKey);
     if (publicKey && secret && tapBip32Derivation && !tapLeafScript) {
       transaction.updateInput(at, { tapInternalKey: publicKey.subarray(1) }, true);
     }

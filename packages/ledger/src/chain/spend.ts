@@ -7,7 +7,7 @@ import { readTransaction, type Transaction as Signed, type TxOutput } from "./tr
 /** lnd's address types: P2WPKH, P2WPKH nested in P2SH, and P2TR. */
 export type CoinLock = "witness" | "nested" | "taproot";
 
-/** A coin with the keys needed to spend it. */
+/** A wallet coin, with the keys needed to spend it. */
 export interface OwnCoin extends Coin {
   readonly lock: CoinLock;
   readonly publicKey: Uint8Array;
@@ -29,7 +29,7 @@ export interface SpendOrder {
   readonly satPerKw?: bigint;
   /** Selects coins in the given order instead of largest first. */
   readonly isOrdered?: boolean;
-  /** The outputs spent by inputs that the transaction already has. */
+  /** The previous outputs of any inputs that the transaction already has. */
   readonly given?: readonly TxOutput[];
   /** An existing output to add the change to, instead of creating one. */
   readonly changeIndex?: number | undefined;
@@ -60,8 +60,8 @@ export function spend(order: SpendOrder): Signed {
 }
 
 /**
- * Like `spend`, but yields after each step, because each of possibly hundreds of inputs takes
- * milliseconds.
+ * Like `spend`, but yields after each step. A transaction can have hundreds of inputs, and each
+ * takes milliseconds to sign.
  */
 export function* spendInSteps(order: SpendOrder): Generator<undefined, Signed> {
   const { coins, outputs } = selectCoins(order);
@@ -140,7 +140,7 @@ function inputWeight(script: string): bigint {
 }
 
 /** An input in the format of the transaction builder. */
-export interface SpentCoin {
+export interface BuilderInput {
   readonly txid: Uint8Array;
   readonly index: number;
   readonly witnessUtxo: { readonly script: Uint8Array; readonly amount: bigint };
@@ -149,7 +149,7 @@ export interface SpentCoin {
 }
 
 /** Converts a coin to an input for the transaction builder. */
-export function toBuilderInput({ txid, index, amount, lock, publicKey }: OwnCoin): SpentCoin {
+export function toBuilderInput({ txid, index, amount, lock, publicKey }: OwnCoin): BuilderInput {
   const base = { txid: hexToBytes(txid), index };
   if (lock === "taproot") {
     const internal = publicKey.subarray(1);

@@ -4,8 +4,8 @@ import type { Channel } from "./channel.ts";
 /** Mirrors: lnd aliasmgr.StartingAlias. */
 const firstAlias = 17_592_186_044_416_000_000n;
 /**
- * Both sides of a zero-conf channel share one alias, from a range that per-node aliases never
- * reach.
+ * Both sides of a zero-conf channel share one alias. Shared aliases start here, above the range
+ * used for per-node aliases.
  */
 const firstSharedAlias = firstAlias + 65_536n;
 
@@ -31,20 +31,20 @@ export class ChannelIndex {
       this.#nextAlias.set(side, nodeAlias + 1n);
       const alias = confirmations === 0 ? firstSharedAlias + BigInt(this.all.length) : nodeAlias;
       channel.aliases.set(side, String(alias));
-      this.show(channel, side);
+      this.addToNode(channel, side);
     }
     append(this.#byTransaction, point.txid, channel);
   }
 
   /** Adds a channel to a node's list. */
-  show(channel: Channel, identity: string): void {
+  addToNode(channel: Channel, identity: string): void {
     append(this.#byNode, identity, channel);
   }
 
-  hide(channel: Channel, identity: string): void {
+  removeFromNode(channel: Channel, identity: string): void {
     this.#byNode.set(
       identity,
-      this.of(identity).filter((other) => other !== channel),
+      this.byNode(identity).filter((other) => other !== channel),
     );
   }
 
@@ -64,21 +64,21 @@ export class ChannelIndex {
     if (isSettled(channel)) this.unsettled.delete(channel);
   }
 
-  at(point: string): Channel | undefined {
+  byPoint(point: string): Channel | undefined {
     return this.#byPoint.get(point);
   }
 
-  withId(id: string): Channel | undefined {
+  byId(id: string): Channel | undefined {
     return this.#byId.get(id);
   }
 
   /** Returns a node's channels, oldest first. */
-  of(identity: string): readonly Channel[] {
+  byNode(identity: string): readonly Channel[] {
     return this.#byNode.get(identity) ?? [];
   }
 
   /** Returns the channels that a transaction opens or closes. */
-  in(txid: string): readonly Channel[] {
+  byTransaction(txid: string): readonly Channel[] {
     return this.#byTransaction.get(txid) ?? [];
   }
 }

@@ -30,7 +30,7 @@ export interface SideTerms {
 /** What both sides of a channel have agreed on. */
 export interface ChannelTerms {
   readonly point: Outpoint;
-  /** The capacity in satoshis, the unit of all amounts whose name has none. */
+  /** The capacity in satoshis. Amounts are in satoshis unless their name ends in `Msat`. */
   readonly capacity: bigint;
   readonly funder: string;
   readonly fundee: string;
@@ -63,11 +63,11 @@ export interface ChannelAcceptance extends SideTerms {
 
 /** Outputs below this many satoshis are trimmed from a commitment. */
 export const dustLimit = 354n;
-const largestChannel = 16_777_215n;
+const maxNonWumboCapacity = 16_777_215n;
 
 /** Scales a value linearly with the amount, reaching `max` at the largest non-wumbo channel. */
 export function scaleWithAmount(amount: bigint, min: number, max: number): number {
-  return Math.min(max, Math.max(min, Number((BigInt(max) * amount) / largestChannel)));
+  return Math.min(max, Math.max(min, Number((BigInt(max) * amount) / maxNonWumboCapacity)));
 }
 
 /** Mirrors: lnd's RequiredRemoteDelay, RequiredRemoteChanReserve, RequiredRemoteMaxValue. */

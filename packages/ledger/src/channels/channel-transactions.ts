@@ -44,8 +44,8 @@ export function channelKeys({
 }
 
 /**
- * Builds the funding script. For taproot a single key suffices, because on chain it looks like a
- * MuSig2 key.
+ * Builds the funding script. A taproot channel uses a single key, which is indistinguishable on
+ * chain from a MuSig2 aggregate key.
  */
 function fundingPayment(secrets: ChannelKeys["secrets"], isTaproot: boolean) {
   if (isTaproot) {

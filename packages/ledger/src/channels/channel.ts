@@ -79,11 +79,11 @@ export class Channel {
   readonly policies: Map<string, ChannelPolicy> = new Map();
   /** Each side's alias for the short channel ID. */
   readonly aliases: Map<string, string> = new Map();
-  /** The sides that have lost it from their database and not yet restored it from a backup. */
+  /** The sides whose database has lost the channel and that have not restored it from a backup. */
   readonly lostBy: Set<string> = new Set();
-  /** The height at which each side abandoned it, if it did. */
+  /** The height at which a side abandoned the channel, keyed by that side's identity. */
   readonly abandonedAt: Map<string, number> = new Map();
-  /** Whether it rejects new HTLCs because it closes once the pending ones resolve. */
+  /** Whether the channel rejects new HTLCs because it will close once the pending HTLCs resolve. */
   isDraining = false;
   closing: Closing | undefined;
   updates = 0;
@@ -162,8 +162,8 @@ export class Channel {
   balanceOf(identity: string): bigint {
     if (identity === this.terms.fundee) return this.#fundeeMsat;
     const fee = this.commitmentFee + 2n * this.anchor;
-    const left = (this.terms.capacity - fee) * 1000n - this.#fundeeMsat - this.#lockedMsat();
-    return left > 0n ? left : 0n;
+    const remaining = (this.terms.capacity - fee) * 1000n - this.#fundeeMsat - this.#lockedMsat();
+    return remaining > 0n ? remaining : 0n;
   }
 
   /** Returns the largest HTLC that a side can offer now, in millisatoshis. */
@@ -174,8 +174,8 @@ export class Channel {
     if (this.isDraining || offered.length >= maxHtlcs) return 0n;
     const allowed = offered.reduce((rest, { amountMsat }) => rest - amountMsat, maxInFlightMsat);
     const owned = this.balanceOf(identity) - (reserve + fee) * 1000n;
-    const left = owned < allowed ? owned : allowed;
-    return left > 0n ? left : 0n;
+    const remaining = owned < allowed ? owned : allowed;
+    return remaining > 0n ? remaining : 0n;
   }
 
   viewOf(identity: string): ChannelView {
@@ -211,9 +211,9 @@ export class Channel {
 
   /** Removes an HTLC, crediting the receiver if it settled and the sender if it failed. */
   removeHtlc(htlc: Htlc, isSettled: boolean): void {
-    const at = this.htlcs.indexOf(htlc);
-    if (at < 0) return;
-    this.htlcs.splice(at, 1);
+    const position = this.htlcs.indexOf(htlc);
+    if (position < 0) return;
+    this.htlcs.splice(position, 1);
     this.updates += 1;
     const owner = isSettled ? this.peerOf(htlc.from) : htlc.from;
     if (owner === this.terms.fundee) this.#fundeeMsat += htlc.amountMsat;

@@ -65,6 +65,7 @@ function checkChannel(channel: Channel, offer: HtlcOffer): HtlcRefusal | undefin
   if (timeLock <= height + expiryBlocks.min) return plainRefusal("EXPIRY_TOO_SOON");
   if (timeLock > height + expiryBlocks.max) return plainRefusal("EXPIRY_TOO_FAR");
   if (amountMsat > channel.spendableOf(node)) return linkRefusals.noBandwidth;
-  const isTooClose = incoming !== undefined && incoming.timeLock < timeLock + policy.timeLockDelta;
-  return isTooClose ? plainRefusal("INCORRECT_CLTV_EXPIRY") : undefined;
+  const isDeltaTooSmall =
+    incoming !== undefined && incoming.timeLock < timeLock + policy.timeLockDelta;
+  return isDeltaTooSmall ? plainRefusal("INCORRECT_CLTV_EXPIRY") : undefined;
 }

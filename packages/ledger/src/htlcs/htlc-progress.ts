@@ -21,8 +21,8 @@ export interface SentPayment {
 }
 
 /**
- * Identifies an incoming HTLC. Each side of a channel numbers its own, so the key includes the
- * node.
+ * Identifies an incoming HTLC. Each side of a channel numbers its HTLCs independently, so the key
+ * includes the node.
  */
 export interface HtlcKey {
   /** The receiving node. Defaults to whichever side has such an HTLC pending. */
@@ -56,10 +56,10 @@ export interface FailedHtlc {
   readonly direction: string;
 }
 
-/** An `ArrivedHtlc` of which only the key is required. */
+/** An `ArrivedHtlc` in which only the `HtlcKey` fields are required. */
 export type Arrived = HtlcKey & Partial<ArrivedHtlc>;
 
-/** A `FailedHtlc` of which only the position is required. */
+/** A `FailedHtlc` in which only `direction` and `sourceIndex` are required. */
 export type Stopped = Pick<FailedHtlc, "direction" | "sourceIndex"> & Partial<FailedHtlc>;
 
 /** The state of an attempt. */

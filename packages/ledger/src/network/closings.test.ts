@@ -29,7 +29,7 @@ function opened(order: Partial<OpenOrder> = {}) {
   const close = (by: string, more: Partial<CloseOrder> = {}) =>
     ledger.closeChannel({ channel, by, isForced: false, satPerVbyte: 2n, ...more });
   const mine = (count: number) =>
-    Array.from({ length: count }, () => network.during(() => ledger.mine(1)));
+    Array.from({ length: count }, () => network.captureEvents(() => ledger.mine(1)));
   return { network, ledger, channel, close, mine };
 }
 
@@ -44,7 +44,7 @@ test("a cooperative close is reported at its first confirmation, and resolved at
   const closing: Channel[] = [];
   ledger.onClosing = (one) => closing.push(one);
   assert.deepEqual(
-    network.during(() => close("bob")),
+    network.captureEvents(() => close("bob")),
     ["bob INACTIVE_CHANNEL", "alice INACTIVE_CHANNEL"],
   );
   assert.deepEqual(
@@ -140,7 +140,7 @@ test("a delayed output is swept only when the close is final, and when it is wor
 test("a channel that is force closed while pending never opens", () => {
   const network = new TestNetwork();
   const channel = network.open("alice", "bob");
-  const events = network.during(() => {
+  const events = network.captureEvents(() => {
     network.ledger.closeChannel({ channel, by: "alice", isForced: true, satPerVbyte: 1n });
     network.ledger.mine(1);
   });
@@ -198,7 +198,7 @@ test("anchors and the delayed output have the scripts of BOLT 3", () => {
 test("a side that abandons a channel hears no more of it, and its peer keeps it inactive", () => {
   const { network, ledger, channel, close } = opened();
   assert.deepEqual(
-    network.during(() => ledger.abandonChannel(channel, "alice")),
+    network.captureEvents(() => ledger.abandonChannel(channel, "alice")),
     ["alice INACTIVE_CHANNEL", "bob INACTIVE_CHANNEL", "alice CLOSED_CHANNEL", "alice backup"],
   );
   assert.deepEqual([ledger.channelsOf("alice"), ledger.channelsOf("bob")], [[], [channel]]);
@@ -207,7 +207,7 @@ test("a side that abandons a channel hears no more of it, and its peer keeps it 
   assert.equal(channel.isActive, false);
   close("bob");
   assert.deepEqual(
-    network.during(() => ledger.mine(3)).filter((words) => words.endsWith("_CHANNEL")),
+    network.captureEvents(() => ledger.mine(3)).filter((words) => words.endsWith("_CHANNEL")),
     ["bob CLOSED_CHANNEL", "bob FULLY_RESOLVED_CHANNEL"],
   );
   const { closing } = channel;

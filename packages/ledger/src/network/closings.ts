@@ -107,12 +107,12 @@ export class Closings {
   #cooperativeOutputs({ channel, by, satPerVbyte, deliverTo }: CloseOrder) {
     const fee = satPerVbyte * vbytes.close;
     const { funder, fundee, capacity, sides } = channel.terms;
-    const other = channel.balanceOf(fundee) / 1000n;
-    const own = capacity - other - fee;
-    if (own < 0n) throw new LedgerError("insufficientFunds", capacity - other, fee);
+    const fundeeAmount = channel.balanceOf(fundee) / 1000n;
+    const funderAmount = capacity - fundeeAmount - fee;
+    if (funderAmount < 0n) throw new LedgerError("insufficientFunds", capacity - fundeeAmount, fee);
     const shares = [
-      [funder, own],
-      [fundee, other],
+      [funder, funderAmount],
+      [fundee, fundeeAmount],
     ] as const;
     return this.#payOut(
       shares,
@@ -137,20 +137,20 @@ export class Closings {
   /** Returns the outputs of a force close. The initiator's output is delayed. */
   #forcedOutputs(channel: Channel, by: string) {
     const keys = channelKeys(channel.terms);
-    const own = channel.balanceOf(by) / 1000n;
-    const other = this.#payOut([
+    const toLocal = channel.balanceOf(by) / 1000n;
+    const toRemote = this.#payOut([
       [channel.peerOf(by), channel.balanceOf(channel.peerOf(by)) / 1000n],
     ]);
     const delayed = {
-      amount: own,
+      amount: toLocal,
       script: lockScript(delayedScript(keys, channel.limitsOf(by).delay)),
     };
     const outputs = [
-      ...(own >= dustLimit ? [delayed] : []),
-      ...other.outputs,
+      ...(toLocal >= dustLimit ? [delayed] : []),
+      ...toRemote.outputs,
       ...anchorOutputs(keys, channel.anchor),
     ];
-    return { outputs, payouts: new Map([...other.payouts, [by, own]]) };
+    return { outputs, payouts: new Map([...toRemote.payouts, [by, toLocal]]) };
   }
 
   /** Sweeps the delayed output to the initiator's wallet. */

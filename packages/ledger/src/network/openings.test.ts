@@ -16,13 +16,13 @@ test("a channel is pending, opens at its confirmation, and is announced after si
   const { ledger } = network;
   ledger.connect("alice", "bob");
   assert.deepEqual(
-    network.during(() => network.open("alice", "bob")),
+    network.captureEvents(() => network.open("alice", "bob")),
     ["bob PENDING_OPEN_CHANNEL", "bob backup", "alice PENDING_OPEN_CHANNEL", "alice backup"],
   );
   const [channel = assert.fail()] = ledger.channels;
   assert.deepEqual([channel.status, channel.id, channel.isActive], ["pending", "0", false]);
   assert.deepEqual(
-    network.during(() => ledger.mine(1)),
+    network.captureEvents(() => ledger.mine(1)),
     [
       ...["bob OPEN_CHANNEL", "bob backup", "alice OPEN_CHANNEL", "alice backup"],
       ...["bob ACTIVE_CHANNEL", "alice ACTIVE_CHANNEL"],
@@ -30,12 +30,12 @@ test("a channel is pending, opens at its confirmation, and is announced after si
     ],
   );
   assert.equal(channel.openedAt, network.nowMs);
-  assert.deepEqual([network.during(() => ledger.mine(4)), channel.isAnnounced], [[], false]);
+  assert.deepEqual([network.captureEvents(() => ledger.mine(4)), channel.isAnnounced], [[], false]);
   assert.deepEqual(
-    network.during(() => ledger.mine(1)).filter((words) => words.startsWith("carol")),
+    network.captureEvents(() => ledger.mine(1)).filter((words) => words.startsWith("carol")),
     ["carol policy of alice", "carol policy of bob"],
   );
-  assert.deepEqual([network.during(() => ledger.mine(1)), channel.isAnnounced], [[], true]);
+  assert.deepEqual([network.captureEvents(() => ledger.mine(1)), channel.isAnnounced], [[], true]);
 });
 
 test("a channel's id names the block, the transaction and the output of its funding", () => {
@@ -81,7 +81,7 @@ test("a zero-conf channel works at once under a shared alias, and gets its real 
     const reward = { txid: ledger.chain.blockAt(1)?.transactions[0]?.txid ?? "", index: 0 };
     ledger.broadcast(unsigned([reward], [funding]));
     assert.deepEqual(
-      network.during(() => ledger.mine(5)),
+      network.captureEvents(() => ledger.mine(5)),
       [],
     );
     assert.deepEqual([channel.id, channel.confirmedId], [id, idOf(107, 1, 0)]);

@@ -13,7 +13,7 @@ import type { Peers } from "./peers.ts";
 
 /** A request to open a channel. */
 export interface OpenOrder extends Omit<ChannelTerms, "point"> {
-  /** Leaves broadcasting the funding transaction to the caller. */
+  /** If true, the funding transaction is not broadcast, and the caller must broadcast it. */
   readonly isWithheld?: boolean;
   /** Builds and signs a transaction with this funding output. */
   readonly fund: (output: TxOutput) => Transaction;
@@ -21,7 +21,7 @@ export interface OpenOrder extends Omit<ChannelTerms, "point"> {
 
 const maxChannels = 10_000;
 /** The confirmations after which a public channel is announced. */
-const announcedAfter = 6;
+const announceConfirmations = 6;
 
 /** The ledger state and functions that `Openings` needs. */
 export interface OpeningsDeps {
@@ -35,7 +35,7 @@ export interface OpeningsDeps {
   readonly activate: (channel: Channel) => void;
 }
 
-/** Takes channels from their funding to their announcement. */
+/** Opens channels, and tracks each one from funding to announcement. */
 export class Openings {
   readonly #deps: OpeningsDeps;
 
@@ -103,7 +103,7 @@ export class Openings {
 
   #announce(channel: Channel, { height }: Pick<ChainBlock, "height">): void {
     const { isPrivate, funder, fundee } = channel.terms;
-    if (isPrivate || height - (channel.fundingHeight ?? height) + 1 < announcedAfter) return;
+    if (isPrivate || height - (channel.fundingHeight ?? height) + 1 < announceConfirmations) return;
     channel.isAnnounced = true;
     for (const from of [funder, fundee]) {
       this.#deps.emitAll({ kind: "graph", change: { kind: "policy", channel, from } });

@@ -4,7 +4,7 @@ import type { LedgerNode } from "./ledger-node.ts";
 
 /** Detects channels for which a process holds a stale state. */
 export class OutdatedChannels {
-  /** The channel states that a process knew when another process with the same key replaced it. */
+  /** For each replaced process, the update count of its channels at the time it was replaced. */
   readonly #snapshots = new WeakMap<LedgerNode, ReadonlyMap<Channel, number>>();
 
   recordReplaced(node: LedgerNode, channels: readonly Channel[]): void {
@@ -12,8 +12,8 @@ export class OutdatedChannels {
   }
 
   /**
-   * Returns the open channels that are stale for a joining process. Also marks those missing from
-   * its database as lost.
+   * Returns the open channels for which a joining process has a stale state. Also marks channels
+   * that are missing from its database as lost.
    */
   find(node: LedgerNode, channels: readonly Channel[]): readonly Channel[] {
     const { identity, stored } = node;

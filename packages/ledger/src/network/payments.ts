@@ -65,7 +65,7 @@ export class Payments {
   /** Attempts in flight, keyed by the HTLC at which they are waiting. */
   readonly #waiting = new Map<string, Attempt>();
   /**
-   * The state of each attempt by ID. Finished ones are kept, because a new leader asks about them
+   * The state of each attempt by ID. Finished attempts are kept, because a new leader queries them
    * after a failover.
    */
   readonly #progress = new Map<string, HtlcProgress>();
@@ -115,16 +115,16 @@ export class Payments {
     this.#move(keyText(held), (attempt) => this.#offer(attempt, changes));
   }
 
-  /** Settles a pending HTLC and all before it on the route. A second call has no effect. */
+  /** Settles a pending HTLC and all earlier HTLCs on its route. A second call has no effect. */
   settle(key: HtlcKey, preimage: string): void {
     this.#move(this.#resolve(key), (attempt) =>
-      this.#end(attempt, { status: "settled", preimage }),
+      this.#finish(attempt, { status: "settled", preimage }),
     );
   }
 
   /**
-   * Fails a pending HTLC back to the payer. A payee passes a full reason, and an interceptor only a
-   * code.
+   * Fails a pending HTLC back to the payer. A payee passes an `HtlcRefusal`, and an interceptor
+   * passes only a failure code.
    */
   fail(key: HtlcKey, refusal: HtlcRefusal | WireFailure): void {
     this.#move(this.#resolve(key), (attempt) => this.#refuse(attempt, refusal));
@@ -136,7 +136,7 @@ export class Payments {
       const sourceIndex = legs.findIndex((leg) => leg.channel === channel);
       if (sourceIndex < 0) continue;
       this.#move(key, (attempt) =>
-        this.#end(attempt, failureAt(attempt, sourceIndex, "PERMANENT_CHANNEL_FAILURE")),
+        this.#finish(attempt, failureAt(attempt, sourceIndex, "PERMANENT_CHANNEL_FAILURE")),
       );
     }
   }
@@ -151,7 +151,7 @@ export class Payments {
     for (const onMoved of watchers) onMoved();
   }
 
-  /** Adds the next HTLC, from the last node reached. */
+  /** Offers the next HTLC of an attempt, from the last node that the attempt has reached. */
   #offer(attempt: Attempt, changes: ForwardChanges): HtlcProgress {
     const { channels, getForwarder, height } = this.#deps;
     const { legs, route, hash } = attempt;
@@ -231,15 +231,15 @@ export class Payments {
   #refuse(attempt: Attempt, refusal: HtlcRefusal | WireFailure, outgoing = zeroAmount): Outcome {
     const position = attempt.legs.length;
     if (typeof refusal === "string")
-      return this.#end(attempt, failureAt(attempt, position, refusal));
+      return this.#finish(attempt, failureAt(attempt, position, refusal));
     const incoming = htlcAmount(attempt.legs.at(-1));
     const { code = "INCORRECT_OR_UNKNOWN_PAYMENT_DETAILS" } = refusal;
     const change = { kind: "linkFail", incoming, outgoing, refusal: { ...refusal, code } } as const;
-    return this.#end(attempt, failureAt(attempt, position, code), change);
+    return this.#finish(attempt, failureAt(attempt, position, code), change);
   }
 
   /** Propagates the result back to the payer and removes the HTLCs. */
-  #end(attempt: Attempt, outcome: Outcome, atLastNode?: Change): Outcome {
+  #finish(attempt: Attempt, outcome: Outcome, atLastNode?: Change): Outcome {
     const { legs, watchers: _watchers, ...sent } = attempt;
     const isSettled = outcome.status === "settled";
     const change: Change = isSettled

@@ -6,7 +6,7 @@ test("a node is announced when it first joins, and stays known after it has left
   const network = new TestNetwork("alice");
   const { ledger } = network;
   assert.deepEqual(
-    network.during(() => network.join("bob")),
+    network.captureEvents(() => network.join("bob")),
     ["alice node of bob", "bob node of bob"],
   );
   network.leave("bob");
@@ -18,7 +18,7 @@ test("a node is announced when it first joins, and stays known after it has left
     ],
   );
   assert.deepEqual(
-    network.during(() => network.join("bob", { alias: "new" })),
+    network.captureEvents(() => network.join("bob", { alias: "new" })),
     [],
   );
   assert.equal(ledger.nodeOf("bob")?.alias, "new");
@@ -28,15 +28,15 @@ test("two nodes connect once, and both learn of it and of the disconnection", ()
   const network = new TestNetwork("alice", "bob");
   const { ledger } = network;
   assert.deepEqual(
-    network.during(() => assert.ok(ledger.connect("alice", "bob"))),
+    network.captureEvents(() => assert.ok(ledger.connect("alice", "bob"))),
     ["bob meets alice", "alice meets bob"],
   );
   assert.deepEqual(
-    network.during(() => assert.ok(!ledger.connect("bob", "alice"))),
+    network.captureEvents(() => assert.ok(!ledger.connect("bob", "alice"))),
     [],
   );
   assert.deepEqual(
-    network.during(() => ledger.disconnect("bob", "alice")),
+    network.captureEvents(() => ledger.disconnect("bob", "alice")),
     ["alice loses bob", "bob loses alice"],
   );
   assert.deepEqual([ledger.peers.of("alice"), ledger.peers.hasDialed("alice", "bob")], [[], false]);
@@ -58,13 +58,13 @@ test("a node that is back reconnects to the peers that are online, and the first
   const [toBob, toCarol] = ["bob", "carol"].map((name) => network.open("alice", name));
   network.ledger.mine(1);
   assert.deepEqual(
-    network.during(() => network.leave("carol")),
+    network.captureEvents(() => network.leave("carol")),
     ["alice loses carol", "carol INACTIVE_CHANNEL", "alice INACTIVE_CHANNEL"],
   );
   assert.deepEqual([peers.of("alice"), peers.of("carol"), toBob?.isActive], [["bob"], [], true]);
   network.leave("alice");
   assert.deepEqual(
-    network.during(() => network.join("alice")),
+    network.captureEvents(() => network.join("alice")),
     ["bob meets alice", "alice meets bob", "bob ACTIVE_CHANNEL", "alice ACTIVE_CHANNEL"],
   );
   assert.equal(toCarol?.isActive, false);
@@ -83,7 +83,7 @@ test("a second process with a node's key takes over its connections, and outlive
   network.open("alice", "bob");
   assert.ok(ledger.isConnected(first));
   assert.deepEqual(
-    network.during(() => network.join("alice")),
+    network.captureEvents(() => network.join("alice")),
     ["bob loses alice", "bob meets alice", "alice meets bob"],
   );
   leaveFirst();
@@ -110,7 +110,7 @@ test("a new policy is dated, and reaches every node", () => {
   const channel = network.open("alice", "bob", { confirmations: 0 });
   network.nowMs += 5000;
   assert.deepEqual(
-    network.during(() => network.setPolicy(channel, "bob", { feeRate: 7n })),
+    network.captureEvents(() => network.setPolicy(channel, "bob", { feeRate: 7n })),
     ["carol", "alice", "bob"].map((name) => `${name} policy of bob`),
   );
   const { feeRate, updatedAt } = channel.policies.get("bob") ?? assert.fail();

@@ -5,7 +5,7 @@
 export class Peers {
   readonly #persistent = new Map<string, Set<string>>();
   readonly #connected = new Map<string, Set<string>>();
-  /** For each node, the peers to which it opened the first connection. */
+  /** For each node, the peers that it dialed (its outbound connections). */
   readonly #dialed = new Map<string, Set<string>>();
 
   /** Connects two nodes. Returns false if they are already connected. */

@@ -114,7 +114,7 @@ export class TestNetwork {
   }
 
   /** Runs `action` and returns its events as `receiver event` strings, omitting chain events. */
-  during(action: () => unknown): readonly string[] {
+  captureEvents(action: () => unknown): readonly string[] {
     this.events.length = 0;
     action();
     return this.events.flatMap(({ to, event }) =>

@@ -3,8 +3,8 @@ import { booleanFlag, integerFlag, listFlag, stringFlag } from "../core/flag.ts"
 import { feeFlags, minConfsFlag, strategyFlag, utxoFlag } from "./spending-flags.ts";
 
 const needsMacaroon = true;
-const loadOpening = () => import("../handlers/open-channel.ts");
-const loadManaging = () => import("../handlers/manage-channels.ts");
+const loadOpenHandlers = () => import("../handlers/open-channel.ts");
+const loadManageHandlers = () => import("../handlers/manage-channels.ts");
 const loadBackups = () => import("../handlers/backups.ts");
 
 const pointFlags = [
@@ -38,7 +38,7 @@ export const channelManagementCommands: readonly Command[] = [
       booleanFlag("block", "wait until the channel is open"),
       ...feeFlags,
       minConfsFlag,
-      booleanFlag("private", "do not announce it"),
+      booleanFlag("private", "do not announce the channel"),
       integerFlag("integer", "min_htlc_msat", "the smallest incoming HTLC"),
       integerFlag(
         "unsigned",
@@ -57,12 +57,12 @@ export const channelManagementCommands: readonly Command[] = [
       stringFlag("base_psbt", "a PSBT to add the channel to, in base64"),
       booleanFlag("no_publish", "do not publish the PSBT's transaction"),
       stringFlag("channel_type", "tweakless, anchors, taproot or taproot-final"),
-      booleanFlag("zero_conf", "use it before it is confirmed"),
+      booleanFlag("zero_conf", "make the channel usable before it confirms"),
       booleanFlag("scid_alias", "the scid-alias channel type"),
       stringFlag("memo", "a note to store with the channel"),
     ],
     needsMacaroon,
-    load: async () => (await loadOpening()).runOpenChannel,
+    load: async () => (await loadOpenHandlers()).runOpenChannel,
   },
   {
     name: "batchopenchannel",
@@ -76,7 +76,7 @@ export const channelManagementCommands: readonly Command[] = [
       stringFlag("label", "a label for the transaction"),
     ],
     needsMacaroon,
-    load: async () => (await loadOpening()).runBatchOpen,
+    load: async () => (await loadOpenHandlers()).runBatchOpen,
   },
   {
     name: "closechannel",
@@ -86,13 +86,13 @@ export const channelManagementCommands: readonly Command[] = [
     flags: [
       ...pointFlags,
       booleanFlag("force", "close unilaterally"),
-      booleanFlag("block", "wait until it is closed"),
+      booleanFlag("block", "wait until the channel is closed"),
       ...feeFlags,
       stringFlag("delivery_addr", "the address that receives this node's balance"),
       integerFlag("unsigned", "max_fee_rate", "the highest fee rate, in sat/vbyte"),
     ],
     needsMacaroon,
-    load: async () => (await loadManaging()).runCloseChannel,
+    load: async () => (await loadManageHandlers()).runCloseChannel,
   },
   {
     name: "abandonchannel",
@@ -104,7 +104,7 @@ export const channelManagementCommands: readonly Command[] = [
       booleanFlag("i_know_what_i_am_doing", "required; only a backup can recover the funds"),
     ],
     needsMacaroon,
-    load: async () => (await loadManaging()).runAbandon,
+    load: async () => (await loadManageHandlers()).runAbandon,
   },
   {
     name: "closedchannels",
@@ -119,7 +119,7 @@ export const channelManagementCommands: readonly Command[] = [
       "abandoned",
     ].map((name) => booleanFlag(name, `list channels with the close type ${name}`)),
     needsMacaroon,
-    load: async () => (await loadManaging()).runClosedChannels,
+    load: async () => (await loadManageHandlers()).runClosedChannels,
   },
   {
     name: "updatechanpolicy",
@@ -143,7 +143,7 @@ export const channelManagementCommands: readonly Command[] = [
       booleanFlag("create_missing_edge", "add the channel to the graph if it is missing"),
     ],
     needsMacaroon,
-    load: async () => (await loadManaging()).runUpdatePolicy,
+    load: async () => (await loadManageHandlers()).runUpdatePolicy,
   },
   {
     name: "updatechanstatus",
@@ -152,7 +152,7 @@ export const channelManagementCommands: readonly Command[] = [
     argsUsage: "funding_txid output_index",
     flags: [...pointFlags, stringFlag("action", "enable, disable or auto")],
     needsMacaroon,
-    load: async () => (await loadManaging()).runUpdateStatus,
+    load: async () => (await loadManageHandlers()).runUpdateStatus,
   },
   {
     name: "exportchanbackup",
@@ -162,7 +162,7 @@ export const channelManagementCommands: readonly Command[] = [
     flags: [
       stringFlag("chan_point", "the channel: txid:output_index"),
       booleanFlag("all", "all channels"),
-      stringFlag("output_file", "write it to this file"),
+      stringFlag("output_file", "write the backup to this file"),
     ],
     needsMacaroon,
     load: async () => (await loadBackups()).runExport,
@@ -188,7 +188,7 @@ export const channelManagementCommands: readonly Command[] = [
     category: "Graph",
     usage: "Shows each node's betweenness centrality.",
     needsMacaroon,
-    load: async () => (await loadManaging()).runNodeMetrics,
+    load: async () => (await loadManageHandlers()).runNodeMetrics,
   },
   {
     name: "peers updatenodeannouncement",
@@ -201,6 +201,6 @@ export const channelManagementCommands: readonly Command[] = [
       stringFlag("color", "the new color, as #RRGGBB"),
     ],
     needsMacaroon,
-    load: async () => (await loadManaging()).runUpdateAnnouncement,
+    load: async () => (await loadManageHandlers()).runUpdateAnnouncement,
   },
 ];

@@ -4,11 +4,11 @@ import { booleanFlag, type Flag, integerFlag, stringFlag } from "../core/flag.ts
 const category = "Invoices";
 const needsMacaroon = true;
 
-const amounts = [
+const amountFlags = [
   integerFlag("integer", "amt", "the amount in satoshis"),
   integerFlag("integer", "amt_msat", "the amount in millisatoshis"),
 ];
-const terms: readonly Flag[] = [
+const invoiceFlags: readonly Flag[] = [
   stringFlag("description_hash", "the SHA-256 hash of a description, in place of the memo"),
   stringFlag("fallback_addr", "an on-chain fallback address"),
   integerFlag("integer", "expiry", "the expiry in seconds; 0 means one day"),
@@ -31,8 +31,8 @@ export const invoiceCommands: readonly Command[] = [
     flags: [
       memo,
       stringFlag("preimage", "the 32-byte preimage in hex; random by default"),
-      ...amounts,
-      ...terms,
+      ...amountFlags,
+      ...invoiceFlags,
       booleanFlag("amp", "create an AMP invoice"),
       booleanFlag("blind", "hide the node behind blinded paths"),
       integerFlag("unsigned", "min_real_blinded_hops", "only with --blind"),
@@ -95,7 +95,7 @@ export const invoiceCommands: readonly Command[] = [
     category,
     usage: "Creates an invoice that holds a payment until it is settled or canceled.",
     argsUsage: "hash [amt]",
-    flags: [memo, ...amounts, ...terms],
+    flags: [memo, ...amountFlags, ...invoiceFlags],
     needsMacaroon,
     load: async () => (await import("../handlers/add-invoice.ts")).runAddHoldInvoice,
   },

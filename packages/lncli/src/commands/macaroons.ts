@@ -25,7 +25,7 @@ export const macaroonCommands: readonly Command[] = [
       "for a single method; listpermissions lists them. With --root_key it works offline.",
     ],
     flags: [
-      stringFlag("save_to", "save it to this file instead of printing it in hex"),
+      stringFlag("save_to", "save the macaroon to this file instead of printing it in hex"),
       ...restrictions,
       integerFlag("unsigned", "root_key_id", "the ID of the root key to sign it with"),
       booleanFlag("allow_external_permissions", "allow permissions that the node does not know"),

@@ -4,7 +4,7 @@ import { feeFlags, minConfsFlag, strategyFlag, utxoFlag } from "./spending-flags
 
 const needsMacaroon = true;
 const loadCoins = () => import("../handlers/coins.ts");
-const loadKit = () => import("../handlers/wallet-kit.ts");
+const loadWalletKit = () => import("../handlers/wallet-kit.ts");
 
 /** Commands for on-chain funds and transactions. */
 export const onChainCommands: readonly Command[] = [
@@ -100,7 +100,7 @@ export const onChainCommands: readonly Command[] = [
       ),
     ],
     needsMacaroon,
-    load: async () => (await loadKit()).runBumpFee,
+    load: async () => (await loadWalletKit()).runBumpFee,
   },
   {
     name: "wallet psbt fund",
@@ -115,7 +115,7 @@ export const onChainCommands: readonly Command[] = [
       strategyFlag,
     ],
     needsMacaroon,
-    load: async () => (await loadKit()).runFundPsbt,
+    load: async () => (await loadWalletKit()).runFundPsbt,
   },
   {
     name: "wallet psbt finalize",
@@ -124,6 +124,6 @@ export const onChainCommands: readonly Command[] = [
     argsUsage: "funded_psbt",
     flags: [stringFlag("funded_psbt", "the PSBT, in base64")],
     needsMacaroon,
-    load: async () => (await loadKit()).runFinalizePsbt,
+    load: async () => (await loadWalletKit()).runFinalizePsbt,
   },
 ];

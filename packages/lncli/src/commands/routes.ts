@@ -49,7 +49,7 @@ export const routeCommands: readonly Command[] = [
       stringFlag("dest", "the node's public key"),
       amount,
       integerFlag("integer", "fee_limit", "the highest fee in satoshis"),
-      integerFlag("integer", "fee_limit_percent", "the highest fee in percent of the amount"),
+      integerFlag("integer", "fee_limit_percent", "the maximum fee, as a percentage of the amount"),
       finalDelta,
       booleanFlag("use_mc", "use the results of earlier payments"),
       listFlag("outgoing_chan_id", "a channel for the first hop"),
@@ -71,7 +71,7 @@ export const routeCommands: readonly Command[] = [
     flags: [
       amount,
       finalDelta,
-      stringFlag("hops", "their public keys, separated by commas"),
+      stringFlag("hops", "the nodes' public keys, separated by commas"),
       integerFlag("unsigned", "outgoing_chan_id", "the channel for the first hop"),
       stringFlag("payment_addr", "the invoice's payment address, in hexadecimal"),
     ],

@@ -2,12 +2,12 @@ import { type Flag, integerFlag, listFlag, stringFlag } from "../core/flag.ts";
 
 /** Flags that set the on-chain fee. */
 export const feeFlags: readonly Flag[] = [
-  integerFlag("integer", "conf_target", "estimate the fee for this many blocks"),
+  integerFlag("integer", "conf_target", "the confirmation target for fee estimation, in blocks"),
   integerFlag("unsigned", "sat_per_vbyte, sat_per_byte", "the fee rate"),
 ];
 /** Restricts coin selection to confirmed coins. */
 export const minConfsFlag: Flag = {
-  ...integerFlag("unsigned", "min_confs", "the confirmations that coins need"),
+  ...integerFlag("unsigned", "min_confs", "the minimum number of confirmations of each input"),
   defaultValue: 1n,
 };
 /** Chooses the coin selection strategy. */

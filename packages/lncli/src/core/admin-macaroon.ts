@@ -24,7 +24,7 @@ export const statelessFlags: readonly [stateless: Flag, saveTo: Flag] = [
 /** Throws an LncliError if `--save_to` is given without `--stateless_init`. */
 export function checkSaveTo({ flags }: CommandContext): void {
   if (flags.isSet("save_to") && !flags.boolean("stateless_init")) {
-    throw new LncliError(lncliTexts.saveToAlone);
+    throw new LncliError(lncliTexts.saveToWithoutStateless);
   }
 }
 

@@ -14,7 +14,8 @@ import { LncliError, lncliTexts } from "./lncli-texts.ts";
 
 /**
  * Reads a macaroon file and returns a function that produces the hex-encoded macaroon to send. That
- * function adds a short expiry and, with `--macaroonip`, an IP caveat. Both throw LncliError.
+ * function adds a short expiry and, with `--macaroonip`, an IP caveat. Both functions throw
+ * LncliError.
  */
 export type ReadMacaroon = (
   path: string,
@@ -57,9 +58,9 @@ function caveats(flags: FlagValues, clock: Pick<Clock, "unixNow">): readonly str
   const address = flags.string("macaroonip");
   if (address !== "" && parseIp(address) === undefined)
     throw new LncliError(lncliTexts.invalidMacaroonIp);
-  const endMs = clock.unixNow() + Number(flags.integer("macaroontimeout")) * 1000;
+  const expiryMs = clock.unixNow() + Number(flags.integer("macaroontimeout")) * 1000;
   return [
-    `time-before ${new Date(Math.min(Math.max(endMs, 0), maxExpiryMs)).toISOString()}`,
+    `time-before ${new Date(Math.min(Math.max(expiryMs, 0), maxExpiryMs)).toISOString()}`,
     ...(address === "" ? [] : [`ipaddr ${address}`]),
   ];
 }

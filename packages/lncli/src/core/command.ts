@@ -40,7 +40,10 @@ export interface Command {
    * not need them.
    */
   readonly connectsLate?: true;
-  /** Set if lncli prints the node's errors without rewording them. */
+  /**
+   * Set if the node's errors are printed verbatim, because lncli's actionDecorator does not wrap
+   * this command.
+   */
   readonly isUndecorated?: true;
   /**
    * Loads the handler lazily, so that a probe that runs every second does not load every command.

@@ -35,9 +35,9 @@ export function connectionOptions(flags: FlagValues, deps: ConnectionDeps): Conn
   const certificatePath = isDefaultFolder
     ? expandFlagPath("tlscertpath")
     : goJoinPath(folder, "tls.cert");
-  const isPlain = flags.boolean("insecure");
+  const isPlaintext = flags.boolean("insecure");
   const certificate =
-    isPlain || certificatePath === "" ? undefined : readCertificate(certificatePath, machine);
+    isPlaintext || certificatePath === "" ? undefined : readCertificate(certificatePath, machine);
   const metadata = readMetadata(flags.list("metadata"));
   const macaroonPath =
     expandFlagPath("macaroonpath") ||
@@ -49,7 +49,7 @@ export function connectionOptions(flags: FlagValues, deps: ConnectionDeps): Conn
   }
   return {
     server: parseRpcServer(flags.string("rpcserver")),
-    tls: isPlain ? undefined : certificate === undefined ? {} : { ca: certificate },
+    tls: isPlaintext ? undefined : certificate === undefined ? {} : { ca: certificate },
     metadata:
       macaroon === undefined ? metadata : { ...metadata, macaroon: macaroon(flags, deps.clock) },
   };

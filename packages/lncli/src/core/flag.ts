@@ -52,24 +52,24 @@ function split(names: string): Flag["names"] {
 /** The `--help` flag, which lncli and every command accept. */
 export const helpFlag: Flag = { names: ["help", "h"], kind: "boolean", usage: "show help" };
 
-/** Parsed flag values. Reading an undefined flag throws, because that is a bug. */
+/** Parsed flag values. Reading a flag that the command does not declare throws. */
 export class FlagValues {
   readonly #flags: readonly Flag[];
   readonly #values: ReadonlyMap<string, FlagValue>;
-  readonly #set: ReadonlySet<string>;
+  readonly #given: ReadonlySet<string>;
 
   /**
-   * `values` is keyed by long name. `set` lists the flags given on the command line or in the
-   * environment.
+   * `values` is keyed by long name. `given` lists the flags that were set on the command line or in
+   * the environment.
    */
   constructor(
     flags: readonly Flag[],
     values: ReadonlyMap<string, FlagValue>,
-    set: ReadonlySet<string>,
+    given: ReadonlySet<string>,
   ) {
     this.#flags = flags;
     this.#values = values;
-    this.#set = set;
+    this.#given = given;
   }
 
   string(name: string): string {
@@ -106,12 +106,12 @@ export class FlagValues {
    * value.
    */
   isSet(name: string): boolean {
-    return this.#set.has(name);
+    return this.#given.has(name);
   }
 
   /** The number of flags that were given. */
   get count(): number {
-    return this.#set.size;
+    return this.#given.size;
   }
 
   #value(name: string, kind: Flag["kind"]): FlagValue {

@@ -27,7 +27,7 @@ export interface LncliTerminal {
   out(text: string): void;
   err(text: string): void;
   /**
-   * Returns a signal that aborts on the first termination signal, which then no longer kills the
+   * Returns a signal that aborts on the first termination signal, instead of letting that kill the
    * process. Commands that prompt or wait use it to fail with `context canceled`. Mirrors: lncli
    * getContext.
    */

@@ -1,6 +1,6 @@
 /**
- * lncli's error messages, which probes and scripts match on. Those from Go's standard library are
- * in @leaderlab/golang. They were observed on v0.20.1 unless a comment says otherwise.
+ * lncli's error messages, which probes and scripts match on. They were observed on v0.20.1 unless a
+ * comment says otherwise. Messages from Go's standard library are in @leaderlab/golang.
  */
 export const lncliTexts = {
   // Command-line errors from urfave/cli.
@@ -35,8 +35,8 @@ export const lncliTexts = {
   unverifiedCertificate: "tls: failed to verify certificate: ",
   unknownAuthority: "x509: certificate signed by unknown authority",
   /**
-   * A trusted certificate has the right name but a different key. Usually it belongs to another
-   * node.
+   * Reported when a trusted certificate has the right name but a different key, usually because it
+   * belongs to another node.
    */
   otherAuthority: (quotedReason: string, quotedName: string) =>
     `x509: certificate signed by unknown authority (possibly because of ${quotedReason} while trying to verify ` +
@@ -64,7 +64,7 @@ export const lncliTexts = {
   passwordTooShort: "password must have at least 8 characters",
   passwordMismatch: "Passwords don't match, please try again",
   newPasswordMismatch: "passwords don't match",
-  saveToAlone: "cannot set save_to parameter without stateless_init",
+  saveToWithoutStateless: "cannot set save_to parameter without stateless_init",
   wrongSeedLength: (words: number) =>
     `wrong cipher seed mnemonic length: got ${words} words, expecting 24 words`,
   invalidRecoveryWindow: (reason: string) => `Unable to parse recovery window: ${reason}`,
@@ -87,7 +87,7 @@ export const lncliTexts = {
   undecodableRhash: (reason: string) => `unable to decode rhash argument: ${reason}`,
   hintsAndBlindedPaths: "cannot include both route hints and blinded paths in the same invoice",
   unparsableBlindedPaths: (reason: string) => `could not parse blinded path config: ${reason}`,
-  blindedOptionsAlone: "blinded path options are only used if the `--blind` options is set",
+  blindedOptionsWithoutBlind: "blinded path options are only used if the `--blind` options is set",
   invalidPeer: (reason: string) => `invalid --peer pubkey: ${reason}`,
   vertexLength: (digits: number) => `invalid vertex string length of ${digits}, want 66`,
   invalidAddressType: (type: string) =>
@@ -113,7 +113,7 @@ export const lncliTexts = {
   tooManyEqualSigns: "invalid data format: multiple equal signs in record",
   invalidData: (reason: string) => `invalid data format: ${reason}`,
   invalidRouteHints: (reason: string) => `error unmarshaling route_hints json: ${reason}`,
-  noRouteHints: (kind: string) =>
+  routeHintsNotArray: (kind: string) =>
     `json: cannot unmarshal ${kind} into Go value of type []*lnrpc.RouteHint`,
 
   // Macaroons.
@@ -150,8 +150,9 @@ export const lncliTexts = {
     `${what} cannot be set if attempting to commit the maximum amount out of the wallet`,
   amountWithSweep: "amount cannot be set if attempting to sweep all coins out of the wallet",
   channelType: (type: string) => `unsupported channel type ${type}`,
-  noPublishAlone: "the --no_publish flag can only be used in combination with the --psbt flag",
-  outpointForm: "outpoint should be of the form txid:index",
+  noPublishWithoutPsbt:
+    "the --no_publish flag can only be used in combination with the --psbt flag",
+  invalidOutpoint: "outpoint should be of the form txid:index",
   coinStrategy: (name: string) => `unknown coin selection strategy ${name}`,
   channelAction: 'action must be one of "enable", "disable", or "auto"',
   inboundFeePair: "inbound_base_fee_msat and inbound_fee_rate_ppm must be set together",

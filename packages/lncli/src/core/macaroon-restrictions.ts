@@ -8,21 +8,21 @@ import { LncliError, lncliTexts } from "./lncli-texts.ts";
  * LncliError. Mirrors: lncli applyMacaroonConstraints.
  */
 export function buildCaveats(flags: FlagValues, clock: Pick<Clock, "unixNow">): readonly string[] {
-  return [...timeLimit(flags, clock), ...addressLimit(flags), ...customCaveat(flags)];
+  return [...timeoutCaveat(flags, clock), ...ipCaveat(flags), ...customCaveat(flags)];
 }
 
 /** The latest expiry that can be written with a four-digit year. */
 const maxExpiryMs = Date.UTC(9999, 11, 31);
 
-function timeLimit(flags: FlagValues, clock: Pick<Clock, "unixNow">): readonly string[] {
+function timeoutCaveat(flags: FlagValues, clock: Pick<Clock, "unixNow">): readonly string[] {
   if (!flags.isSet("timeout")) return [];
   const seconds = BigInt.asIntN(64, flags.unsigned("timeout"));
   if (seconds <= 0n) throw new LncliError(lncliTexts.notPositiveTimeout);
-  const end = new Date(Math.min(clock.unixNow() + Number(seconds) * 1000, maxExpiryMs));
-  return [`time-before ${end.toISOString().replace(/\.?0*Z$/, "Z")}`];
+  const expiry = new Date(Math.min(clock.unixNow() + Number(seconds) * 1000, maxExpiryMs));
+  return [`time-before ${expiry.toISOString().replace(/\.?0*Z$/, "Z")}`];
 }
 
-function addressLimit(flags: FlagValues): readonly string[] {
+function ipCaveat(flags: FlagValues): readonly string[] {
   if (!flags.isSet("ip_address")) return [];
   const address = flags.string("ip_address");
   if (parseIp(address) === undefined) throw new LncliError(lncliTexts.unparsableIp(address));

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { type Flag, helpFlag } from "./flag.ts";
-import { FlagError, flagsFirst, parseFlags } from "./parse-flags.ts";
+import { FlagError, moveFlagsFirst, parseFlags } from "./parse-flags.ts";
 
 const flags: readonly Flag[] = [
   {
@@ -107,7 +107,7 @@ test("an environment variable sets a flag, and the command line beats it", () =>
 });
 
 test("a command's flags may follow its arguments, with their values", () => {
-  const order = (...argv: string[]) => flagsFirst(flags, argv);
+  const order = (...argv: string[]) => moveFlagsFirst(flags, argv);
   assert.deepEqual(order("a", "--window", "5", "b", "--stdin"), [
     "--window",
     "5",
@@ -129,7 +129,7 @@ test("any command line is either parsed or refused with a FlagError", () => {
   fc.assert(
     fc.property(fc.array(argument, { maxLength: 6 }), (argv) => {
       try {
-        const { args } = parseFlags(flags, flagsFirst(flags, argv), {});
+        const { args } = parseFlags(flags, moveFlagsFirst(flags, argv), {});
         assert.ok(args.every((one) => argv.includes(one)));
       } catch (error) {
         assert.ok(error instanceof FlagError, String(error));

@@ -40,25 +40,25 @@ export function parseFlags(
   variables: LncliTerminal["env"],
 ): ParsedFlags {
   const reader = new FlagReader(flags, variables);
-  let at = 0;
-  for (; at < argv.length; at++) {
-    const argument = argv[at] ?? "";
+  let position = 0;
+  for (; position < argv.length; position++) {
+    const argument = argv[position] ?? "";
     if (argument.length < 2 || !argument.startsWith("-")) break;
     if (argument === "--") {
-      at += 1;
+      position += 1;
       break;
     }
-    if (reader.take(argument, argv[at + 1])) at += 1;
+    if (reader.take(argument, argv[position + 1])) position += 1;
   }
-  return { flags: reader.values(), args: argv.slice(at) };
+  return { flags: reader.values(), args: argv.slice(position) };
 }
 
 class FlagReader {
   readonly #flags: readonly Flag[];
   readonly #values = new Map<string, FlagValue>();
   /** The spellings used on the command line for each flag, keyed by long name. */
-  readonly #used = new Map<string, Set<string>>();
-  readonly #set = new Set<string>();
+  readonly #spellings = new Map<string, Set<string>>();
+  readonly #given = new Set<string>();
 
   constructor(flags: readonly Flag[], variables: LncliTerminal["env"]) {
     this.#flags = flags;
@@ -66,7 +66,7 @@ class FlagReader {
       const text = flag.variable === undefined ? undefined : variables[flag.variable];
       if (text === undefined) continue;
       this.#values.set(flag.names[0], variableValue(flag, text));
-      this.#set.add(flag.names[0]);
+      this.#given.add(flag.names[0]);
     }
   }
 
@@ -95,19 +95,19 @@ class FlagReader {
   #store(flag: Flag, name: string, value: FlagValue): void {
     const [longName] = flag.names;
     this.#values.set(longName, value);
-    this.#set.add(longName);
-    const used = this.#used.get(longName) ?? new Set();
-    this.#used.set(longName, used.add(name));
+    this.#given.add(longName);
+    const used = this.#spellings.get(longName) ?? new Set();
+    this.#spellings.set(longName, used.add(name));
   }
 
   values(): FlagValues {
     for (const { names } of this.#flags) {
-      const [first, second] = names.filter((name) => this.#used.get(names[0])?.has(name));
+      const [first, second] = names.filter((name) => this.#spellings.get(names[0])?.has(name));
       if (first !== undefined && second !== undefined) {
         throw new FlagError(lncliTexts.twoForms(second, first), "twoForms");
       }
     }
-    return new FlagValues(this.#flags, this.#values, this.#set);
+    return new FlagValues(this.#flags, this.#values, this.#given);
   }
 }
 
@@ -148,10 +148,10 @@ function booleanValue(text: string, name: string): boolean {
 
 /**
  * Moves a command's flags in front of its positional arguments, so that users can give them in any
- * order. Other arguments, and everything after `--`, keep their order. Mirrors: urfave/cli v1
+ * order. Positional arguments, and everything after `--`, keep their order. Mirrors: urfave/cli v1
  * reorderArgs.
  */
-export function flagsFirst(flags: readonly Flag[], argv: readonly string[]): string[] {
+export function moveFlagsFirst(flags: readonly Flag[], argv: readonly string[]): string[] {
   const first: string[] = [];
   let args: string[] = [];
   let mayBeValue = false;

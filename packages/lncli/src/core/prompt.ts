@@ -88,6 +88,6 @@ export async function askNewPassword(
 }
 
 async function confirm(prompt: Prompt, password: Buffer): Promise<string | undefined> {
-  const again = await prompt.askHidden("Confirm password: ");
-  return again.equals(password) ? undefined : lncliTexts.passwordMismatch;
+  const confirmation = await prompt.askHidden("Confirm password: ");
+  return confirmation.equals(password) ? undefined : lncliTexts.passwordMismatch;
 }

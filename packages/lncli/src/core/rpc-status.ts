@@ -26,8 +26,9 @@ export function wrapStatus(prefix: string, error: unknown): unknown {
 const startupCommands = ["create", "createwatchonly", "unlock", "changepassword"];
 
 /**
- * Converts an RpcError into the LncliError that lncli prints, rewording two of lnd's errors. Other
- * errors are returned unchanged. Mirrors: lncli actionDecorator.
+ * Converts an RpcError into the LncliError that lncli prints, rewording lnd's "wallet locked" and
+ * "wallet already unlocked" errors. Other errors are returned unchanged. Mirrors: lncli
+ * actionDecorator.
  */
 export function toExitError(
   error: unknown,

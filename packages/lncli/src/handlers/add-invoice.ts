@@ -79,7 +79,7 @@ function parseBlindedPathConfig(flags: FlagValues): lnd.BlindedPathConfigInput |
   const formatError = lncliTexts.unparsableBlindedPaths;
   if (!flags.boolean("blind")) {
     if (!blindedFlags.some((name) => flags.isSet(name))) return undefined;
-    throw new LncliError(formatError(lncliTexts.blindedOptionsAlone));
+    throw new LncliError(formatError(lncliTexts.blindedOptionsWithoutBlind));
   }
   const [minimum, hops, paths, , channels] = blindedFlags;
   const count = (name: typeof minimum | typeof hops | typeof paths) =>

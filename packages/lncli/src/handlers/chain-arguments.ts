@@ -44,7 +44,7 @@ export function spendingFields(flags: FlagValues) {
 /** Parses an outpoint of the form `txid:index`. */
 export function parseOutpoint(text: string) {
   const [txid_str = "", index, more] = text.split(":");
-  if (index === undefined || more !== undefined) throw new LncliError(lncliTexts.outpointForm);
+  if (index === undefined || more !== undefined) throw new LncliError(lncliTexts.invalidOutpoint);
   return { txid_str, output_index: Number(parseUnsigned(index)) };
 }
 
@@ -56,10 +56,10 @@ export function parseChannelPoint(text: string): lnd.ChannelPointInput {
 
 /** Reads a channel point from flags or positional arguments. Mirrors: lncli parseChannelPoint. */
 export function readChannelPoint(flags: FlagValues, args: readonly string[]) {
-  const whole = flags.isSet("chan_point") ? flags.string("chan_point").split(":") : undefined;
+  const pointParts = flags.isSet("chan_point") ? flags.string("chan_point").split(":") : undefined;
   const remaining = [...args];
   const txid = flags.isSet("funding_txid") ? flags.string("funding_txid") : remaining.shift();
-  const [funding_txid_str = txid, index = remaining.shift() ?? "0"] = whole ?? [];
+  const [funding_txid_str = txid, index = remaining.shift() ?? "0"] = pointParts ?? [];
   if (funding_txid_str === undefined) throw new LncliError(lncliTexts.missing("funding txid"));
   const output_index = flags.isSet("output_index")
     ? flags.integer("output_index")
@@ -77,7 +77,10 @@ export function formatChannelPoint(point: lnd.ChannelPoint | null): string {
   return `${formatTxid(point?.funding_txid_bytes)}:${point?.output_index ?? 0}`;
 }
 
-/** Parses a JSON array or object, whichever `example` is, and validates each item. */
+/**
+ * Parses a JSON argument that must have the same shape (array or object) as `example`, and
+ * validates each item.
+ */
 export function parseJsonArgument<T extends object>(
   text: string,
   example: T,

@@ -4,7 +4,7 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc/client";
 import {
-  assertRefused,
+  assertRejected,
   assertSends,
   assertShowsHelp,
   call,
@@ -36,7 +36,7 @@ test("openchannel takes the node and the amounts as flags or as arguments", asyn
     private: true,
   });
   const withMax = "cannot be set if attempting to commit the maximum amount out of the wallet";
-  await assertRefused({
+  await assertRejected({
     openchannel: "node id argument missing",
     "openchannel 02": "either local_amt or fundmax must be specified",
     "openchannel 02 9 --fundmax": `local amount ${withMax}`,
@@ -152,7 +152,7 @@ test("a channel is named by its point, or by its transaction and output, as flag
     chan_point: point,
     action: "AUTO",
   });
-  await assertRefused({
+  await assertRejected({
     closechannel: "funding txid argument missing",
     "updatechanstatus ab 2": 'action must be one of "enable", "disable", or "auto"',
   });
@@ -194,7 +194,7 @@ test("updatechanpolicy changes one channel or all, with inbound fees only as a p
       inbound_fee: { base_fee_msat: -2, fee_rate_ppm: -3 },
     },
   );
-  await assertRefused({
+  await assertRejected({
     "updatechanpolicy 1 0.5": "time_lock_delta argument missing",
     "updatechanpolicy 1 half 40": "unable to decode fee_rate: half",
     "updatechanpolicy 1 0.5 40 --inbound_fee_rate_ppm=-3":
@@ -229,7 +229,7 @@ test("exportchanbackup prints or saves the backup of one channel or of all", asy
     assert.deepEqual([files.get("/backup"), modes.get("/backup")], [bytes(saved), 0o644]);
     assert.equal(stdout, "");
   }
-  await assertRefused({ exportchanbackup: "must specify chan_point if --all isn't set" });
+  await assertRejected({ exportchanbackup: "must specify chan_point if --all isn't set" });
 });
 
 test("a backup to verify or restore is hexadecimal digits or a file", async () => {
@@ -264,7 +264,7 @@ test("peers are connected by key and address, and disconnected by key", async ()
     await assertSends(`disconnect ${given}`, methods.DisconnectPeer, { pub_key: "02" });
   }
   const form = "target address expected in format: pubkey@host:port";
-  await assertRefused({
+  await assertRejected({
     "connect 02": form,
     "connect 02@a@b": form,
     disconnect: "pubkey argument missing",

@@ -14,14 +14,14 @@ export const runSendCoins = callAndPrint(
     const addr = flags.isSet("addr") ? flags.string("addr") : remaining.shift();
     if (addr === undefined) throw new LncliError(lncliTexts.missing("Address"));
     const amount = flags.isSet("amt") ? String(flags.integer("amt")) : remaining.shift();
-    const isAll = flags.boolean("sweepall");
-    if (amount === undefined && !isAll) throw new LncliError(lncliTexts.missing("Amount"));
+    const sweepsAll = flags.boolean("sweepall");
+    if (amount === undefined && !sweepsAll) throw new LncliError(lncliTexts.missing("Amount"));
     const satoshis = parseInteger(amount ?? "0", lncliTexts.undecodableAmount);
-    if (isAll && satoshis !== 0n) throw new LncliError(lncliTexts.amountWithSweep);
+    if (sweepsAll && satoshis !== 0n) throw new LncliError(lncliTexts.amountWithSweep);
     return {
       addr,
       amount: String(satoshis),
-      send_all: isAll,
+      send_all: sweepsAll,
       outpoints: flags.list("utxo").map(parseOutpoint),
       ...spendingFields(flags),
     };
@@ -45,7 +45,7 @@ export const runEstimateFee = callAndPrint(
   }),
 );
 
-/** The enum values of lnd's address types, because `listunspent` prints numbers. */
+/** The numeric values of lnd's address types, which `listunspent` prints instead of the names. */
 const typeNumbers: { readonly [name: string]: number } = {
   WITNESS_PUBKEY_HASH: 0,
   NESTED_PUBKEY_HASH: 1,

@@ -6,7 +6,7 @@ import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc/client";
 import {
   adminMacaroon,
-  assertRefused,
+  assertRejected,
   assertSends,
   assertShowsHelp,
   call,
@@ -33,7 +33,7 @@ test("constrainmacaroon adds each restriction as a caveat, without a node", asyn
     assert.deepEqual(caveatsOf(files.get("/bound")), caveats);
     assert.deepEqual([stdout, dialled], ["Macaroon saved to /bound\n", []]);
   }
-  await assertRefused({
+  await assertRejected({
     "constrainmacaroon /lnd/admin /b --timeout 9223372036854775808":
       "timeout must be greater than 0",
     "constrainmacaroon /lnd/admin /b --custom_caveat_name a --custom_caveat_condition b\tc":
@@ -53,7 +53,7 @@ test("printmacaroon escapes its JSON as Go does, and refuses an id that is not l
     const macaroon = { ...parseMacaroon(adminMacaroon), id: Buffer.from(id, "hex") };
     return `printmacaroon ${serialiseMacaroon(macaroon).toString("hex")}`;
   };
-  await assertRefused({ [withId("0203")]: "invalid macaroon version: 0203" });
+  await assertRejected({ [withId("0203")]: "invalid macaroon version: 0203" });
   const { stderr } = await runScripted(withId("03ff"));
   assert.match(stderr, /^\[lncli\] unable to decode macaroon version: /);
   await assertShowsHelp("printmacaroon");
@@ -70,7 +70,7 @@ test("bakemacaroon prints or saves what the node bakes; with a root key it asks 
   assert.equal(saved.stdout, "Macaroon saved to /new\n");
   const offline = await runScripted(`bakemacaroon info:read --root_key ${"00".repeat(32)}`);
   assert.deepEqual([offline.stdout, offline.dialled], [`${macaroon}\n`, []]);
-  await assertRefused({ "bakemacaroon a:b:c": "unable to parse permission tuple: a:b:c" });
+  await assertRejected({ "bakemacaroon a:b:c": "unable to parse permission tuple: a:b:c" });
   await assertSends("deletemacaroonid 7", DeleteMacaroonID, { root_key_id: 7 });
   await assertShowsHelp("bakemacaroon", "deletemacaroonid", "deletemacaroonid 1 2");
 });

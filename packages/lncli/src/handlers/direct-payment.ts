@@ -63,8 +63,8 @@ function readPaymentHash({ flags, terminal }: CommandContext, args: string[]) {
 }
 
 /**
- * Parses `--route_hints`. The error for a non-array matches Go's json.Unmarshal. Other errors are
- * our own.
+ * Parses `--route_hints`. The error for a non-array matches Go's json.Unmarshal, and the other
+ * error messages are leaderlab's own.
  */
 function parseRouteHints(text: string): readonly lnd.RouteHintInput[] {
   let hints: unknown;
@@ -79,5 +79,5 @@ function parseRouteHints(text: string): readonly lnd.RouteHintInput[] {
   if (Array.isArray(hints)) return hints;
   if (hints === null) return [];
   const kind = typeof hints === "boolean" ? "bool" : typeof hints;
-  throw new LncliError(lncliTexts.invalidRouteHints(lncliTexts.noRouteHints(kind)));
+  throw new LncliError(lncliTexts.invalidRouteHints(lncliTexts.routeHintsNotArray(kind)));
 }

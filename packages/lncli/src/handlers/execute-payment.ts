@@ -88,12 +88,12 @@ async function confirmFeeLimit(
   signal: AbortSignal,
 ): Promise<bigint> {
   const { connection, flags, terminal } = call;
-  const given = BigInt(request.amt ?? 0);
+  const explicitAmount = BigInt(request.amt ?? 0);
   const { payment_request: pay_req = "" } = request;
-  if (pay_req === "") return readFeeLimit(flags, given);
+  if (pay_req === "") return readFeeLimit(flags, explicitAmount);
   const { DecodePayReq } = lnd.lightning.methods;
   const decoded = await connection.unary(DecodePayReq, { pay_req }, signal);
-  const amount = decoded.num_satoshis === "0" ? given : BigInt(decoded.num_satoshis);
+  const amount = decoded.num_satoshis === "0" ? explicitAmount : BigInt(decoded.num_satoshis);
   const feeLimit = readFeeLimit(flags, amount);
   if (flags.boolean("force")) return feeLimit;
   terminal.out(

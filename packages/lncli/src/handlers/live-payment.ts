@@ -23,16 +23,16 @@ export async function showLivePayment(
     names.set(pub_key, name);
     return name;
   };
-  let shownLines: number | undefined;
+  let printedLines: number | undefined;
   for await (const payment of payments) {
     if (isJson) {
-      if (shownLines !== undefined) terminal.out("\n");
-      shownLines = 0;
+      if (printedLines !== undefined) terminal.out("\n");
+      printedLines = 0;
       printReply(terminal, "lnrpc.Payment", payment);
     } else {
       const table = await paymentTable(payment, getAlias);
-      terminal.out(`${eraseLine.repeat(shownLines ?? 0)}${table}`);
-      shownLines = table.split("\n").length - 1;
+      terminal.out(`${eraseLine.repeat(printedLines ?? 0)}${table}`);
+      printedLines = table.split("\n").length - 1;
     }
     if (payment.status !== "IN_FLIGHT" && payment.status !== "INITIATED") return payment;
   }

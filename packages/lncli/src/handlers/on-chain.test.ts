@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lnd from "@leaderlab/proto/lnd";
 import {
-  assertRefused,
+  assertRejected,
   assertSends,
   assertShowsHelp,
   reply,
@@ -31,7 +31,7 @@ test("sendcoins takes the address and the amount as flags or as arguments", asyn
       label: "rent",
     },
   );
-  await assertRefused({
+  await assertRejected({
     sendcoins: "Address argument missing",
     "sendcoins bc1": "Amount argument missing",
     "sendcoins bc1 5 --sweepall":
@@ -58,7 +58,7 @@ test("sendmany and estimatefee take whole satoshis by address, as a JSON object"
     inputs: [coin],
   });
   for (const json of ["{", "[1]", "7", "null", '{"a":1.5}', '{"a":"1"}']) {
-    await assertRefused({ [`sendmany ${json}`]: 'expected JSON such as {"ADDRESS":50000}' });
+    await assertRejected({ [`sendmany ${json}`]: 'expected JSON such as {"ADDRESS":50000}' });
   }
 });
 
@@ -114,7 +114,7 @@ test("wallet psbt fund takes a template or outputs, and by default aims at six b
   const fund = "wallet psbt fund --template_psbt AQ==";
   await assertSends(`${fund} --conf_target 1`, FundPsbt, { ...template, target_conf: 1 });
   await assertSends(`${fund} --sat_per_vbyte 2`, FundPsbt, { ...template, sat_per_vbyte: 2 });
-  await assertRefused({
+  await assertRejected({
     [`${fund} --conf_target 1 --sat_per_vbyte 2`]:
       "either conf_target or sat_per_vbyte should be set, but not both",
     "wallet psbt fund --inputs [1]": 'expected JSON such as ["TXID:0"]',

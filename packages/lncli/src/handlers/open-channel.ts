@@ -128,7 +128,7 @@ function channelOptions(flags: FlagValues): lnd.OpenChannelRequestInput {
 function buildFundingShim({ flags, terminal }: CommandContext): lnd.FundingShimInput | undefined {
   const no_publish = flags.boolean("no_publish");
   if (!flags.boolean("psbt")) {
-    if (no_publish) throw new LncliError(lncliTexts.noPublishAlone);
+    if (no_publish) throw new LncliError(lncliTexts.noPublishWithoutPsbt);
     return undefined;
   }
   if (flags.boolean("fundmax")) throw new LncliError(lncliTexts.notWithFundMax("psbt"));
@@ -137,8 +137,8 @@ function buildFundingShim({ flags, terminal }: CommandContext): lnd.FundingShimI
 }
 
 /**
- * Prompts for the funded PSBT and then the signed one. Any failure cancels the funding flow. The
- * prompts are our own.
+ * Prompts for the funded PSBT and then the signed PSBT. Any failure cancels the funding flow. The
+ * prompt texts differ from lncli's.
  */
 async function askForFunding(
   { terminal, connection }: CommandContext,
@@ -173,11 +173,11 @@ async function askForFunding(
     );
   } catch (error) {
     prompt.print(`\nCanceling PSBT funding flow for pending channel ID ${id}.`);
-    const limit = new AbortController();
-    const timer = terminal.clock.setTimer(cancelTimeoutMs, () => limit.abort());
+    const cancelTimeout = new AbortController();
+    const timer = terminal.clock.setTimer(cancelTimeoutMs, () => cancelTimeout.abort());
     // Ignore a failure here and report the original error. An uncancelled funding flow times out.
     await connection
-      .unary(FundingStateStep, { shim_cancel: { pending_chan_id } }, limit.signal)
+      .unary(FundingStateStep, { shim_cancel: { pending_chan_id } }, cancelTimeout.signal)
       .catch(() => {});
     timer.cancel();
     throw error;
@@ -196,9 +196,9 @@ function readTarget({ flags, args }: CommandContext) {
     return next === undefined ? undefined : parseInteger(next, lncliTexts.undecodableAmount);
   };
   const local = readAmount("local_amt");
-  const isMax = flags.boolean("fundmax");
-  if (local === undefined && !isMax) throw new LncliError(lncliTexts.noLocalAmount);
-  if (local && isMax) throw new LncliError(lncliTexts.notWithFundMax("local amount"));
+  const isFundMax = flags.boolean("fundmax");
+  if (local === undefined && !isFundMax) throw new LncliError(lncliTexts.noLocalAmount);
+  if (local && isFundMax) throw new LncliError(lncliTexts.notWithFundMax("local amount"));
   const pushed = readAmount("push_amt") ?? 0n;
   return { node, amounts: { local_funding_amount: String(local ?? 0n), push_sat: String(pushed) } };
 }

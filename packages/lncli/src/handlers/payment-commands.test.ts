@@ -5,7 +5,7 @@ import { createSeededRandom, createVirtualClock } from "@leaderlab/clock";
 import * as lnd from "@leaderlab/proto/lnd";
 import { RpcError } from "@leaderlab/rpc/client";
 import {
-  assertRefused,
+  assertRejected,
   assertSends,
   assertShowsHelp,
   call,
@@ -75,7 +75,7 @@ test("the flags of a payment reach its request, in lnd's units", async () => {
   }
   const noHints = (kind: string) =>
     `error unmarshaling route_hints json: json: cannot unmarshal ${kind} into Go value of type []*lnrpc.RouteHint`;
-  await assertRefused({
+  await assertRejected({
     "sendpayment --amt 5": "destination txid argument missing",
     [`${send} --timeout 0s`]: "payment timeout must be greater than zero",
     [`${send} --max_shard_size_sat 1 --max_shard_size_msat 1`]:
@@ -209,7 +209,7 @@ test("invoices take their amount, preimage and hash as flags or as arguments", a
   await assertSends("settleinvoice 01", SettleInvoice, { preimage: one });
   await assertSends("cancelinvoice 01", CancelInvoice, { payment_hash: one });
   await assertShowsHelp("addholdinvoice");
-  await assertRefused({
+  await assertRejected({
     "addinvoice 0x5":
       'unable to decode amt argument: strconv.ParseInt: parsing "0x5": invalid syntax',
     "addinvoice 9223372036854775808":
@@ -230,7 +230,7 @@ test("queryroutes asks for a route within a fixed or a relative fee limit", asyn
   for (const [given, fields] of Object.entries(cases)) {
     await assertSends(`queryroutes ${given}`, methods.QueryRoutes, { ...query, ...fields });
   }
-  await assertRefused({
+  await assertRejected({
     queryroutes: "dest argument missing",
     "queryroutes 02": "amt argument missing",
     "queryroutes 02 5 --fee_limit 1 --fee_limit_percent 1":
@@ -253,7 +253,7 @@ test("a route is built from hops, and its fee is estimated for a node or a payme
     timeout: 60,
   });
   await assertSends("resetmc", lnd.router.methods.ResetMissionControl, {});
-  await assertRefused({
+  await assertRejected({
     buildroute: "hops required",
     [estimate]: "fee estimation arguments missing",
     [`${estimate} --dest 02 --pay_req lnbc`]: "either dest or pay_req can be set",

@@ -11,11 +11,11 @@ export function readPaymentRequest({
 }: Pick<CommandContext, "flags" | "args">): string {
   const text = flags.isSet("pay_req") ? flags.string("pay_req") : args[0];
   if (text === undefined) throw new LncliError(lncliTexts.missing("pay_req"));
-  return withoutScheme(text);
+  return stripLightningPrefix(text);
 }
 
 /** Strips a `lightning:` prefix. Mirrors: lncli StripPrefix. */
-export function withoutScheme(text: string): string {
+export function stripLightningPrefix(text: string): string {
   const scheme = "lightning:";
   return goTrimSpace(text.startsWith(scheme) ? text.slice(scheme.length) : text);
 }

@@ -5,7 +5,7 @@ import type { FlagValues } from "../core/flag.ts";
 import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { callAndPrint } from "./call-and-print.ts";
 import { parsePublicKey } from "./channels.ts";
-import { withoutScheme } from "./payment-request.ts";
+import { stripLightningPrefix } from "./payment-request.ts";
 
 /** `lncli queryroutes` */
 export const runQueryRoutes = callAndPrint(
@@ -101,7 +101,7 @@ export const runEstimateRouteFee = callAndPrint(
     }
     if (!flags.isSet("pay_req")) throw new LncliError(lncliTexts.estimateMissing);
     const timeout = Number(flags.duration("timeout") / 1_000_000_000n);
-    return { payment_request: withoutScheme(flags.string("pay_req")), timeout };
+    return { payment_request: stripLightningPrefix(flags.string("pay_req")), timeout };
   },
 );
 

@@ -2,12 +2,12 @@ import type { routerrpc } from "@leaderlab/proto/lnd";
 import type { CommandContext, CommandHandler } from "../core/command.ts";
 import { directPayment } from "./direct-payment.ts";
 import { executePayment } from "./execute-payment.ts";
-import { readPaymentAddress, readPaymentRequest, withoutScheme } from "./payment-request.ts";
+import { readPaymentAddress, readPaymentRequest, stripLightningPrefix } from "./payment-request.ts";
 
 /** `lncli payinvoice` */
 export const runPayInvoice: CommandHandler = async (call) => {
   const payment_request = readPaymentRequest(call);
-  await executePayment(call, { ...requestedPayment(call), payment_request });
+  await executePayment(call, { ...invoicePaymentFields(call), payment_request });
 };
 
 /** `lncli sendpayment`, which pays either a payment request or a node directly. */
@@ -16,12 +16,12 @@ export const runSendPayment: CommandHandler = async (call) => {
   if (args.length === 0 && flags.count === 0) return showHelp();
   void call.connection; // Report a missing macaroon before missing arguments.
   if (!flags.isSet("pay_req")) return executePayment(call, directPayment(call));
-  const payment_request = withoutScheme(flags.string("pay_req"));
+  const payment_request = stripLightningPrefix(flags.string("pay_req"));
   const payment_addr = readPaymentAddress(flags);
-  return executePayment(call, { ...requestedPayment(call), payment_request, payment_addr });
+  return executePayment(call, { ...invoicePaymentFields(call), payment_request, payment_addr });
 };
 
-function requestedPayment({ flags }: CommandContext): routerrpc.SendPaymentRequestInput {
+function invoicePaymentFields({ flags }: CommandContext): routerrpc.SendPaymentRequestInput {
   return {
     amt: String(flags.integer("amt")),
     amp: flags.boolean("amp"),

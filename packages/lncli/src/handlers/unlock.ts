@@ -6,23 +6,22 @@ import { LncliError, lncliTexts } from "../core/lncli-texts.ts";
 import { Prompt } from "../core/prompt.ts";
 
 /**
- * `lncli unlock`. It waits for the LOCKED state, which on a follower means until it is elected,
- * then unlocks the wallet and waits until that has taken effect. Mirrors: lncli unlock since lnd
- * 0.21.
+ * `lncli unlock` waits for the LOCKED state, unlocks the wallet, and waits until it is unlocked. A
+ * follower does not reach LOCKED until it is elected. Mirrors: lncli unlock since lnd 0.21.
  */
 export const runUnlock: CommandHandler = async (call) => {
   const { terminal, flags, connection } = call;
   const signal = terminal.cancelOnSignal();
   const wallet_password = await readPassword(call, new Prompt(terminal, signal));
   const recovery_window = recoveryWindow(call);
-  await untilState(call, signal, ["LOCKED"]);
+  await waitForState(call, signal, ["LOCKED"]);
   const request = {
     wallet_password,
     recovery_window,
     stateless_init: flags.boolean("stateless_init"),
   };
   await connection.unary(lnd.walletUnlocker.methods.UnlockWallet, request, signal);
-  await untilState(call, signal, unlockedStates);
+  await waitForState(call, signal, unlockedStates);
   terminal.out("\nlnd successfully unlocked!\n");
 };
 
@@ -54,10 +53,10 @@ function recoveryWindow({ flags, args }: CommandContext): number {
 }
 
 /**
- * Waits indefinitely for one of the states, printing each one. Returns at once if the node has no
- * State service.
+ * Waits indefinitely for one of the `wanted` states, printing every state that the node reports.
+ * Returns at once if the node has no State service.
  */
-async function untilState(
+async function waitForState(
   { connection, terminal }: CommandContext,
   signal: AbortSignal,
   wanted: readonly lnd.WalletState[],
@@ -71,9 +70,9 @@ async function untilState(
       if (unlockedStates.includes(state)) throw new LncliError(lncliTexts.alreadyUnlocked);
     }
   } catch (error) {
-    const isSkipped =
+    const lacksStateService =
       error instanceof RpcError && (error.code === "UNIMPLEMENTED" || error.code === "UNAVAILABLE");
-    if (isSkipped) return;
+    if (lacksStateService) return;
     throw error;
   }
   throw new LncliError(lncliTexts.shutDownEarly);

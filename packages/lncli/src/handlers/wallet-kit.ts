@@ -13,7 +13,7 @@ import {
 } from "./chain-arguments.ts";
 
 const { methods } = walletKit;
-const defaultTarget = 6;
+const defaultConfTarget = 6;
 
 /** `lncli wallet bumpfee` */
 export const runBumpFee = callAndPrint(
@@ -47,7 +47,9 @@ export const runFundPsbt: CommandHandler = async ({ flags, connection, terminal,
   const psbt = Buffer.from(flags.string("template_psbt"), "base64");
   const request = {
     ...(psbt.length > 0 ? { psbt } : { raw }),
-    ...(sat_per_vbyte === "0" ? { target_conf: target_conf || defaultTarget } : { sat_per_vbyte }),
+    ...(sat_per_vbyte === "0"
+      ? { target_conf: target_conf || defaultConfTarget }
+      : { sat_per_vbyte }),
     ...confirmationFields(flags),
     ...strategyFields(flags),
   };

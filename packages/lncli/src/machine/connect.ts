@@ -17,7 +17,7 @@ export function connect(options: ConnectionOptions, clock: Clock): Connection {
     return { metadata, ...(signal !== undefined && { signal }) };
   };
   const translate = (error: unknown, signal: AbortSignal | undefined) =>
-    withDialReason(error, signal, () => dialFailure(options, clock));
+    translateTransportError(error, signal, () => dialFailure(options, clock));
   return {
     async unary(method, request, signal) {
       try {
@@ -65,10 +65,10 @@ const transportErrors = {
 } as const;
 
 /** Translates a grpc-js transport error into grpc-go's. */
-async function withDialReason(
+async function translateTransportError(
   error: unknown,
   signal: AbortSignal | undefined,
-  explain: () => Promise<string | undefined>,
+  diagnose: () => Promise<string | undefined>,
 ): Promise<unknown> {
   if (signal?.aborted) return new RpcError("CANCELLED", lncliTexts.canceled);
   if (!(error instanceof RpcError)) return error;
@@ -77,5 +77,5 @@ async function withDialReason(
   }
   if (error.code !== "UNAVAILABLE" || !transportErrors.notConnected.test(error.message))
     return error;
-  return new RpcError("UNAVAILABLE", (await explain()) ?? lncliTexts.connectionLost);
+  return new RpcError("UNAVAILABLE", (await diagnose()) ?? lncliTexts.connectionLost);
 }

@@ -15,8 +15,8 @@ const stepTimeoutMs = 5000;
 
 /**
  * Diagnoses a failed connection and returns grpc-go's error message, or undefined if connecting now
- * succeeds. It redials step by step, because grpc-js words its errors differently and omits part of
- * the cause.
+ * succeeds. It redials step by step, because grpc-js's error messages differ from grpc-go's and
+ * omit part of the cause.
  */
 export async function dialFailure(
   { server, tls }: Pick<ConnectionOptions, "server" | "tls">,
@@ -51,7 +51,7 @@ async function dial(server: RpcServer, clock: Clock, sockets: Socket[]): Promise
   sockets.push(socket);
   const target = isUnix ? `unix ${server.path}` : `tcp ${formatAddress(server, address)}`;
   try {
-    await connected(socket, "connect", clock);
+    await waitForEvent(socket, "connect", clock);
     return socket;
   } catch (error) {
     const isTimeout = error === timedOut;
@@ -105,7 +105,7 @@ async function tlsHandshake(socket: Socket, { server, tls, clock, sockets }: Han
   });
   sockets.push(secure);
   try {
-    await connected(secure, "secureConnect", clock);
+    await waitForEvent(secure, "secureConnect", clock);
   } catch (error) {
     throw new DialError(lncliTexts.handshake(handshakeReason(error)));
   }
@@ -146,7 +146,7 @@ function handshakeReason(error: unknown): string {
 const timedOut = new Error("timed out");
 
 /** Waits for a socket event. Rejects with the socket's error or with `timedOut`. */
-function connected(
+function waitForEvent(
   socket: Socket,
   event: "connect" | "secureConnect",
   clock: Clock,

@@ -4,7 +4,7 @@ import { systemEnvironment } from "@leaderlab/lnd-sim/environment";
 import type { LncliMachine } from "../core/lncli-terminal.ts";
 import { pemCertificates } from "./pem-certificates.ts";
 
-/** The limit for certificates, macaroons and channel backups. It also stops endless devices. */
+/** The size limit for certificates, macaroons and backups, which also guards against /dev/zero. */
 const maxFileBytes = 64 * 1024 * 1024;
 
 /** The real file system and network. */

@@ -76,6 +76,6 @@ function describeUnknownAuthority(
   const reason = isRsa ? "crypto/rsa: verification error" : lncliTexts.ecdsaMismatch;
   const [, name] =
     /^CN=(.*)$/m.exec(candidate.subject) ?? /^O=(.*)$/m.exec(candidate.subject) ?? [];
-  const shown = name ?? `serial:${BigInt(`0x${candidate.serialNumber}`)}`;
-  return lncliTexts.otherAuthority(goQuote(reason), goQuote(shown));
+  const displayName = name ?? `serial:${BigInt(`0x${candidate.serialNumber}`)}`;
+  return lncliTexts.otherAuthority(goQuote(reason), goQuote(displayName));
 }

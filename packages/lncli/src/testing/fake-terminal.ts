@@ -3,8 +3,8 @@ import type { LncliTerminal } from "../core/lncli-terminal.ts";
 import { thisMachine } from "../machine/this-machine.ts";
 import { runLncli } from "../run-lncli.ts";
 
-type EndSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
-type ProcessExit = { readonly code: number } | { readonly signal: EndSignal };
+type TerminationSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
+type ProcessExit = { readonly code: number } | { readonly signal: TerminationSignal };
 
 export interface FakeTerminalOptions {
   readonly clock?: Clock;
@@ -24,15 +24,15 @@ export interface FakeTerminal extends LncliTerminal {
   /** Everything written to standard output. */
   readonly stdout: string;
   readonly stderr: string;
-  /** What a user would see: both output streams, plus echoed input. */
+  /** The terminal's transcript: both output streams interleaved with the echoed input. */
   readonly seen: string;
-  onSignal(listener: (signal: EndSignal) => void): void;
+  onSignal(listener: (signal: TerminationSignal) => void): void;
   onExit(): void;
   end(ending: ProcessExit): void;
-  /** How the process was forced to exit before its command finished, if it was. */
+  /** The exit code or signal passed to `end`, if the process was forced to exit early. */
   readonly forced: ProcessExit | undefined;
   /** Sends the process a signal. */
-  signal(signal: EndSignal): void;
+  signal(signal: TerminationSignal): void;
   /** Resolves when standard output contains this text. */
   shows(text: string): Promise<void>;
 }
@@ -40,7 +40,7 @@ export interface FakeTerminal extends LncliTerminal {
 /** Creates a fake terminal. */
 export function createFakeTerminal(options: FakeTerminalOptions = {}): FakeTerminal {
   const written = { stdout: "", stderr: "", seen: "" };
-  const signalListeners: ((signal: EndSignal) => void)[] = [];
+  const signalListeners: ((signal: TerminationSignal) => void)[] = [];
   const watchers = new Set<() => void>();
   let forced: ProcessExit | undefined;
   const write = (stream: "stdout" | "stderr", text: string) => {

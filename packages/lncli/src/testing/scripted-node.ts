@@ -92,7 +92,10 @@ function scriptedConnection(
   calls: ReceivedCall[],
 ): Omit<Connection, "close"> {
   const remaining = [...replies];
-  function* answer<T extends MethodTypes>(method: MethodDefinition<T>, request: T["requestInput"]) {
+  function* respond<T extends MethodTypes>(
+    method: MethodDefinition<T>,
+    request: T["requestInput"],
+  ) {
     calls.push(call(method, request));
     const index = remaining.findIndex(({ path }) => path === method.path);
     for (const message of index < 0 ? [] : (remaining.splice(index, 1)[0]?.messages ?? [])) {
@@ -102,9 +105,9 @@ function scriptedConnection(
   }
   return {
     unary: async (method, request) =>
-      answer(method, request).next().value ?? method.decodeResponse(Buffer.alloc(0)),
+      respond(method, request).next().value ?? method.decodeResponse(Buffer.alloc(0)),
     async *serverStream(method, request) {
-      yield* answer(method, request);
+      yield* respond(method, request);
     },
   };
 }
@@ -122,7 +125,7 @@ export async function assertSends<T extends MethodTypes>(
 }
 
 /** Asserts that each command line fails with its message, and calls no node. */
-export async function assertRefused(messages: Readonly<Record<string, string>>): Promise<void> {
+export async function assertRejected(messages: Readonly<Record<string, string>>): Promise<void> {
   for (const [line, message] of Object.entries(messages)) {
     const { code, stderr, calls } = await runScripted(line);
     assert.deepEqual([line, code, stderr, calls], [line, 1, `[lncli] ${message}\n`, []]);

@@ -8,10 +8,8 @@ export type Fields = Record<string, unknown>;
 
 /** The codec for a single value of any type. */
 export interface ValueCodec extends Pick<ScalarCodec, "wireType" | "unset" | "write"> {
-  /**
-   * Reads a value. If a message field occurs repeatedly on the wire, it is merged into `earlier`.
-   */
-  readonly read: (reader: WireReader, earlier?: unknown) => unknown;
+  /** Reads a value. If a message field occurs again on the wire, it is merged into `previous`. */
+  readonly read: (reader: WireReader, previous?: unknown) => unknown;
   /** Creates the default value, for a map entry that has none. */
   readonly create: () => unknown;
   /** Whether a value is the default. Defaults are only written for oneof members. */

@@ -56,9 +56,9 @@ class MessageCodec implements ValueCodec {
     this.#getCodec = getCodec;
   }
 
-  readFields(reader: WireReader, earlier?: Fields): Fields {
+  readFields(reader: WireReader, previous?: Fields): Fields {
     const { readers } = this.#table;
-    const message = earlier ?? this.create();
+    const message = previous ?? this.create();
     while (reader.hasMore) {
       const start = reader.at;
       const read = readers.get(reader.tag());
@@ -86,9 +86,9 @@ class MessageCodec implements ValueCodec {
 
   readonly isUnset = () => false;
 
-  read(reader: WireReader, earlier?: unknown): unknown {
+  read(reader: WireReader, previous?: unknown): unknown {
     const outer = reader.open();
-    const message = this.readFields(reader, (earlier ?? undefined) as Fields | undefined);
+    const message = this.readFields(reader, (previous ?? undefined) as Fields | undefined);
     reader.close(outer);
     return message;
   }

@@ -13,7 +13,8 @@ const unexpectedGroupEnd = "proto: unexpected end of group";
 const invalidUtf8 = "string field contains invalid UTF-8";
 const tooDeep = "maximum nesting depth exceeded";
 /**
- * The nesting limit. etcd has none, but this exceeds any transaction that it accepts by default.
+ * The maximum nesting depth. etcd has no such limit, but this one is deeper than any transaction
+ * that etcd accepts by default.
  */
 const maxDepth = 1000;
 const wireTypes = { varint: 0, fixed64: 1, bytes: 2, groupStart: 3, groupEnd: 4, fixed32: 5 };
@@ -34,9 +35,7 @@ export interface GoNames {
   readonly skipsMistyped?: true;
 }
 
-/**
- * The names to use with google.golang.org/protobuf's behaviour, whose errors do not name fields.
- */
+/** Placeholder names for imitating google.golang.org/protobuf, whose errors do not name fields. */
 export const unnamed: GoNames = { message: "Message", fields: {}, skipsMistyped: true };
 
 /**
@@ -48,7 +47,7 @@ export const unnamed: GoNames = { message: "Message", fields: {}, skipsMistyped:
 export class WireReader {
   readonly #bytes: Buffer;
   readonly #isStandard: boolean;
-  #at = 0;
+  #offset = 0;
   /** The end offset of the message being read. */
   #end: number;
   #depth = 0;
@@ -64,7 +63,7 @@ export class WireReader {
 
   /** Whether the current message has more fields. */
   get hasMore(): boolean {
-    return this.#at < this.#end;
+    return this.#offset < this.#end;
   }
 
   /**
@@ -72,9 +71,9 @@ export class WireReader {
    * field.
    */
   tag(): number {
-    const first = this.#bytes[this.#at] as number;
+    const first = this.#bytes[this.#offset] as number;
     if (first < 0x80) {
-      this.#at += 1;
+      this.#offset += 1;
       return first;
     }
     this.#varint();
@@ -86,7 +85,7 @@ export class WireReader {
 
   /** Reads an int64 as a decimal string. */
   int64(): string {
-    if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#at++] as number] as string;
+    if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#offset++] as number] as string;
     this.#varint();
     const [low, high] = [this.#low, this.#high];
     if (high < 0x20_0000) return String(high * two32 + low);
@@ -95,7 +94,7 @@ export class WireReader {
 
   /** Reads a uint64 as a decimal string. */
   uint64(): string {
-    if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#at++] as number] as string;
+    if (this.#isSingleByte()) return shortDigits[this.#bytes[this.#offset++] as number] as string;
     this.#varint();
     const [low, high] = [this.#low, this.#high];
     if (high < 0x20_0000) return String(high * two32 + low);
@@ -103,19 +102,19 @@ export class WireReader {
   }
 
   int32(): number {
-    if (this.#isSingleByte()) return this.#bytes[this.#at++] as number;
+    if (this.#isSingleByte()) return this.#bytes[this.#offset++] as number;
     this.#varint();
     return this.#low | 0;
   }
 
   uint32(): number {
-    if (this.#isSingleByte()) return this.#bytes[this.#at++] as number;
+    if (this.#isSingleByte()) return this.#bytes[this.#offset++] as number;
     this.#varint();
     return this.#low;
   }
 
   bool(): boolean {
-    if (this.#isSingleByte()) return this.#bytes[this.#at++] !== 0;
+    if (this.#isSingleByte()) return this.#bytes[this.#offset++] !== 0;
     this.#varint();
     return this.#low !== 0 || this.#high !== 0;
   }
@@ -167,16 +166,16 @@ export class WireReader {
   bytes(): Buffer {
     const length = this.#length();
     if (length === 0) return empty;
-    const from = this.#at;
-    this.#at += length;
-    return this.#bytes.subarray(from, this.#at);
+    const from = this.#offset;
+    this.#offset += length;
+    return this.#bytes.subarray(from, this.#offset);
   }
 
   text(): string {
     const length = this.#length();
-    const from = this.#at;
-    this.#at += length;
-    return this.#bytes.toString("utf8", from, this.#at);
+    const from = this.#offset;
+    this.#offset += length;
+    return this.#bytes.toString("utf8", from, this.#offset);
   }
 
   /** Reads a string, and throws unless it is valid UTF-8. */
@@ -191,7 +190,7 @@ export class WireReader {
     if (this.#depth >= maxDepth) throw new WireError(tooDeep);
     const outer = this.#end;
     const length = this.#length();
-    this.#end = this.#at + length;
+    this.#end = this.#offset + length;
     this.#depth += 1;
     return outer;
   }
@@ -207,9 +206,9 @@ export class WireReader {
    */
   packed<T>(read: () => T, into: T[]): void {
     const outer = this.#end;
-    const end = this.#length() + this.#at;
+    const end = this.#length() + this.#offset;
     if (this.#isStandard) this.#end = end;
-    while (this.#at < end) into.push(read());
+    while (this.#offset < end) into.push(read());
     this.#end = outer;
   }
 
@@ -219,7 +218,7 @@ export class WireReader {
     let key = "";
     let value: T | undefined;
     while (this.hasMore) {
-      const start = this.#at;
+      const start = this.#offset;
       const tag = this.tag();
       if (tag === mapKeyTag) key = this.utf8();
       else if (tag === mapValueTag) {
@@ -231,7 +230,7 @@ export class WireReader {
     // A missing value is an empty message.
     if (value === undefined) {
       const end = this.#end;
-      this.#end = this.#at;
+      this.#end = this.#offset;
       value = readValue();
       this.#end = end;
     }
@@ -246,7 +245,7 @@ export class WireReader {
 
   /** Skips the unknown field at `start`. Throws if it is a known field with the wrong wire type. */
   skip(start: number, names: GoNames): void {
-    this.#at = start;
+    this.#offset = start;
     this.#varint();
     const wireType = this.#low & 7;
     const wide = (BigInt(this.#high) << 32n) | BigInt(this.#low);
@@ -262,18 +261,18 @@ export class WireReader {
     if (known !== undefined && names.skipsMistyped !== true) {
       throw new WireError(`proto: wrong wireType = ${wireType} for field ${known}`);
     }
-    this.#at = start;
+    this.#offset = start;
     this.#skipField();
   }
 
   /** The current offset, to pass to `skip`. */
   get at(): number {
-    return this.#at;
+    return this.#offset;
   }
 
   #skipField(): void {
     const groups: number[] = [];
-    while (this.#at < this.#end) {
+    while (this.#offset < this.#end) {
       this.#varint();
       const wireType = this.#low & 7;
       switch (wireType) {
@@ -281,11 +280,11 @@ export class WireReader {
           this.#varint();
           break;
         case wireTypes.fixed64:
-          this.#at += 8;
+          this.#offset += 8;
           break;
         case wireTypes.bytes:
           this.#varint();
-          this.#at += this.#signedLength();
+          this.#offset += this.#signedLength();
           break;
         case wireTypes.groupStart:
           groups.push(this.#low >>> 3);
@@ -298,13 +297,13 @@ export class WireReader {
           break;
         }
         case wireTypes.fixed32:
-          this.#at += 4;
+          this.#offset += 4;
           break;
         default:
           throw new WireError(`proto: illegal wireType ${wireType}`);
       }
       if (groups.length > 0) continue;
-      if (this.#at > this.#end) break;
+      if (this.#offset > this.#end) break;
       return;
     }
     throw new WireError(unexpectedEnd);
@@ -312,23 +311,23 @@ export class WireReader {
 
   /** Consumes `length` bytes and returns their offset. */
   #take(length: number): number {
-    if (length > this.#end - this.#at) throw new WireError(unexpectedEnd);
-    this.#at += length;
-    return this.#at - length;
+    if (length > this.#end - this.#offset) throw new WireError(unexpectedEnd);
+    this.#offset += length;
+    return this.#offset - length;
   }
 
   #isSingleByte(): boolean {
-    return this.#at < this.#end && (this.#bytes[this.#at] as number) < 0x80;
+    return this.#offset < this.#end && (this.#bytes[this.#offset] as number) < 0x80;
   }
 
   #length(): number {
     let length: number;
-    if (this.#isSingleByte()) length = this.#bytes[this.#at++] as number;
+    if (this.#isSingleByte()) length = this.#bytes[this.#offset++] as number;
     else {
       this.#varint();
       length = this.#signedLength();
     }
-    if (length > this.#end - this.#at) throw new WireError(unexpectedEnd);
+    if (length > this.#end - this.#offset) throw new WireError(unexpectedEnd);
     return length;
   }
 
@@ -339,7 +338,7 @@ export class WireReader {
   #signedLength(): number {
     const [low, high] = [this.#low, this.#high];
     if (high === 0) return low;
-    const overflows = high === 0x7fff_ffff && low + this.#at >= two32;
+    const overflows = high === 0x7fff_ffff && low + this.#offset >= two32;
     if (high >= 0x8000_0000 || overflows) throw new WireError(negativeLength);
     return high * two32 + low;
   }
@@ -349,8 +348,8 @@ export class WireReader {
     let [low, high] = [0, 0];
     for (let shift = 0; ; shift += 7) {
       if (shift >= 64) throw new WireError(overflow);
-      if (this.#at >= this.#end) throw new WireError(unexpectedEnd);
-      const byte = this.#bytes[this.#at++] as number;
+      if (this.#offset >= this.#end) throw new WireError(unexpectedEnd);
+      const byte = this.#bytes[this.#offset++] as number;
       const bits = byte & 0x7f;
       if (shift < 28) low |= bits << shift;
       else if (shift === 28) {

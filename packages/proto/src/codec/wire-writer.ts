@@ -15,25 +15,28 @@ export abstract class SelfWritingMessage {
  */
 export class WireWriter {
   #bytes: Buffer = Buffer.allocUnsafeSlow(initialBytes);
-  #at = initialBytes;
+  #offset = initialBytes;
   /** The number of small messages since the last large one. */
-  #smallInARow = 0;
+  #smallMessageStreak = 0;
 
   /** The number of bytes written so far. */
   get written(): number {
-    return this.#bytes.length - this.#at;
+    return this.#bytes.length - this.#offset;
   }
 
-  /** Returns a copy of the written bytes. A large one has spare room in front for `withHeader`. */
+  /**
+   * Returns a copy of the written bytes. A large copy has spare room in front, which `withHeader`
+   * exposes.
+   */
   copy(): Buffer {
     const { written } = this;
     if (written < largeBytes) {
       const copy = Buffer.allocUnsafe(written);
-      this.#bytes.copy(copy, 0, this.#at);
+      this.#bytes.copy(copy, 0, this.#offset);
       return copy;
     }
     const whole = Buffer.allocUnsafe(headerBytes + written);
-    this.#bytes.copy(whole, headerBytes, this.#at);
+    this.#bytes.copy(whole, headerBytes, this.#offset);
     const copy = whole.subarray(headerBytes);
     prefixedBuffers.set(copy, whole);
     return copy;
@@ -41,11 +44,11 @@ export class WireWriter {
 
   /** Discards everything written so far. */
   reset(): void {
-    this.#smallInARow = this.written > maxRetainedBytes ? 0 : this.#smallInARow + 1;
-    if (this.#bytes.length > maxRetainedBytes && this.#smallInARow > shrinkAfterMessages) {
+    this.#smallMessageStreak = this.written > maxRetainedBytes ? 0 : this.#smallMessageStreak + 1;
+    if (this.#bytes.length > maxRetainedBytes && this.#smallMessageStreak > shrinkAfterMessages) {
       this.#bytes = Buffer.allocUnsafeSlow(initialBytes);
     }
-    this.#at = this.#bytes.length;
+    this.#offset = this.#bytes.length;
   }
 
   bytes(value: Uint8Array | undefined | null, tag: number, always = false): void {
@@ -59,9 +62,10 @@ export class WireWriter {
     const { length } = value;
     if (length === 0) return;
     this.#reserve(length + maxHeadBytes);
-    this.#at -= length;
-    if (length > shortLength) this.#bytes.write(value, this.#at, length, "latin1");
-    else for (let at = 0; at < length; at += 1) this.#bytes[this.#at + at] = value.charCodeAt(at);
+    this.#offset -= length;
+    if (length > shortLength) this.#bytes.write(value, this.#offset, length, "latin1");
+    else
+      for (let at = 0; at < length; at += 1) this.#bytes[this.#offset + at] = value.charCodeAt(at);
     this.#shortVarint(length);
     this.#shortVarint(tag);
   }
@@ -75,7 +79,7 @@ export class WireWriter {
   bool(value: boolean | undefined | null, tag: number, always = false): void {
     if (value !== true && !(always && value === false)) return;
     this.#reserve(maxHeadBytes);
-    this.#bytes[--this.#at] = value ? 1 : 0;
+    this.#bytes[--this.#offset] = value ? 1 : 0;
     this.#shortVarint(tag);
   }
 
@@ -130,8 +134,8 @@ export class WireWriter {
   /** Writes length-prefixed bytes. Like the other value methods, it reserves room for a tag. */
   bytesValue(value: ArrayLike<number>): void {
     this.#reserve(value.length + maxHeadBytes);
-    this.#at -= value.length;
-    this.#bytes.set(value, this.#at);
+    this.#offset -= value.length;
+    this.#bytes.set(value, this.#offset);
     this.#shortVarint(value.length);
   }
 
@@ -139,8 +143,8 @@ export class WireWriter {
   textValue(value: string): void {
     const length = Buffer.byteLength(value);
     this.#reserve(length + maxHeadBytes);
-    this.#at -= length;
-    this.#bytes.write(value, this.#at, length);
+    this.#offset -= length;
+    this.#bytes.write(value, this.#offset, length);
     this.#shortVarint(length);
   }
 
@@ -152,36 +156,38 @@ export class WireWriter {
   /** Writes 32 bits, little-endian. */
   fixed32Value(value: number): void {
     this.#reserve(maxHeadBytes);
-    this.#at -= 4;
-    this.#bytes.writeInt32LE(value | 0, this.#at);
+    this.#offset -= 4;
+    this.#bytes.writeInt32LE(value | 0, this.#offset);
   }
 
   /** Writes 64 bits, little-endian. */
   fixed64Value(value: bigint): void {
     this.#reserve(maxHeadBytes);
-    this.#at -= 8;
-    this.#bytes.writeBigUInt64LE(BigInt.asUintN(64, value), this.#at);
+    this.#offset -= 8;
+    this.#bytes.writeBigUInt64LE(BigInt.asUintN(64, value), this.#offset);
   }
 
   floatValue(value: number): void {
     this.#reserve(maxHeadBytes);
-    this.#at -= 4;
-    this.#bytes.writeFloatLE(value, this.#at);
+    this.#offset -= 4;
+    this.#bytes.writeFloatLE(value, this.#offset);
   }
 
   doubleValue(value: number): void {
     this.#reserve(maxHeadBytes);
-    this.#at -= 8;
-    this.#bytes.writeDoubleLE(value, this.#at);
+    this.#offset -= 8;
+    this.#bytes.writeDoubleLE(value, this.#offset);
   }
 
-  /** Writes the length of everything written since `written` was `before`. */
+  /**
+   * Writes a length prefix for the bytes added since the `written` property had the value `before`.
+   */
   length(before: number): void {
     this.#reserve(maxHeadBytes);
     this.#shortVarint(this.written - before);
   }
 
-  /** Like `length`, but also writes the tag. */
+  /** Like `length`, but also writes the tag, which completes a nested message's header. */
   open(before: number, tag: number): void {
     this.#reserve(maxHeadBytes);
     this.#head(this.written - before, tag);
@@ -194,7 +200,7 @@ export class WireWriter {
 
   /** Writes a tag or length as a varint, with a fast path for a single byte. */
   #shortVarint(value: number): void {
-    if (value < 0x80) this.#bytes[--this.#at] = value;
+    if (value < 0x80) this.#bytes[--this.#offset] = value;
     else this.#varint(value);
   }
 
@@ -205,8 +211,8 @@ export class WireWriter {
     }
     let length = 1;
     for (let rest = value; rest >= 0x80; rest >>>= 7) length += 1;
-    this.#at -= length;
-    let at = this.#at;
+    this.#offset -= length;
+    let at = this.#offset;
     let rest = value;
     for (; rest >= 0x80; rest >>>= 7) this.#bytes[at++] = rest | 0x80;
     this.#bytes[at] = rest;
@@ -216,8 +222,8 @@ export class WireWriter {
   #wideVarint(value: number): void {
     let length = 1;
     for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length += 1;
-    this.#at -= length;
-    let at = this.#at;
+    this.#offset -= length;
+    let at = this.#offset;
     let rest = value;
     while (rest >= 0x80) {
       this.#bytes[at++] = (rest % 0x80) | 0x80;
@@ -239,17 +245,17 @@ export class WireWriter {
 
   #digits(digits: string): void {
     const encoded = wideVarints.get(digits) ?? cacheWideVarint(digits);
-    this.#at -= encoded.length;
-    this.#bytes.set(encoded, this.#at);
+    this.#offset -= encoded.length;
+    this.#bytes.set(encoded, this.#offset);
   }
 
   #reserve(bytes: number): void {
-    if (bytes <= this.#at) return;
+    if (bytes <= this.#offset) return;
     const { written } = this;
     const grown = Buffer.allocUnsafeSlow(2 * this.#bytes.length + bytes);
-    grown.set(this.#bytes.subarray(this.#at), grown.length - written);
+    grown.set(this.#bytes.subarray(this.#offset), grown.length - written);
     this.#bytes = grown;
-    this.#at = grown.length - written;
+    this.#offset = grown.length - written;
   }
 }
 

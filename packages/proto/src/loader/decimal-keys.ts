@@ -35,7 +35,7 @@ function decimal(key: string): string {
 
 const cache = new Map<string, readonly FieldSchema[]>();
 
-/** Returns the fields of a type that contain such a map at any depth. */
+/** Returns the fields of a type that contain a map with `uint64` keys at any depth. */
 function fieldsToVisit(typeName: string): readonly FieldSchema[] {
   const cached = cache.get(typeName);
   if (cached !== undefined) return cached;

@@ -21,7 +21,7 @@ export interface GatewayRequestInput {
   readonly path: string;
   /** The raw query string. */
   readonly query: string;
-  /** Undefined if the binding has no body. The query string is only used in that case. */
+  /** The request body, or undefined if the binding has none. Only then is the query string used. */
   readonly body: string | Buffer | undefined;
   readonly options: JsonReadOptions;
   readonly maxMessageBytes?: number;
@@ -75,12 +75,12 @@ function addQuery(fields: Fields, type: string, input: GatewayRequestInput): voi
   const { pattern, query, options } = input;
   const all = (options.schema ?? schema).messages[type] ?? [];
   if (all.every(({ name }) => pattern.names.includes(name))) return;
-  const known = new Map(readQuery(query));
-  for (const parameter of known.keys()) {
+  const parameters = new Map(readQuery(query));
+  for (const parameter of parameters.keys()) {
     const [fieldName] = parameter.split(/[.[]/);
     if (all.some(({ name }) => name === fieldName || jsonName(name) === fieldName)) continue;
     options.onUnknown?.("field", `${type}.${fieldName}`);
-    known.delete(parameter);
+    parameters.delete(parameter);
   }
-  populateQuery(fields, type, known, pattern.names);
+  populateQuery(fields, type, parameters, pattern.names);
 }

@@ -51,7 +51,7 @@ export function createHttpListener(
       response.destroy();
     }
   };
-  const open = () => {
+  const createHttpServer = () => {
     const server = createServer(
       { maxHeaderSize: maxHeaderBytes, keepAliveTimeout: 0, requireHostHeader: false },
       guarded,
@@ -60,7 +60,8 @@ export function createHttpListener(
       server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
         socket.on("error", () => socket.destroy());
         try {
-          if (!upgrade(request, socket, head)) answerOnce(request, socket as Socket, handle);
+          if (!upgrade(request, socket, head))
+            serveDeclinedUpgrade(request, socket as Socket, handle);
         } catch (error) {
           onFault(error);
           socket.destroy();
@@ -80,7 +81,7 @@ export function createHttpListener(
   return {
     accept(connection) {
       // Create the server lazily: most clients only use gRPC, and creating it slows down startup.
-      server ??= open();
+      server ??= createHttpServer();
       server.emit("connection", connection);
     },
     serve(stream, headers, rawHeaders) {
@@ -97,7 +98,11 @@ export function createHttpListener(
  * Serves a declined upgrade as plain HTTP and closes the connection, which Node has already
  * detached from its HTTP parser.
  */
-function answerOnce(request: IncomingMessage, socket: Socket, handle: RequestListener): void {
+function serveDeclinedUpgrade(
+  request: IncomingMessage,
+  socket: Socket,
+  handle: RequestListener,
+): void {
   const response = new ServerResponse(request);
   response.shouldKeepAlive = false;
   response.assignSocket(socket);

@@ -52,18 +52,21 @@ function compileRoutes(endpoint: Endpoint): Route[] {
   return bindings.map((binding) => ({ binding, pattern: pathPattern(binding), endpoint }));
 }
 
-/** Serves the router's endpoints as JSON over HTTP/1.1, by their bindings. Mirrors: grpc-gateway v2. */
+/**
+ * Serves the router's endpoints as JSON over HTTP/1.1, at the routes given by their HTTP bindings.
+ * Mirrors: grpc-gateway v2.
+ */
 export function createJsonGateway(router: Router, dialect: JsonDialect): JsonGateway {
   let routes: readonly Route[] | undefined;
   return (request, response) => {
     // Compile routes lazily: most clients only use gRPC, and compiling slows down startup.
     routes ??= router.endpoints.flatMap(compileRoutes);
     const path = parsePath(request.url ?? "/");
-    const onPath = routes.filter((route) => route.pattern.matches(path));
-    const route = onPath.find((candidate) => candidate.binding.verb === request.method);
+    const pathMatches = routes.filter((route) => route.pattern.matches(path));
+    const route = pathMatches.find((candidate) => candidate.binding.verb === request.method);
     if (route === undefined) {
       router.view?.onUnknown?.("route", `${request.method} ${path}`);
-      if (onPath.length === 0) return false;
+      if (pathMatches.length === 0) return false;
       sendError(response, new RpcError("UNIMPLEMENTED", "Method Not Allowed"), dialect);
     } else {
       void handleRequest({ router, dialect, route, path, request, response });
@@ -98,12 +101,12 @@ async function handleRequest(exchange: Exchange): Promise<void> {
   const { endpoint } = route;
   const { method } = endpoint;
   const call = new JsonCall(method, request, response, dialect.metadataKey);
-  let isRead = false;
+  let hasReadRequest = false;
   let timer: { cancel(): void } | undefined;
   try {
     timer = startTimeout(exchange, call);
     if (method.kind === "bidi") {
-      isRead = true;
+      hasReadRequest = true;
       const requests = readRequests(exchange);
       await sendStream(exchange, router.answerBidi(endpoint, requests, call), call.signal);
     } else if (method.kind === "clientStream") {
@@ -115,7 +118,7 @@ async function handleRequest(exchange: Exchange): Promise<void> {
       );
     } else {
       const decoded = await readRequest(exchange);
-      isRead = true;
+      hasReadRequest = true;
       if (method.kind === "unary") {
         await sendMessage(exchange, await router.answerUnary(endpoint, decoded, call), call.signal);
       } else {
@@ -130,7 +133,7 @@ async function handleRequest(exchange: Exchange): Promise<void> {
     // Part of the message has been sent, so closing the connection is the only way to signal the
     // error.
     if (!isStreaming && response.headersSent) response.destroy();
-    else if (isRead && isStreaming) endStream(response, error, dialect);
+    else if (hasReadRequest && isStreaming) endStream(response, error, dialect);
     else sendError(response, error, dialect);
   } finally {
     timer?.cancel();
@@ -318,7 +321,7 @@ function startStream(response: GatewayResponse): void {
   response.flushHeaders();
 }
 
-/** Sends the error as the stream's last line. If it is also the first, it sets the HTTP status. */
+/** Sends the error as the stream's last line. If no message was sent, also sets the HTTP status. */
 function endStream(response: GatewayResponse, error: RpcError, dialect: JsonDialect): void {
   if (!response.headersSent) {
     response.removeHeader("Connection");

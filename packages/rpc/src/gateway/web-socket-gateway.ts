@@ -113,18 +113,19 @@ function innerRequest(
     return typeof value === "string" ? [name, value] : [];
   });
   const protocol = request.headers["sec-websocket-protocol"] ?? "";
-  const sent = options.protocolHeaders.flatMap((name) => {
+  const fromProtocol = options.protocolHeaders.flatMap((name) => {
     if (!protocol.toLowerCase().startsWith(name)) return [];
     return [name, protocol.split("+")[1] ?? ""];
   });
   const [, token] = /^Bearer, *(.*)$/s.exec(protocol) ?? [];
-  if (options.takesBearer && token !== undefined) sent.push("authorization", `${bearer} ${token}`);
-  const names = sent.filter((_value, index) => index % 2 === 0);
+  if (options.takesBearer && token !== undefined)
+    fromProtocol.push("authorization", `${bearer} ${token}`);
+  const names = fromProtocol.filter((_value, index) => index % 2 === 0);
   const others = forwarded.filter((_value, index) => !names.includes(forwarded[index & ~1] ?? ""));
   return Object.assign(body, {
     method: options.method ?? (method === null || method === "" ? request.method : method),
     url: request.url,
-    rawHeaders: [...others, ...sent],
+    rawHeaders: [...others, ...fromProtocol],
     headers: {},
     socket: request.socket,
   }) as unknown as IncomingMessage;
@@ -142,9 +143,9 @@ function forwardMessages(
 ): void {
   const path = (inner.url ?? "").replace(/\?.*$/s, "");
   const isStream = requestStreams.some((pattern) => pattern.test(path));
-  const takesBody = inner.method !== "GET" && inner.method !== "DELETE";
+  const hasBody = inner.method !== "GET" && inner.method !== "DELETE";
   webSocket.on("message", (message: Buffer) => {
-    if (!takesBody) return;
+    if (!hasBody) return;
     if (body.writableEnded) {
       webSocket.terminate();
       return;

@@ -14,8 +14,8 @@ export interface ConnectionContext {
   readonly router: Router;
   readonly clock: Pick<Clock, "setTimer">;
   readonly maxRequestBytes: number;
-  /** See GrpcListenerOptions. */
-  readonly maxUngatedBytes?: number | undefined;
+  /** See `GrpcListenerOptions.maxUngatedBytes`. */
+  readonly maxPreAuthBytes?: number | undefined;
   readonly style: ReplyStyle;
   readonly client: Client;
 }
@@ -38,7 +38,7 @@ export class Exchange {
   /**
    * How many request bytes may be read before the guards run. Undefined means the whole request.
    */
-  readonly maxUngatedBytes: number | undefined;
+  readonly maxPreAuthBytes: number | undefined;
   readonly #connection: ConnectionContext;
   readonly #timeoutMs: number | undefined;
 
@@ -46,7 +46,7 @@ export class Exchange {
     const { router, client, style, maxRequestBytes } = connection;
     const { endpoint, stream, request } = options;
     this.router = router;
-    this.maxUngatedBytes = connection.maxUngatedBytes;
+    this.maxPreAuthBytes = connection.maxPreAuthBytes;
     this.endpoint = endpoint;
     this.stream = stream;
     this.call = new GrpcCall(endpoint.method, client, stream, options.rawHeaders);

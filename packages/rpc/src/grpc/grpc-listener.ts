@@ -28,8 +28,9 @@ export interface GrpcListenerOptions {
    */
   readonly maxRequestBytes?: number;
   /**
-   * How many bytes of a request may be read before the router's guards have accepted the call. By
-   * default the whole request is read first, as grpc-go does for unary calls.
+   * The pre-authentication read limit: how many bytes of a request may be read before the router's
+   * guards have accepted the call. By default the whole request is read first, as grpc-go does for
+   * unary calls.
    */
   readonly maxUngatedBytes?: number;
   /** The maximum number of concurrent calls per connection. Default: unlimited. */
@@ -50,7 +51,7 @@ export interface GrpcListenerOptions {
   readonly clock?: Pick<Clock, "now" | "setTimer">;
 }
 
-/** The HTTP handlers in front of a gRPC server. */
+/** The HTTP handlers of a server that mounts gRPC behind an HTTP server, as etcd does under TLS. */
 export interface BehindHttp {
   /** Returns the headers to add to every response to this request, including gRPC responses. */
   headers(request: IncomingHttpHeaders): OutgoingHttpHeaders;
@@ -100,7 +101,7 @@ export function createGrpcListener(
     };
     const opened: Closable =
       http !== undefined && isTls(connection)
-        ? serveBehindHttp(connection, http, { ...context, onClose })
+        ? serveViaHttpServer(connection, http, { ...context, onClose })
         : serveNative(connection, { ...context, onClose });
     connections.add(opened);
   };
@@ -147,7 +148,7 @@ function serveNative(transport: Duplex, context: ConnectionOptions): Closable {
     router,
     clock,
     maxRequestBytes,
-    maxUngatedBytes: context.maxUngatedBytes,
+    maxPreAuthBytes: context.maxUngatedBytes,
     client: clientOf(transport),
     style: { onSend },
   };
@@ -175,7 +176,7 @@ function serveNative(transport: Duplex, context: ConnectionOptions): Closable {
 }
 
 /** Serves a connection the way grpc-go behind net/http does, including non-gRPC requests. */
-function serveBehindHttp(
+function serveViaHttpServer(
   transport: TLSSocket,
   http: BehindHttp,
   { router, clock, endpoints, maxRequestBytes, maxConcurrentStreams, onClose }: ConnectionOptions,
@@ -195,7 +196,7 @@ function serveBehindHttp(
         return;
       }
       const style = { headers: http.headers(headers) };
-      const received = { headers: asNetHttp(headers), rawHeaders };
+      const received = { headers: normalizeLikeNetHttp(headers), rawHeaders };
       startCall(new NodeCallStream(stream), received, endpoints, { ...common, style });
     },
     onClose,
@@ -203,7 +204,7 @@ function serveBehindHttp(
 }
 
 /** Normalizes headers as net/http does for grpc-go: drops the query string and an empty timeout. */
-function asNetHttp(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+function normalizeLikeNetHttp(headers: IncomingHttpHeaders): IncomingHttpHeaders {
   const { ":path": path = "", "grpc-timeout": timeout, ...others } = headers;
   if (!path.includes("?") && timeout !== "") return headers;
   const [plainPath = ""] = path.split("?");

@@ -5,8 +5,8 @@ import type { Exchange } from "./grpc-exchange.ts";
 import { decodeStreamed, maxBufferedBytes } from "./request-stream.ts";
 
 /**
- * Serves a bidirectional call that has one response per request. Requests are answered
- * synchronously unless a guard, an interceptor or backpressure causes a wait.
+ * Serves a bidirectional call that has one response per request. Requests are handled synchronously
+ * unless a guard, an interceptor or backpressure causes a wait.
  */
 export function servePerRequest(exchange: Exchange, conversation: Conversation): void {
   new PerRequestExchange(exchange, conversation).start();
@@ -16,7 +16,7 @@ class PerRequestExchange {
   readonly #exchange: Exchange;
   readonly #conversation: Conversation;
   #isWaiting = false;
-  #hasClientEnded = false;
+  #isHalfClosed = false;
   #isFinished = false;
 
   constructor(exchange: Exchange, conversation: Conversation) {
@@ -44,18 +44,18 @@ class PerRequestExchange {
         this.#process();
       },
       end: () => {
-        this.#hasClientEnded = true;
+        this.#isHalfClosed = true;
         this.#process();
       },
     });
   }
 
-  /** Answers all buffered requests. */
+  /** Handles all buffered requests. */
   #process(): void {
     const { stream, reader } = this.#exchange;
     try {
-      while (!this.#isWaiting && !this.#isFinished && this.#answerNext());
-      if (this.#hasClientEnded && !this.#isWaiting) this.#finish();
+      while (!this.#isWaiting && !this.#isFinished && this.#handleNext());
+      if (this.#isHalfClosed && !this.#isWaiting) this.#finish();
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -64,8 +64,8 @@ class PerRequestExchange {
     else if (stream.isPaused) stream.resume();
   }
 
-  /** Answers the next request. Returns false if no complete request is buffered. */
-  #answerNext(): boolean {
+  /** Handles the next request. Returns false if no complete request is buffered. */
+  #handleNext(): boolean {
     const { endpoint, reader } = this.#exchange;
     const message = reader.next();
     if (message === undefined) return false;

@@ -9,9 +9,9 @@ import { frameMessage } from "./message-reader.ts";
 import { NodeCallStream } from "./node-call-stream.ts";
 
 /**
- * Selects which Go server a reply imitates. By default it is grpc-go's own transport. With
- * `headers` it is grpc-go behind net/http, like etcd under TLS: those headers are sent first, the
- * status always goes in trailers, and invalid request headers get a plain-text error.
+ * Selects which Go server a reply imitates. By default it is grpc-go's own transport. If `headers`
+ * is set, it is grpc-go behind net/http, like etcd under TLS. In that mode `headers` are sent
+ * first, the status always goes in trailers, and invalid request headers get a plain-text error.
  */
 export interface ReplyStyle {
   readonly headers?: OutgoingHttpHeaders;
@@ -57,12 +57,12 @@ export class GrpcReply {
   }
 
   /** Sends a single message, followed by status OK. */
-  answer(message: Uint8Array): void {
+  sendUnary(message: Uint8Array): void {
     if (this.isFinished) return;
     this.#isFinished = true;
     this.#style.onSend?.();
     const trailers = this.#style.headers === undefined ? okTrailers.native : okTrailers.http;
-    this.#stream.answer(this.#responseHeaders(this.#isGzip), this.#framed(message), trailers);
+    this.#stream.sendUnary(this.#responseHeaders(this.#isGzip), this.#framed(message), trailers);
   }
 
   /**
@@ -89,7 +89,7 @@ export class GrpcReply {
     const { headers } = this.#style;
     const trailers = statusTrailers(error, headers !== undefined);
     if (headers === undefined && !this.#headersSent) {
-      this.#stream.head({ ...this.#responseHeaders(false), ...trailers }, true);
+      this.#stream.sendHeaders({ ...this.#responseHeaders(false), ...trailers }, true);
     } else {
       if (!this.#headersSent) this.#sendHeaders();
       this.#stream.trailers(trailers);
@@ -105,7 +105,7 @@ export class GrpcReply {
 
   #sendHeaders(): void {
     this.#headersSent = true;
-    this.#stream.head(this.#responseHeaders(this.#isGzip), false);
+    this.#stream.sendHeaders(this.#responseHeaders(this.#isGzip), false);
   }
 
   #responseHeaders(isCompressed: boolean): OutgoingHttpHeaders {
@@ -145,7 +145,7 @@ export function rejectHeaders(
   if (stream.isClosed) return;
   if (headers === undefined || !(stream instanceof NodeCallStream)) {
     const head = { ":status": status, "content-type": "application/grpc" };
-    stream.head({ ...head, ...statusTrailers(error, false) }, true);
+    stream.sendHeaders({ ...head, ...statusTrailers(error, false) }, true);
     return;
   }
   const verb = /:method (".*") which/.exec(error.message)?.[1];
@@ -158,5 +158,5 @@ export function rejectHeaders(
     "x-content-type-options": "nosniff",
     "content-length": Buffer.byteLength(text) + 1,
   };
-  stream.plain(head, `${text}\n`);
+  stream.sendText(head, `${text}\n`);
 }

@@ -36,12 +36,12 @@ async function* singleResponse(response: Promise<unknown>): AsyncIterable<unknow
 
 /** Reads exactly one request, then yields the responses. Mirrors: grpc-go serverStream.RecvMsg. */
 async function* serverStreamResponses(
-  { router, endpoint, call, maxUngatedBytes }: Exchange,
+  { router, endpoint, call, maxPreAuthBytes }: Exchange,
   requests: RequestStream,
 ): AsyncIterable<unknown> {
   const violation = (what: string) =>
     new RpcError("INTERNAL", `cardinality violation: received ${what} non-client-streaming RPC`);
-  if (maxUngatedBytes !== undefined) await router.admit(call);
+  if (maxPreAuthBytes !== undefined) await router.admit(call);
   const first = await requests.next();
   if (first.done === true) throw violation("no request message from");
   const second = await requests.next();

@@ -4,24 +4,24 @@ import type { Exchange } from "./grpc-exchange.ts";
 
 /**
  * Serves a unary call. The handler runs only after the rest of the socket read has been processed.
- * A Go server handles calls concurrently, so a watch created in the same packet as a put sees that
- * put, and this ordering reproduces it.
+ * This imitates a Go server, which handles calls concurrently, so that a watch created in the same
+ * packet as a put sees that put.
  */
 export function serveUnary(exchange: Exchange): void {
-  const { stream, reader, reply, maxUngatedBytes = Number.POSITIVE_INFINITY } = exchange;
+  const { stream, reader, reply, maxPreAuthBytes = Number.POSITIVE_INFINITY } = exchange;
   let isDispatched = false;
-  let isAdmitted = false;
+  let hasRunGuards = false;
   stream.read({
     data(chunk) {
       if (isDispatched) return;
       reader.push(chunk);
       if (reader.isReady) {
         isDispatched = true;
-        if (stream.isOnlyStreamInRead && pending.length === 0) answer(exchange);
+        if (stream.isOnlyStreamInRead && pending.length === 0) dispatch(exchange);
         else enqueue(exchange);
-      } else if (!isAdmitted && reader.bufferedBytes > maxUngatedBytes) {
-        isAdmitted = true;
-        void admit(exchange);
+      } else if (!hasRunGuards && reader.bufferedBytes > maxPreAuthBytes) {
+        hasRunGuards = true;
+        void runGuards(exchange);
       }
     },
     end() {
@@ -33,7 +33,7 @@ export function serveUnary(exchange: Exchange): void {
 }
 
 /** Pauses the stream while the guards run, and fails the call if one rejects it. Never rejects. */
-async function admit({ stream, router, call, reply }: Exchange): Promise<void> {
+async function runGuards({ stream, router, call, reply }: Exchange): Promise<void> {
   stream.pause();
   try {
     await router.admit(call);
@@ -54,16 +54,16 @@ function enqueue(exchange: Exchange): void {
 function flushPending(): void {
   const exchanges = pending;
   pending = [];
-  for (const exchange of exchanges) answer(exchange);
+  for (const exchange of exchanges) dispatch(exchange);
 }
 
-function answer(exchange: Exchange): void {
+function dispatch(exchange: Exchange): void {
   const { router, endpoint, call, reader, reply } = exchange;
   try {
     const request = decode(exchange, reader.next() as Buffer);
     const response = router.answerUnary(endpoint, request, call);
-    if (response instanceof Promise) void answerAsync(exchange, response);
-    else reply.answer(endpoint.method.encodeResponse(response as never));
+    if (response instanceof Promise) void respondAsync(exchange, response);
+    else reply.sendUnary(endpoint.method.encodeResponse(response as never));
   } catch (thrown) {
     reply.finish(router.refusalOf(thrown, call));
   }
@@ -79,11 +79,13 @@ function decode({ endpoint }: Exchange, message: Buffer): unknown {
 }
 
 /** Waits for an asynchronous handler, up to the call's deadline. Never rejects. */
-async function answerAsync(exchange: Exchange, response: Promise<unknown>): Promise<void> {
+async function respondAsync(exchange: Exchange, response: Promise<unknown>): Promise<void> {
   const { router, endpoint, call, reply } = exchange;
   const deadline = exchange.startDeadline();
   try {
-    reply.answer(await encodeInBatches(endpoint.method.encodeResponse, (await response) as object));
+    reply.sendUnary(
+      await encodeInBatches(endpoint.method.encodeResponse, (await response) as object),
+    );
   } catch (thrown) {
     reply.finish(router.refusalOf(thrown, call));
   } finally {

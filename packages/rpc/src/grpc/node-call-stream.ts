@@ -57,7 +57,7 @@ export class NodeCallStream implements CallStream {
     this.#stream.once("close", listener);
   }
 
-  head(headers: OutgoingHttpHeaders, isLast: boolean): void {
+  sendHeaders(headers: OutgoingHttpHeaders, isLast: boolean): void {
     const stream = this.#stream;
     if (isLast) {
       stream.respond(headers, { ...withoutDate, endStream: true });
@@ -104,8 +104,8 @@ export class NodeCallStream implements CallStream {
     this.#stream.end();
   }
 
-  answer(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void {
-    this.head(head, false);
+  sendUnary(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void {
+    this.sendHeaders(head, false);
     this.#trailers = trailers;
     this.#stream.end(bytes);
   }
@@ -115,7 +115,7 @@ export class NodeCallStream implements CallStream {
   }
 
   /** Sends a non-gRPC response with a text body. */
-  plain(headers: OutgoingHttpHeaders, text: string): void {
+  sendText(headers: OutgoingHttpHeaders, text: string): void {
     this.#stream.respond(headers);
     this.#stream.end(text);
     resetIfUnfinished(this.#stream);

@@ -93,10 +93,11 @@ class BoundedHistory implements HistoryRecorder {
   }
 
   calls<T extends MethodTypes>(method?: MethodDefinition<T> | string): readonly CallRecord<T>[] {
-    const wanted = typeof method === "string" ? method : method?.path;
+    const nameOrPath = typeof method === "string" ? method : method?.path;
     return [...this.#calls]
       .filter(
-        ({ call }) => wanted === undefined || [call.method.name, call.method.path].includes(wanted),
+        ({ call }) =>
+          nameOrPath === undefined || [call.method.name, call.method.path].includes(nameOrPath),
       )
       .map((recorded) => recorded.record<T>());
   }

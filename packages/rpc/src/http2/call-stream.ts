@@ -24,7 +24,7 @@ export interface CallStream {
   /** Registers a listener that is called once, when the stream closes. */
   onClose(listener: () => void): void;
   /** Sends the response headers. `isLast` also ends the stream. */
-  head(headers: OutgoingHttpHeaders, isLast: boolean): void;
+  sendHeaders(headers: OutgoingHttpHeaders, isLast: boolean): void;
   /** Sends data after the headers. Returns false if the caller should wait for `drained`. */
   data(bytes: Buffer): boolean;
   /** Resolves when the send buffer has drained or the client has disconnected. */
@@ -35,7 +35,7 @@ export interface CallStream {
    */
   trailers(headers: OutgoingHttpHeaders): void;
   /** Sends headers, data and trailers in one step. */
-  answer(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void;
+  sendUnary(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void;
   /** Resets the stream with an HTTP/2 error code. */
   reset(code: number): void;
 }

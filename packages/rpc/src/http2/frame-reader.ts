@@ -21,40 +21,40 @@ export interface Frame {
  */
 export class FrameReader {
   #bytes: Buffer = Buffer.alloc(0);
-  #at = 0;
+  #offset = 0;
   #hasPreface = false;
 
   /** Whether all buffered bytes have been consumed. */
   get isEmpty(): boolean {
-    return this.#at === this.#bytes.length;
+    return this.#offset === this.#bytes.length;
   }
 
   push(bytes: Buffer): void {
-    const rest = this.#bytes.length - this.#at;
-    this.#bytes = rest === 0 ? bytes : Buffer.concat([this.#bytes.subarray(this.#at), bytes]);
-    this.#at = 0;
+    const rest = this.#bytes.length - this.#offset;
+    this.#bytes = rest === 0 ? bytes : Buffer.concat([this.#bytes.subarray(this.#offset), bytes]);
+    this.#offset = 0;
   }
 
   /** Returns the next frame if it is complete. Throws ConnectionError for invalid HTTP/2. */
   next(): Frame | undefined {
     if (!this.#hasPreface && !this.#readPreface()) return undefined;
-    const [bytes, at] = [this.#bytes, this.#at];
+    const [bytes, at] = [this.#bytes, this.#offset];
     if (bytes.length - at < frameHeadBytes) return undefined;
     const { type, flag, stream, length } = readFrameHead(bytes, at);
     if (length > defaultFrameBytes) throw new ConnectionError("frame too large");
     const from = at + frameHeadBytes;
     if (bytes.length - from < length) return undefined;
-    this.#at = from + length;
+    this.#offset = from + length;
     // Avoid object spread here and in the header reader: this is a hot path, and V8 spreads slowly.
-    return { type, flag, stream, payload: bytes.subarray(from, this.#at) };
+    return { type, flag, stream, payload: bytes.subarray(from, this.#offset) };
   }
 
   #readPreface(): boolean {
-    const seen = this.#bytes.subarray(0, preface.length);
-    if (!preface.subarray(0, seen.length).equals(seen))
+    const received = this.#bytes.subarray(0, preface.length);
+    if (!preface.subarray(0, received.length).equals(received))
       throw new ConnectionError("invalid connection preface");
-    if (seen.length < preface.length) return false;
-    this.#at = preface.length;
+    if (received.length < preface.length) return false;
+    this.#offset = preface.length;
     this.#hasPreface = true;
     return true;
   }

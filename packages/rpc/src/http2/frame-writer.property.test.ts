@@ -174,8 +174,8 @@ async function answer(stream: Http2Stream, answer: Answer): Promise<void> {
   stream.discard();
   const [head, trailers] = [{ ":status": 200 }, { "grpc-status": "0" }];
   const pieces = piecesOf(answer);
-  if (answer.isUnary) return stream.answer(head, Buffer.concat(pieces), trailers);
-  stream.head(head, false);
+  if (answer.isUnary) return stream.sendUnary(head, Buffer.concat(pieces), trailers);
+  stream.sendHeaders(head, false);
   for (const piece of pieces) if (!stream.data(piece)) await stream.drained();
   stream.trailers(trailers);
 }

@@ -20,8 +20,9 @@ const socketHighWaterMark = 64 * 1024;
 const zeroCopyMinBytes = 4 * 1024;
 
 /**
- * The payload of the pings with which grpc-go estimates the bandwidth-delay product (BDP). It sends
- * one whenever data arrives and the previous one has been acknowledged. Mirrors: grpc-go bdpPing.
+ * The payload of the pings that grpc-go uses to estimate the bandwidth-delay product (BDP). grpc-go
+ * sends such a ping whenever data arrives and its previous ping has been acknowledged. Mirrors:
+ * grpc-go bdpPing.
  */
 const bdpPing = Buffer.from([2, 4, 16, 16, 9, 14, 7, 7]);
 /**
@@ -65,7 +66,7 @@ export class FrameWriter {
   #bdpAckTimer: Timer | undefined;
   /** Whether the pending frames include part of a response. */
   #hasReply = false;
-  /** Whether a `batch` call is in progress, which flushes when it ends. */
+  /** Whether a `batch` call is in progress. Frames are flushed when that call returns. */
   #isBatching = false;
   /**
    * Streams that are blocked only by the connection window or the socket, longest-waiting first.
@@ -93,7 +94,7 @@ export class FrameWriter {
    * Returns how many bytes the stream may send in its next frame. Like grpc-go, it never exceeds
    * the default frame size.
    */
-  roomFor({ sendWindow }: SendingStream): number {
+  sendCapacity({ sendWindow }: SendingStream): number {
     if (!this.#hasRoom) return 0;
     return Math.max(0, Math.min(sendWindow, this.window, defaultFrameBytes));
   }
@@ -146,7 +147,7 @@ export class FrameWriter {
     }
   }
 
-  /** Writes a DATA frame. The caller must have checked `roomFor`. */
+  /** Writes a DATA frame. The caller must have checked `sendCapacity`. */
   data(stream: SendingStream, bytes: Buffer): void {
     this.#markReply();
     this.#consumeWindow(stream, bytes.length);
@@ -161,8 +162,8 @@ export class FrameWriter {
     this.write(bytes);
   }
 
-  /** Writes headers, data and trailers in one buffer. The caller must have checked `roomFor`. */
-  answer(
+  /** Writes headers, data and trailers in one buffer. The caller must have checked `sendCapacity`. */
+  unaryResponse(
     stream: SendingStream,
     head: OutgoingHttpHeaders,
     bytes: Buffer,

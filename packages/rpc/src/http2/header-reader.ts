@@ -40,7 +40,7 @@ const flagNames: Readonly<Record<number, string>> = {
 export class HeaderReader {
   readonly #decoder: HpackDecoder;
   readonly #maxBlockBytes: number;
-  #open: { readonly stream: number; readonly isLast: boolean } | undefined;
+  #partialBlock: { readonly stream: number; readonly isLast: boolean } | undefined;
   #fragments: Buffer[] = [];
   #fragmentBytes = 0;
   #lastFlag = 0;
@@ -55,7 +55,7 @@ export class HeaderReader {
 
   /** Whether a header block is incomplete, so that only a CONTINUATION frame may follow. */
   get expectsContinuation(): boolean {
-    return this.#open !== undefined;
+    return this.#partialBlock !== undefined;
   }
 
   /**
@@ -77,12 +77,13 @@ export class HeaderReader {
   push(frame: Frame): HeaderBlock | undefined {
     const { stream, flag } = frame;
     if (frame.type === frameTypes.headers) {
-      this.#open = { stream, isLast: (flag & flags.endStream) !== 0 };
+      this.#partialBlock = { stream, isLast: (flag & flags.endStream) !== 0 };
       this.#lastFlag = flag;
       this.#lastBytes = frame.payload.length;
       this.#add(headerBlockPart(frame));
     } else {
-      if (this.#open?.stream !== stream) throw new ConnectionError("unexpected CONTINUATION frame");
+      if (this.#partialBlock?.stream !== stream)
+        throw new ConnectionError("unexpected CONTINUATION frame");
       this.#add(frame.payload);
     }
     if ((flag & flags.endHeaders) === 0) return undefined;
@@ -90,8 +91,8 @@ export class HeaderReader {
       this.#fragments.length === 1
         ? (this.#fragments[0] as Buffer)
         : Buffer.concat(this.#fragments);
-    const { isLast } = this.#open;
-    this.#open = undefined;
+    const { isLast } = this.#partialBlock;
+    this.#partialBlock = undefined;
     this.#fragments = [];
     this.#fragmentBytes = 0;
     const { headers, raw, errorCode } = this.#read(block);

@@ -32,7 +32,7 @@ export interface HpackBounds {
    */
   readonly maxTableBytes?: number;
 }
-/** The number of blocks to cache. Clients only repeat a few. */
+/** The number of header blocks to cache. A client typically repeats only a few distinct blocks. */
 const maxCachedBlocks = 32;
 /** The size of the largest block to cache. Longer blocks are rarely repeated. */
 const maxCachedBlockBytes = 512;
@@ -51,7 +51,7 @@ export class HpackDecoder {
   /** Caches blocks that do not modify the dynamic table. Cleared whenever the table changes. */
   readonly #cache = new Map<string, HeaderList>();
   #block: Buffer = Buffer.alloc(0);
-  #at = 0;
+  #offset = 0;
 
   constructor({ maxListBytes, maxTableBytes = defaultTableBytes }: HpackBounds) {
     this.#maxListBytes = maxListBytes;
@@ -64,13 +64,13 @@ export class HpackDecoder {
     const cached = key === undefined ? undefined : this.#cache.get(key);
     if (cached !== undefined) return cached;
     this.#block = block;
-    this.#at = 0;
+    this.#offset = 0;
     const raw: string[] = [];
     let isTruncated = false;
     let bytes = 0;
     let modifiesTable = false;
-    while (this.#at < block.length) {
-      const first = block[this.#at] as number;
+    while (this.#offset < block.length) {
+      const first = block[this.#offset] as number;
       if ((first & 0xe0) === 0x20) {
         if (raw.length > 0) throw new HpackError("table size update after a header field");
         this.#resize(this.#integer(5));
@@ -147,21 +147,21 @@ export class HpackDecoder {
   }
 
   #text(): string {
-    const isHuffman = ((this.#block[this.#at] ?? 0) & 0x80) !== 0;
+    const isHuffman = ((this.#block[this.#offset] ?? 0) & 0x80) !== 0;
     const length = this.#integer(7);
-    const from = this.#at;
-    this.#at += length;
-    if (this.#at > this.#block.length) throw new HpackError("truncated string");
+    const from = this.#offset;
+    this.#offset += length;
+    if (this.#offset > this.#block.length) throw new HpackError("truncated string");
     const text = isHuffman
-      ? decodeHuffman(this.#block.subarray(from, this.#at))
-      : this.#block.toString("latin1", from, this.#at);
+      ? decodeHuffman(this.#block.subarray(from, this.#offset))
+      : this.#block.toString("latin1", from, this.#offset);
     if (text === undefined) throw new HpackError("invalid Huffman encoding");
     if (text.length > this.#maxListBytes) throw new HpackError("string too long");
     return text;
   }
 
   #byte(): number {
-    const byte = this.#block[this.#at++];
+    const byte = this.#block[this.#offset++];
     if (byte === undefined) throw new HpackError("truncated header block");
     return byte;
   }

@@ -71,7 +71,8 @@ export class Http2Connection implements StreamHost {
   readonly #streams = new Map<number, Http2Stream>();
   #lastStream = 0;
   /**
-   * The stream that all frames in the current read belong to: 0 if none yet, undefined if several.
+   * The ID of the only stream with frames in the current socket read. It is 0 before the first such
+   * frame, and undefined if the read has frames for several streams.
    */
   #onlyStream: number | undefined = 0;
   /** The initial window of new streams. */
@@ -138,7 +139,7 @@ export class Http2Connection implements StreamHost {
     this.writer.flush();
   }
 
-  /** Sends the final GOAWAY once the client has seen the first. Later calls are ignored. */
+  /** Sends the final GOAWAY once the client has read the first. New streams are then ignored. */
   #endDrain(): void {
     if (this.#isDraining) return;
     this.#isDraining = true;
@@ -169,7 +170,7 @@ export class Http2Connection implements StreamHost {
     this.#window.consumed += bytes;
     stream.window.consumed += bytes;
     if (this.#window.consumed >= half) this.writer.windowUpdate(0, releaseWindow(this.#window));
-    if (stream.window.consumed < half || stream.hasClientEnded || stream.isClosed) return;
+    if (stream.window.consumed < half || stream.isHalfClosed || stream.isClosed) return;
     this.writer.windowUpdate(stream.id, releaseWindow(stream.window));
   }
 
@@ -247,7 +248,7 @@ export class Http2Connection implements StreamHost {
     const bytes = withoutPadding(frame);
     const stream = this.#streams.get(id);
     const code =
-      stream === undefined || stream.hasClientEnded
+      stream === undefined || stream.isHalfClosed
         ? errorCodes.streamClosed
         : stream.window.inFlight + size > this.#options.windowBytes && errorCodes.flowControl;
     if (stream === undefined || code !== false) {

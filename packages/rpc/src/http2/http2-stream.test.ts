@@ -112,7 +112,7 @@ test("each frame type has the sizes and the streams of RFC 9113", async () => {
 test("stream ids use all 31 bits, and the reserved bit is ignored", async () => {
   const { client, streams } = await connect();
   await client.send(headersFrame(0xf234_5679, post, true));
-  streams.get(0x7234_5679)?.head(ok, true);
+  streams.get(0x7234_5679)?.sendHeaders(ok, true);
   assert.deepEqual(await client.send(), [`HEADERS ${0x7234_5679} END :status=200`]);
 });
 
@@ -224,15 +224,15 @@ test("a repeated header keeps all its values, and a repeated pseudo-header is in
 test("a client that is still sending after the response is asked to stop, unless it ends at once", async () => {
   const { client, events, open, read } = await connect();
   const [ended, sending, ending] = [await open(1, true), await open(3), await open(5)];
-  ended.head(ok, true);
+  ended.sendHeaders(ok, true);
   assert.deepEqual(events, ["1 closed"]);
   read(ending);
-  sending.answer(ok, Buffer.from("hi"), { done: "1" });
-  ending.head(ok, true);
+  sending.sendUnary(ok, Buffer.from("hi"), { done: "1" });
+  ending.sendHeaders(ok, true);
   for (const stream of [ended, sending]) {
-    stream.head(ok, false);
+    stream.sendHeaders(ok, false);
     assert.equal(stream.data(zeros(20_000)), true);
-    stream.answer(ok, zeros(1), {});
+    stream.sendUnary(ok, zeros(1), {});
     stream.trailers({});
   }
   ended.reset(8);
@@ -269,7 +269,7 @@ test("a writer is asked to wait from 16 KiB of unsent data, until less is left o
 test("a change of the initial window applies to open streams, also below zero", async () => {
   const { client, open } = await connect();
   await client.send(settingFrame(4, 10));
-  (await open(1, true)).answer(ok, zeros(30), { done: "1" });
+  (await open(1, true)).sendUnary(ok, zeros(30), { done: "1" });
   assert.deepEqual(await client.send(), ["HEADERS 1 :status=200", "DATA 1 10 bytes"]);
   assert.deepEqual(await client.send(settingFrame(4, 5), grant(1, 5)), ["SETTINGS ACK"]);
   assert.deepEqual(await client.send(settingFrame(4, 25)), [
@@ -294,7 +294,7 @@ test("streams that wait for the connection's window take turns", async () => {
 test("headers that exceed a frame continue in further frames", async () => {
   const { client, open } = await connect();
   const long = "x".repeat(20_000);
-  (await open(1, true)).answer(ok, zeros(2), { long });
+  (await open(1, true)).sendUnary(ok, zeros(2), { long });
   assert.deepEqual(await client.send(), [
     "HEADERS 1 :status=200",
     "DATA 1 2 bytes",
@@ -303,7 +303,7 @@ test("headers that exceed a frame continue in further frames", async () => {
   ]);
   // The name and the two lengths take 7 bytes.
   const fitting = "x".repeat(16_384 - 7);
-  (await open(3, true)).head({ a: fitting }, true);
+  (await open(3, true)).sendHeaders({ a: fitting }, true);
   assert.deepEqual(await client.send(), [`HEADERS 3 END a=${fitting}`]);
 });
 
@@ -344,7 +344,7 @@ test("a drain takes two GOAWAYs with a ping between them, and serves the calls m
     "GOAWAY last=1 code=0 graceful_stop",
   ]);
   assert.deepEqual([[...streams.keys()], client.socket.writableEnded], [[1], false]);
-  late.head(ok, true);
+  late.sendHeaders(ok, true);
   assert.deepEqual(await client.send(), ["HEADERS 1 END :status=200"]);
   assert.equal(client.socket.writableEnded, true);
 
@@ -359,7 +359,7 @@ test("after an error's GOAWAY nothing is sent or begun, and a drain closes at on
   const stream = await open(1, true);
   connection.closeWithError(11, "first");
   connection.closeWithError(1, "second");
-  stream.head(ok, true);
+  stream.sendHeaders(ok, true);
   assert.deepEqual(await client.send(headersFrame(3, post)), ["GOAWAY last=1 code=11 first"]);
   assert.deepEqual([streams.size, client.socket.writableEnded], [1, false]);
   connection.drain();

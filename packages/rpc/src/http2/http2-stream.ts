@@ -3,7 +3,7 @@ import type { CallStream, StreamReader } from "./call-stream.ts";
 import type { FrameWriter, SendingStream } from "./frame-writer.ts";
 import { errorCodes } from "./frames.ts";
 
-/** `data` reports backpressure once this much is queued. */
+/** The `data` method reports backpressure once this many bytes are queued. */
 const highWaterMark = 16 * 1024;
 
 /** Tracks how much of a receive window the client has used. */
@@ -37,7 +37,7 @@ export class Http2Stream implements CallStream, SendingStream {
   #isPaused = false;
   /** Data that arrived while the stream was paused or had no reader. */
   #unread: Buffer[] = [];
-  #hasClientEnded = false;
+  #isHalfClosed = false;
   #isEndReported = false;
   #isClosed = false;
   #closeListeners: (() => void)[] = [];
@@ -45,7 +45,7 @@ export class Http2Stream implements CallStream, SendingStream {
   #queue: Buffer[] = [];
   #queuedBytes = 0;
   #trailers: OutgoingHttpHeaders | undefined;
-  #hasEnded = false;
+  #hasResponseEnded = false;
   #drainListeners: (() => void)[] = [];
 
   constructor(id: number, sendWindow: number, host: StreamHost) {
@@ -67,8 +67,8 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   /** Whether the client has half-closed the stream. */
-  get hasClientEnded(): boolean {
-    return this.#hasClientEnded;
+  get isHalfClosed(): boolean {
+    return this.#isHalfClosed;
   }
 
   read(reader: StreamReader): void {
@@ -98,7 +98,7 @@ export class Http2Stream implements CallStream, SendingStream {
   /** Handles a DATA frame. `size` is its flow-controlled length, including padding. */
   receive(bytes: Buffer, size: number, isLast: boolean): void {
     this.window.inFlight += size;
-    if (isLast) this.#hasClientEnded = true;
+    if (isLast) this.#isHalfClosed = true;
     const padding = size - bytes.length;
     if (padding > 0) this.#host.consumed(this, padding);
     if (bytes.length > 0) {
@@ -126,14 +126,14 @@ export class Http2Stream implements CallStream, SendingStream {
     for (const listener of listeners) listener();
   }
 
-  head(headers: OutgoingHttpHeaders, isLast: boolean): void {
-    if (this.#isClosed || this.#hasEnded) return;
+  sendHeaders(headers: OutgoingHttpHeaders, isLast: boolean): void {
+    if (this.#isClosed || this.#hasResponseEnded) return;
     this.#host.writer.headers(this.id, headers, isLast);
     if (isLast) this.#end();
   }
 
   data(bytes: Buffer): boolean {
-    if (this.#isClosed || this.#hasEnded) return true;
+    if (this.#isClosed || this.#hasResponseEnded) return true;
     this.#queue.push(bytes);
     this.#queuedBytes += bytes.length;
     this.send();
@@ -150,15 +150,15 @@ export class Http2Stream implements CallStream, SendingStream {
     this.send();
   }
 
-  answer(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void {
-    if (this.#isClosed || this.#hasEnded) return;
+  sendUnary(head: OutgoingHttpHeaders, bytes: Buffer, trailers: OutgoingHttpHeaders): void {
+    if (this.#isClosed || this.#hasResponseEnded) return;
     const { writer } = this.#host;
-    if (bytes.length <= writer.roomFor(this)) {
-      writer.answer(this, head, bytes, trailers);
+    if (bytes.length <= writer.sendCapacity(this)) {
+      writer.unaryResponse(this, head, bytes, trailers);
       this.#end();
       return;
     }
-    this.head(head, false);
+    this.sendHeaders(head, false);
     this.data(bytes);
     this.trailers(trailers);
   }
@@ -171,11 +171,11 @@ export class Http2Stream implements CallStream, SendingStream {
 
   /** Sends as much pending data as flow control and the socket allow. */
   send(): void {
-    if (this.#isClosed || this.#hasEnded) return;
+    if (this.#isClosed || this.#hasResponseEnded) return;
     const { writer } = this.#host;
     while (this.#queue.length > 0) {
       const first = this.#queue[0] as Buffer;
-      const size = Math.min(first.length, writer.roomFor(this));
+      const size = Math.min(first.length, writer.sendCapacity(this));
       if (size === 0 && first.length > 0) break;
       writer.data(this, size === first.length ? first : first.subarray(0, size));
       this.#queuedBytes -= size;
@@ -195,13 +195,13 @@ export class Http2Stream implements CallStream, SendingStream {
    * iteration.
    */
   #end(): void {
-    this.#hasEnded = true;
-    if (this.#hasClientEnded) {
+    this.#hasResponseEnded = true;
+    if (this.#isHalfClosed) {
       this.close();
       return;
     }
     setImmediate(() => {
-      if (this.#hasClientEnded) this.close();
+      if (this.#isHalfClosed) this.close();
       else this.reset(errorCodes.noError);
     });
   }
@@ -220,10 +220,10 @@ export class Http2Stream implements CallStream, SendingStream {
   }
 
   #reportEnd(): void {
-    if (!this.#hasClientEnded || this.#isEndReported || this.#unread.length > 0) return;
+    if (!this.#isHalfClosed || this.#isEndReported || this.#unread.length > 0) return;
     if (this.#reader === undefined && !this.#isDiscarded) return;
     this.#isEndReported = true;
-    if (this.#hasEnded) this.close();
+    if (this.#hasResponseEnded) this.close();
     else this.#reader?.end();
   }
 

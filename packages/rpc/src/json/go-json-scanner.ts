@@ -12,7 +12,7 @@ export type GoJsonScalar =
 /** Tokenizes JSON held in a latin1 string, so that offsets count bytes. */
 export class GoJsonScanner {
   readonly #text: string;
-  #at = 0;
+  #offset = 0;
 
   constructor(text: string) {
     this.#text = text;
@@ -20,31 +20,31 @@ export class GoJsonScanner {
 
   /** The current offset. */
   get at(): number {
-    return this.#at;
+    return this.#offset;
   }
 
   get isAtEnd(): boolean {
-    return this.#at >= this.#text.length;
+    return this.#offset >= this.#text.length;
   }
 
   skipSpace(): void {
-    while (" \t\r\n".includes(this.#text[this.#at] ?? "x")) this.#at += 1;
+    while (" \t\r\n".includes(this.#text[this.#offset] ?? "x")) this.#offset += 1;
   }
 
   skip(): void {
-    this.#at += 1;
+    this.#offset += 1;
   }
 
   /** Consumes the next character if it equals `character`, and returns whether it did. */
   accept(character: string): boolean {
     if (this.peek() !== character) return false;
-    this.#at += 1;
+    this.#offset += 1;
     return true;
   }
 
   /** Returns the next character without consuming it. Throws at the end of the input. */
   peek(): string {
-    const character = this.#text[this.#at];
+    const character = this.#text[this.#offset];
     if (character === undefined) throw new GoJsonError("unexpected EOF");
     return character;
   }
@@ -55,7 +55,7 @@ export class GoJsonScanner {
 
   /** Reads a string, a number, true, false or null. */
   scalar(): GoJsonScalar {
-    const at = this.#at;
+    const at = this.#offset;
     const first = this.peek();
     if (first === '"') return { kind: "string", at, raw: this.string() };
     if (first === "t") return { kind: "literal", at, raw: this.#literal("true") };
@@ -67,13 +67,13 @@ export class GoJsonScanner {
 
   /** Reads a string, including its quotes. */
   string(): string {
-    const start = this.#at;
-    this.#at += 1;
+    const start = this.#offset;
+    this.#offset += 1;
     for (;;) {
       const character = this.peek();
       if (character < " ") throw this.unexpected("in string literal");
-      this.#at += 1;
-      if (character === '"') return this.#text.slice(start, this.#at);
+      this.#offset += 1;
+      if (character === '"') return this.#text.slice(start, this.#offset);
       if (character === "\\") this.#escape();
     }
   }
@@ -81,18 +81,18 @@ export class GoJsonScanner {
   #escape(): void {
     const letter = this.peek();
     if (!'"\\/bfnrtu'.includes(letter)) throw this.unexpected("in string escape code");
-    this.#at += 1;
+    this.#offset += 1;
     if (letter !== "u") return;
     for (let digit = 0; digit < 4; digit++) {
       if (!/[0-9a-fA-F]/.test(this.peek())) {
         throw this.unexpected("in \\u hexadecimal character escape");
       }
-      this.#at += 1;
+      this.#offset += 1;
     }
   }
 
   #literal<T extends "true" | "false" | "null">(word: T): T {
-    this.#at += 1;
+    this.#offset += 1;
     for (const expected of word.slice(1)) {
       if (!this.accept(expected)) {
         throw this.unexpected(`in literal ${word} (expecting '${expected}')`);
@@ -102,25 +102,25 @@ export class GoJsonScanner {
   }
 
   #number(): string {
-    const start = this.#at;
-    if (this.peek() === "-") this.#at += 1;
-    if (this.#text[this.#at] === "0") this.#at += 1;
+    const start = this.#offset;
+    if (this.peek() === "-") this.#offset += 1;
+    if (this.#text[this.#offset] === "0") this.#offset += 1;
     else this.#digits("in numeric literal");
-    if (this.#text[this.#at] === ".") {
-      this.#at += 1;
+    if (this.#text[this.#offset] === ".") {
+      this.#offset += 1;
       this.#digits("after decimal point in numeric literal");
     }
-    if (/[eE]/.test(this.#text[this.#at] ?? "")) {
-      this.#at += 1;
-      if (/[+-]/.test(this.#text[this.#at] ?? "")) this.#at += 1;
+    if (/[eE]/.test(this.#text[this.#offset] ?? "")) {
+      this.#offset += 1;
+      if (/[+-]/.test(this.#text[this.#offset] ?? "")) this.#offset += 1;
       this.#digits("in exponent of numeric literal");
     }
-    return this.#text.slice(start, this.#at);
+    return this.#text.slice(start, this.#offset);
   }
 
   #digits(context: string): void {
     if (!isDigit(this.peek())) throw this.unexpected(context);
-    while (isDigit(this.#text[this.#at] ?? "")) this.#at += 1;
+    while (isDigit(this.#text[this.#offset] ?? "")) this.#offset += 1;
   }
 }
 

@@ -45,32 +45,32 @@ export function readLeadingGoJson(bytes: string): LeadingGoJson | undefined {
   const scanner = new GoJsonScanner(bytes);
   scanner.skipSpace();
   if (scanner.isAtEnd) return undefined;
-  const open: Frame[] = [];
+  const stack: Frame[] = [];
   for (let count = 1; ; count++) {
     if (count > maxValues) throw new GoJsonError(`the JSON has more than ${maxValues} values`);
-    let value = beginValue(scanner, open);
+    let value = beginValue(scanner, stack);
     while (value !== undefined) {
-      const frame = open.at(-1);
+      const frame = stack.at(-1);
       if (frame === undefined) return { value, end: scanner.at };
-      value = endValue(scanner, open, frame, value);
+      value = endValue(scanner, stack, frame, value);
     }
   }
 }
 
 /** Returns a complete value, or undefined after opening an object or array. */
-function beginValue(scanner: GoJsonScanner, open: Frame[]): GoJson | undefined {
+function beginValue(scanner: GoJsonScanner, stack: Frame[]): GoJson | undefined {
   const { at } = scanner;
   const first = scanner.peek();
   if (first !== "{" && first !== "[") return scanner.scalar();
-  if (open.length >= maxDepth) throw scanner.unexpected("exceeded max depth");
+  if (stack.length >= maxDepth) throw scanner.unexpected("exceeded max depth");
   scanner.skip();
   scanner.skipSpace();
   if (first === "{") {
     if (scanner.accept("}")) return { kind: "object", at, members: [] };
-    open.push({ kind: "object", at, members: [], ...readName(scanner) });
+    stack.push({ kind: "object", at, members: [], ...readName(scanner) });
   } else {
     if (scanner.accept("]")) return { kind: "array", at, items: [] };
-    open.push({ kind: "array", at, items: [] });
+    stack.push({ kind: "array", at, items: [] });
   }
   return undefined;
 }
@@ -78,21 +78,21 @@ function beginValue(scanner: GoJsonScanner, open: Frame[]): GoJson | undefined {
 /** Adds a value to its parent, and returns the parent if that completes it. */
 function endValue(
   scanner: GoJsonScanner,
-  open: Frame[],
+  stack: Frame[],
   frame: Frame,
   value: GoJson,
 ): GoJson | undefined {
   scanner.skipSpace();
   if (frame.kind === "array") {
     frame.items.push(value);
-    if (scanner.accept("]")) return open.pop();
+    if (scanner.accept("]")) return stack.pop();
     if (!scanner.accept(",")) throw scanner.unexpected("after array element");
     scanner.skipSpace();
     return undefined;
   }
   const { rawName, nameAt } = frame;
   frame.members.push({ rawName, nameAt, value });
-  if (scanner.accept("}")) return open.pop();
+  if (scanner.accept("}")) return stack.pop();
   if (!scanner.accept(",")) throw scanner.unexpected("after object key:value pair");
   Object.assign(frame, readName(scanner));
   return undefined;

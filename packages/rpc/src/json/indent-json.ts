@@ -1,7 +1,7 @@
 /**
  * Indents compact JSON the way lncli prints it: one member or item per line, two spaces after each
- * colon, and empty arrays and objects on one line. Go's protojson varies the spaces after a colon
- * between builds. Two is what lnd's master printed.
+ * colon, and empty arrays and objects on one line. Go's protojson varies the number of spaces after
+ * a colon between builds, and the recorded build of lnd's master printed two.
  */
 export function indentJson(text: string, indent: string): string {
   let depth = 0;

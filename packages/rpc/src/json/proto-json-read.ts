@@ -199,7 +199,7 @@ function toUtf8(bytes: string): string {
   return Buffer.from(bytes, "latin1").toString();
 }
 
-/** The most source bytes that an error message quotes. */
+/** The maximum number of source bytes that an error message quotes. */
 const maxExcerptBytes = 64 * 1024;
 
 /** Returns a token's source text for an error message, truncated if it is huge. */

@@ -50,7 +50,8 @@ function parseInteger(text: string, min: bigint, max: bigint): bigint | undefine
   const [integer, rest] =
     point <= 0 ? ["0", digits] : [padded.slice(0, point), padded.slice(point)];
   if (/[1-9]/.test(rest)) return undefined;
-  // Twenty digits are the most that fit in 64 bits, and BigInt is slow on huge inputs.
+  // A 64-bit integer has at most 20 digits. Reject longer ones early, because BigInt is slow on
+  // huge inputs.
   if (/[1-9]/.test(integer.slice(0, -20))) return undefined;
   const value = BigInt(`${sign}${integer.slice(-20)}`);
   return value >= min && value <= max ? value : undefined;
@@ -68,8 +69,8 @@ function parseNumber(text: string): number | undefined {
 }
 
 /**
- * Decodes base64 as protojson does: line breaks are ignored, but count when deciding whether to
- * expect padding.
+ * Decodes base64 as protojson does. Line breaks are ignored, but they count towards the length that
+ * decides whether padding is expected.
  */
 function readBase64(text: string): Buffer | undefined {
   const invalidDigit = /[-_]/.test(text) ? /[^A-Za-z0-9_-]/ : /[^A-Za-z0-9+/]/;

@@ -1,10 +1,10 @@
 import type { Bidi, Call } from "./handler.ts";
 import type { RpcError } from "./status.ts";
 
-/** Synchronously answers one request of a stream. */
+/** Synchronously returns the response to one request of a stream. */
 export type EachRequest<Request, Response> = (request: Request, call: Call) => Response;
 
-/** A bidirectional call with one response per request. */
+/** A bidirectional call in which each request gets exactly one response, such as LeaseKeepAlive. */
 export interface Conversation {
   /**
    * Runs the guards, and returns a promise if one is asynchronous. Throws or rejects if a guard
@@ -12,8 +12,8 @@ export interface Conversation {
    */
   admit(): Promise<void> | undefined;
   /**
-   * Returns the response, or undefined if an interceptor dropped it or the request. Returns a
-   * promise only if an interceptor is asynchronous.
+   * Handles a request and returns its response, or undefined if an interceptor dropped either of
+   * them. Returns a promise only if an interceptor is asynchronous.
    */
   answer(request: unknown): unknown;
   /** Ends the call with the error that the client sees, if any. */

@@ -1,7 +1,7 @@
 import type { Call } from "./handler.ts";
 import { RpcError } from "./status.ts";
 
-/** Whether an interceptor forwards a message or silently drops it. */
+/** What an interceptor does with a message: `pass` forwards it, and `lose` silently drops it. */
 export type MessageOutcome = "pass" | "lose";
 
 /**
@@ -14,7 +14,10 @@ export type MessageOutcome = "pass" | "lose";
 export interface Interceptor {
   request?(message: unknown): MessageOutcome | Promise<MessageOutcome>;
   response?(message: unknown): MessageOutcome | Promise<MessageOutcome>;
-  /** Called once, when the call has ended, with the error that the client sees, if any. Must not throw. */
+  /**
+   * Called once when the call has ended, with the error that the client sees, if any. Must not
+   * throw.
+   */
   end?(error: RpcError | undefined): void;
 }
 
@@ -51,11 +54,13 @@ export class CallInterceptors {
     this.#reversed = interceptors.length < 2 ? interceptors : interceptors.toReversed();
   }
 
-  /** Returns undefined if no interceptor wants this call, which then has no overhead. */
+  /**
+   * Creates a call's chain. Returns undefined if no factory creates an interceptor for the call.
+   */
   static open(factories: readonly CreateInterceptor[], call: Call): CallInterceptors | undefined {
     const interceptors: Interceptor[] = [];
-    for (const open of factories) {
-      const interceptor = open(call);
+    for (const create of factories) {
+      const interceptor = create(call);
       if (interceptor !== undefined) interceptors.push(interceptor);
     }
     return interceptors.length === 0 ? undefined : new CallInterceptors(call, interceptors);
@@ -93,7 +98,7 @@ export class CallInterceptors {
   }
 
   /** Passes a single response through the interceptors and ends the call. */
-  answer<T>(response: T): T | Promise<T> {
+  respond<T>(response: T): T | Promise<T> {
     const pending = this.single("response", response);
     const done = () => {
       this.end(undefined);

@@ -16,32 +16,36 @@ type AnyHandler = (input: unknown, call: Call) => unknown;
 type Messages = AsyncIterable<unknown>;
 
 /**
- * Wraps an endpoint's handler in a mapper, which `open` creates at the start of each call. Unlike
+ * Wraps an endpoint's handler in a mapper, which `createMapper` creates at the start of each call. Unlike
  * an interceptor, a mapper runs after the guards and can modify messages.
  */
 export function mapMessages(
   endpoint: Endpoint,
-  open: (call: Call) => MessageMapper | Promise<MessageMapper>,
+  createMapper: (call: Call) => MessageMapper | Promise<MessageMapper>,
 ): Endpoint {
   const inner = endpoint.handler as AnyHandler | undefined;
   if (inner === undefined) return endpoint;
   const { kind } = endpoint.method;
-  const hasManyRequests = kind === "bidi" || kind === "clientStream";
-  const hasManyResponses = kind === "bidi" || kind === "serverStream";
-  /** Maps the request, and returns the steps that remain. */
+  const streamsRequests = kind === "bidi" || kind === "clientStream";
+  const streamsResponses = kind === "bidi" || kind === "serverStream";
+  /** Maps the request, and returns functions that run the handler and map its response or error. */
   const prepare = async (input: unknown, call: Call) => {
-    const { request = unchanged, response = unchanged, error = unchanged } = await open(call);
-    const mapped = hasManyRequests ? mapEach(input as Messages, request) : await request(input);
+    const {
+      request = unchanged,
+      response = unchanged,
+      error = unchanged,
+    } = await createMapper(call);
+    const mapped = streamsRequests ? mapEach(input as Messages, request) : await request(input);
     const fail = async (thrown: unknown): Promise<never> => {
       throw isExpected(thrown) ? await error(thrown as Error) : thrown;
     };
     return { run: async () => inner(mapped, call), response, fail };
   };
-  async function answerOnce(input: unknown, call: Call): Promise<unknown> {
+  async function singleResponseHandler(input: unknown, call: Call): Promise<unknown> {
     const { run, response, fail } = await prepare(input, call);
     return run().then(response, fail);
   }
-  async function* answerMany(input: unknown, call: Call): Messages {
+  async function* streamingHandler(input: unknown, call: Call): Messages {
     const { run, response, fail } = await prepare(input, call);
     try {
       yield* mapEach((await run()) as Messages, response);
@@ -51,7 +55,7 @@ export function mapMessages(
   }
   return {
     ...endpoint,
-    handler: (hasManyResponses ? answerMany : answerOnce) as Endpoint["handler"],
+    handler: (streamsResponses ? streamingHandler : singleResponseHandler) as Endpoint["handler"],
   };
 }
 

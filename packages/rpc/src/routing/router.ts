@@ -59,8 +59,8 @@ export interface Router {
   /** Returns grpc-go's error for an unknown method path. */
   refuseUnknown(path: string): RpcError;
   /**
-   * Converts a thrown value into the error for the client, and reports unexpected ones to
-   * `onFault`.
+   * Converts a thrown value into the RpcError to send to the client, and reports unexpected errors
+   * to `onFault`.
    */
   refusalOf(thrown: unknown, call: Call): RpcError;
 }
@@ -71,7 +71,9 @@ type Response = MethodTypes["responseInput"];
 /**
  * Passes the request through the interceptors, then returns the function to run after the guards.
  */
-type Answer<T> = (interceptors: CallInterceptors | undefined) => (() => T) | Promise<() => T>;
+type PrepareHandler<T> = (
+  interceptors: CallInterceptors | undefined,
+) => (() => T) | Promise<() => T>;
 
 /** Creates a router. Each service and method path may appear only once. */
 export function createRouter(options: RouterOptions): Router {
@@ -109,7 +111,7 @@ export function createRouter(options: RouterOptions): Router {
         const reported =
           interceptors === undefined
             ? response
-            : after(response, (message) => interceptors.answer(message));
+            : after(response, (message) => interceptors.respond(message));
         return reported instanceof Promise ? reported.catch(fail) : reported;
       } catch (thrown) {
         return fail(thrown);
@@ -117,8 +119,8 @@ export function createRouter(options: RouterOptions): Router {
     },
     answerClientStream: (endpoint, requests, call) =>
       single(call, CallInterceptors.open(factories, call), (interceptors) => {
-        const seen = interceptors?.requests(requests) ?? requests;
-        return () => getHandler<ClientStream<Request, Response>>(endpoint)(seen as never, call);
+        const filtered = interceptors?.requests(requests) ?? requests;
+        return () => getHandler<ClientStream<Request, Response>>(endpoint)(filtered as never, call);
       }),
     answerServerStream: (endpoint, request, call) =>
       stream(call, async (interceptors) => {
@@ -127,14 +129,14 @@ export function createRouter(options: RouterOptions): Router {
       }),
     answerBidi: (endpoint, requests, call) =>
       stream(call, (interceptors) => {
-        const seen = interceptors?.requests(requests) ?? requests;
-        return () => getHandler<Bidi<Request, Response>>(endpoint)(seen as never, call);
+        const filtered = interceptors?.requests(requests) ?? requests;
+        return () => getHandler<Bidi<Request, Response>>(endpoint)(filtered as never, call);
       }),
     converse(endpoint, call) {
-      const each = unwrapAnswerEach(endpoint.handler);
-      if (each === undefined) return undefined;
+      const handle = unwrapAnswerEach(endpoint.handler);
+      if (handle === undefined) return undefined;
       return createConversation(
-        (request) => each(request, call),
+        (request) => handle(request, call),
         () => guard(call),
         CallInterceptors.open(factories, call),
       );
@@ -147,20 +149,20 @@ export function createRouter(options: RouterOptions): Router {
 
 /** Creates a conversation whose messages pass through the interceptors. */
 function createConversation(
-  each: (request: unknown) => unknown,
+  handle: (request: unknown) => unknown,
   admit: Conversation["admit"],
   interceptors: CallInterceptors | undefined,
 ): Conversation {
   const answer = (request: unknown) => {
-    const response = each(request);
+    const response = handle(request);
     const passes = interceptors?.response(response) ?? true;
-    return after(passes, (isPassed) => (isPassed ? response : undefined));
+    return after(passes, (isForwarded) => (isForwarded ? response : undefined));
   };
   return {
     admit,
     answer: (request) =>
-      after(interceptors?.request(request) ?? true, (isPassed) =>
-        isPassed ? answer(request) : undefined,
+      after(interceptors?.request(request) ?? true, (isForwarded) =>
+        isForwarded ? answer(request) : undefined,
       ),
     end: (error) => interceptors?.end(error),
   };
@@ -185,27 +187,30 @@ function createPipeline({ interceptors: factories = [], guards = [], onFault }: 
   const single = async <T>(
     call: Call,
     interceptors: CallInterceptors | undefined,
-    answer: Answer<Promise<T> | T>,
+    prepare: PrepareHandler<Promise<T> | T>,
   ): Promise<T> => {
     try {
-      const work = await answer(interceptors);
+      const work = await prepare(interceptors);
       await guard(call);
       const response = await work();
       if (interceptors === undefined) return response;
-      return await interceptors.answer(response);
+      return await interceptors.respond(response);
     } catch (thrown) {
       const error = refusalOf(thrown, call);
       interceptors?.end(error);
       throw error;
     }
   };
-  async function* stream<T>(call: Call, answer: Answer<AsyncIterable<T>>): AsyncIterable<T> {
+  async function* stream<T>(
+    call: Call,
+    prepare: PrepareHandler<AsyncIterable<T>>,
+  ): AsyncIterable<T> {
     const interceptors = CallInterceptors.open(factories, call);
     let outcome: RpcError | undefined = canceled();
     try {
-      const open = await answer(interceptors);
+      const run = await prepare(interceptors);
       await guard(call);
-      yield* interceptors === undefined ? open() : interceptors.responses(open());
+      yield* interceptors === undefined ? run() : interceptors.responses(run());
       // A handler may return normally after its client disconnects. Report that to interceptors as
       // a cancellation.
       if (interceptors === undefined || !call.signal.aborted) outcome = undefined;

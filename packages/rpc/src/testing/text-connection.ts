@@ -13,8 +13,8 @@ interface TextServerOptions extends GrpcListenerOptions {
 }
 
 /**
- * Starts a gRPC listener for the `texts` service and connects one client. With `http`, the
- * connection poses as TLS.
+ * Starts a gRPC listener for the `texts` service and connects one client. If `http` is set, the
+ * connection is marked as encrypted so that the listener treats it as TLS.
  */
 export async function connectToTexts({ handlers, router, ...options }: TextServerOptions = {}) {
   const clock = createVirtualClock();

@@ -6,8 +6,8 @@ import {
 } from "@leaderlab/cluster/scenarios";
 import { parseTimeline, StateHistory, type TimelineEvent } from "@leaderlab/cluster/state";
 
-/** A run that a lesson asks about: a simulation, or a recording. */
-export interface PlayedRun {
+/** A simulated or recorded run, against which a lesson's expectations can be checked. */
+export interface RunHandle {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
   /** Errors from steps that could not be executed. */
@@ -22,7 +22,7 @@ export type Recordings = ReadonlyMap<string, string>;
 /**
  * Presents a recording as a finished run. Throws TimelineFileError if the text is not a timeline.
  */
-export class TimelineRun implements PlayedRun {
+export class TimelineRun implements RunHandle {
   readonly events: readonly TimelineEvent[];
   readonly nowMs: number;
   readonly problems = [];
