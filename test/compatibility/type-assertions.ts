@@ -21,7 +21,11 @@ export type LostValues<
 /** Changes to an object type that break programs that read, construct or implement it. */
 export type Breaks<Type, Required extends string, Optional extends string> =
   | LostMembers<Type, Required | Optional>
-  | `the member ${Exclude<RequiredMembers<Type> & string, Required>} must be optional`;
+  | `the member ${Exclude<NewRequiredMembers<Type, Required> & string, Required>} must be optional`;
+
+/** A union may require more in some alternatives, as long as one accepts the old members alone. */
+type NewRequiredMembers<Type, Required extends string> =
+  Pick<Type, Required & keyof Type> extends Type ? never : RequiredMembers<Type>;
 
 type RequiredMembers<Type> = {
   [Key in keyof Type]-?: Record<never, never> extends Pick<Type, Key> ? never : Key;

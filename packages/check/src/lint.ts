@@ -67,11 +67,11 @@ export type { SourceText } from "./model/files/source-text.ts";
 export type { Edit, Finding, Notice, Position } from "./model/finding.ts";
 export { visibleText } from "./report/visible-text.ts";
 export {
+  type FileKind,
   fileKindOf,
   fileKinds,
   fixFile,
   type LintingFileKind,
-  type LintingFileKind as FileKind,
   lintFile,
   lndConfKind,
 } from "./synchronous.ts";

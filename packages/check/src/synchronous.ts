@@ -2,7 +2,7 @@ import { callInThread } from "./call-in-thread.ts";
 import type { FixedFile } from "./check/fix/fix-file.ts";
 import type { LintedFile, LintFileSettings } from "./check/judge-file.ts";
 import { fileKindOf as detectKind, fileKinds as readers } from "./formats/file-kinds.ts";
-import type { FileKind, LintSettings, Rewrite } from "./model/file-kind.ts";
+import type { FileKind as FileReader, Linted, LintSettings, Rewrite } from "./model/file-kind.ts";
 import type { SourceText } from "./model/files/source-text.ts";
 
 /**
@@ -31,7 +31,7 @@ function callSync(name: string, source: SourceText, settings: LintFileSettings):
 }
 
 /** A kind of file that can be checked, with the synchronous methods of earlier releases. */
-export interface LintingFileKind extends FileKind {
+export interface LintingFileKind extends FileReader {
   /**
    * Parses and lints a file of this kind. Throws a SourceError when it cannot be parsed.
    *
@@ -45,6 +45,21 @@ export interface LintingFileKind extends FileKind {
    */
   rewrites?(source: SourceText, settings: LintSettings): readonly Rewrite[];
 }
+
+type Lint = (source: SourceText, settings: LintSettings) => Linted;
+
+/**
+ * A kind of file that can be checked. Every kind that leaderlab returns has both `read` and `lint`.
+ * To extend or implement the type, use `LintingFileKind`.
+ */
+// Programs written for earlier releases define only one of the two methods, and call that one without
+// a check. An optional method would reject the call. In a union, an index signature accepts both.
+export type FileKind = Pick<LintingFileKind, "name" | "recognises" | "rewrites"> &
+  (
+    | { read: FileReader["read"]; lint: Lint }
+    | { read: FileReader["read"]; [method: `lint${string}`]: Lint }
+    | { lint: Lint; [method: `read${string}`]: FileReader["read"] }
+  );
 
 /** The kinds of files that can be checked. */
 export const fileKinds: readonly LintingFileKind[] = readers.map((kind) => ({

@@ -203,8 +203,7 @@ export type ContractTypes = [
   None<Breaks<contract.ProbedContainer, "name"|"probes", "image"|"env"|"standbys">>,
   None<LostValues<contract.ProbeRole, "readiness"|"liveness"|"startup"|"waiter">>,
   None<Breaks<contract.ProbeTimings, "initialDelayMs"|"periodMs"|"timeoutMs"|"failureThreshold"|"successThreshold", "graceMs">>,
-  // `lint` and `rewrites` are from bfb3d79. 425fbad had lost them, which broke programs that call them.
-  None<Breaks<contract.FileKind, "name"|"recognises"|"read"|"lint", "rewrites">>,
+  None<Breaks<contract.FileKind, "name"|"recognises"|"read", never>>,
   None<Breaks<contract.Linted, "containers"|"findings"|"notices"|"judged", "unjudged"|"tables"|"scenarios"|"survivals"|"nodes">>,
   None<Breaks<contract.LintSettings, "contract", "shell"|"role"|"timeoutMs"|"kubernetes"|"readFile"|"together">>,
   None<LostValues<contract.Shell, "dash"|"bash"|"busybox">>,
