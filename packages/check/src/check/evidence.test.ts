@@ -56,6 +56,11 @@ const withoutEvidence: readonly (readonly [name: string, file: string, text: str
     "haproxy.cfg",
     haproxy("http-check expect rstring (?>A)"),
   ],
+  [
+    "a health check with a pattern that backtracks catastrophically",
+    "haproxy.cfg",
+    haproxy("http-check expect rstring ((.*)*)*!"),
+  ],
 ];
 
 for (const [name, file, text] of withoutEvidence) {

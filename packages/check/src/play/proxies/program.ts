@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import type { Clock } from "@leaderlab/clock";
+import { type Clock, formatSeconds } from "@leaderlab/clock";
 import { ProxyProblem } from "./proxy-problem.ts";
 
 /** A proxy executable on this machine. */
@@ -92,8 +92,18 @@ export async function validate(
   { file, clock }: { readonly file: string; readonly clock: Clock },
 ): Promise<void> {
   const running = new RunningProgram(program, options);
-  const timer = clock.setTimer(validateTimeoutMs, () => running.stop(clock));
+  let hasTimedOut = false;
+  const timer = clock.setTimer(validateTimeoutMs, () => {
+    hasTimedOut = true;
+    void running.stop(clock);
+  });
   const code = await running.exited.finally(() => timer.cancel());
+  // The exit code means nothing after SIGTERM, on which many servers exit with 0.
+  if (hasTimedOut) {
+    throw new ProxyProblem(
+      `${program.name} did not finish validating ${file} within ${formatSeconds(validateTimeoutMs)}; check its host names and included files`,
+    );
+  }
   if (code === 0) return;
   throw new ProxyProblem(
     `${program.name} refuses ${file} (as it was rewritten for the lab): ${running.output.trim().slice(-2000)}`,

@@ -1,0 +1,27 @@
+import assert from "node:assert/strict";
+import { tmpdir } from "node:os";
+import { test } from "node:test";
+import { createVirtualClock } from "@leaderlab/clock";
+import { validate } from "./program.ts";
+
+function startValidation(name: string, ...args: readonly string[]) {
+  const clock = createVirtualClock();
+  const program = { name, debianPackage: "proxy" };
+  return { clock, done: validate(program, { args, folder: tmpdir() }, { file: "a.cfg", clock }) };
+}
+
+test("a configuration check that hangs is stopped and reported as a timeout", async () => {
+  const { clock, done } = startValidation("sleep", "600");
+  const rejection = assert.rejects(done, /sleep did not finish validating a\.cfg within 60 s/);
+  await clock.advance(60_000);
+  await rejection;
+});
+
+test("a configuration check that fails is reported with its output", async () => {
+  const { done } = startValidation("sh", "-c", "echo unknown keyword >&2; exit 1");
+  await assert.rejects(done, /a\.cfg.*: unknown keyword$/);
+});
+
+test("a proxy that is not installed is reported with its package", async () => {
+  await assert.rejects(startValidation("leaderlab-no-such-proxy").done, /apt-get install proxy/);
+});
