@@ -35,6 +35,10 @@ export function redactReport(
         runs: row.runs.map((run) => ({ ...run, output: redact(run.output) })),
       })),
     })),
+    scenarios: report.scenarios.map((scenario) => ({
+      ...scenario,
+      demands: scenario.demands.map((one) => ({ ...one, detail: redact(one.detail) })),
+    })),
     problems: report.problems.map(redact),
   };
 }

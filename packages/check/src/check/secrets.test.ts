@@ -68,6 +68,38 @@ const files: readonly (readonly [name: string, file: string, text: string])[] = 
       "readinessProbe: {httpGet: {scheme: HTTPS, port: 8080, path: /v1/state, httpHeaders: [{name: Authorization, value: hunter2}]}}",
     ),
   ],
+  [
+    "the data in a SecretList",
+    "a.yaml",
+    `apiVersion: v1\nkind: SecretList\nitems:\n- data: {lnd.conf: ${JSON.stringify(conf)}}\n`,
+  ],
+  [
+    "a password in an argument of its own",
+    "a.yaml",
+    statefulSet(
+      'readinessProbe: {exec: {command: [curl, -sku, "me:hunter2", "https://localhost:8080/v1/state"]}}',
+    ),
+  ],
+  [
+    "a compose variable with spaces",
+    "compose.yaml",
+    `services:
+  lnd:
+    image: lnd
+    environment: [WALLET_PASSWORD=hunter2 hunter3]
+    healthcheck: {test: "echo $$WALLET_PASSWORD; lncli state"}
+`,
+  ],
+  [
+    "passwords with special characters",
+    "lnd.conf",
+    `bitcoind.rpcpass={hunter2
+btcd.rpcpass=$hunter3
+bitcoin.mainnett=true
+; db.etcd.pass=old hunter4
+db.postgres.dsn=postgres://lnd:hunter5/hunter6@db/lnd
+`,
+  ],
   ["a wallet password", "a.sh", "echo hunter2 | lncli unlock --stdin; lncli state | jq -e .State"],
   [
     "a default in a script",
@@ -91,6 +123,13 @@ for (const [name, file, text] of files) {
     assert.doesNotMatch(diff + messages.join(), /hunter|deadbeef/);
   });
 }
+
+test("a YAML error does not quote a password that looks like an alias or a block header", async () => {
+  for (const password of ["*hunter2", ">hunter2"]) {
+    const text = `# lnd\n${secret(`stringData:\n  a: ${password}`)}`;
+    assertHidden(await checkFile({ file: "lnd.yaml", text }, settings), text);
+  }
+});
 
 test("no report contains the password in a command or a URL", async () => {
   const command = "curl -sku me:hunter2 https://localhost:8080/v1/state";

@@ -53,8 +53,7 @@ const maxRounds = 4;
  * cannot be parsed.
  *
  * @example
- * const { diff, unmended } = await proposeFixes({ file: "probe.sh", text }, { contract: "serving"
- * });
+ * const { diff } = await proposeFixes({ file: "probe.sh", text }, { contract: "serving" });
  */
 export async function proposeFixes(
   source: SourceText,

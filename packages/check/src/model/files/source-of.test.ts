@@ -90,7 +90,10 @@ test("YAML's merges, nulls and errors keep their positions", async () => {
       ["<<: [{}, 1]", "<< takes a map or a list of maps @ [{}, 1]"],
       ["<<: []", "<< takes a map or a list of maps @ []"],
       ["[a]: 1", "keys must be strings @ [a]"],
-      ["a: *b", "*b has no anchor &b that ends before it @ *b"],
+      [
+        "a: *b",
+        "this alias has no anchor that ends before it; quote a value that starts with * @ *b",
+      ],
       [`${key}: 1\n${key}: 2`, `duplicate key "${key.slice(1)}…" @ ${key}`],
       [
         `${key.slice(1)}: 1\n${key.slice(1)}: 2`,

@@ -103,7 +103,9 @@ function parse({ text }: SourceText, positions: SourcePositions): readonly Parse
   for (const { errors } of documents) {
     const first = errors[0];
     if (first === undefined) continue;
-    throw new SourceError(`invalid YAML: ${first.message}`, positions.between(...first.pos));
+    // The parser quotes the offending text after a colon, and that may be an unquoted password.
+    const reason = first.message.replace(/(?<=\w): .*/s, "");
+    throw new SourceError(`invalid YAML: ${reason}`, positions.between(...first.pos));
   }
   return documents;
 }
@@ -219,7 +221,7 @@ class NodeConverter {
     const anchor = this.#anchors.get(name);
     if (anchor === undefined) {
       throw new SourceError(
-        `*${name} has no anchor &${name} that ends before it`,
+        "this alias has no anchor that ends before it; quote a value that starts with *",
         this.#positions.between(node.range[0], node.range[1]),
       );
     }

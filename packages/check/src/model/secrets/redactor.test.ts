@@ -16,6 +16,14 @@ test("credentials are recognised by what is written around them", () => {
     "curl -H 'Authorization: Bearer X' https://lnd",
     'printf "%s\\n" X | lncli unlock --stdin',
     'lncli unlock --stdin <<< "X"',
+    "lncli unlock --stdin <<'EOF'\nX\nEOF",
+    'CMD ["wget", "--password", "X", "https://lnd"]',
+    '["curl", "-u", "me:X"]',
+    "args:\n  - --bitcoind.rpcpass\n  - X\n  - --other",
+    "ENV RPCPASS X",
+    "DB_PASSWORD_2=X",
+    "http-check send hdr x-api-key X",
+    "auth_pass X",
   ]) {
     assert.equal(redactText(template.replace("X", "s3cr!t")), template.replace("X", "***"));
   }
@@ -31,6 +39,10 @@ test("references to credentials, and look-alikes, are left alone", () => {
     "automountServiceAccountToken: false",
     "docker exec -u 1000:1000 lnd lncli state",
     'echo "$PASSWORD" | lncli unlock --stdin',
+    "lncli unlock --stdin <<EOF\n$PASSWORD\nEOF",
+    '["--password", "--other"]',
+    "bitcoind.rpcpass=$RPCPASS",
+    "bitcoind.rpcpass = {{ .Values.password }}",
   ]) {
     assert.equal(redactText(text), text);
   }
@@ -44,4 +56,13 @@ test("masking keeps lines and columns", () => {
   const text = "kind: Secret\nstringData:\n  a: |\n    one two\n  b: x\ntype: Opaque\n";
   const masked = "kind: Secret\nstringData:\n  a: *\n    *** ***\n  b: *\ntype: Opaque\n";
   assert.equal(new Redactor().mask({ file: "a.yaml", text }), masked);
+});
+
+test("kubectl's copy of a Secret in an annotation is masked", () => {
+  const text = `kind: Secret
+metadata:
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: '{"stringData":{"a":"hunter2"}}'
+`;
+  assert.doesNotMatch(new Redactor().mask({ file: "a.yaml", text }), /hunter2/);
 });

@@ -28,6 +28,8 @@ export class Redactor {
         this.#add(value.trim());
         this.#learnPasswords(value);
       }
+      // A probe that prints the variable `NAME=value` prints only the value.
+      this.#add(/^\w+=(.+)$/.exec(text)?.[1] ?? "");
     }
     return ranges;
   }

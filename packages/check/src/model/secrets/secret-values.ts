@@ -5,7 +5,7 @@ import { isBase64 } from "./base64.ts";
 import { isCredentialName } from "./find-passwords.ts";
 
 /** A cheap test that saves parsing files which cannot have such values. */
-const mayHaveSecrets = /secret|pass|token|key|authorization|cookie|macaroon|\.conf\b/i;
+const mayHaveSecrets = /secret|pass|_pw|token|key|mnemonic|authorization|cookie|macaroon|\.conf\b/i;
 
 /**
  * Finds the confidential values of a YAML file: the data of Kubernetes Secrets, variables and headers with a
@@ -13,14 +13,20 @@ const mayHaveSecrets = /secret|pass|token|key|authorization|cookie|macaroon|\.co
  */
 export function findSecretValues(source: SourceText): ReadonlySet<YamlScalar> {
   const found = new Set<YamlScalar>();
-  const visit = (node: YamlNode, isSecret: boolean): void => {
+  const visit = (node: YamlNode, isSecret: boolean, inheritedKind?: string): void => {
     if (node.kind === "scalar") {
       if (isSecret && node.value !== null) found.add(node);
     } else if (node.kind === "list") {
-      for (const item of node.items) visit(item, isSecret);
+      for (const item of node.items) {
+        visit(item, isSecret || assignsCredential(item), inheritedKind);
+      }
     } else {
+      const kind = textAt(node, "kind") ?? inheritedKind;
+      // The API server omits the kind of a list's items.
+      const itemKind = kind === "SecretList" ? "Secret" : undefined;
       for (const { key, value } of node.entries) {
-        visit(value, isSecret || isSecretField(node, key, value));
+        const isData = key === "data" && kind === "Secret";
+        visit(value, isSecret || isData || isSecretField(node, key, value), itemKind);
       }
     }
   };
@@ -28,10 +34,17 @@ export function findSecretValues(source: SourceText): ReadonlySet<YamlScalar> {
   return found;
 }
 
+/** Returns whether a list item is a variable like `RPCPASS=two words`, as in a compose file's `environment`. */
+function assignsCredential(item: YamlNode): boolean {
+  const name = item.kind === "scalar" ? /^(\w+)=[^$/{][^$;|&\n]*$/.exec(item.text)?.[1] : undefined;
+  return name !== undefined && isCredentialName(name);
+}
+
 function isSecretField(parent: YamlNode, key: string, value: YamlNode): boolean {
   // `stringData` and kustomize's `literals` hold a Secret's data even where a patch omits the kind.
   if (key === "stringData" || key === "literals") return true;
-  if (key === "data") return textAt(parent, "kind") === "Secret";
+  // `kubectl apply` keeps a copy of the whole object, data included, in this annotation.
+  if (key === "kubectl.kubernetes.io/last-applied-configuration") return true;
   if (value.kind !== "scalar" || /^(\$[\w{(]|\{\{)/.test(value.text)) return false;
   if (key.endsWith(".conf")) return isBase64(value.text);
   const name = key === "value" ? (textAt(parent, "name") ?? "") : key;
